@@ -17,6 +17,7 @@ pub(crate) mod deferred;
 pub(crate) mod details;
 pub(crate) mod dialogs;
 pub(crate) mod dropped_files;
+pub(crate) mod element_size;
 pub(crate) mod embed;
 pub(crate) mod export_picture;
 pub(crate) mod fetch;
@@ -30,6 +31,7 @@ pub(crate) mod interview;
 pub(crate) mod lanes;
 pub(crate) mod legend;
 pub(crate) mod lessons;
+pub(crate) mod load;
 pub(crate) mod locks;
 pub(crate) mod log;
 pub(crate) mod log_board;
@@ -67,8 +69,11 @@ pub(crate) mod url_parameters;
 
 use leptos::prelude::*;
 
-/// Mounts the page. From here on, a panic is also shown on the page.
+/// Mounts the page. From here on, a panic is also shown on the page. In a web worker, it serves a sweep's runs instead.
 pub fn mount() {
+    if web_sys::window().is_none() {
+        return wasm_bindgen_futures::spawn_local(other_pages::work());
+    }
     panic_screen::install_panic_hook();
     let query = url_parameters::Query::read();
     if !other_pages::are_needed(&query) {
@@ -76,8 +81,8 @@ pub fn mount() {
     }
     wasm_bindgen_futures::spawn_local(async move {
         match other_pages::load().await {
-            Ok(renderer) => mount_to_body(move || {
-                provide_context(renderer);
+            Ok(module) => mount_to_body(move || {
+                provide_context(module);
                 view! { <app::App query /> }
             }),
             Err(other_pages::LoadError) => panic_screen::show_error(

@@ -6,6 +6,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use netsplit::lesson::{CommonQuestion, GalleryGroup, INDEX_FORMAT, Scenario, ScenarioEntry, ScenarioIndex, format};
+use netsplit_load::{COMPILED_LIST, LoadScenario};
 use netsplit_session::lesson::editions::earlier_editions;
 
 use crate::folder::{self, write_if_changed};
@@ -31,18 +32,28 @@ fn load_all(files: &[PathBuf], mut problems: Vec<String>) -> Result<BTreeMap<Str
     if problems.is_empty() { Ok(scenarios) } else { Err(Failure::Input(problems.join("\n"))) }
 }
 
-/// `netsplit scenario check`: validates scenario files, and prints how many claims (expected results) each has.
-pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
-    let (mut counts, mut ordinary, mut problems) = (Vec::new(), Vec::new(), Vec::new());
+/// Loads scenario files of both kinds. The error lists all problems of all files.
+fn load_both(files: &[PathBuf]) -> Result<(BTreeMap<String, Scenario>, Vec<LoadScenario>), Failure> {
+    let (mut under_load, mut ordinary, mut problems) = (Vec::<LoadScenario>::new(), Vec::new(), Vec::new());
     for path in files {
         match under_load::find(path) {
-            Ok(Some(scenario)) => counts.push((scenario.id, scenario.claims.len())),
+            Ok(Some(scenario)) if under_load.iter().any(|other| other.id == scenario.id) => {
+                problems.push(format!("{}: another file has the id `{}` too", path.display(), scenario.id));
+            }
+            Ok(Some(scenario)) => under_load.push(scenario),
             Ok(None) => ordinary.push(path.clone()),
             Err(Failure::Input(message)) => problems.push(message),
             Err(other) => return Err(other),
         }
     }
-    for (id, scenario) in load_all(&ordinary, problems)? {
+    Ok((load_all(&ordinary, problems)?, under_load))
+}
+
+/// `netsplit scenario check`: validates scenario files, and prints how many claims (expected results) each has.
+pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
+    let (ordinary, under_load) = load_both(files)?;
+    let mut counts: Vec<(String, usize)> = under_load.into_iter().map(|it| (it.id, it.claims.len())).collect();
+    for (id, scenario) in ordinary {
         counts.push((id, scenario.per_store().iter().map(|store| store.claims.len()).sum()));
     }
     counts.sort();
@@ -57,7 +68,7 @@ pub(super) fn check(files: &[PathBuf]) -> Result<bool, Failure> {
 /// `netsplit scenario build`: compiles scenario files into `folder` for the web page, and updates its index. `gallery`
 /// is a file that lists the featured scenarios.
 pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) -> Result<bool, Failure> {
-    let scenarios = load_all(files, Vec::new())?;
+    let (scenarios, under_load) = load_both(files)?;
     if scenarios.contains_key("index") {
         return Err(Failure::Input(
             "error: a scenario cannot have the id `index`: that file lists them all".to_owned(),
@@ -72,7 +83,7 @@ pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) ->
         (groups, questions) = read_gallery(file, &entries)?;
     }
     folder::create(folder)?;
-    let mut written = 0;
+    let mut written = u32::from(add_load_scenarios(folder, under_load)?);
     for scenario in scenarios.values() {
         interrupt::check()?;
         written += u32::from(write_if_changed(&folder.join(format!("{}.json", scenario.id)), scenario)?);
@@ -89,6 +100,17 @@ pub(super) fn build(files: &[PathBuf], gallery: Option<&Path>, folder: &Path) ->
     writeln!(out, "{}: {count} scenarios and their index, {written} files written", folder.display())?;
     out.flush()?;
     Ok(true)
+}
+
+/// Adds load scenarios to the one file that holds them all, replacing those with the same id. Returns whether it has changed.
+fn add_load_scenarios(folder: &Path, new: Vec<LoadScenario>) -> Result<bool, Failure> {
+    if new.is_empty() {
+        return Ok(false);
+    }
+    let mut all: Vec<LoadScenario> = folder::read_list(folder, COMPILED_LIST)?.unwrap_or_default();
+    folder::upsert(&mut all, new, |scenario| &scenario.id);
+    all.sort_by(|one, other| one.id.cmp(&other.id));
+    write_if_changed(&folder.join(format!("{COMPILED_LIST}.json")), &all)
 }
 
 /// Loads a folder's existing index, and checks that the new scenarios can be added to it.

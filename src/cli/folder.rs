@@ -25,11 +25,16 @@ pub(super) fn create(folder: &Path) -> Result<(), Failure> {
 
 /// Reads a folder's index the way the page does. Returns `None` if there is none yet.
 pub(super) fn read_index<T: DeserializeOwned>(folder: &Path) -> Result<Option<T>, Failure> {
+    read_list(folder, "index")
+}
+
+/// Like [`read_index`], for a list with another name.
+pub(super) fn read_list<T: DeserializeOwned>(folder: &Path, name: &str) -> Result<Option<T>, Failure> {
     let cannot = |path: &Path, why: String| {
         let advice = "build into another folder, or fix this file first: it lists what the page has";
         Failure::Input(format!("error: cannot add to {}: {why}\n  = {advice}", path.display()))
     };
-    let (packed, json) = (folder.join("index.bin"), folder.join("index.json"));
+    let (packed, json) = (folder.join(format!("{name}.bin")), folder.join(format!("{name}.json")));
     if packed.exists() {
         let bytes = fs::read(&packed).map_err(|error| cannot(&packed, error.to_string()))?;
         return packed::unpack(&bytes).map(Some).map_err(|error| cannot(&packed, error.to_string()));

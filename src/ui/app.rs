@@ -35,6 +35,8 @@ pub(crate) fn App(query: Query) -> impl IntoView {
         Route::Gallery => OtherPage::Gallery.view(),
         Route::Databases => OtherPage::Databases.view(),
         Route::Recording => OtherPage::Recording(query).view(),
+        Route::Load => OtherPage::Load(query).view(),
+        Route::Sweep => OtherPage::Sweep(query).view(),
         Route::Main if query.is_scene => OtherPage::Embed(query).view(),
         Route::Main => view! { <PageLayout query /> }.into_any(),
     }

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load::LoadScenario;
 use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
 use netsplit_session::session::Session;
@@ -17,6 +18,7 @@ use netsplit_view::thumbnail::Thumbnail;
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;
 use crate::ui::header::Header;
+use crate::ui::load::source;
 use crate::ui::other_pages::list_place;
 use crate::ui::other_pages::search::{Search, SearchField, SearchResults};
 use crate::ui::other_pages::thumbnails::ThumbnailQueue;
@@ -30,11 +32,15 @@ const EVENTS_PER_CHECK: u64 = 500;
 /// The Scenarios page: fetches the scenario index and shows the gallery, or a loading or error message.
 #[component]
 pub(crate) fn GalleryPage() -> impl IntoView {
-    let index = RwSignal::new(None::<Result<Arc<ScenarioIndex>, FetchError>>);
+    let index = RwSignal::new(None::<Result<(Arc<ScenarioIndex>, Vec<LoadScenario>), FetchError>>);
     let search = Search::new();
     let thumbnails = ThumbnailQueue::new(search);
     document().set_title("Scenarios – Netsplit");
-    spawn_local(async move { index.set(Some(catalogue::fetch_index().await.map(Arc::new))) });
+    spawn_local(async move {
+        // A page that an author has built may have no load scenarios.
+        let under_load = source::fetch_all().await.unwrap_or_default();
+        index.set(Some(catalogue::fetch_index().await.map(|index| (Arc::new(index), under_load))));
+    });
     view! {
         <div class="gallery">
             <Header />
@@ -53,7 +59,7 @@ pub(crate) fn GalleryPage() -> impl IntoView {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),
                     Some(Err(error)) => view! { <GalleryFailed error /> }.into_any(),
                     // Hide rather than unmount during a search, so that the thumbnails needn't be redrawn.
-                    Some(Ok(index)) => view! { <div hidden=move || search.is_active()><Gallery index thumbnails /></div> }.into_any(),
+                    Some(Ok((index, under_load))) => view! { <div hidden=move || search.is_active()><Gallery index under_load thumbnails /></div> }.into_any(),
                 }}
             </main>
         </div>
@@ -73,7 +79,7 @@ fn GalleryFailed(error: FetchError) -> impl IntoView {
 
 /// Buttons that scroll to each group, the groups of featured runs, and the list of all.
 #[component]
-fn Gallery(index: Arc<ScenarioIndex>, thumbnails: ThumbnailQueue) -> impl IntoView {
+fn Gallery(index: Arc<ScenarioIndex>, under_load: Vec<LoadScenario>, thumbnails: ThumbnailQueue) -> impl IntoView {
     list_place::restore_and_keep();
     let groups = || index.gallery.iter().enumerate().map(|(at, group)| (format!("group-{at}"), group));
     let link = |id: String, title: String| {
@@ -84,11 +90,22 @@ fn Gallery(index: Arc<ScenarioIndex>, thumbnails: ThumbnailQueue) -> impl IntoVi
     view! {
         <nav class="scenario-groups" aria-label="Groups of scenarios">
             {groups().map(|(id, group)| link(id, group.title.clone())).collect_view()}
+            {(!under_load.is_empty()).then(|| link("under-load".to_owned(), "Under load".to_owned()))}
             {link("all".to_owned(), "All scenarios".to_owned())}
         </nav>
         {groups().map(|(id, group)| group_section(id, group, &index.scenarios, thumbnails)).collect_view()}
+        {(!under_load.is_empty()).then(|| load_section(&under_load))}
         {all_scenarios(&index.scenarios)}
     }
+}
+
+/// The load scenarios, each with its summary, and with a link to its sweep if it has one.
+fn load_section(all: &[LoadScenario]) -> impl IntoView + use<> {
+    let entry = |it: &LoadScenario| {
+        let sweep = it.sweep.map(|_| view! { " " <a href=source::address(&it.id, true)>"Sweep"<span class="unseen">": "{it.title.clone()}</span></a> });
+        view! { <li><h3><a href=source::address(&it.id, false)>{it.title.clone()}</a></h3> <p>{it.summary.clone()} {sweep}</p></li> }
+    };
+    view! { <section id="under-load"><h2>"Under load"</h2> <ul>{all.iter().map(entry).collect_view()}</ul></section> }
 }
 
 /// A link to every scenario, by subject.

@@ -17,6 +17,7 @@ use super::embed::ScenePage;
 use super::gallery::GalleryPage;
 use super::interview::InterviewPanel;
 use super::lessons::{CataloguePage, LessonPanel, SharedRun, TeachersPage};
+use super::load::{LoadPage, run_pool};
 use super::recording::RecordingPage;
 use super::runs::RunsPage;
 use super::url_parameters::{Query, Route};
@@ -30,6 +31,8 @@ pub(crate) enum OtherPage {
     Gallery,
     Databases,
     Recording(Query),
+    Load(Query),
+    Sweep(Query),
     Embed(Query),
     /// A lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
@@ -37,9 +40,13 @@ pub(crate) enum OtherPage {
     Interview(Arc<Vec<Interview>>, Option<usize>),
 }
 
-/// Context: renders the other pages. The splitter moves whatever only this function reaches, so nothing may call it by name.
+/// Context: the ways into the second module. The splitter moves whatever only these functions reach, so nothing may call them by
+/// name.
 #[derive(Clone, Copy)]
-pub(crate) struct Renderer(fn(OtherPage) -> AnyView);
+pub(crate) struct SecondModule {
+    render: fn(OtherPage) -> AnyView,
+    serve_runs: fn(),
+}
 
 /// The second module could not be loaded.
 pub(crate) struct LoadError;
@@ -59,20 +66,28 @@ pub(crate) fn are_needed(query: &Query) -> bool {
 /// Loads the second module. The macro makes this function asynchronous.
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(other_pages, fallible)]
-pub(crate) fn load() -> Result<Renderer, LoadError> {
-    Ok(Renderer(render))
+pub(crate) fn load() -> Result<SecondModule, LoadError> {
+    Ok(SecondModule { render, serve_runs: run_pool::serve })
 }
 
 /// Builds other than the release page have one module, so there is nothing to load.
 #[cfg(not(feature = "split"))]
-pub(crate) async fn load() -> Result<Renderer, LoadError> {
-    Ok(Renderer(render))
+pub(crate) async fn load() -> Result<SecondModule, LoadError> {
+    Ok(SecondModule { render, serve_runs: run_pool::serve })
+}
+
+/// What the program does in a web worker.
+pub(crate) async fn work() {
+    match load().await {
+        Ok(module) => (module.serve_runs)(),
+        Err(LoadError) => run_pool::decline(),
+    }
 }
 
 impl OtherPage {
     /// Renders the page. `mount` has loaded its code, because the address asks for it.
     pub(crate) fn view(self) -> AnyView {
-        expect_context::<Renderer>().0(self)
+        (expect_context::<SecondModule>().render)(self)
     }
 }
 
@@ -85,6 +100,8 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),
         OtherPage::Databases => view! { <RecordingDrop /> <DatabasesPage /> }.into_any(),
         OtherPage::Recording(query) => view! { <RecordingPage query /> }.into_any(),
+        OtherPage::Load(query) => view! { <LoadPage query is_sweep=false /> }.into_any(),
+        OtherPage::Sweep(query) => view! { <LoadPage query is_sweep=true /> }.into_any(),
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
         OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
         OtherPage::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),

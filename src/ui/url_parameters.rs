@@ -11,7 +11,7 @@ use super::embed::{SCENE_PARAMETERS, parse_flag};
 /// The URL's parameters. Unknown ones are ignored, and invalid values are reported where they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
-    /// A part of the page by name: `lessons`, `explore`, `databases`, `interview`, `runs`, `pack`, `teacher`.
+    /// A part of the page by name: `lessons`, `explore`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`.
     pub(crate) page: Option<String>,
     /// A lesson's id.
     pub(crate) lesson: Option<String>,
@@ -57,6 +57,10 @@ pub(crate) enum Route {
     Databases,
     /// A real database's recording beside its simulation.
     Recording,
+    /// A run under load.
+    Load,
+    /// A load scenario over many settings and seeds.
+    Sweep,
     /// Batches of runs.
     Runs,
     /// What a teacher needs to prepare a lesson.
@@ -153,7 +157,7 @@ impl Query {
         Some(match self.route() {
             Route::Runs | Route::NotFound => return None,
             Route::Catalogue | Route::TeacherPack | Route::Teacher => Section::Lessons,
-            Route::Gallery => Section::Scenarios,
+            Route::Gallery | Route::Load | Route::Sweep => Section::Scenarios,
             Route::Databases | Route::Recording => Section::Databases,
             Route::Main if self.lesson.is_some() => Section::Lessons,
             Route::Main if self.is_interview() => Section::Interview,
@@ -173,6 +177,10 @@ impl Query {
             Some("explore") => Route::Gallery,
             Some("databases") => Route::Databases,
             Some("recording") => Route::Recording,
+            Some("load") => Route::Load,
+            Some("sweep") => Route::Sweep,
+            // The command line prints such links without a page.
+            None if self.fragment.starts_with("#load") => Route::Load,
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
             _ if self.run => Route::Runs,

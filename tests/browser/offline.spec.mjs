@@ -41,6 +41,9 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
   await plays(page);
   await page.locator(".logo").click();
   await expect(page.locator("#cut-for-me")).toBeVisible();
+  await page.goto(`${file}?page=sweep&scenario=two-choices`);
+  await expect(page.getByRole("table")).toBeVisible({ timeout: 30_000 });
+  expect(page.workers()).toEqual([]);
   await page.goto(`${file}?page=teacher&lesson=mine`);
   const [wall] = await Promise.all([page.waitForEvent("popup"), page.locator("#open-wall").click()]);
   await expect(wall.locator("#question")).toBeVisible();

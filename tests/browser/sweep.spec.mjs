@@ -102,6 +102,25 @@ for (const id of JSON.parse(readFileSync(join(dist, "systems", "recorded.json"),
   });
 }
 
+for (const { id, until, sweep } of JSON.parse(readFileSync(join(dist, "scenarios", "under_load.json"), "utf8"))) {
+  test(`?page=load&scenario=${id} can be read from its start to its end`, RARE, async ({ page, look }) => {
+    await page.goto(`./?page=load&scenario=${id}&start=${until / 1000}`);
+    await expect(page.locator("main")).toHaveAttribute("aria-busy", "false", { timeout: 30_000 });
+    const time = page.getByRole("slider", { name: "Time in seconds" });
+    for (const share of [1, 0.65, 0.38, 0.13, 0]) {
+      await time.fill(String(Math.floor((until / 1e6) * share)));
+      await look(`at ${share}`);
+    }
+  });
+  if (!sweep) continue;
+  test(`?page=sweep&scenario=${id} can be read`, RARE, async ({ page, look }) => {
+    await page.goto(`./?page=sweep&scenario=${id}`);
+    await expect(page.getByRole("table")).toBeVisible({ timeout: 30_000 });
+    await page.getByRole("button", { name: "Stop and keep the results" }).click();
+    await look("stopped");
+  });
+}
+
 for (const question of interviews) {
   test(`?page=interview&question=${question.id} can be read in each part`, RARE, async ({ page, look }) => {
     if (!question.is_exercise) return finishQuestion(page, question, look);

@@ -30,7 +30,9 @@ pub(crate) fn add(dist: &Path, hashed: &[String]) -> Outcome {
     fs::write(dist.join("install.js"), source("install.js")?).map_err(failed)?;
     fs::copy(paths::root().join("assets/app").join(TOUCH_ICON), dist.join(TOUCH_ICON)).map_err(failed)?;
     let mut files: Vec<String> =
-        ["index.html", "install.js", "manifest.json", "coast.txt", "lessons/index.bin"].map(str::to_owned).into();
+        ["index.html", "install.js", "manifest.json", "coast.txt", "run-worker.js", "lessons/index.bin"]
+            .map(str::to_owned)
+            .into();
     files.extend_from_slice(hashed);
     for folder in FOLDERS {
         files.extend(compiled_files(dist, folder).map_err(failed)?);

@@ -25,7 +25,7 @@ pub use claim::{Claim, Verdict};
 pub use measure::{Measure, Window};
 pub use replay::Replay;
 pub use sample::{Counts, Gauges, NodeSample, SAMPLE_INTERVAL, Sample, ShardCounts, ShardSample};
-pub use scenario::{Action, Break, LOAD_FORMAT, LoadScenario, Target};
+pub use scenario::{Action, Break, COMPILED_LIST, LOAD_FORMAT, LoadScenario, Target};
 pub use settings::{Setting, Settings};
 pub use simulation::{Audit, Halt, Simulation};
 pub use validate::{Problem, ProblemSource};

@@ -14,6 +14,9 @@ use crate::{Claim, Setting, Settings};
 /// The version of compiled load scenarios.
 pub const LOAD_FORMAT: u32 = 1;
 
+/// The name of the file that holds a page's load scenarios, beside its other scenarios. No id has an underscore.
+pub const COMPILED_LIST: &str = "under_load";
+
 /// How many entries a Raft node applies between snapshots, unless the scenario says.
 const SNAPSHOT_AFTER: u32 = 1_000;
 

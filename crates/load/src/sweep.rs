@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use crate::settings::Kind;
-use crate::{LoadScenario, Measure, Setting, Simulation};
+use crate::{Audit, LoadScenario, Measure, Setting, Simulation};
 
 pub const POINTS_MAX: u64 = 100;
 pub const SEEDS_MAX: u32 = 10_000;
@@ -36,15 +36,16 @@ pub struct Position {
 }
 
 /// What a sweep keeps of a run.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Outcome {
     /// In the order of [`Outcome::MEASURES`].
     pub values: [Option<f64>; 5],
     /// Whether some node was saturated for the whole second half, or the run hit a limit. Its latencies then depend on
     /// the timeout or on the length of the run.
     pub is_unstable: bool,
-    /// What the audit found.
-    pub violation: Option<&'static str>,
+    /// Whether calls were made in the last five seconds, and none succeeded.
+    pub ends_without_goodput: bool,
+    pub audit: Option<Audit>,
     pub hash: u64,
 }
 
@@ -60,12 +61,20 @@ impl Outcome {
         }
         let is_saturated = busy.into_iter().any(|sum| f64::from(sum) / 10.0 > SATURATED_PERCENT * late.len() as f64);
         let values = Self::MEASURES.map(|measure| whole.measure(measure));
+        let ending = run.window(SimTime(run.now().0.saturating_sub(5_000_000)), run.now());
         Self {
             values,
             is_unstable: is_saturated || run.halted().is_some(),
-            violation: run.audit().and_then(|audit| audit.violation()),
+            ends_without_goodput: ending.count(|it| it.calls) > 0.0 && ending.count(|it| it.succeeded) == 0.0,
+            audit: run.audit(),
             hash: run.hash(),
         }
+    }
+
+    /// What the audit found.
+    #[must_use]
+    pub fn violation(&self) -> Option<&'static str> {
+        self.audit?.violation()
     }
 
     #[must_use]
@@ -186,12 +195,12 @@ impl Sweep {
             "sweep,run,runs,{columns}seed,{},unstable,violation,hash\n",
             Outcome::MEASURES.map(Measure::word).join(",")
         );
-        for (run, Outcome { values, is_unstable, violation, hash }) in outcomes {
+        for (run, outcome @ Outcome { values, is_unstable, hash, .. }) in outcomes {
             let settings: String =
                 self.settings(run).into_iter().map(|(it, value)| it.describe().kind.plain(value) + ",").collect();
             let values = values.map(|value| value.map_or(String::new(), |value| format!("{value:.3}"))).join(",");
             let (number, runs, seed) = (run + 1, self.runs(), self.position(run).seed);
-            let violation = violation.unwrap_or_default();
+            let violation = outcome.violation().unwrap_or_default();
             text +=
                 &format!("{id:016x},{number},{runs},{settings}{seed},{values},{is_unstable},{violation},{hash:016x}\n");
         }

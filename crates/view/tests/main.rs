@@ -17,6 +17,7 @@ mod headline;
 mod incidents;
 mod inspector;
 mod lessons;
+mod load;
 mod lost_writes;
 mod mechanisms;
 mod memory;

@@ -166,7 +166,7 @@ fn write_table(out: &mut impl Write, sweep: &Sweep, outcomes: &BTreeMap<u32, Out
             writeln!(out, "{:>14}{cells}{note}", sweep.vary.describe().kind.label(sweep.value(point)))?;
         }
     }
-    let violations: Vec<&str> = outcomes.values().filter_map(|run| run.violation).collect();
+    let violations: Vec<&str> = outcomes.values().filter_map(Outcome::violation).collect();
     if let Some(first) = violations.first() {
         writeln!(out, "\nthe audit failed in {} of the runs; in the first, {first}", violations.len())?;
     }

@@ -6,9 +6,10 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_interview::search_document;
 use netsplit_session::lesson::Topic;
-use netsplit_view::search::{Document, SearchIndex, documents};
+use netsplit_view::search::{Document, Kind, SearchIndex, documents};
 
 use super::list_place;
+use crate::ui::load::source;
 use crate::ui::{catalogue, interview, lessons};
 
 /// The state that a page's search field and its results share.
@@ -84,6 +85,12 @@ async fn fetch_index() -> Result<SearchIndex, String> {
     let systems: Vec<_> = systems.into_iter().map(|it| it.system).collect();
     let mut all = documents(&lessons, &systems, &scenarios);
     all.extend(interview::fetch().await?.iter().map(search_document));
+    let under_load = source::fetch_all().await.unwrap_or_default();
+    all.extend(
+        under_load
+            .iter()
+            .map(|it| Document::new(Kind::Scenario, source::address(&it.id, false), &it.title, &it.summary)),
+    );
     Ok(SearchIndex::new(all))
 }
 

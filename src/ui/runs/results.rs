@@ -159,15 +159,7 @@ fn ResultRow(done: FinishedRun) -> impl IntoView {
     }
 }
 
-/// A number with commas between its thousands.
+/// Counts stay far below the 53 bits that a float holds exactly.
 fn with_thousands_separators(number: u64) -> String {
-    let digits = number.to_string();
-    let mut text = String::with_capacity(digits.len() + digits.len() / 3);
-    for (place, digit) in digits.chars().enumerate() {
-        if place > 0 && (digits.len() - place).is_multiple_of(3) {
-            text.push(',');
-        }
-        text.push(digit);
-    }
-    text
+    netsplit_view::numbers::format_number(number as f64)
 }

@@ -9,10 +9,9 @@ use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
 use netsplit_view::timeline::{TimeScale, TimelineInput, connectivity_periods, slider_value_text};
-use wasm_bindgen::JsCast;
-use wasm_bindgen::closure::Closure;
-use web_sys::{MouseEvent, ResizeObserver};
+use web_sys::MouseEvent;
 
+use crate::ui::element_size::use_size;
 use crate::ui::playback::handle_shortcut;
 use crate::ui::run_state::{PlaybackStatus, RunState};
 use crate::ui::time_labels;
@@ -195,28 +194,4 @@ impl Slider {
             self.scale.with_value(|scale| scale.snapped_time_at((x + view.scroll_left) / whole, SNAP_DISTANCE / whole)),
         );
     }
-}
-
-/// The width and height of an element, kept current.
-fn use_size(element: NodeRef<Div>) -> [RwSignal<f64>; 2] {
-    let size = [RwSignal::new(0.0), RwSignal::new(0.0)];
-    Effect::new(move |_| {
-        let Some(element) = element.get() else { return };
-        let measured = element.clone();
-        let measure = move || {
-            for (length, new) in size.iter().zip([measured.client_width(), measured.client_height()].map(f64::from)) {
-                if length.try_get_untracked().is_some_and(|old| old != new) {
-                    length.try_set(new);
-                }
-            }
-        };
-        measure();
-        let on_resize = Closure::<dyn FnMut()>::new(measure);
-        if let Ok(observer) = ResizeObserver::new(on_resize.as_ref().unchecked_ref()) {
-            observer.observe(&element);
-            on_cleanup(move || observer.disconnect());
-        }
-        on_resize.forget();
-    });
-    size
 }

@@ -50,7 +50,11 @@ pub(super) fn update() -> Outcome {
     let _ = fs::remove_file(&stamp);
     let compile_kind = |Kind { folder, arguments, extension }: Kind| {
         let sources = extension.map(|extension| files_in(&format!("assets/{folder}"), extension)).transpose()?;
-        compile(&netsplit, arguments, &sources.unwrap_or_default(), &paths::site().join(folder))
+        let mut sources = sources.unwrap_or_default();
+        if folder == "scenarios" {
+            sources.extend(files_in("assets/load", "toml")?);
+        }
+        compile(&netsplit, arguments, &sources, &paths::site().join(folder))
     };
     thread::scope(|scope| {
         let running = KINDS.map(|kind| scope.spawn(move || compile_kind(kind)));

@@ -62,9 +62,10 @@ pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
         let file = entry.map_err(missing)?.path();
         let loaded =
             file.extension().is_some_and(|ext| ["html", "js", "css", "wasm", "svg"].iter().any(|known| ext == *known));
-        // The error page is sent only for wrong addresses, two scripts are for other pages, and the worker comes later.
-        let is_elsewhere =
-            ["404.html", "net-split.js", "netsplit-deck.js", "sw.js"].iter().any(|name| file.ends_with(name));
+        // The error page is sent only for wrong addresses, two scripts are for other pages, and the workers come later.
+        let is_elsewhere = ["404.html", "net-split.js", "netsplit-deck.js", "run-worker.js", "sw.js"]
+            .iter()
+            .any(|name| file.ends_with(name));
         let name = file.file_name().unwrap_or_default().to_string_lossy().into_owned();
         if !loaded || is_elsewhere || name.starts_with(split::LAZY_PREFIX) {
             continue;

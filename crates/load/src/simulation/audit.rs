@@ -2,6 +2,7 @@
 //! through the router to compare it with what the clients were told.
 
 use netsplit_sim::base::SimDuration;
+use serde::{Deserialize, Serialize};
 
 use super::Simulation;
 use super::operations::{Operation, Owner, ordered_read};
@@ -28,7 +29,7 @@ const CATCH_UP: [(Setting, u64); 12] = [
     (Setting::Workers, 1_000),
 ];
 
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Audit {
     pub lost_writes: u32,
     pub duplicate_writes: u32,

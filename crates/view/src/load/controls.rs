@@ -1,0 +1,222 @@
+//! The controls that each topic offers.
+
+use netsplit_load::settings::{BackoffJitter, Balancing, Placement, Writes};
+use netsplit_load::{Action, Setting, Target};
+use netsplit_sim::base::{NodeId, SimDuration};
+
+use super::units::whole;
+use super::{Moment, Topic};
+
+const MS: u64 = 1_000;
+const SECOND: u64 = 1_000_000;
+const PERCENT: u64 = 10_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Control {
+    Slider {
+        setting: Setting,
+        min: u64,
+        max: u64,
+        step: u64,
+    },
+    /// One button for each value.
+    Choice {
+        setting: Setting,
+        values: &'static [u64],
+    },
+    /// Switches between zero and `on`.
+    Switch {
+        setting: Setting,
+        on: u64,
+        label: &'static str,
+        help: &'static str,
+    },
+}
+
+const fn slider(setting: Setting, min: u64, max: u64, step: u64) -> Control {
+    Control::Slider { setting, min, max, step }
+}
+
+const fn switch(setting: Setting, on: u64, label: &'static str, help: &'static str) -> Control {
+    Control::Switch { setting, on, label, help }
+}
+
+const fn choice(setting: Setting, values: &'static [u64]) -> Control {
+    Control::Choice { setting, values }
+}
+
+const fn load(max: u64, step: u64) -> Control {
+    slider(Setting::Rate, 0, max, step)
+}
+
+const SHARDS: Control = slider(Setting::Shards, 1, 50, 1);
+const PLACEMENT: Control = choice(Setting::Placement, &[Placement::Modulo as u64, Placement::Ring as u64]);
+const IDEMPOTENT: Control = switch(Setting::Idempotent, 1, "Idempotency keys", "The store applies each write once.");
+
+/// The controls of the panel's first section, and the heading and the controls of its second.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Controls {
+    pub first: Vec<Control>,
+    pub heading: &'static str,
+    pub second: Vec<Control>,
+}
+
+impl Controls {
+    #[must_use]
+    pub fn of(topic: Topic) -> Self {
+        let (first, heading, second) = match topic {
+            Topic::Retries => (
+                vec![
+                    load(150, 5),
+                    slider(Setting::Timeout, 100 * MS, 5 * SECOND, 100 * MS),
+                    choice(Setting::Retries, &[0, 1, 2, 3]),
+                ],
+                "Try to break the loop",
+                vec![
+                    switch(
+                        Setting::Backoff,
+                        SECOND,
+                        "Backoff and jitter",
+                        "Wait longer, at random, before each retry.",
+                    ),
+                    switch(Setting::RetryBudget, 10 * PERCENT, "Retry budget", "Allow one retry per ten new calls."),
+                    switch(
+                        Setting::DropExpired,
+                        1,
+                        "Drop expired requests",
+                        "The leader skips requests past their deadline.",
+                    ),
+                ],
+            ),
+            Topic::Herd => (
+                vec![
+                    slider(Setting::QueueLimit, 10, 200, 10),
+                    slider(Setting::Backoff, 0, 3 * SECOND, 100 * MS),
+                    choice(Setting::Retries, &[0, 1, 3, 5]),
+                ],
+                "Spread the retries",
+                vec![choice(
+                    Setting::Jitter,
+                    &[BackoffJitter::None as u64, BackoffJitter::Equal as u64, BackoffJitter::Full as u64],
+                )],
+            ),
+            Topic::Capacity => (
+                vec![load(600, 10)],
+                "Try to raise the capacity",
+                vec![choice(Setting::Nodes, &[3, 5, 7, 9]), slider(Setting::Shards, 1, 10, 1)],
+            ),
+            Topic::Shards => (vec![SHARDS, load(500, 10), slider(Setting::Zipf, 0, 2_000, 100)], "", vec![PLACEMENT]),
+            Topic::Resharding => (vec![slider(Setting::Shards, 1, 20, 1), load(500, 10)], "", vec![PLACEMENT]),
+            Topic::Cells => (vec![SHARDS], "", Vec::new()),
+            Topic::TailLatency => (
+                vec![
+                    load(300, 10),
+                    slider(Setting::FanOut, 1, 100, 1),
+                    slider(Setting::Stragglers, 0, 5 * PERCENT, PERCENT / 10),
+                ],
+                "Try to shorten the tail",
+                vec![
+                    slider(Setting::HedgeAfter, 0, 200 * MS, 5 * MS),
+                    choice(
+                        Setting::Balancing,
+                        &[Balancing::Leader as u64, Balancing::Random as u64, Balancing::BestOfTwo as u64],
+                    ),
+                ],
+            ),
+            Topic::Election => (
+                vec![load(150, 5)],
+                "Protect the heartbeats",
+                vec![
+                    switch(
+                        Setting::SharedQueue,
+                        1,
+                        "One queue for everything",
+                        "Heartbeats and votes wait behind requests.",
+                    ),
+                    switch(Setting::QueueLimit, 10, "Load shedding", "Reject requests once ten are waiting."),
+                ],
+            ),
+            Topic::Repair => (
+                vec![load(400, 10), slider(Setting::RepairCost, 0, 10 * MS, MS / 2)],
+                "Protect the clients",
+                vec![switch(
+                    Setting::RepairLast,
+                    1,
+                    "Repair at low priority",
+                    "Repair runs only while no request waits.",
+                )],
+            ),
+            Topic::Cache => (
+                vec![load(4_000, 100), slider(Setting::CacheTtl, SECOND, 20 * SECOND, SECOND)],
+                "Prevent the stampede",
+                vec![switch(
+                    Setting::CacheCoalescing,
+                    1,
+                    "Coalesce misses",
+                    "Readers of a missing key share one query.",
+                )],
+            ),
+            Topic::WorkQueue => (
+                vec![load(300, 10), slider(Setting::Workers, 0, 30, 1)],
+                "Limit the damage",
+                vec![
+                    switch(Setting::BacklogLimit, 200, "Backpressure", "Reject new jobs once 200 are unfinished."),
+                    IDEMPOTENT,
+                ],
+            ),
+            Topic::Transactions => (
+                vec![load(400, 10), slider(Setting::Declined, 0, 50 * PERCENT, PERCENT)],
+                "",
+                vec![choice(Setting::Writes, &[Writes::TwoPhaseCommit as u64, Writes::Saga as u64])],
+            ),
+        };
+        Self { first, heading, second }
+    }
+}
+
+/// The button beside the headline.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MainAction {
+    pub label: String,
+    pub action: Action,
+}
+
+impl Moment {
+    /// The fault or repair that suits this moment. `shard` is the selected one.
+    #[must_use]
+    pub fn main_action(&self, shard: usize) -> MainAction {
+        let (state, target) = (&self.shards[shard], Target { shard: shard as u8, node: None });
+        let name = format!("{} {}", self.topic.group(), shard + 1);
+        let of_shard = if self.shards.len() > 1 { format!(" in {name}") } else { String::new() };
+        let burst = self.scenario.schedule.iter().find_map(|(_, action)| match *action {
+            Action::Burst(calls) => Some(calls),
+            _ => None,
+        });
+        let down = state.sample.nodes.iter().position(|node| node.role.is_none());
+        let (label, action) = match (self.topic, burst, down) {
+            _ if state.has_cut_links() => (format!("Heal {name}"), Action::Heal(target.shard)),
+            (_, _, Some(node)) => (format!("Restart n{}{of_shard}", node + 1), Action::Restart(target.shard)),
+            (Topic::Shards | Topic::Cells, ..) => (format!("Partition {name}"), Action::Partition(target)),
+            (Topic::Resharding, ..) => ("Add a shard".to_owned(), Action::AddShard),
+            (Topic::Cache, ..) => ("Flush the cache".to_owned(), Action::FlushCache),
+            (Topic::Transactions, ..) if self.sample().gauges.is_coordinator_down => {
+                ("Restart the coordinator".to_owned(), Action::RestartCoordinator)
+            }
+            (Topic::Transactions, ..) => ("Crash the coordinator".to_owned(), Action::CrashCoordinator),
+            (Topic::Repair, ..) => {
+                let node = NodeId(self.settings.nodes as u8);
+                (format!("Crash {node}{of_shard}"), Action::Crash(Target { node: Some(node), ..target }))
+            }
+            (_, Some(calls), _) => (format!("Send {} calls at once", whole(calls.into())), Action::Burst(calls)),
+            _ => {
+                let whom = match (self.shards.len(), state.sample.leader) {
+                    (1, Some(_)) => "the leader",
+                    (1, None) => "n1",
+                    _ => &name,
+                };
+                (format!("Stall {whom} for 2 s"), Action::Stall(target, SimDuration::from_secs(2)))
+            }
+        };
+        MainAction { label, action }
+    }
+}

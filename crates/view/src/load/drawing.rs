@@ -1,0 +1,197 @@
+//! A picture as a list of paths and texts, in pixels. The style sheet gives each class its look.
+
+use std::fmt::Write;
+
+use crate::mechanisms::Tone;
+
+pub(super) type Point = (f64, f64);
+
+/// A generous estimate of a character's width at 12 px.
+pub(super) const CHARACTER_WIDTH: f64 = 7.2;
+
+/// A text whose middle part is emphasized.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Phrase {
+    pub before: String,
+    pub strong: String,
+    pub after: String,
+    pub tone: Tone,
+}
+
+impl Phrase {
+    pub(super) fn new(before: &str, strong: &str, after: &str, tone: Tone) -> Self {
+        Self { before: before.to_owned(), strong: strong.to_owned(), after: after.to_owned(), tone }
+    }
+
+    #[must_use]
+    pub fn text(&self) -> String {
+        [self.before.as_str(), &self.strong, &self.after].concat()
+    }
+}
+
+impl From<String> for Phrase {
+    fn from(text: String) -> Self {
+        Self { before: text, strong: String::new(), after: String::new(), tone: Tone::Plain }
+    }
+}
+
+impl From<&str> for Phrase {
+    fn from(text: &str) -> Self {
+        text.to_owned().into()
+    }
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Area {
+    pub x: f64,
+    pub y: f64,
+    pub width: f64,
+    pub height: f64,
+}
+
+impl Area {
+    pub(super) fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+        Self { x, y, width, height }
+    }
+
+    #[must_use]
+    pub fn right(self) -> f64 {
+        self.x + self.width
+    }
+
+    #[must_use]
+    pub fn bottom(self) -> f64 {
+        self.y + self.height
+    }
+
+    /// Halfway between its top and its bottom.
+    pub(super) fn middle(self) -> f64 {
+        self.y + self.height / 2.0
+    }
+
+    pub(super) fn grown(self, by: f64) -> Self {
+        Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub enum Shape {
+    Path { class: &'static str, data: String },
+    Text { class: &'static str, x: f64, y: f64, phrase: Phrase },
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Drawing {
+    pub shapes: Vec<Shape>,
+    /// Where each shard can be selected, and what it is called.
+    pub shards: Vec<(Area, String)>,
+}
+
+impl Drawing {
+    pub(super) fn path(&mut self, class: &'static str, data: String) {
+        self.shapes.push(Shape::Path { class, data });
+    }
+
+    pub(super) fn text(&mut self, class: &'static str, (x, y): Point, phrase: impl Into<Phrase>) {
+        self.shapes.push(Shape::Text { class, x: x.round(), y: y.round(), phrase: phrase.into() });
+    }
+
+    /// A straight arrow.
+    pub(super) fn arrow(&mut self, from: Point, to: Point) {
+        self.path("wire", line(&[from, to]) + &arrowhead(from, to));
+    }
+
+    /// Every text, in the order of drawing.
+    pub fn texts(&self) -> impl Iterator<Item = String> {
+        self.shapes.iter().filter_map(|shape| match shape {
+            Shape::Text { phrase, .. } => Some(phrase.text()),
+            Shape::Path { .. } => None,
+        })
+    }
+}
+
+/// A coordinate to a tenth of a pixel. Hundreds are written for each frame, and integers format much faster than floats.
+pub(super) struct Px(pub(super) f64);
+
+impl std::fmt::Display for Px {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let tenths = (self.0 * 10.0).round() as i32;
+        write!(f, "{}{}.{}", if tenths < 0 { "-" } else { "" }, tenths.abs() / 10, tenths.abs() % 10)
+    }
+}
+
+pub(super) fn line(points: &[Point]) -> String {
+    let mut data = String::new();
+    for (at, &(x, y)) in points.iter().enumerate() {
+        let _ = write!(data, "{}{} {}", if at == 0 { 'M' } else { 'L' }, Px(x), Px(y));
+    }
+    data
+}
+
+/// A line whose corners are rounded.
+pub(super) fn bent_line(points: &[Point]) -> String {
+    const RADIUS: f64 = 18.0;
+    let mut data = line(&points[..1]);
+    for corner in points.windows(3) {
+        let [enter, leave] =
+            [corner[0], corner[2]].map(|end| toward(corner[1], end, RADIUS.min(distance(corner[1], end) / 2.0)));
+        let [x1, y1, x, y, x2, y2] = [enter.0, enter.1, corner[1].0, corner[1].1, leave.0, leave.1].map(Px);
+        let _ = write!(data, "L{x1} {y1}Q{x} {y} {x2} {y2}");
+    }
+    data + &line(&points[points.len() - 1..]).replace('M', "L")
+}
+
+/// An S-shaped line that starts and ends level.
+pub(super) fn curve(from: Point, to: Point) -> String {
+    let [x1, y1, x, x2, y2] = [from.0, from.1, from.0.midpoint(to.0), to.0, to.1].map(Px);
+    format!("M{x1} {y1}C{x} {y1} {x} {y2} {x2} {y2}")
+}
+
+pub(super) fn rectangle(area: Area, radius: f64) -> String {
+    let radius = radius.min(area.width / 2.0).min(area.height / 2.0);
+    let [x, y, r, w, h] =
+        [area.x + radius, area.y, radius, area.width - 2.0 * radius, area.height - 2.0 * radius].map(Px);
+    format!(
+        "M{x} {y}h{w}a{r} {r} 0 0 1 {r} {r}v{h}a{r} {r} 0 0 1 -{r} {r}h-{w}a{r} {r} 0 0 1 -{r} -{r}v-{h}a{r} {r} 0 0 1 {r} -{r}z"
+    )
+}
+
+pub(super) fn circle((x, y): Point, radius: f64) -> String {
+    let radius = (radius * 10.0).round() / 10.0;
+    let [x, y, r, d] = [x - radius, y, radius, 2.0 * radius].map(Px);
+    format!("M{x} {y}a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0 -{d} 0z")
+}
+
+pub(super) fn cross((x, y): Point, reach: f64) -> String {
+    line(&[(x - reach, y - reach), (x + reach, y + reach)]) + &line(&[(x + reach, y - reach), (x - reach, y + reach)])
+}
+
+/// The head of an arrow that ends at `tip`.
+pub(super) fn arrowhead(from: Point, tip: Point) -> String {
+    let base = toward(tip, from, 6.0);
+    let (dx, dy) = ((tip.1 - base.1) * 0.85, (base.0 - tip.0) * 0.85);
+    line(&[(base.0 + dx, base.1 + dy), tip, (base.0 - dx, base.1 - dy)])
+}
+
+pub(super) fn distance(from: Point, to: Point) -> f64 {
+    libm::hypot(to.0 - from.0, to.1 - from.1)
+}
+
+/// The point that is `length` away from `from`, in the direction of `to`.
+pub(super) fn toward(from: Point, to: Point, length: f64) -> Point {
+    let share = length / distance(from, to).max(0.001);
+    (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
+}
+
+/// Moves labels up or down until they are `gap` apart, between the heights `highest` and `lowest`.
+pub(super) fn spread(wanted: &[f64], gap: f64, highest: f64, lowest: f64) -> Vec<f64> {
+    let mut order: Vec<usize> = (0..wanted.len()).collect();
+    netsplit_sim::base::sort_by(&mut order, |one, other| wanted[*other].total_cmp(&wanted[*one]));
+    let (mut placed, mut limit) = (wanted.to_vec(), lowest);
+    for (rank, at) in order.into_iter().enumerate() {
+        let room_above = (wanted.len() - 1 - rank) as f64 * gap;
+        placed[at] = wanted[at].max(highest + room_above).min(limit);
+        limit = placed[at] - gap;
+    }
+    placed
+}

@@ -1,0 +1,180 @@
+//! One moment of a run under load, and the figures that several parts of the page share.
+
+use std::sync::Arc;
+
+use netsplit_load::settings::Balancing;
+use netsplit_load::{Action, Halt, LoadScenario, Measure, SAMPLE_INTERVAL, Sample, Settings, Window};
+use netsplit_protocols::raft::node::FollowerReads;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::SimTime;
+
+use super::Topic;
+use super::shard::{Health, ShardState};
+
+pub(super) const SAMPLES_PER_SECOND: usize = (1_000_000 / SAMPLE_INTERVAL.0) as usize;
+
+pub(super) fn time_of(samples: usize) -> SimTime {
+    SimTime(samples as u64 * SAMPLE_INTERVAL.0)
+}
+
+pub(super) fn seconds(micros: u64) -> f64 {
+    micros as f64 / 1e6
+}
+
+/// The last seconds of some samples.
+pub(super) fn last(samples: &[Arc<Sample>], seconds: usize) -> Window<'_> {
+    Window(&samples[samples.len().saturating_sub(seconds * SAMPLES_PER_SECOND)..])
+}
+
+/// The settings that are in force at a time.
+pub(super) fn settings_at(scenario: &LoadScenario, time: SimTime) -> Settings {
+    let mut settings = scenario.settings;
+    for (_, action) in scenario.actions_until(time) {
+        if let Action::Set(setting, value) = *action {
+            settings.set(setting, value);
+        }
+    }
+    settings
+}
+
+/// How many requests one node can serve per second.
+pub(super) fn node_capacity(settings: &Settings) -> f64 {
+    let straggling = f64::from(settings.stragglers) / 1e6 * seconds(settings.straggler_delay.0);
+    f64::from(settings.threads) / (seconds(settings.service_time.0) + straggling)
+}
+
+/// How many requests one shard can serve per second, unless that depends on the mix of requests or on other work.
+pub(super) fn shard_capacity(scenario: &LoadScenario, settings: &Settings) -> Option<f64> {
+    let followers_read = matches!(&scenario.system, System::Raft(it) if it.follower_reads == FollowerReads::Local);
+    let nodes = match settings.reads {
+        _ if !scenario.has_leaders() => return None,
+        _ if settings.balancing == Balancing::Leader && settings.hedge_after.is_zero() => 1,
+        0 => 1,
+        1_000_000 if followers_read && settings.balancing != Balancing::Leader => settings.nodes,
+        _ => return None,
+    };
+    Some(node_capacity(settings) * f64::from(nodes))
+}
+
+/// The shares of the clients that are in trouble.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+pub(super) struct Affected {
+    pub(super) failing: f64,
+    pub(super) slow: f64,
+}
+
+impl Affected {
+    /// Failing, slow and unaffected clients, in whole percent that add up to 100.
+    pub(super) fn percentages(self) -> [usize; 3] {
+        let [failing, all] = [self.failing, self.failing + self.slow].map(|it| (it.min(1.0) * 100.0).round() as usize);
+        [failing, all - failing, 100 - all]
+    }
+}
+
+#[derive(Clone, Debug)]
+pub struct Moment {
+    pub topic: Topic,
+    pub scenario: Arc<LoadScenario>,
+    pub settings: Settings,
+    pub time: SimTime,
+    /// The run so far; never empty.
+    pub(super) samples: Vec<Arc<Sample>>,
+    pub(super) shards: Vec<ShardState>,
+    /// The share of the calls that each shard gets, going by the keys' popularity.
+    pub(super) shares: Arc<[f64]>,
+    pub(super) halted: Option<Halt>,
+}
+
+impl Moment {
+    pub(super) fn sample(&self) -> &Sample {
+        self.samples.last().expect("a moment has a sample")
+    }
+
+    pub(super) fn last(&self, seconds: usize) -> Window<'_> {
+        last(&self.samples, seconds)
+    }
+
+    pub(super) fn so_far(&self) -> Window<'_> {
+        Window(&self.samples)
+    }
+
+    /// A figure over the last second, or zero if there was nothing to measure.
+    pub(super) fn now(&self, measure: Measure) -> f64 {
+        self.last(1).measure(measure).unwrap_or(0.0)
+    }
+
+    /// The latest action of some kind that has taken effect, and its time.
+    pub(super) fn latest(&self, is_wanted: impl Fn(Action) -> bool) -> Option<(SimTime, Action)> {
+        self.scenario.schedule.iter().rev().copied().find(|(time, action)| *time < self.time && is_wanted(*action))
+    }
+
+    /// A shard's share of the calls. While keys move, it is measured.
+    pub(super) fn share(&self, shard: usize) -> f64 {
+        match self.sample().gauges.keys_to_move {
+            0 => self.shares[shard],
+            _ => self.shards[shard].requests / self.shards.iter().map(|it| it.requests).sum::<f64>().max(1.0),
+        }
+    }
+
+    /// If each call is one request, a client fares as its key's shard does, which gives steady figures. Otherwise the calls of
+    /// the last second are counted.
+    pub(super) fn affected(&self) -> Affected {
+        let it = &self.settings;
+        let is_direct = it.fan_out == 1 && it.retries == 0 && it.hedge_after.is_zero();
+        if self.topic.is_about_shards() && is_direct {
+            let in_trouble = self.shards.iter().enumerate().filter(|(_, shard)| shard.health != Health::Healthy);
+            return in_trouble.fold(Affected::default(), |sum, (at, shard)| Affected {
+                failing: sum.failing + self.share(at) * shard.failed,
+                slow: sum.slow + self.share(at) * (1.0 - shard.failed) * f64::from(u8::from(shard.is_backed_up)),
+            });
+        }
+        let window = self.last(1);
+        let finished = window.count(|it| it.succeeded + it.rejected + it.timed_out).max(1.0);
+        let slow_after = super::shard::LONG_QUEUE * seconds(it.service_time.0);
+        let late = window.latencies().filter(|micros| seconds((*micros).into()) >= slow_after).count() as f64;
+        Affected {
+            failing: window.count(|it| it.rejected + it.timed_out) / finished,
+            slow: (late - window.count(|it| it.timed_out)).max(0.0) / finished,
+        }
+    }
+
+    /// How fast the first shard's queue has grown over the last seconds, in requests per second.
+    pub(super) fn queue_growth(&self) -> f64 {
+        let window = self.last(3);
+        let queued = |sample: &Sample| f64::from(sample.shards[0].nodes.iter().map(|node| node.queued).sum::<u32>());
+        (queued(self.sample()) - queued(&window.0[0])) / window.seconds()
+    }
+
+    /// The requests per second that the clients send once every attempt fails.
+    pub(super) fn storm_rate(&self) -> f64 {
+        let Settings { rate, retries, retry_budget, .. } = self.settings;
+        let allowed = if retry_budget == 0 { f64::INFINITY } else { f64::from(retry_budget) / 1e6 };
+        f64::from(rate) * (1.0 + allowed.min(retries.into()))
+    }
+
+    /// Whether the nodes work, but only on requests that their clients have given up.
+    #[must_use]
+    pub fn is_all_late(&self) -> bool {
+        self.now(Measure::Goodput) == 0.0
+            && self.last(1).count(|it| it.late_replies) > 0.0
+            && self.shards.iter().all(|shard| !shard.front().is_stalled)
+    }
+
+    /// Whether retries alone keep an overload going.
+    pub(super) fn is_metastable(&self) -> bool {
+        let Some(capacity) = self.capacity() else { return false };
+        self.is_all_late()
+            && !self.settings.drop_expired
+            && self.settings.queue_limit == 0
+            && f64::from(self.settings.rate) < capacity
+            && self.storm_rate() > capacity
+    }
+
+    /// The shard that the user has selected, or else the one that the scenario is about.
+    #[must_use]
+    pub fn selected_shard(&self, selected: Option<usize>) -> usize {
+        let targeted = || self.scenario.schedule.iter().find_map(|(_, action)| Some(action.target()?.shard.into()));
+        let partitioned = || self.shards.iter().position(ShardState::has_cut_links);
+        selected.or_else(partitioned).or_else(targeted).unwrap_or(0).min(self.shards.len() - 1)
+    }
+}

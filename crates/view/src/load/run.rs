@@ -1,0 +1,186 @@
+//! A run under load as the page holds it: the user's changes, and what the timeline needs of its past.
+
+use std::sync::Arc;
+
+use netsplit_load::{Action, LoadScenario, Problem, ProblemSource, Replay, Setting, Settings, keys};
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::moment::{SAMPLES_PER_SECOND, last, settings_at, time_of};
+use super::shard::{Health, ShardState};
+use super::timeline::Chart;
+use super::{Moment, Topic};
+
+/// A change extends the run, so that its effects have this long to show.
+const TIME_AFTER_A_CHANGE: SimDuration = SimDuration::from_secs(60);
+
+#[derive(Debug)]
+pub struct LoadRun {
+    pub(super) topic: Topic,
+    replay: Replay,
+    /// The scenario before each change.
+    earlier: Vec<LoadScenario>,
+    /// For each sample, the health of each shard.
+    pub(super) health: Vec<Box<[Health]>>,
+    /// For each whole second, the values of the chart's lines.
+    pub(super) values: Vec<Vec<Option<f64>>>,
+    /// The shards' shares of the calls, and the settings that they were computed for.
+    shares: Option<(Settings, Arc<[f64]>)>,
+}
+
+impl LoadRun {
+    /// # Errors
+    /// When the scenario can't run.
+    pub fn new(scenario: LoadScenario, topic: Topic) -> Result<Self, Problem> {
+        let replay = Replay::new(scenario)?;
+        Ok(Self { topic, replay, earlier: Vec::new(), health: Vec::new(), values: Vec::new(), shares: None })
+    }
+
+    #[must_use]
+    pub fn scenario(&self) -> &Arc<LoadScenario> {
+        self.replay.run().scenario()
+    }
+
+    #[must_use]
+    pub fn settings_at(&self, time: SimTime) -> Settings {
+        settings_at(self.scenario(), time)
+    }
+
+    /// How far the run has been simulated.
+    #[must_use]
+    pub fn reached(&self) -> SimTime {
+        time_of(self.health.len())
+    }
+
+    /// Where the run ends, or has stopped at a limit.
+    #[must_use]
+    pub fn end(&self) -> SimTime {
+        if self.replay.run().halted().is_some() { self.reached() } else { self.scenario().until }
+    }
+
+    /// Simulates one more sample, unless the run has reached `time` or its end. Returns whether it did.
+    pub fn step_towards(&mut self, time: SimTime) -> bool {
+        if self.reached() >= time || !self.replay.tick() {
+            return false;
+        }
+        let samples = self.replay.samples();
+        if samples.len() > self.health.len() {
+            let settings = settings_at(self.scenario(), self.reached());
+            let shards = 0..samples[samples.len() - 1].shards.len();
+            let health = shards.map(|shard| ShardState::of(last(samples, 1), shard, &settings).health).collect();
+            self.health.push(health);
+            if samples.len().is_multiple_of(SAMPLES_PER_SECOND) {
+                self.values.push(Chart::of(self.topic, &settings).map_or(Vec::new(), |chart| chart.values(samples)));
+            }
+        }
+        true
+    }
+
+    /// The last sample up to a time, or the first if that is later. `None` while the run hasn't got there.
+    pub fn moment(&mut self, time: SimTime) -> Option<Moment> {
+        let count = (time.min(self.end()).0 / time_of(1).0).max(1) as usize;
+        let samples = self.replay.samples().get(..count)?.to_vec();
+        let (time, scenario) = (time_of(count), self.scenario().clone());
+        let (settings, shards) = (settings_at(&scenario, time), samples[count - 1].shards.len());
+        let cached = self.shares.take().filter(|(known, shares)| *known == settings && shares.len() == shards);
+        let shares = cached.map_or_else(|| keys::shard_shares(&settings, shards as u32).into(), |(_, shares)| shares);
+        self.shares = Some((settings, Arc::clone(&shares)));
+        Some(Moment {
+            topic: self.topic,
+            shards: (0..shards).map(|shard| ShardState::of(last(&samples, 1), shard, &settings)).collect(),
+            halted: self.replay.run().halted().filter(|_| time == self.end()),
+            scenario,
+            settings,
+            time,
+            samples,
+            shares,
+        })
+    }
+
+    /// Changes a setting from `time` on, or for the whole run if it can't change during one.
+    ///
+    /// # Errors
+    /// When the run would be beyond a limit. Nothing has changed then.
+    pub fn set(&mut self, time: SimTime, setting: Setting, value: u64) -> Result<(), Problem> {
+        setting.check(value).map_err(|message| Problem { cause: ProblemSource::Setting(setting), message })?;
+        if !setting.is_fixed() {
+            return self.act(time, Action::Set(setting, value));
+        }
+        let mut values = vec![(setting, value)];
+        if (self.topic, setting) == (Topic::Cells, Setting::Shards) {
+            // Fewer cells are larger ones: the fleet keeps at least its size.
+            let Settings { shards, threads, .. } = self.earlier.first().unwrap_or(self.scenario()).settings;
+            values.push((Setting::Threads, u64::from(shards * threads).div_ceil(value).min(1_000)));
+        }
+        self.edit(self.scenario().with(&values))
+    }
+
+    /// Adds an action. A setting's later changes are dropped, since they would undo this one.
+    ///
+    /// # Errors
+    /// When the run would be beyond a limit. Nothing has changed then.
+    pub fn act(&mut self, time: SimTime, action: Action) -> Result<(), Problem> {
+        let mut scenario = LoadScenario::clone(self.scenario());
+        if let Action::Set(setting, _) = action {
+            scenario
+                .schedule
+                .retain(|(at, it)| *at < time || !matches!(it, Action::Set(other, _) if *other == setting));
+        }
+        scenario.add(time, action);
+        let until = scenario.until.max((time + TIME_AFTER_A_CHANGE).min(LoadScenario::UNTIL_MAX));
+        let longer = LoadScenario { until, ..scenario.clone() };
+        self.edit(if longer.validate_run().is_ok() { longer } else { scenario })
+    }
+
+    /// The settings that the user has changed during the run, with their values at a time.
+    fn changes_at(&self, time: SimTime) -> Vec<(Setting, u64)> {
+        let Some(original) = self.earlier.first() else { return Vec::new() };
+        let settings = settings_at(self.scenario(), time);
+        let own = self.scenario().actions_until(time).iter().filter(|it| !original.schedule.contains(it));
+        own.filter_map(|(_, action)| match *action {
+            Action::Set(setting, _) => Some((setting, settings.get(setting))),
+            _ => None,
+        })
+        .collect()
+    }
+
+    #[must_use]
+    pub fn has_changes_at(&self, time: SimTime) -> bool {
+        !self.changes_at(time).is_empty()
+    }
+
+    /// Makes the user's changes up to `time` hold from the start.
+    ///
+    /// # Errors
+    /// When the run would be beyond a limit. Nothing has changed then.
+    pub fn apply_from_the_start(&mut self, time: SimTime) -> Result<(), Problem> {
+        self.edit(self.scenario().with(&self.changes_at(time)))
+    }
+
+    #[must_use]
+    pub fn can_undo(&self) -> bool {
+        !self.earlier.is_empty()
+    }
+
+    pub fn undo(&mut self) {
+        if let Some(scenario) = self.earlier.pop() {
+            self.switch_to(scenario).expect("it has run before");
+        }
+    }
+
+    fn edit(&mut self, scenario: LoadScenario) -> Result<(), Problem> {
+        let before = LoadScenario::clone(self.scenario());
+        if scenario != before {
+            self.switch_to(scenario)?;
+            self.earlier.push(before);
+        }
+        Ok(())
+    }
+
+    fn switch_to(&mut self, scenario: LoadScenario) -> Result<(), Problem> {
+        self.replay.change(scenario)?;
+        let kept = self.replay.samples().len();
+        self.health.truncate(kept);
+        self.values.truncate(kept / SAMPLES_PER_SECOND);
+        Ok(())
+    }
+}

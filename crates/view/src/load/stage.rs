@@ -1,0 +1,127 @@
+//! The stage of a run under load. One leader gets a close-up of its queue, a few shards or replicas get a row each, and many
+//! shards get tiles.
+
+mod clients;
+mod close_up;
+mod cluster;
+mod queue;
+mod rows;
+mod tiles;
+
+use netsplit_load::Action;
+use netsplit_load::settings::Balancing;
+
+use super::drawing::{Area, Drawing, rectangle};
+use super::moment::seconds;
+use super::shard::{Cause, Health};
+use super::units::{capitalized, whole};
+use super::{Moment, Topic};
+use crate::mechanisms::Tone;
+
+/// Below this width, requests flow downwards.
+const NARROW: f64 = 700.0;
+const ROWS_MAX: usize = 5;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Layout {
+    CloseUp,
+    Replicas,
+    Shards,
+    Tiles,
+}
+
+/// The selected shard, as the panel shows it beside tiles.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ShardDetail {
+    pub name: String,
+    pub state: String,
+    pub tone: Tone,
+    pub drawing: Drawing,
+    pub text: String,
+}
+
+impl ShardDetail {
+    pub const HEIGHT: f64 = 160.0;
+}
+
+impl Moment {
+    fn layout(&self) -> Layout {
+        let has_one_queue = self.scenario.has_leaders() && self.settings.balancing == Balancing::Leader;
+        match (self.shards.len(), self.topic) {
+            (1, Topic::Retries | Topic::Herd | Topic::Capacity) if has_one_queue => Layout::CloseUp,
+            (
+                1,
+                Topic::TailLatency | Topic::Repair | Topic::Election | Topic::Retries | Topic::Herd | Topic::Capacity,
+            ) => Layout::Replicas,
+            (..=ROWS_MAX, _) => Layout::Shards,
+            _ => Layout::Tiles,
+        }
+    }
+
+    /// The least height that the stage needs at a width.
+    #[must_use]
+    pub fn stage_height(&self, width: f64) -> f64 {
+        let is_narrow = width < NARROW;
+        let beside_clients = |height: f64| if is_narrow { clients::NARROW_HEIGHT + height } else { height.max(352.0) };
+        match self.layout() {
+            Layout::CloseUp => close_up::height(is_narrow),
+            Layout::Replicas => beside_clients(rows::height(self.settings.nodes as usize, is_narrow)),
+            Layout::Shards => beside_clients(rows::height(self.shards.len(), is_narrow)),
+            Layout::Tiles => beside_clients(tiles::height(self.shards.len(), width, is_narrow)),
+        }
+    }
+
+    #[must_use]
+    pub fn stage(&self, width: f64, height: f64, selected: usize) -> Drawing {
+        let (mut drawing, layout) = (Drawing::default(), self.layout());
+        let (whole, is_narrow) = (Area::new(0.0, 0.0, width, height.max(self.stage_height(width))), width < NARROW);
+        if layout == Layout::CloseUp {
+            close_up::draw(&mut drawing, self, whole, is_narrow);
+            return drawing;
+        }
+        let (exit, rest) = clients::draw_with_router(&mut drawing, self, whole, is_narrow);
+        match layout {
+            Layout::Tiles => tiles::draw(&mut drawing, self, exit, rest, selected, is_narrow),
+            Layout::Replicas => rows::draw_replicas(&mut drawing, self, exit, rest, is_narrow),
+            _ => rows::draw_shards(&mut drawing, self, exit, rest, selected, is_narrow),
+        }
+        drawing
+    }
+
+    fn shard_name(&self, shard: usize) -> String {
+        format!("{} {}", capitalized(self.topic.group()), shard + 1)
+    }
+
+    /// `None` unless the stage shows tiles, which are too small to tell what a shard is doing.
+    #[must_use]
+    pub fn shard_detail(&self, shard: usize, width: f64) -> Option<ShardDetail> {
+        let it = self.shards.get(shard).filter(|_| self.layout() == Layout::Tiles)?;
+        let (mut drawing, sheet) = (Drawing::default(), Area::new(0.5, 0.5, width - 1.0, ShardDetail::HEIGHT - 1.0));
+        drawing.path("sheet", rectangle(sheet, 14.0));
+        let followers = Area::new(width - 146.0, 32.0, 130.0, 120.0);
+        cluster::draw(&mut drawing, it, ((66.0, 80.0), 32.0), followers, 29.0, sheet);
+        let since = self.latest(|action| {
+            matches!(action, Action::Partition(target) | Action::Isolate(target) if usize::from(target.shard) == shard)
+        });
+        let (state, tone) = match (it.health, since) {
+            (_, Some((time, _))) if it.cause() == Cause::Partition => {
+                (format!("Partitioned for {} s", whole(seconds(self.time.since(time).0).floor())), Tone::Bad)
+            }
+            (Health::Failing, _) => ("Failing".to_owned(), Tone::Bad),
+            (Health::Slow, _) => ("Slow".to_owned(), Tone::Wait),
+            (Health::Healthy, _) => ("Healthy".to_owned(), Tone::Ok),
+        };
+        let text = match it.is_torn() && it.rejects_all {
+            true => format!(
+                "The router can reach only {}, which has no quorum, so this {} rejects every request.",
+                it.sample.contact,
+                self.topic.group()
+            ),
+            false => format!(
+                "{}. Each node shows how many log entries it has applied.",
+                it.status(self.is_hot(shard)).text()
+            ),
+        };
+        Some(ShardDetail { name: self.shard_name(shard), state, tone, drawing, text })
+    }
+}

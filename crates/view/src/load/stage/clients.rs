@@ -1,0 +1,123 @@
+//! The clients' card, and whatever their calls pass on the way to the shards.
+
+use netsplit_load::Measure;
+use netsplit_load::settings::{Balancing, Placement};
+
+use crate::load::Moment;
+use crate::load::drawing::{Area, Drawing, Phrase, Point, circle, line, rectangle};
+use crate::load::units::{counted, whole};
+use crate::mechanisms::Tone;
+
+/// The height that the clients and the router take above the shards of a narrow stage.
+pub(super) const NARROW_HEIGHT: f64 = 196.0;
+
+/// Draws the card and its title.
+pub(super) fn card(drawing: &mut Drawing, card: Area, subtitle: String) {
+    drawing.path("lifted", rectangle(card, 14.0));
+    drawing.text("title", (card.x + 14.0, card.y + 26.0), "Clients");
+    drawing.text("mute", (card.x + 14.0, card.y + 45.0), subtitle);
+}
+
+/// The mark of one client. Each kind has a shape of its own.
+fn mark(kind: usize, (x, y): Point, size: f64) -> String {
+    match kind {
+        0 => rectangle(Area::new(x - size, y - size, 2.0 * size, 2.0 * size), 1.0),
+        1 => line(&[(x, y - size - 1.0), (x + size + 1.0, y), (x, y + size + 1.0), (x - size - 1.0, y)]) + "z",
+        _ => circle((x, y), size),
+    }
+}
+
+/// Draws a mark for each of `kinds` in rows, and a legend entry for each kind that has a label.
+pub(super) fn marks(
+    drawing: &mut Drawing,
+    grid: Area,
+    columns: usize,
+    kinds: &[usize],
+    legend: Point,
+    labels: [Option<Phrase>; 3],
+) {
+    let pitch = (grid.width / columns as f64, grid.height / kinds.len().div_ceil(columns) as f64);
+    let mut paths: [String; 3] = Default::default();
+    for (at, &kind) in kinds.iter().enumerate() {
+        let centre =
+            (grid.x + pitch.0 * ((at % columns) as f64 + 0.5), grid.y + pitch.1 * ((at / columns) as f64 + 0.5));
+        paths[kind] += &mark(kind, centre, (pitch.0.min(pitch.1) * 0.35).min(4.5));
+    }
+    let step = if legend.0 < grid.x - 20.0 { 17.0 } else { 21.0 };
+    for (row, (kind, label)) in labels.into_iter().enumerate().filter_map(|(kind, it)| Some((kind, it?))).enumerate() {
+        let y = legend.1 + step * row as f64;
+        paths[kind] += &mark(kind, (legend.0 + 4.5, y - 4.0), 4.3);
+        drawing.text("mute", (legend.0 + 16.0, y), label);
+    }
+    for (class, data) in ["mark-failing", "mark-slow", "mark-calm"].into_iter().zip(paths) {
+        drawing.path(class, data);
+    }
+}
+
+/// The name of what stands between the clients and the shards, a line about it, and whether it is down.
+fn router(moment: &Moment) -> (&'static str, String, bool) {
+    let (it, gauges) = (&moment.settings, moment.sample().gauges);
+    if it.writes.are_transfers() {
+        return (
+            "Coordinator",
+            if gauges.is_coordinator_down { "down" } else { "and router" }.to_owned(),
+            gauges.is_coordinator_down,
+        );
+    }
+    if it.work_queue {
+        return ("Work queue", counted(gauges.backlog.into(), "job"), false);
+    }
+    if !it.cache_ttl.is_zero() {
+        return ("Cache", format!("{}% hits", whole(moment.now(Measure::CacheHits))), false);
+    }
+    let rule = match it.balancing {
+        _ if it.placement == Placement::RoundRobin => "by tenant",
+        _ if moment.shards.len() > 1 || moment.topic.is_about_shards() => "by key",
+        Balancing::Leader if moment.scenario.has_leaders() => "to leader",
+        Balancing::BestOfTwo => "best of 2",
+        _ => "at random",
+    };
+    ("Router", rule.to_owned(), false)
+}
+
+/// Draws 100 clients and the router. Returns where requests leave the router, and the room that is left for the shards.
+pub(super) fn draw_with_router(
+    drawing: &mut Drawing,
+    moment: &Moment,
+    whole_stage: Area,
+    is_narrow: bool,
+) -> (Point, Area) {
+    let (width, middle) = (whole_stage.width, whole_stage.middle());
+    let counts = moment.affected().percentages();
+    let kinds: Vec<usize> = (0..3).flat_map(|kind| std::iter::repeat_n(kind, counts[kind])).collect();
+    let names = [(" failing", Tone::Bad), (" slow", Tone::Wait), (" unaffected", Tone::Plain)];
+    let labels =
+        [0, 1, 2].map(|kind| Some(Phrase::new("", &format!("{}%", counts[kind]), names[kind].0, names[kind].1)));
+    let subtitle = format!("{} calls/s", whole(moment.settings.rate.into()));
+    let (name, detail, is_down) = router(moment);
+    let router_width = if name.len() > 6 { 100.0 } else { 82.0 };
+    let (router, exit, rest) = if is_narrow {
+        card(drawing, Area::new(0.5, 0.5, width - 1.0, 112.0), subtitle);
+        marks(drawing, Area::new(width - 132.0, 8.0, 120.0, 97.0), 10, &kinds, (14.0, 66.0), labels);
+        let router = Area::new(0.5, 138.0, router_width + 20.0, 48.0);
+        drawing.arrow((router.x + router.width / 2.0, 114.0), (router.x + router.width / 2.0, 135.0));
+        (
+            router,
+            (9.0, router.bottom() - 3.0),
+            Area::new(22.0, NARROW_HEIGHT, width - 22.5, whole_stage.height - NARROW_HEIGHT),
+        )
+    } else {
+        let top = middle - 136.0;
+        card(drawing, Area::new(0.5, top, 156.0, 272.0), subtitle);
+        marks(drawing, Area::new(13.0, top + 57.0, 130.0, 130.0), 10, &kinds, (14.0, top + 212.0), labels);
+        let router = Area::new(182.0, middle - 30.0, router_width, 60.0);
+        drawing.arrow((158.0, middle), (179.0, middle));
+        let left = router.right() + 28.0;
+        (router, (router.right(), middle), Area::new(left, 0.5, width - left - 0.5, whole_stage.height - 1.0))
+    };
+    let centre = router.x + router.width / 2.0;
+    drawing.path(if is_down { "sheet down" } else { "lifted" }, rectangle(router, 14.0));
+    drawing.text("strong centre", (centre, router.middle() - 4.0), name);
+    drawing.text(if is_down { "label bad centre" } else { "mute centre" }, (centre, router.middle() + 14.0), detail);
+    (exit, rest)
+}

@@ -1,0 +1,241 @@
+//! The finished runs of a sweep, and what they add up to.
+
+use std::sync::Arc;
+
+use netsplit_load::settings::{Balancing, Kind};
+use netsplit_load::sweep::{Outcome, Spread, Sweep};
+use netsplit_load::{LoadScenario, Measure, Setting};
+
+use super::moment::shard_capacity;
+use super::units::{counted, duration, percent, whole};
+use super::{Narration, Topic};
+
+#[derive(Clone, Debug)]
+pub struct SweepResults {
+    pub scenario: Arc<LoadScenario>,
+    pub sweep: Sweep,
+    /// By the number of the run.
+    pub outcomes: Vec<Option<Outcome>>,
+}
+
+/// The figures of one point, with a column for each series.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SweepTable {
+    pub title: String,
+    pub columns: Vec<String>,
+    pub rows: Vec<(String, Vec<String>)>,
+}
+
+/// A measure's short name and its unit.
+pub(super) fn name_and_unit(measure: Measure) -> (&'static str, &'static str) {
+    match measure {
+        Measure::P50 => ("p50", "ms"),
+        Measure::P99 => ("p99", "ms"),
+        _ => ("Goodput", "calls/s"),
+    }
+}
+
+pub(super) fn with_unit(measure: Measure, value: f64) -> String {
+    if measure == Measure::Goodput { whole(value) + "/s" } else { duration(value / 1e3) }
+}
+
+impl SweepResults {
+    /// The most runs that the page plots. The command line has no such limit.
+    pub const RUNS_MAX: u32 = 4_000;
+
+    /// # Errors
+    /// Why the sweep can't run.
+    pub fn new(scenario: Arc<LoadScenario>, sweep: Sweep) -> Result<Self, String> {
+        sweep.check(&scenario)?;
+        if sweep.runs() > Self::RUNS_MAX {
+            let [runs, limit] = [sweep.runs(), Self::RUNS_MAX].map(|it| whole(it.into()));
+            return Err(format!("that makes {runs} runs, and the page plots at most {limit}: use `netsplit sweep`"));
+        }
+        Ok(Self { scenario, sweep, outcomes: vec![None; sweep.runs() as usize] })
+    }
+
+    /// A sweep of a setting around the scenario's own value.
+    #[must_use]
+    pub fn suggestion(scenario: &LoadScenario, vary: Setting) -> Sweep {
+        let (kind, own) = (vary.describe().kind, scenario.settings.get(vary));
+        let usual = match kind {
+            Kind::Duration(..) => 50_000,
+            Kind::Share => 100_000,
+            Kind::Decimal(_) => 1_000,
+            _ => 4,
+        };
+        let ((min, max), wanted) = (kind.bounds(), if own == 0 { usual } else { own });
+        let to = (wanted * 3 / 2).max(wanted + 4).min(max);
+        let by = super::units::round_step(to as f64 / 10.0) as u64;
+        let from = if min == 0 && vary != Setting::Rate { 0 } else { by.max(min) };
+        Sweep { vary, from, to, by, seeds: Sweep::DEFAULT_SEEDS, compare: None }
+    }
+
+    /// The scenario's own value of a setting, and another to compare it with.
+    #[must_use]
+    pub fn values_to_compare(scenario: &LoadScenario, setting: Setting) -> [u64; 2] {
+        let (kind, own) = (setting.describe().kind, scenario.settings.get(setting));
+        let other =
+            if kind.is_number() { Self::suggestion(scenario, setting).to } else { (own + 1) % (kind.bounds().1 + 1) };
+        [own, if other == own { own / 2 } else { other }]
+    }
+
+    /// The two measures that are plotted, the more important one first.
+    pub(super) fn measures(&self) -> [Measure; 2] {
+        match Topic::of(&self.scenario) {
+            Topic::TailLatency | Topic::Cache => [Measure::P99, Measure::P50],
+            _ => [Measure::Goodput, Measure::P99],
+        }
+    }
+
+    #[must_use]
+    pub fn finished(&self) -> usize {
+        self.outcomes.iter().flatten().count()
+    }
+
+    pub(super) fn at(&self, point: u32, series: u32) -> impl Iterator<Item = &Outcome> {
+        self.sweep.runs_at(point, series).filter_map(|run| self.outcomes[run as usize].as_ref())
+    }
+
+    pub(super) fn is_complete(&self, point: u32) -> bool {
+        (0..self.sweep.series()).all(|series| self.at(point, series).count() == self.sweep.seeds as usize)
+    }
+
+    /// Whether most runs of a series were overloaded at a point.
+    pub(super) fn is_unstable(&self, point: u32, series: u32) -> bool {
+        2 * self.at(point, series).filter(|run| run.is_unstable).count() > self.at(point, series).count()
+    }
+
+    pub(super) fn spread(&self, point: u32, series: u32, measure: Measure) -> Option<Spread> {
+        Spread::of(self.at(point, series).filter_map(|run| run.get(measure)).collect())
+    }
+
+    /// The load that saturates the cluster, if the load is varied and that is the same for every run.
+    pub(super) fn capacity(&self) -> Option<f64> {
+        let of_series = |series: u32| {
+            let run = self.sweep.scenario(&self.scenario, series);
+            let it = &run.settings;
+            let is_direct = it.shards == 1 && it.fan_out == 1 && it.cache_ttl.is_zero() && !it.work_queue;
+            shard_capacity(&run, it).filter(|_| is_direct && !it.writes.are_transfers())
+        };
+        of_series(0)
+            .filter(|first| self.sweep.vary == Setting::Rate && of_series(self.sweep.series() - 1) == Some(*first))
+    }
+
+    /// The last complete point that isn't overloaded in every series, or else the last complete one.
+    #[must_use]
+    pub fn main_point(&self) -> Option<u32> {
+        let mut complete = (0..self.sweep.points()).rev().filter(|point| self.is_complete(*point));
+        let is_stable = |point: &u32| (0..self.sweep.series()).any(|series| !self.is_unstable(*point, series));
+        complete.clone().find(is_stable).or_else(|| complete.next())
+    }
+
+    /// The varied setting at a point: "240 calls/s", "shards = 4".
+    #[must_use]
+    pub fn point_name(&self, point: u32) -> String {
+        let (description, value) = (self.sweep.vary.describe(), self.sweep.value(point));
+        match self.sweep.vary {
+            Setting::Rate => whole(value as f64) + " calls/s",
+            Setting::Shards => counted(value as f64, "shard"),
+            _ => format!("{} {}", description.label.to_lowercase(), description.kind.label(value)),
+        }
+    }
+
+    /// The compared setting's value in a series. Empty if nothing is compared.
+    #[must_use]
+    pub fn series_name(&self, series: u32) -> String {
+        self.sweep.compare.map_or(String::new(), |(setting, values)| Self::value_name(setting, values[series as usize]))
+    }
+
+    #[must_use]
+    pub fn value_name(setting: Setting, value: u64) -> String {
+        use Setting::{BacklogLimit, Backoff, CacheTtl, HedgeAfter, QueueLimit, RetryBudget};
+        match (setting, value) {
+            (Backoff | BacklogLimit | CacheTtl | HedgeAfter | QueueLimit | RetryBudget, 0) => "Off".to_owned(),
+            _ => setting.describe().kind.label(value),
+        }
+    }
+
+    #[must_use]
+    pub fn narration(&self, point: Option<u32>) -> Narration {
+        let measure = self.measures()[0];
+        let median = |series: u32| Some(self.spread(point?, series, measure)?.median);
+        let (Some(point), Some(first), Some(second)) = (point, median(0), median(self.sweep.series() - 1)) else {
+            let detail = "Each dot is one run. The seed decides when calls arrive and how long they take.".to_owned();
+            return Narration {
+                headline: format!("{} runs of this scenario.", whole(self.sweep.runs().into())),
+                detail,
+            };
+        };
+        let (name, [before, after]) =
+            (name_and_unit(measure).0.to_lowercase(), [first, second].map(|it| with_unit(measure, it)));
+        let place = self
+            .capacity()
+            .map_or(self.point_name(point), |limit| percent(self.sweep.value(point) as f64 / limit) + " load");
+        let two_choices = Some((Setting::Balancing, [Balancing::Random as u64, Balancing::BestOfTwo as u64]));
+        if self.sweep.compare == two_choices && measure == Measure::P99 && second < 0.95 * first {
+            return Narration {
+                headline: format!("At {place}, two choices cut p99 latency by {}.", percent(1.0 - second / first)),
+                detail: "Sending each request to the less busy of two replicas matters most under a high load."
+                    .to_owned(),
+            };
+        }
+        let seeds = counted(self.at(point, 0).count() as f64, "seed");
+        let Some((setting, _)) = self.sweep.compare else {
+            return Narration {
+                headline: format!("At {place}, {name} is {before}."),
+                detail: format!("That is the median of {seeds}."),
+            };
+        };
+        let change = match second > first {
+            _ if before == after => format!("stays at {before}"),
+            true => format!("rises from {before} to {after}"),
+            false => format!("falls from {before} to {after}"),
+        };
+        let [from, to] = [0, 1].map(|series| self.series_name(series));
+        let detail =
+            format!("That is the median of {seeds} when “{}” changes from {from} to {to}.", setting.describe().label);
+        Narration { headline: format!("At {place}, {name} {change}."), detail }
+    }
+
+    #[must_use]
+    pub fn table(&self, point: u32) -> SweepTable {
+        let [main, other] = self.measures();
+        let row = |measure: Measure, text: &dyn Fn(Spread) -> String| -> Vec<String> {
+            (0..self.sweep.series())
+                .map(|series| self.spread(point, series, measure).map_or("–".to_owned(), text))
+                .collect()
+        };
+        let median =
+            |measure: Measure| (name_and_unit(measure).0.to_owned(), row(measure, &|it| with_unit(measure, it.median)));
+        let unit = if main == Measure::Goodput { "/s" } else { " ms" };
+        let range = row(main, &|it| format!("{}–{}{unit}", whole(it.lowest), whole(it.highest)));
+        SweepTable {
+            title: format!("At {}", self.point_name(point).replace(" calls/s", "/s")),
+            columns: (0..self.sweep.series()).map(|series| self.series_name(series)).collect(),
+            rows: vec![median(other), median(main), (format!("{} range", name_and_unit(main).0), range)],
+        }
+    }
+
+    /// The title and the lines that describe one finished run.
+    #[must_use]
+    pub fn describe(&self, run: u32) -> Vec<String> {
+        let (position, Some(Some(outcome))) = (self.sweep.position(run), self.outcomes.get(run as usize)) else {
+            return Vec::new();
+        };
+        let title = match self.series_name(position.series) {
+            name if name.is_empty() => format!("Seed {}", position.seed),
+            name => format!("{name}, seed {}", position.seed),
+        };
+        let figure = |it: Measure| Some(format!("{} {}", name_and_unit(it).0, with_unit(it, outcome.get(it)?)));
+        let figures: Vec<String> = self.measures().into_iter().rev().filter_map(figure).collect();
+        let unstable = outcome.is_unstable.then(|| "Unstable: a node stayed saturated".to_owned());
+        [title, self.point_name(position.point), figures.join(" · ")].into_iter().chain(unstable).collect()
+    }
+
+    /// The finished runs in the format of `netsplit sweep`.
+    #[must_use]
+    pub fn csv(&self) -> String {
+        self.sweep.csv(&self.scenario, (0..).zip(&self.outcomes).filter_map(|(run, outcome)| Some((run, (*outcome)?))))
+    }
+}

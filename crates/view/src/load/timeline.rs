@@ -1,0 +1,266 @@
+//! The timeline under the stage: a chart of the run so far, or a lane for each shard.
+
+use std::sync::Arc;
+
+use netsplit_load::settings::Writes;
+use netsplit_load::{Action, Measure, Sample, Setting, Settings, Window};
+use netsplit_sim::base::SimTime;
+
+use super::drawing::{Area, CHARACTER_WIDTH, Drawing, Phrase, Point, circle, line, rectangle, spread};
+use super::moment::{SAMPLES_PER_SECOND, last, seconds};
+use super::shard::Health;
+use super::units::{capitalized, duration, round_step, whole};
+use super::{LoadRun, Moment, Topic};
+use crate::mechanisms::Tone;
+
+/// Percentiles need more calls than one second has.
+pub(super) const LATENCY_SECONDS: usize = 5;
+/// The axis shows at least this much of a run, and grows with it after that.
+const SHORTEST_AXIS: SimTime = SimTime::from_secs(36);
+/// Beyond this many shards, the healthy ones share a lane.
+const LANES_MAX: usize = 4;
+
+/// The room to the left and to the right of the time axis: of a chart, and of lanes.
+pub const TIMELINE_MARGINS: [[f64; 2]; 2] = [[40.0, 76.0], [72.0, 12.0]];
+
+/// What a topic plots over time.
+pub(super) struct Chart {
+    title: &'static str,
+    /// The name, measure and class of each line.
+    lines: &'static [(&'static str, Measure, &'static str)],
+    label: fn(f64) -> String,
+}
+
+impl Chart {
+    /// `None` for the topics that have lanes instead.
+    pub(super) fn of(topic: Topic, settings: &Settings) -> Option<Self> {
+        let (title, lines, label): (_, &[_], fn(f64) -> String) = match topic {
+            Topic::Shards | Topic::Cells | Topic::Resharding => return None,
+            Topic::TailLatency => (
+                "Latency over the last 5 s, in ms",
+                &[("p99", Measure::P99, "series"), ("Median", Measure::P50, "series good")],
+                |ms| duration(ms / 1e3),
+            ),
+            Topic::Cache => ("The store’s longest queue in each second", &[("Queue", Measure::Queue, "series")], whole),
+            Topic::WorkQueue => ("Unfinished jobs", &[("Backlog", Measure::Backlog, "series")], whole),
+            Topic::Transactions if settings.writes == Writes::Saga => {
+                ("Dollars between accounts", &[("In transit", Measure::InTransit, "series")], |it| {
+                    format!("${}", whole(it))
+                })
+            }
+            Topic::Transactions => ("Locked accounts", &[("Locked", Measure::Locks, "series")], whole),
+            Topic::Retries | Topic::Herd | Topic::Capacity | Topic::Election | Topic::Repair => (
+                "Requests per second",
+                &[("Offered", Measure::Requests, "series"), ("Goodput", Measure::Goodput, "series good")],
+                |rate| whole(rate) + "/s",
+            ),
+        };
+        Some(Self { title, lines, label })
+    }
+
+    /// The value of each line at the end of some samples.
+    pub(super) fn values(&self, samples: &[Arc<Sample>]) -> Vec<Option<f64>> {
+        let window = |measure: Measure| match measure {
+            Measure::P50 | Measure::P99 => last(samples, LATENCY_SECONDS),
+            // The stage shows these as they are now, not their peak.
+            Measure::Backlog | Measure::Locks | Measure::InTransit => Window(&samples[samples.len() - 1..]),
+            _ => last(samples, 1),
+        };
+        self.lines.iter().map(|&(_, measure, _)| window(measure).measure(measure)).collect()
+    }
+}
+
+/// Maps times to positions in the plot.
+#[derive(Clone, Copy)]
+struct Axis {
+    plot: Area,
+    end: f64,
+}
+
+impl Axis {
+    fn x(self, seconds: f64) -> f64 {
+        self.plot.x + self.plot.width * (seconds / self.end).min(1.0)
+    }
+}
+
+impl LoadRun {
+    /// The time at the right end of the axis.
+    #[must_use]
+    pub fn axis_end(&self) -> SimTime {
+        self.reached().max(SHORTEST_AXIS.min(self.end()))
+    }
+
+    #[must_use]
+    pub fn has_lanes(&self) -> bool {
+        self.topic.is_about_shards()
+    }
+
+    #[must_use]
+    pub fn timeline(&self, moment: &Moment, width: f64, height: f64) -> Drawing {
+        let [left, right] = TIMELINE_MARGINS[usize::from(self.has_lanes())];
+        let top = if self.has_lanes() { 28.0 } else { 50.0 };
+        let plot = Area::new(left, top, (width - left - right).max(1.0), (height - top - 28.0).max(1.0));
+        let (axis, mut drawing) = (Axis { plot, end: seconds(self.axis_end().0) }, Drawing::default());
+        match Chart::of(self.topic, &moment.settings) {
+            Some(chart) => self.draw_chart(&mut drawing, &chart, moment, axis),
+            None => self.draw_lanes(&mut drawing, axis),
+        }
+        self.draw_events(&mut drawing, moment, axis, width);
+        let step = round_step(axis.end * 60.0 / plot.width);
+        for time in (0..).map(|at| f64::from(at) * step).take_while(|time| *time <= axis.end) {
+            drawing.text(
+                "mute centre",
+                (axis.x(time).min(width - 18.0), plot.bottom() + 19.0),
+                format!("{} s", whole(time)),
+            );
+        }
+        let x = axis.x(seconds(moment.time.0));
+        drawing.path("playhead", line(&[(x, plot.y), (x, plot.bottom())]) + &circle((x, plot.y + 1.0), 4.0));
+        drawing
+    }
+
+    fn draw_chart(&self, drawing: &mut Drawing, chart: &Chart, moment: &Moment, axis: Axis) {
+        let (plot, capacity, now) = (axis.plot, moment.capacity(), chart.values(&moment.samples));
+        let highest = self.values.iter().chain([&now]).flatten().flatten().copied().chain(capacity).fold(1.0, f64::max);
+        let top = highest.max(capacity.unwrap_or(0.0) * 2.6) * 1.08;
+        let y = |value: f64| plot.bottom() - plot.height * value / top;
+        let has_goodput = plot.width > 400.0 && chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
+        let hint = if has_goodput { " · Goodput counts the replies that arrive in time." } else { "" };
+        drawing.text("mute body", (4.0, 22.0), Phrase::new("", chart.title, hint, Tone::Plain));
+        let step = round_step(top / 3.5);
+        for value in (0..).map(|at| f64::from(at) * step).take_while(|value| *value <= top) {
+            drawing.path("grid", line(&[(plot.x, y(value)), (plot.right(), y(value))]));
+            let text = if value >= 10_000.0 { whole(value / 1e3) + "k" } else { whole(value) };
+            drawing.text("mute end", (plot.x - 5.0, y(value) + 4.0), text);
+        }
+        let mut labels: Vec<(&str, f64, &'static str)> = Vec::new();
+        let mut lines = Vec::new();
+        for (at, &(name, measure, class)) in chart.lines.iter().enumerate() {
+            let past = self.values.iter().zip(1_u32..).map(|(values, second)| (f64::from(second), values[at]));
+            let newest = (moment.time == self.reached()).then(|| (seconds(moment.time.0), now[at]));
+            let points: Vec<Point> =
+                past.chain(newest).filter_map(|(time, value)| Some((axis.x(time), y(value?)))).collect();
+            if let (Measure::Goodput, Some(first), Some(last)) = (measure, points.first(), points.last()) {
+                let outline = [&[(first.0, plot.bottom())], &points[..], &[(last.0, plot.bottom())]].concat();
+                drawing.path("goodput", line(&outline));
+            }
+            lines.push((class, line(&points)));
+            labels.extend(now[at].map(|value| (name, value, class)));
+        }
+        if let Some(capacity) = capacity {
+            drawing.path("capacity", line(&[(plot.x, y(capacity)), (plot.right(), y(capacity))]));
+            labels.push(("Capacity", capacity, "mute"));
+        }
+        lines.into_iter().for_each(|(class, data)| drawing.path(class, data));
+        let wanted: Vec<f64> = labels.iter().map(|(_, value, _)| y(*value) - 3.0).collect();
+        for ((name, value, class), y) in
+            labels.into_iter().zip(spread(&wanted, 33.0, plot.y - 8.0, plot.bottom() - 15.0))
+        {
+            let [plain, strong] = match class {
+                "series good" => ["good", "strong good"],
+                "mute" => ["mute", "strong mute"],
+                _ => ["mute", "strong"],
+            };
+            drawing.text(plain, (plot.right() + 10.0, y), name);
+            drawing.text(strong, (plot.right() + 10.0, y + 16.0), (chart.label)(value));
+        }
+    }
+
+    /// The name and the shards of each lane.
+    fn lanes(&self) -> Vec<(String, Vec<usize>)> {
+        let count = self.health.last().map_or(0, |shards| shards.len());
+        let own = |shard: usize| (format!("{} {}", capitalized(self.topic.group()), shard + 1), vec![shard]);
+        if count <= LANES_MAX {
+            return (0..count).map(own).collect();
+        }
+        let trouble = |shard: usize| {
+            self.health.iter().filter(|it| it.get(shard).is_some_and(|it| *it != Health::Healthy)).count()
+        };
+        let is_named = |shard: usize| {
+            let is_target = |(_, it): &(SimTime, Action)| it.target().is_some_and(|it| usize::from(it.shard) == shard);
+            shard >= self.scenario().settings.shards as usize || self.scenario().schedule.iter().any(is_target)
+        };
+        let mut notable: Vec<usize> = (0..count).filter(|shard| is_named(*shard)).collect();
+        notable.extend((0..count).filter(|shard| !is_named(*shard) && trouble(*shard) >= SAMPLES_PER_SECOND));
+        notable.truncate(LANES_MAX - 1);
+        let others: Vec<usize> = (0..count).filter(|shard| !notable.contains(shard)).collect();
+        let name = if notable.is_empty() { format!("All {count}") } else { format!("{} others", others.len()) };
+        notable.into_iter().map(own).chain([(name, others)]).collect()
+    }
+
+    fn draw_lanes(&self, drawing: &mut Drawing, axis: Axis) {
+        let (plot, lanes) = (axis.plot, self.lanes());
+        let pitch = (plot.height - 4.0) / lanes.len().max(1) as f64;
+        let mut paths: [String; 4] = Default::default();
+        for (row, (name, shards)) in lanes.into_iter().enumerate() {
+            let middle = plot.y + 4.0 + pitch * (row as f64 + 0.5);
+            drawing.text("mute", (0.0, middle + 4.0), name);
+            paths[0] += &rectangle(Area::new(plot.x, middle - 6.0, plot.width, 12.0), 0.0);
+            let worst = |all: &[Health]| shards.iter().filter_map(|shard| all.get(*shard).copied()).max();
+            let history: Vec<Option<Health>> = self.health.iter().map(|all| worst(all)).collect();
+            let mut start = 0;
+            for stretch in history.chunk_by(PartialEq::eq) {
+                let [from, to] = [start, start + stretch.len()].map(|at| axis.x(at as f64 / SAMPLES_PER_SECOND as f64));
+                start += stretch.len();
+                if let Some(health) = stretch[0] {
+                    // Trouble is taller too, so that colour isn't the only signal.
+                    let half = [6.0, 7.5, 9.0][health as usize];
+                    paths[1 + health as usize] +=
+                        &rectangle(Area::new(from, middle - half, to - from, 2.0 * half), 0.0);
+                }
+            }
+        }
+        for (class, data) in ["lane", "mark-calm", "mark-slow", "mark-failing"].into_iter().zip(paths) {
+            drawing.path(class, data);
+        }
+    }
+
+    /// Marks every action that has happened. Where labels would overlap, the one nearest to the playhead stays.
+    fn draw_events(&self, drawing: &mut Drawing, moment: &Moment, axis: Axis, width: f64) {
+        let plot = axis.plot;
+        let mut events = self.scenario().actions_until(self.reached()).to_vec();
+        netsplit_sim::base::sort_by_key(&mut events, |(time, _)| time.0.abs_diff(moment.time.0));
+        let mut taken: Vec<(f64, f64)> = Vec::new();
+        for (time, action) in events {
+            let x = axis.x(seconds(time.0));
+            if let Action::Stall(_, length) = action {
+                drawing.path(
+                    "stall",
+                    rectangle(Area::new(x, plot.y, axis.x(seconds((time + length).0)) - x, plot.height), 0.0),
+                );
+            }
+            let label = event_label(action, self.topic);
+            let length = label.chars().count() as f64 * CHARACTER_WIDTH + 12.0;
+            let (from, class, anchor) =
+                if x + length <= width { (x, "label", x + 6.0) } else { (x - length, "label end", x - 6.0) };
+            let has_room = from >= 0.0 && taken.iter().all(|&(start, end)| from + length <= start || end <= from);
+            drawing.path("event", line(&[(x, if has_room { plot.y - 18.0 } else { plot.y }), (x, plot.bottom())]));
+            if has_room {
+                taken.push((from, from + length));
+                drawing.text(class, (anchor, plot.y - 7.0), label);
+            }
+        }
+    }
+}
+
+fn event_label(action: Action, topic: Topic) -> String {
+    match action {
+        Action::Set(Setting::Zipf, 1..) => "One key turns hot".to_owned(),
+        Action::Set(setting, value) => {
+            let description = setting.describe();
+            format!("{}: {}", description.label, description.kind.label(value).to_lowercase())
+        }
+        Action::Burst(calls) => format!("{} calls at once", whole(calls.into())),
+        Action::Stall(_, length) => format!("Stall for {length}"),
+        Action::Partition(_) | Action::Isolate(_) => "Partition".to_owned(),
+        Action::Lag(_, delay) => format!("Lag of {delay}"),
+        Action::Degrade { .. } => "Bad links".to_owned(),
+        Action::Heal(_) => "Heal".to_owned(),
+        Action::Crash(_) => "Crash".to_owned(),
+        Action::Restart(_) | Action::RestartCoordinator => "Restart".to_owned(),
+        Action::AddShard => format!("New {}", topic.group()),
+        Action::FlushCache => "Cache flushed".to_owned(),
+        Action::CrashWorkers => "Workers crash".to_owned(),
+        Action::CrashCoordinator => "Coordinator crashes".to_owned(),
+    }
+}

@@ -1,0 +1,168 @@
+//! The page of a run under load, and the page of a sweep.
+
+mod controls;
+mod drawing;
+mod panel;
+mod player;
+pub(crate) mod run_pool;
+pub(crate) mod source;
+mod sweep;
+
+use leptos::html::Div;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_sim::base::SimTime;
+use netsplit_view::load::{Area, TIMELINE_MARGINS};
+
+use crate::ui::element_size::use_size;
+use crate::ui::header::Header;
+use crate::ui::icon::Icon;
+use crate::ui::url_parameters::Query;
+use drawing::picture;
+use player::Player;
+use source::Opened;
+
+/// Opens what the address asks for, as a run or as a sweep.
+#[component]
+pub(crate) fn LoadPage(query: Query, is_sweep: bool) -> impl IntoView {
+    let opened = RwSignal::new(None::<Result<Opened, String>>);
+    let shows_header = !query.is_scene;
+    spawn_local(async move { opened.set(Some(Opened::from_address(&query, is_sweep).await)) });
+    let content = move || {
+        let view = opened.get().map(|it| if is_sweep { sweep::sweep_view(it?) } else { run_view(&it?) });
+        match view {
+            None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
+            Some(Ok(view)) => view,
+            Some(Err(why)) => view! {
+                <main class="page replay-empty">
+                    <h1>"This run can’t be opened"</h1>
+                    <p role="alert">{sentence(&why)}</p>
+                    <p><a href="?page=explore">"All scenarios"</a></p>
+                </main>
+            }
+            .into_any(),
+        }
+    };
+    view! { <div class="replay under-load">{shows_header.then(|| view! { <Header /> })} {content}</div> }
+}
+
+/// An error message of the engine, as a sentence.
+fn sentence(message: &str) -> String {
+    let mut letters = message.chars().filter(|letter| *letter != '`');
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).chain(['.']).collect()
+}
+
+fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
+    let bar = move |text: String| {
+        let dismiss = move |_| error.set(None);
+        view! { <p class="replay-error" role="alert">{sentence(&text)} " " <button type="button" class="link" on:click=dismiss>"Dismiss"</button></p> }
+    };
+    move || error.get().map(bar)
+}
+
+fn run_view(opened: &Opened) -> Result<AnyView, String> {
+    document().set_title(&format!("{} – Netsplit", opened.scenario.title));
+    let player = Player::start(opened)?;
+    let narration = Memo::new(move |_| player.moment.read().narration());
+    let main_action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
+    let act = move |_| player.act(main_action.get_untracked().action);
+    Ok(view! {
+        {error_bar(player.error)}
+        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
+            <div class="replay-main">
+                <div class="replay-head">
+                    <h1>{move || narration.read().headline.clone()}</h1>
+                    <button type="button" class="go" on:click=act>{move || main_action.read().label.clone()}</button>
+                    <p>{move || narration.read().detail.clone()}</p>
+                </div>
+                {stage(player)}
+                {timeline(player)}
+            </div>
+            {panel::panel(player, opened)}
+        </main>
+    }
+    .into_any())
+}
+
+fn stage(player: Player) -> impl IntoView {
+    let element = NodeRef::<Div>::new();
+    let [width, height] = use_size(element);
+    let drawing = Memo::new(move |_| match width.get() {
+        0.0 => Default::default(),
+        width => player.moment.read().stage(width, height.get(), player.selected()),
+    });
+    let targets = Memo::new(move |_| drawing.read().shards.clone());
+    let target = move |(shard, (area, name)): (usize, (Area, String))| {
+        let px = |length: f64| format!("{}px", length.round());
+        view! {
+            <button
+                type="button"
+                aria-label=name
+                aria-pressed=move || (player.selected() == shard).to_string()
+                style:left=px(area.x)
+                style:top=px(area.y)
+                style:width=px(area.width)
+                style:height=px(area.height)
+                on:click=move |_| player.chosen_shard.set(Some(shard))
+            ></button>
+        }
+    };
+    let least = move || format!("{}px", player.moment.read().stage_height(width.get()));
+    view! {
+        <div class="load-stage" node_ref=element style:min-height=least>
+            {picture(drawing)}
+            {move || targets.get().into_iter().enumerate().map(target).collect_view()}
+        </div>
+    }
+}
+
+fn timeline(player: Player) -> impl IntoView {
+    let element = NodeRef::<Div>::new();
+    let [width, height] = use_size(element);
+    let drawing = Memo::new(move |_| match width.get() {
+        0.0 => Default::default(),
+        width => player.read(|run| run.timeline(&player.moment.read(), width, height.get())),
+    });
+    let has_lanes = player.read(netsplit_view::load::LoadRun::has_lanes);
+    let [left, right] = TIMELINE_MARGINS[usize::from(has_lanes)];
+    let seconds = |time: SimTime| (time.0 as f64 / 1e6).to_string();
+    let end = move || {
+        player.moment.track();
+        seconds(player.read(netsplit_view::load::LoadRun::axis_end).max(player.time.get()))
+    };
+    let seek = move |event| {
+        let tenths = event_target_value(&event).parse::<f64>().map_or(0, |it| (it * 10.0).round() as u64);
+        player.seek(SimTime(tenths * 100_000));
+    };
+    let is_playing = player.is_playing;
+    view! {
+        <div class="load-timeline" class:has-lanes=has_lanes>
+            <div class="replay-buttons">
+                <button type="button" aria-label="Undo" title="Undo the last change" aria-disabled=move || (!player.can_undo()).to_string() on:click=move |_| player.undo()>
+                    <Icon name="undo" />
+                </button>
+                <button type="button" class="replay-play" aria-label=move || if is_playing.get() { "Pause" } else { "Play" } on:click=move |_| player.toggle()>
+                    <Icon name=Signal::derive(move || if is_playing.get() { "pause" } else { "play" }) />
+                </button>
+                <button type="button" title="Speed" on:click=move |_| player.change_speed()>
+                    <span class="unseen">"Speed "</span>{move || format!("{}×", player.speed.get())}
+                </button>
+            </div>
+            <div class="replay-plot" node_ref=element>
+                {picture(drawing)}
+                <input
+                    type="range"
+                    aria-label="Time in seconds"
+                    min="0"
+                    step="0.1"
+                    max=end
+                    prop:value=move || seconds(player.time.get())
+                    style:left=format!("{left}px")
+                    style:width=format!("calc(100% - {}px)", left + right)
+                    on:input=seek
+                    on:change=move |_| player.update_address()
+                />
+            </div>
+        </div>
+    }
+}

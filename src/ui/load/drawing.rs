@@ -1,0 +1,24 @@
+//! Turns a drawing into SVG.
+
+use leptos::prelude::*;
+use netsplit_view::load::{Drawing, Phrase, Shape};
+
+/// Its texts are read out as the picture's description.
+pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
+    let description = move || drawing.read().texts().filter(|text| text.contains(' ')).collect::<Vec<_>>().join(". ");
+    view! {
+        <svg class="drawing" role="img" aria-label=description>
+            {move || drawing.read().shapes.iter().cloned().map(shape).collect_view()}
+        </svg>
+    }
+}
+
+fn shape(shape: Shape) -> AnyView {
+    match shape {
+        Shape::Path { class, data } => view! { <path class=class d=data /> }.into_any(),
+        Shape::Text { class, x, y, phrase: Phrase { before, strong, after, tone } } => view! {
+            <text class=class x={x as i32} y={y as i32}>{before}<tspan class=tone.class()>{strong}</tspan>{after}</text>
+        }
+        .into_any(),
+    }
+}

@@ -1,0 +1,203 @@
+//! Plays a run under load. The run lives outside the reactive graph, and the moment on screen is published as a signal.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_load::{Action, Problem, SAMPLE_INTERVAL, Setting, Settings};
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_view::load::{LoadRun, Moment};
+
+use super::source::{Opened, keep_in_address};
+use crate::ui::prefs::prefers_reduced_motion;
+use crate::ui::time_slice::{TimeSlice, now};
+
+const TIMER: Duration = Duration::from_millis(25);
+const FIRST_SAMPLE: SimTime = SimTime(SAMPLE_INTERVAL.0);
+const SPEEDS: [u8; 4] = [1, 2, 5, 10];
+/// While a run catches up, drawing it more often than this would only slow that down.
+const CATCH_UP_FRAME_MS: f64 = 250.0;
+
+#[derive(Clone, Copy)]
+pub(super) struct Player {
+    run: StoredValue<LoadRun, LocalStorage>,
+    /// Where the playhead is. `moment` is earlier while the run is behind.
+    pub(super) time: RwSignal<SimTime>,
+    pub(super) moment: RwSignal<Arc<Moment>>,
+    /// The settings at the playhead.
+    pub(super) settings: RwSignal<Settings>,
+    pub(super) is_playing: RwSignal<bool>,
+    pub(super) is_behind: RwSignal<bool>,
+    pub(super) speed: RwSignal<u8>,
+    pub(super) chosen_shard: RwSignal<Option<usize>>,
+    pub(super) error: RwSignal<Option<String>>,
+}
+
+impl Player {
+    pub(super) fn start(opened: &Opened) -> Result<Self, String> {
+        let mut run = LoadRun::new(opened.scenario.clone(), opened.topic).map_err(|problem| problem.message)?;
+        run.step_towards(FIRST_SAMPLE);
+        let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
+        // With reduced motion, nothing plays by itself, so the run opens after its first events.
+        let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
+        let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
+        let player = Self {
+            run: StoredValue::new_local(run),
+            time: RwSignal::new(FIRST_SAMPLE),
+            settings: RwSignal::new(first.settings),
+            moment: RwSignal::new(Arc::new(first)),
+            is_playing: RwSignal::new(start.is_none()),
+            is_behind: RwSignal::new(false),
+            speed: RwSignal::new(1),
+            chosen_shard: RwSignal::new(None),
+            error: RwSignal::new(None),
+        };
+        player.go_to(start.unwrap_or(FIRST_SAMPLE));
+        player.start_timer();
+        Ok(player)
+    }
+
+    fn start_timer(self) {
+        // When the timer last fired, and the simulated microseconds that haven't made a whole sample yet.
+        let clock = StoredValue::new((now(), 0_u64));
+        let advance = move || {
+            let (last, rest) = clock.get_value();
+            let is_running = self.is_playing.get_untracked() && !self.is_behind.get_untracked() && !document().hidden();
+            let elapsed = if is_running { ((now() - last).min(250.0) * 1e3) as u64 } else { 0 };
+            let due = rest + elapsed * u64::from(self.speed.get_untracked());
+            clock.set_value((now(), due % SAMPLE_INTERVAL.0));
+            if due >= SAMPLE_INTERVAL.0 {
+                self.go_to(self.time.get_untracked() + SimDuration(due));
+            }
+        };
+        if let Ok(timer) = set_interval_with_handle(advance, TIMER) {
+            on_cleanup(move || timer.clear());
+        }
+    }
+
+    pub(super) fn read<T>(self, of: impl FnOnce(&LoadRun) -> T) -> T {
+        self.run.with_value(of)
+    }
+
+    pub(super) fn selected(self) -> usize {
+        self.moment.read().selected_shard(self.chosen_shard.get())
+    }
+
+    /// Moves the playhead, and simulates up to it in time slices.
+    fn go_to(self, time: SimTime) {
+        let time = SimTime(time.0 - time.0 % SAMPLE_INTERVAL.0).min(self.read(LoadRun::end)).max(FIRST_SAMPLE);
+        self.time.set(time);
+        self.settings.set(self.read(|run| run.settings_at(time)));
+        let mut slice = TimeSlice::start();
+        if self.is_behind.get_untracked() || self.simulate(&slice) {
+            return self.publish();
+        }
+        self.is_behind.set(true);
+        spawn_local(async move {
+            let mut drawn_at = now();
+            loop {
+                slice.yield_now().await;
+                if self.simulate(&slice) {
+                    break;
+                }
+                if now() - drawn_at >= CATCH_UP_FRAME_MS {
+                    drawn_at = now();
+                    self.publish();
+                }
+            }
+            self.is_behind.set(false);
+            self.publish();
+        });
+    }
+
+    /// Returns whether the run has reached the playhead.
+    fn simulate(self, slice: &TimeSlice) -> bool {
+        let (time, mut run) = (self.time.get_untracked(), self.run.write_value());
+        while run.step_towards(time) {
+            if slice.is_over() {
+                return run.reached() >= time;
+            }
+        }
+        true
+    }
+
+    fn publish(self) {
+        let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.read(LoadRun::end));
+        let moment = self.run.write_value().moment(time);
+        if let Some(moment) = moment {
+            self.moment.set(Arc::new(moment));
+        }
+        if time >= end {
+            self.is_playing.set(false);
+        }
+    }
+
+    pub(super) fn seek(self, time: SimTime) {
+        self.is_playing.set(false);
+        self.go_to(time);
+    }
+
+    pub(super) fn toggle(self) {
+        if self.is_playing.get_untracked() {
+            self.is_playing.set(false);
+            return self.update_address();
+        }
+        if self.time.get_untracked() >= self.read(LoadRun::end) {
+            self.go_to(SimTime::ZERO);
+        }
+        self.is_playing.set(true);
+    }
+
+    pub(super) fn change_speed(self) {
+        self.speed.update(|speed| *speed = SPEEDS.into_iter().find(|it| it > speed).unwrap_or(SPEEDS[0]));
+    }
+
+    pub(super) fn update_address(self) {
+        self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
+    }
+
+    /// Makes a change at the playhead, or shows why it can't be made.
+    fn edit(self, change: impl FnOnce(&mut LoadRun, SimTime) -> Result<(), Problem>) {
+        let time = self.time.get_untracked();
+        let was_over = time >= self.read(LoadRun::end);
+        let result = change(&mut self.run.write_value(), time);
+        self.error.set(result.err().map(|problem| problem.message));
+        if was_over {
+            self.is_playing.set(true);
+        }
+        self.go_to(time);
+        self.update_address();
+    }
+
+    pub(super) fn set(self, setting: Setting, value: u64) {
+        self.edit(|run, time| run.set(time, setting, value));
+    }
+
+    /// A fault shows only once time moves on, so this plays the run.
+    pub(super) fn act(self, action: Action) {
+        // Otherwise the selection would move on to another shard once this one is healed.
+        self.chosen_shard.set(Some(untrack(|| self.selected())));
+        self.is_playing.set(true);
+        self.edit(|run, time| run.act(time, action));
+    }
+
+    pub(super) fn replay_with_changes(self) {
+        self.edit(LoadRun::apply_from_the_start);
+        self.go_to(SimTime::ZERO);
+        self.is_playing.set(true);
+        self.update_address();
+    }
+
+    pub(super) fn can_undo(self) -> bool {
+        self.moment.track();
+        self.read(LoadRun::can_undo)
+    }
+
+    pub(super) fn undo(self) {
+        self.edit(|run, _| {
+            run.undo();
+            Ok(())
+        });
+    }
+}
