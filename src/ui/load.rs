@@ -12,7 +12,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::{Area, TIMELINE_MARGINS};
+use netsplit_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
 
 use crate::ui::element_size::use_size;
 use crate::ui::header::Header;
@@ -63,7 +63,16 @@ fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
 fn run_view(opened: &Opened) -> Result<AnyView, String> {
     document().set_title(&format!("{} – Netsplit", opened.scenario.title));
     let player = Player::start(opened)?;
-    let narration = Memo::new(move |_| player.moment.read().narration());
+    let narration = Memo::new(move |_| {
+        let (moment, time) = (player.moment.read(), player.time.get());
+        match time.0.abs_diff(moment.time.0) > 2_000_000 && player.is_behind.get() {
+            true => Narration {
+                headline: format!("Simulating up to {} s …", time.0 / 1_000_000),
+                detail: "The picture is catching up with the playhead.".to_owned(),
+            },
+            false => moment.narration(),
+        }
+    });
     let main_action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
     let act = move |_| player.act(main_action.get_untracked().action);
     Ok(view! {
@@ -123,12 +132,12 @@ fn timeline(player: Player) -> impl IntoView {
         0.0 => Default::default(),
         width => player.read(|run| run.timeline(&player.moment.read(), width, height.get())),
     });
-    let has_lanes = player.read(netsplit_view::load::LoadRun::has_lanes);
+    let has_lanes = player.read(LoadRun::has_lanes);
     let [left, right] = TIMELINE_MARGINS[usize::from(has_lanes)];
     let seconds = |time: SimTime| (time.0 as f64 / 1e6).to_string();
     let end = move || {
         player.moment.track();
-        seconds(player.read(netsplit_view::load::LoadRun::axis_end).max(player.time.get()))
+        seconds(player.read(LoadRun::axis_end).max(player.time.get()))
     };
     let seek = move |event| {
         let tenths = event_target_value(&event).parse::<f64>().map_or(0, |it| (it * 10.0).round() as u64);

@@ -33,7 +33,7 @@ test("a cell is selected and healed, and fewer cells have a larger blast radius"
   await page.goto("./?page=load&scenario=blast-radius&start=13000");
   await expect(headline(page)).toHaveText("With 50 cells, a partition affects 2% of clients.", SLOW);
   await button(page, "Cell 3").click();
-  await expect(button(page, "Partition cell 3")).toBeVisible();
+  await expect(button(page, "Cut links in cell 3")).toBeVisible();
   await page.getByRole("slider", { name: "Cells" }).fill("5");
   await expect(headline(page)).toHaveText("With 5 cells, a partition affects 20% of clients.", SLOW);
   await button(page, "Cell 5").click();
@@ -80,10 +80,14 @@ test("workers give the command line's results, and a dot opens its run", async (
   await expect(page.getByRole("alert")).toContainText("A sweep goes from a lower value to a higher one");
   const plot = page.getByRole("application");
   for (const key of ["ArrowRight", "ArrowRight", "ArrowDown"]) await plot.press(key);
-  await expect(plot).toContainText("Best of 2, seed 1 60 calls/s");
+  await expect(plot).toContainText("Best of 2, seed 1 60 calls/s, for 30 s");
   await plot.press("Enter");
   await expect(page.getByRole("slider", { name: "Load" })).toHaveValue("60");
   await expect(button(page, "Best of 2")).toHaveAttribute("aria-pressed", "true");
+  const before = workers.length;
+  await page.goBack();
+  await expect(page.getByText("20 of 20 runs · done")).toBeVisible();
+  expect(workers.length).toBe(before);
 });
 
 test.describe("without workers", () => {

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::LoadScenario;
-use netsplit_load::sweep::Sweep;
+use netsplit_load::sweep::{Outcome, Sweep};
 use netsplit_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Topic};
 
 use super::controls::control;
@@ -90,7 +90,7 @@ fn footer(player: Player, topic: Topic) -> impl IntoView {
     view! {
         <footer class="load-summary">
             <div>
-                <h2>"This run"</h2>
+                <h2>"This run" <small>{format!(" · seed {}", player.read(|run| run.scenario().seed))}</small></h2>
                 <span role="status" class=move || format!("verdict-pill {}", summary.read().tone.class())>{move || summary.read().verdict.clone()}</span>
             </div>
             <dl>
@@ -113,7 +113,7 @@ fn stuck_seeds(player: Player) -> impl IntoView {
         let (base, true) = (scenario.get(), is_wanted.get()) else { return };
         counts.set((0, 0));
         let with_seed = move |run: u32| LoadScenario { seed: run + 1, ..LoadScenario::clone(&base) };
-        let count = move |_, outcome: netsplit_load::sweep::Outcome| {
+        let count = move |_, outcome: Outcome| {
             counts.update(|(stuck, all)| (*stuck, *all) = (*stuck + u32::from(outcome.ends_without_goodput), *all + 1));
         };
         pool.set_value(Some(RunPool::start(1, (0..Sweep::DEFAULT_SEEDS).collect(), with_seed, count)));
@@ -122,7 +122,10 @@ fn stuck_seeds(player: Player) -> impl IntoView {
         let (stuck, all) = counts.get();
         let (value, unit) =
             if all == 0 { ("–".to_owned(), String::new()) } else { (stuck.to_string(), format!(" of {all}")) };
-        let label = format!("Seeds stuck at {} s", scenario.read().until.0 / 1_000_000);
-        view! { <div><dt>{label}</dt> <dd><b>{value}</b>{unit}</dd></div> }
+        let help = format!(
+            "Of runs with the same changes at the same times, but other random arrivals, how many have no goodput at {} s",
+            scenario.read().until.0 / 1_000_000
+        );
+        view! { <div title=help><dt>"Seeds that end stuck"</dt> <dd><b>{value}</b>{unit}</dd></div> }
     }
 }

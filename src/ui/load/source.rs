@@ -72,7 +72,7 @@ impl Opened {
             let option = |it: &LoadScenario| {
                 let value = address(&it.id, is_sweep);
                 let is_here = value == here;
-                view! { <option value=value selected=is_here>{it.title.clone()}</option> }
+                view! { <option value=value selected=is_here>{it.title.clone()} {is_sweep.then_some(" (sweep)")}</option> }
             };
             listed.map(option).collect_view()
         };

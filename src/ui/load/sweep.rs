@@ -6,12 +6,15 @@ mod plot;
 use std::sync::Arc;
 use std::time::Duration;
 
+use js_sys::Uint8Array;
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::sweep::{Outcome, Sweep};
 use netsplit_load::{LoadScenario, Setting};
+use netsplit_session::lesson::packed;
 use netsplit_sim::base::SimTime;
 use netsplit_view::load::{Dot, SweepResults, SweepTable};
+use wasm_bindgen::JsCast;
 
 use super::drawing::picture;
 use super::error_bar;
@@ -88,6 +91,21 @@ impl Sweeper {
         self.error.set(started.err());
     }
 
+    /// Stores the results in the browser's history entry, so that Back returns to them.
+    fn keep_results(self) {
+        let bytes = self.results.with_untracked(|it| packed::pack(&(it.sweep, &it.outcomes)));
+        let _ = window().history().and_then(|it| it.replace_state(&Uint8Array::from(&bytes[..]), ""));
+    }
+
+    /// Returns whether this history entry had results of the same sweep.
+    fn restore_results(self) -> bool {
+        let bytes = window().history().and_then(|it| it.state()?.dyn_into::<Uint8Array>()).ok();
+        let kept = bytes.and_then(|it| packed::unpack::<(Sweep, Vec<Option<Outcome>>)>(&it.to_vec()).ok());
+        let mut results = self.results.write();
+        let kept = kept.filter(|(sweep, all)| *sweep == results.sweep && all.len() == results.outcomes.len());
+        kept.map(|(_, outcomes)| results.outcomes = outcomes).is_some()
+    }
+
     fn is_complete(self) -> bool {
         self.results.read().outcomes.iter().all(Option::is_some)
     }
@@ -119,7 +137,9 @@ pub(super) fn sweep_view(opened: Opened) -> Result<AnyView, String> {
         pool: StoredValue::new_local(None),
         is_redraw_due: StoredValue::new(false),
     };
-    sweeper.resume();
+    if !sweeper.restore_results() {
+        sweeper.resume();
+    }
     let narration = Memo::new(move |_| sweeper.results.read().narration(sweeper.focus()));
     let saved = RwSignal::new(String::new());
     let save = move |_| {

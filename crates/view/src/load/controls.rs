@@ -196,7 +196,7 @@ impl Moment {
         let (label, action) = match (self.topic, burst, down) {
             _ if state.has_cut_links() => (format!("Heal {name}"), Action::Heal(target.shard)),
             (_, _, Some(node)) => (format!("Restart n{}{of_shard}", node + 1), Action::Restart(target.shard)),
-            (Topic::Shards | Topic::Cells, ..) => (format!("Partition {name}"), Action::Partition(target)),
+            (Topic::Shards | Topic::Cells, ..) => (format!("Cut links in {name}"), Action::Partition(target)),
             (Topic::Resharding, ..) => ("Add a shard".to_owned(), Action::AddShard),
             (Topic::Cache, ..) => ("Flush the cache".to_owned(), Action::FlushCache),
             (Topic::Transactions, ..) if self.sample().gauges.is_coordinator_down => {

@@ -2,6 +2,7 @@
 
 use netsplit_load::settings::{BackoffJitter, Balancing, Placement, Writes};
 use netsplit_load::{Action, Measure, Window};
+use netsplit_sim::base::SimTime;
 
 use super::moment::{SAMPLES_PER_SECOND, node_capacity, seconds};
 use super::shard::{Cause, Health};
@@ -81,9 +82,18 @@ impl Moment {
             Health::Healthy if self.settings.rate == 0 => say("No new calls arrive.", "The cluster is idle."),
             Health::Healthy => say(
                 format!("The {server} keeps up with {} calls/s.", whole(self.settings.rate.into())),
-                "Calls arrive at random, so a short queue comes and goes.",
+                format!(
+                    "Calls arrive at random, so a short queue comes and goes.{}",
+                    self.coming_stall().unwrap_or_default()
+                ),
             ),
         }
+    }
+
+    fn coming_stall(&self) -> Option<String> {
+        let is_coming = |(time, action): &&(SimTime, Action)| *time >= self.time && matches!(action, Action::Stall(..));
+        let (time, _) = self.scenario.schedule.iter().find(is_coming)?;
+        Some(format!(" A stall is coming at {}.", duration(seconds(time.0))))
     }
 
     fn about_late_replies(&self) -> Narration {
@@ -92,11 +102,13 @@ impl Moment {
             let served_in_time = node_capacity(&self.settings) * seconds(self.settings.timeout.0);
             let left = ((f64::from(self.shards[0].queued()) - served_in_time) / spare).max(1.0).ceil();
             let detail = format!(
-                "The leader has {} requests/s to spare, so replies should be in time again in about {}.",
+                "The leader has {} requests/s to spare, so replies should be in time again in roughly {}.",
                 whole(spare),
                 duration(left)
             );
-            return say("The queue is draining, but goodput is still zero.", detail);
+            // The queue's growth is an average, which takes a few seconds to show the change.
+            let progress = if self.queue_growth() < 10.0 { "The queue is draining" } else { "The overload is over" };
+            return say(format!("{progress}, but goodput is still zero."), detail);
         }
         let stall_end =
             self.latest(|action| matches!(action, Action::Stall(..))).and_then(|(time, action)| match action {
@@ -159,6 +171,10 @@ impl Moment {
         };
         let sentence = format!("{subject} {}% of clients.", 100 - self.affected().percentages()[2]);
         match self.topic {
+            _ if causes == [("a hot key", false)] => say(
+                capitalized(&sentence),
+                "The hot key overloads its shard, so the clients of that shard’s other keys suffer too.",
+            ),
             Topic::Cells => say(format!("With {}, {sentence}", counted(count, group)), detail),
             _ => say(capitalized(&sentence), detail),
         }
@@ -313,6 +329,8 @@ impl Moment {
     fn about_transfers(&self) -> Narration {
         let gauges = self.sample().gauges;
         let locks = f64::from(self.sample().shards.iter().map(|shard| shard.locks).sum::<u32>());
+        let crash = self.latest(|action| action == Action::CrashCoordinator);
+        let down_for = crash.map_or(0, |(time, _)| self.time.since(time).0.div_ceil(1_000_000));
         match (gauges.is_coordinator_down, self.settings.writes) {
             (true, Writes::Saga) if gauges.cents_in_transit > 0 => say(
                 format!(
@@ -322,8 +340,8 @@ impl Moment {
                 "Reads aren’t blocked, but they see debits whose credits haven’t happened yet.",
             ),
             (true, _) if locks > 0.0 => say(
-                format!("The crash has left {} locked.", counted(locks, "account")),
-                "Their shards voted yes, and must wait for the coordinator’s decision. Reads of them time out.",
+                format!("The crash has kept {} locked for {down_for} s.", counted(locks, "account")),
+                "A lock normally lasts milliseconds. Now reads of these accounts time out, and no new transfer can start.",
             ),
             (true, _) => {
                 say("The coordinator is down.", "No transfer was halfway, so nothing is blocked. New transfers fail.")

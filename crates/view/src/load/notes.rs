@@ -54,6 +54,7 @@ impl Moment {
                 let capacity = whole(shard_capacity(&self.scenario, it)?);
                 Some(format!("Each has {} and can serve {capacity} requests/s.", counted(it.nodes.into(), "node")))
             }
+            Setting::Declined => Some("They abort, and count as failing calls.".to_owned()),
             Setting::Zipf if it.zipf == 0 => Some(format!("All {} keys are equally popular.", whole(it.keys.into()))),
             Setting::Zipf => Some(format!(
                 "The hottest of {} keys gets {} of requests.",
@@ -64,11 +65,15 @@ impl Moment {
         }
     }
 
+    fn busiest_share(&self) -> f64 {
+        self.shares.iter().copied().fold(0.0, f64::max)
+    }
+
     /// The load that the cluster can just keep up with, where each call is one request and keys are spread evenly.
     #[must_use]
     pub fn capacity(&self) -> Option<f64> {
         let is_direct = matches!(self.topic, Topic::Retries | Topic::Herd | Topic::Capacity | Topic::Election);
-        let busiest = self.shares.iter().copied().fold(0.0, f64::max);
+        let busiest = self.busiest_share();
         Some(shard_capacity(&self.scenario, &self.settings).filter(|_| is_direct)? / busiest)
     }
 
@@ -82,13 +87,16 @@ impl Moment {
         Some(match self.topic {
             Topic::Retries => self.retry_note(self.capacity()?),
             Topic::Shards if it.zipf > 0 => {
-                let limit = shard_capacity(&self.scenario, it)? / keys::popularity(it)[0];
-                let before =
-                    "More shards can’t split a hot key. At this skew, the cluster can’t keep up with more than ";
-                Phrase::new(before, &per_second(limit), ", however many you add.", Tone::Plain)
+                let capacity = shard_capacity(&self.scenario, it)?;
+                let limit = capacity / keys::popularity(it)[0];
+                let before = format!(
+                    "These shards keep up with {}. More of them can’t split a hot key, so the limit is ",
+                    per_second(capacity / self.busiest_share())
+                );
+                Phrase::new(&before, &per_second(limit), ", however many you add.", Tone::Plain)
             }
             Topic::Shards | Topic::Resharding => {
-                let busiest = self.shares.iter().copied().fold(0.0, f64::max);
+                let busiest = self.busiest_share();
                 let limit = shard_capacity(&self.scenario, it)? / busiest;
                 let before = format!(
                     "The fullest shard gets {} of the requests, so the cluster keeps up with ",
@@ -141,7 +149,7 @@ impl Moment {
                 (format!(". That is below the capacity of {limit}, so the queue drains after a stall."), Tone::Plain)
             }
             () if it.drop_expired => {
-                (" at worst. The leader skips expired ones, so its work still helps clients.".to_owned(), Tone::Plain)
+                (" at worst. Dropping restores some goodput, but in a long queue many requests start just before their deadline and finish late.".to_owned(), Tone::Wait)
             }
             () if it.queue_limit > 0 => {
                 (" at worst. The leader rejects what its queue can’t hold.".to_owned(), Tone::Plain)
@@ -149,7 +157,8 @@ impl Moment {
             () if !it.backoff.is_zero() => {
                 (format!(". Backoff only delays them, so that still exceeds the capacity of {limit}."), Tone::Bad)
             }
-            () => (format!(". A storm lasts as long as that exceeds the capacity of {limit}."), Tone::Bad),
+            () if self.is_metastable() => (format!(". That exceeds the capacity of {limit}, so the storm sustains itself: a metastable failure."), Tone::Bad),
+() => (format!(". A storm lasts as long as that exceeds the capacity of {limit}."), Tone::Bad),
         };
         Phrase::new(&before, &format!("{} requests/s", whole(storm)), &after, tone)
     }

@@ -59,6 +59,7 @@ impl ShardState {
         let longest = f64::from(sample.nodes.iter().map(|node| node.queued).max().unwrap_or(0));
         let is_backed_up = longest >= LONG_QUEUE * f64::from(settings.threads);
         let busy = |node: usize| all.iter().map(|it| f64::from(it.nodes[node].busy_permille) / 1e3).sum::<f64>();
+        let longest_wait = if settings.drop_expired { seconds(settings.timeout.0) } else { f64::INFINITY };
         let health = match failed {
             FAILING.. => Health::Failing,
             _ if is_backed_up => Health::Slow,
@@ -72,7 +73,7 @@ impl ShardState {
             rejects_all: rejected > 0.0 && succeeded + timed_out == 0.0,
             latency: (succeeded > 0.0).then(|| seconds(all.iter().map(|it| it.counts.latency).sum()) / succeeded),
             busy: (0..sample.nodes.len()).map(|node| busy(node) / all.len() as f64).collect(),
-            wait: longest / node_capacity(settings),
+            wait: (longest / node_capacity(settings)).min(longest_wait),
             sample,
         }
     }

@@ -6,8 +6,8 @@ use netsplit_load::settings::{Balancing, Kind};
 use netsplit_load::sweep::{Outcome, Spread, Sweep};
 use netsplit_load::{LoadScenario, Measure, Setting};
 
-use super::moment::shard_capacity;
-use super::units::{counted, duration, percent, whole};
+use super::moment::{seconds, shard_capacity};
+use super::units::{counted, duration, percent, round_step, whole};
 use super::{Narration, Topic};
 
 #[derive(Clone, Debug)]
@@ -66,7 +66,7 @@ impl SweepResults {
         };
         let ((min, max), wanted) = (kind.bounds(), if own == 0 { usual } else { own });
         let to = (wanted * 3 / 2).max(wanted + 4).min(max);
-        let by = super::units::round_step(to as f64 / 10.0) as u64;
+        let by = round_step(to as f64 / 10.0) as u64;
         let from = if min == 0 && vary != Setting::Rate { 0 } else { by.max(min) };
         Sweep { vary, from, to, by, seeds: Sweep::DEFAULT_SEEDS, compare: None }
     }
@@ -162,10 +162,7 @@ impl SweepResults {
         let median = |series: u32| Some(self.spread(point?, series, measure)?.median);
         let (Some(point), Some(first), Some(second)) = (point, median(0), median(self.sweep.series() - 1)) else {
             let detail = "Each dot is one run. The seed decides when calls arrive and how long they take.".to_owned();
-            return Narration {
-                headline: format!("{} runs of this scenario.", whole(self.sweep.runs().into())),
-                detail,
-            };
+            return Narration { headline: "No point has all its runs yet.".to_owned(), detail };
         };
         let (name, [before, after]) =
             (name_and_unit(measure).0.to_lowercase(), [first, second].map(|it| with_unit(measure, it)));
@@ -173,7 +170,11 @@ impl SweepResults {
             .capacity()
             .map_or(self.point_name(point), |limit| percent(self.sweep.value(point) as f64 / limit) + " load");
         let two_choices = Some((Setting::Balancing, [Balancing::Random as u64, Balancing::BestOfTwo as u64]));
-        if self.sweep.compare == two_choices && measure == Measure::P99 && second < 0.95 * first {
+        if self.is_complete(point)
+            && self.sweep.compare == two_choices
+            && measure == Measure::P99
+            && second < 0.95 * first
+        {
             return Narration {
                 headline: format!("At {place}, two choices cut p99 latency by {}.", percent(1.0 - second / first)),
                 detail: "Sending each request to the less busy of two replicas matters most under a high load."
@@ -230,7 +231,11 @@ impl SweepResults {
         let figure = |it: Measure| Some(format!("{} {}", name_and_unit(it).0, with_unit(it, outcome.get(it)?)));
         let figures: Vec<String> = self.measures().into_iter().rev().filter_map(figure).collect();
         let unstable = outcome.is_unstable.then(|| "Unstable: a node stayed saturated".to_owned());
-        [title, self.point_name(position.point), figures.join(" · ")].into_iter().chain(unstable).collect()
+        let length = duration(seconds(self.scenario.until.0));
+        [title, format!("{}, for {length}", self.point_name(position.point)), figures.join(" · ")]
+            .into_iter()
+            .chain(unstable)
+            .collect()
     }
 
     /// The finished runs in the format of `netsplit sweep`.

@@ -124,8 +124,13 @@ impl LoadRun {
         let highest = self.values.iter().chain([&now]).flatten().flatten().copied().chain(capacity).fold(1.0, f64::max);
         let top = highest.max(capacity.unwrap_or(0.0) * 2.6) * 1.08;
         let y = |value: f64| plot.bottom() - plot.height * value / top;
-        let has_goodput = plot.width > 400.0 && chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
-        let hint = if has_goodput { " · Goodput counts the replies that arrive in time." } else { "" };
+        let has_goodput = chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
+        let hint = match plot.width {
+            _ if !has_goodput => "",
+            400.0.. => " · Goodput counts the replies that arrive in time.",
+            240.0.. => " · Goodput: replies in time",
+            _ => "",
+        };
         drawing.text("mute body", (4.0, 22.0), Phrase::new("", chart.title, hint, Tone::Plain));
         let step = round_step(top / 3.5);
         for value in (0..).map(|at| f64::from(at) * step).take_while(|value| *value <= top) {
@@ -215,11 +220,13 @@ impl LoadRun {
         }
     }
 
-    /// Marks every action that has happened. Where labels would overlap, the one nearest to the playhead stays.
+    /// Marks every action that has happened. Where labels would overlap, a stall's stays, and then the one nearest to the playhead.
     fn draw_events(&self, drawing: &mut Drawing, moment: &Moment, axis: Axis, width: f64) {
         let plot = axis.plot;
         let mut events = self.scenario().actions_until(self.reached()).to_vec();
-        netsplit_sim::base::sort_by_key(&mut events, |(time, _)| time.0.abs_diff(moment.time.0));
+        netsplit_sim::base::sort_by_key(&mut events, |(time, action)| {
+            (!matches!(action, Action::Stall(..)), time.0.abs_diff(moment.time.0))
+        });
         let mut taken: Vec<(f64, f64)> = Vec::new();
         for (time, action) in events {
             let x = axis.x(seconds(time.0));
@@ -231,11 +238,15 @@ impl LoadRun {
             }
             let label = event_label(action, self.topic);
             let length = label.chars().count() as f64 * CHARACTER_WIDTH + 12.0;
-            let (from, class, anchor) =
-                if x + length <= width { (x, "label", x + 6.0) } else { (x - length, "label end", x - 6.0) };
-            let has_room = from >= 0.0 && taken.iter().all(|&(start, end)| from + length <= start || end <= from);
-            drawing.path("event", line(&[(x, if has_room { plot.y - 18.0 } else { plot.y }), (x, plot.bottom())]));
-            if has_room {
+            let is_free = |from: f64| {
+                (0.0..=width - length).contains(&from)
+                    && taken.iter().all(|&(start, end)| from + length <= start || end <= from)
+            };
+            let sides = [(x, "label", x + 6.0), (x - length, "label end", x - 6.0)];
+            let side = sides.into_iter().find(|(from, ..)| is_free(*from));
+            drawing
+                .path("event", line(&[(x, if side.is_some() { plot.y - 18.0 } else { plot.y }), (x, plot.bottom())]));
+            if let Some((from, class, anchor)) = side {
                 taken.push((from, from + length));
                 drawing.text(class, (anchor, plot.y - 7.0), label);
             }

@@ -30,6 +30,8 @@ pub(super) fn plot(sweeper: Sweeper) -> impl IntoView {
         }
     };
     let open = move |dot: Dot| {
+        sweeper.stop();
+        sweeper.keep_results();
         let scenario = sweeper.results.with_untracked(|it| it.sweep.scenario(&it.scenario, dot.run));
         let _ = window().location().set_href(&format!("?page=load#{}", link::encode(&scenario, SimTime::ZERO)));
     };

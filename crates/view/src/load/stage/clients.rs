@@ -54,15 +54,12 @@ pub(super) fn marks(
     }
 }
 
-/// The name of what stands between the clients and the shards, a line about it, and whether it is down.
+/// The name of what stands between the clients and the shards, a line about it, and whether part of it is down.
 fn router(moment: &Moment) -> (&'static str, String, bool) {
     let (it, gauges) = (&moment.settings, moment.sample().gauges);
     if it.writes.are_transfers() {
-        return (
-            "Coordinator",
-            if gauges.is_coordinator_down { "down" } else { "and router" }.to_owned(),
-            gauges.is_coordinator_down,
-        );
+        let detail = if gauges.is_coordinator_down { "coordinator down" } else { "and coordinator" };
+        return ("Router", detail.to_owned(), gauges.is_coordinator_down);
     }
     if it.work_queue {
         return ("Work queue", counted(gauges.backlog.into(), "job"), false);
@@ -95,7 +92,11 @@ pub(super) fn draw_with_router(
         [0, 1, 2].map(|kind| Some(Phrase::new("", &format!("{}%", counts[kind]), names[kind].0, names[kind].1)));
     let subtitle = format!("{} calls/s", whole(moment.settings.rate.into()));
     let (name, detail, is_down) = router(moment);
-    let router_width = if name.len() > 6 { 100.0 } else { 82.0 };
+    let router_width = match name {
+        _ if moment.settings.writes.are_transfers() => 132.0,
+        "Work queue" => 100.0,
+        _ => 82.0,
+    };
     let (router, exit, rest) = if is_narrow {
         card(drawing, Area::new(0.5, 0.5, width - 1.0, 112.0), subtitle);
         marks(drawing, Area::new(width - 132.0, 8.0, 120.0, 97.0), 10, &kinds, (14.0, 66.0), labels);
@@ -116,7 +117,7 @@ pub(super) fn draw_with_router(
         (router, (router.right(), middle), Area::new(left, 0.5, width - left - 0.5, whole_stage.height - 1.0))
     };
     let centre = router.x + router.width / 2.0;
-    drawing.path(if is_down { "sheet down" } else { "lifted" }, rectangle(router, 14.0));
+    drawing.path("lifted", rectangle(router, 14.0));
     drawing.text("strong centre", (centre, router.middle() - 4.0), name);
     drawing.text(if is_down { "label bad centre" } else { "mute centre" }, (centre, router.middle() + 14.0), detail);
     (exit, rest)

@@ -9,9 +9,10 @@ use crate::load::units::{counted, percent, whole};
 use crate::mechanisms::Tone;
 
 const CLIENTS: usize = 60;
+const NODE_NUMBERS: &str = "Nodes count applied log entries";
 
 pub(super) fn height(is_narrow: bool) -> f64 {
-    if is_narrow { 500.0 } else { 352.0 }
+    if is_narrow { 520.0 } else { 352.0 }
 }
 
 pub(super) fn draw(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, is_narrow: bool) {
@@ -43,7 +44,7 @@ fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     );
     drawing.path("wire", arrowhead(back[1], back[2]));
     drawing.text("mute body centre", (centre, bottom + 4.0), replies(moment));
-    drawing.text("mute end", (width - 16.0, sheet.bottom() - 10.0), "Numbers: log entries applied");
+    drawing.text("mute end", (width - 16.0, sheet.bottom() - 10.0), NODE_NUMBERS);
 }
 
 fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
@@ -64,6 +65,7 @@ fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     cluster::draw(drawing, shard, (leader, 36.0), Area::new(width - 146.0, 356.0, 130.0, 104.0), 28.0, nodes);
     drawing.text("label centre", (leader.0, 464.0), activity(moment));
     drawing.text("mute centre", (width / 2.0, 486.0), replies(moment));
+    drawing.text("mute centre", (width / 2.0, 506.0), NODE_NUMBERS);
 }
 
 /// The share of the marks that are retrying is the share of the last second's requests that were retries.

@@ -83,7 +83,7 @@ pub(super) fn draw_shards(
             _ if count == 1 => format!(" · {} requests/s", whole(shard.requests)),
             _ => format!(" · {} of requests", percent(moment.share(at))),
         };
-        let is_compact = area.width < 520.0;
+        let is_compact = area.width < 480.0;
         let mut status = shard.status(moment.is_hot(at));
         if is_compact && shard.is_torn() {
             // The tear runs through where the rest would be.
