@@ -44,8 +44,8 @@ test("a cell is selected and healed, and fewer cells have a larger blast radius"
 test("a damaged link and an unknown scenario say what is wrong", async ({ page }) => {
   await page.goto("./#load1.AAAA");
   await expect(page.getByRole("alert")).toHaveText("This link is damaged or truncated: copy the whole link again.");
-  await page.goto("./?page=sweep&scenario=<b>x</b>y");
-  await expect(page.getByRole("alert")).toContainText("There is no load scenario “<b>x</b>y”");
+  await page.goto("./?page=sweep&scenario=x<b>y</b>z");
+  await expect(page.getByRole("alert")).toContainText("There is no load scenario “x<b>y</b>z”");
 });
 
 /** Shrinks the sweep of `two-choices` to 20 runs, and waits for them. */

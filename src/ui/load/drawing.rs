@@ -5,9 +5,10 @@ use netsplit_view::load::{Drawing, Phrase, Shape};
 
 /// Its texts are read out as the picture's description.
 pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
-    let description = move || drawing.read().texts().filter(|text| text.contains(' ')).collect::<Vec<_>>().join(". ");
+    let description =
+        move || drawing.read().texts().filter(|text| text.contains(' ')).reduce(|all, text| all + ". " + &text);
     view! {
-        <svg class="drawing" role="img" aria-label=description>
+        <svg class="drawing" role="img" aria-label=description aria-hidden=move || description().is_none().then_some("true")>
             {move || drawing.read().shapes.iter().cloned().map(shape).collect_view()}
         </svg>
     }
