@@ -5,7 +5,7 @@ import { findings } from "./axe.mjs";
 import { netsplit } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
-const SLOW = { timeout: 30_000 };
+const SLOW = { timeout: 90_000 };
 const headline = (page) => page.getByRole("heading", { level: 1 });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 

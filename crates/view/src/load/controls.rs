@@ -51,6 +51,10 @@ const fn load(max: u64, step: u64) -> Control {
 
 const SHARDS: Control = slider(Setting::Shards, 1, 50, 1);
 const PLACEMENT: Control = choice(Setting::Placement, &[Placement::Modulo as u64, Placement::Ring as u64]);
+const JITTER: Control =
+    choice(Setting::Jitter, &[BackoffJitter::None as u64, BackoffJitter::Equal as u64, BackoffJitter::Full as u64]);
+const BALANCING: Control =
+    choice(Setting::Balancing, &[Balancing::Leader as u64, Balancing::Random as u64, Balancing::BestOfTwo as u64]);
 const IDEMPOTENT: Control = switch(Setting::Idempotent, 1, "Idempotency keys", "The store applies each write once.");
 
 /// The controls of the panel's first section, and the heading and the controls of its second.
@@ -64,113 +68,97 @@ pub struct Controls {
 impl Controls {
     #[must_use]
     pub fn of(topic: Topic) -> Self {
-        let (first, heading, second) = match topic {
-            Topic::Retries => (
-                vec![
-                    load(150, 5),
-                    slider(Setting::Timeout, 100 * MS, 5 * SECOND, 100 * MS),
-                    choice(Setting::Retries, &[0, 1, 2, 3]),
-                ],
-                "Try to break the loop",
-                vec![
-                    switch(
-                        Setting::Backoff,
-                        SECOND,
-                        "Backoff and jitter",
-                        "Wait longer, at random, before each retry.",
-                    ),
-                    switch(Setting::RetryBudget, 10 * PERCENT, "Retry budget", "Allow one retry per ten new calls."),
-                    switch(
-                        Setting::DropExpired,
-                        1,
-                        "Drop expired requests",
-                        "The leader skips requests past their deadline.",
-                    ),
-                ],
-            ),
-            Topic::Herd => (
-                vec![
-                    slider(Setting::QueueLimit, 10, 200, 10),
-                    slider(Setting::Backoff, 0, 3 * SECOND, 100 * MS),
-                    choice(Setting::Retries, &[0, 1, 3, 5]),
-                ],
-                "Spread the retries",
-                vec![choice(
-                    Setting::Jitter,
-                    &[BackoffJitter::None as u64, BackoffJitter::Equal as u64, BackoffJitter::Full as u64],
-                )],
-            ),
-            Topic::Capacity => (
-                vec![load(600, 10)],
-                "Try to raise the capacity",
-                vec![choice(Setting::Nodes, &[3, 5, 7, 9]), slider(Setting::Shards, 1, 10, 1)],
-            ),
-            Topic::Shards => (vec![SHARDS, load(500, 10), slider(Setting::Zipf, 0, 2_000, 100)], "", vec![PLACEMENT]),
-            Topic::Resharding => (vec![slider(Setting::Shards, 1, 20, 1), load(500, 10)], "", vec![PLACEMENT]),
-            Topic::Cells => (vec![SHARDS], "", Vec::new()),
-            Topic::TailLatency => (
-                vec![
-                    load(300, 10),
-                    slider(Setting::FanOut, 1, 100, 1),
-                    slider(Setting::Stragglers, 0, 5 * PERCENT, PERCENT / 10),
-                ],
-                "Try to shorten the tail",
-                vec![
-                    slider(Setting::HedgeAfter, 0, 200 * MS, 5 * MS),
-                    choice(
-                        Setting::Balancing,
-                        &[Balancing::Leader as u64, Balancing::Random as u64, Balancing::BestOfTwo as u64],
-                    ),
-                ],
-            ),
-            Topic::Election => (
-                vec![load(150, 5)],
-                "Protect the heartbeats",
-                vec![
-                    switch(
-                        Setting::SharedQueue,
-                        1,
-                        "One queue for everything",
-                        "Heartbeats and votes wait behind requests.",
-                    ),
-                    switch(Setting::QueueLimit, 10, "Load shedding", "Reject requests once ten are waiting."),
-                ],
-            ),
-            Topic::Repair => (
-                vec![load(400, 10), slider(Setting::RepairCost, 0, 10 * MS, MS / 2)],
-                "Protect the clients",
-                vec![switch(
-                    Setting::RepairLast,
+        let (heading, second) = remedies(topic);
+        Self { first: conditions(topic), heading, second }
+    }
+}
+
+/// The controls that cause the trouble, or make it worse.
+fn conditions(topic: Topic) -> Vec<Control> {
+    match topic {
+        Topic::Retries => vec![
+            load(150, 5),
+            slider(Setting::Timeout, 100 * MS, 5 * SECOND, 100 * MS),
+            choice(Setting::Retries, &[0, 1, 2, 3]),
+        ],
+        Topic::Herd => vec![
+            slider(Setting::QueueLimit, 10, 200, 10),
+            slider(Setting::Backoff, 0, 3 * SECOND, 100 * MS),
+            choice(Setting::Retries, &[0, 1, 3, 5]),
+        ],
+        Topic::Capacity => vec![load(600, 10)],
+        Topic::Shards => vec![SHARDS, load(500, 10), slider(Setting::Zipf, 0, 2_000, 100)],
+        Topic::Resharding => vec![slider(Setting::Shards, 1, 20, 1), load(500, 10)],
+        Topic::Cells => vec![SHARDS],
+        Topic::TailLatency => vec![
+            load(300, 10),
+            slider(Setting::FanOut, 1, 100, 1),
+            slider(Setting::Stragglers, 0, 5 * PERCENT, PERCENT / 10),
+        ],
+        Topic::Election => vec![load(150, 5)],
+        Topic::Repair => vec![load(400, 10), slider(Setting::RepairCost, 0, 10 * MS, MS / 2)],
+        Topic::Cache => vec![load(4_000, 100), slider(Setting::CacheTtl, SECOND, 20 * SECOND, SECOND)],
+        Topic::WorkQueue => vec![load(300, 10), slider(Setting::Workers, 0, 30, 1)],
+        Topic::Transactions => vec![load(400, 10), slider(Setting::Declined, 0, 50 * PERCENT, PERCENT)],
+    }
+}
+
+/// The controls that may help, and their heading.
+fn remedies(topic: Topic) -> (&'static str, Vec<Control>) {
+    match topic {
+        Topic::Retries => (
+            "Try to break the loop",
+            vec![
+                switch(Setting::Backoff, SECOND, "Backoff and jitter", "Wait longer, at random, before each retry."),
+                switch(Setting::RetryBudget, 10 * PERCENT, "Retry budget", "Allow one retry per ten new calls."),
+                switch(
+                    Setting::DropExpired,
                     1,
-                    "Repair at low priority",
-                    "Repair runs only while no request waits.",
-                )],
-            ),
-            Topic::Cache => (
-                vec![load(4_000, 100), slider(Setting::CacheTtl, SECOND, 20 * SECOND, SECOND)],
-                "Prevent the stampede",
-                vec![switch(
-                    Setting::CacheCoalescing,
+                    "Drop expired requests",
+                    "The leader skips requests past their deadline.",
+                ),
+            ],
+        ),
+        Topic::Herd => ("Spread the retries", vec![JITTER]),
+        Topic::Capacity => (
+            "Try to raise the capacity",
+            vec![choice(Setting::Nodes, &[3, 5, 7, 9]), slider(Setting::Shards, 1, 10, 1)],
+        ),
+        Topic::Shards | Topic::Resharding => ("", vec![PLACEMENT]),
+        Topic::Cells => ("", Vec::new()),
+        Topic::TailLatency => {
+            ("Try to shorten the tail", vec![slider(Setting::HedgeAfter, 0, 200 * MS, 5 * MS), BALANCING])
+        }
+        Topic::Election => (
+            "Protect the heartbeats",
+            vec![
+                switch(
+                    Setting::SharedQueue,
                     1,
-                    "Coalesce misses",
-                    "Readers of a missing key share one query.",
-                )],
-            ),
-            Topic::WorkQueue => (
-                vec![load(300, 10), slider(Setting::Workers, 0, 30, 1)],
-                "Limit the damage",
-                vec![
-                    switch(Setting::BacklogLimit, 200, "Backpressure", "Reject new jobs once 200 are unfinished."),
-                    IDEMPOTENT,
-                ],
-            ),
-            Topic::Transactions => (
-                vec![load(400, 10), slider(Setting::Declined, 0, 50 * PERCENT, PERCENT)],
-                "",
-                vec![choice(Setting::Writes, &[Writes::TwoPhaseCommit as u64, Writes::Saga as u64])],
-            ),
-        };
-        Self { first, heading, second }
+                    "One queue for everything",
+                    "Heartbeats and votes wait behind requests.",
+                ),
+                switch(Setting::QueueLimit, 10, "Load shedding", "Reject requests once ten are waiting."),
+            ],
+        ),
+        Topic::Repair => (
+            "Protect the clients",
+            vec![switch(Setting::RepairLast, 1, "Repair at low priority", "Repair runs only while no request waits.")],
+        ),
+        Topic::Cache => (
+            "Prevent the stampede",
+            vec![switch(Setting::CacheCoalescing, 1, "Coalesce misses", "Readers of a missing key share one query.")],
+        ),
+        Topic::WorkQueue => (
+            "Limit the damage",
+            vec![
+                switch(Setting::BacklogLimit, 200, "Backpressure", "Reject new jobs once 200 are unfinished."),
+                IDEMPOTENT,
+            ],
+        ),
+        Topic::Transactions => {
+            ("", vec![choice(Setting::Writes, &[Writes::TwoPhaseCommit as u64, Writes::Saga as u64])])
+        }
     }
 }
 

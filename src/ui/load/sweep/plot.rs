@@ -60,21 +60,6 @@ pub(super) fn plot(sweeper: Sweeper) -> impl IntoView {
         let wanted = current.map_or(0, |dot| i64::from(dot.run) + step);
         point_at(plot.read_untracked().dots.iter().copied().find(|dot| i64::from(dot.run) == wanted).or(current));
     };
-    let tip = move || {
-        let pointed = sweeper.pointed.get()?;
-        // The scale changes as runs finish, and takes the dot along.
-        let same = plot.read().dots.iter().copied().filter(|dot| dot.run == pointed.run).collect::<Vec<_>>();
-        let dot =
-            same.into_iter().min_by(|one, other| (one.y - pointed.y).abs().total_cmp(&(other.y - pointed.y).abs()))?;
-        let lines = sweeper.results.read().describe(dot.run).into_iter().map(|line| view! { <span>{line}" "</span> });
-        let left = if dot.x > 250.0 { dot.x - 240.0 } else { (dot.x + 16.0).min(width.get() - 226.0) };
-        Some(view! {
-            <i style:left=format!("{}px", dot.x) style:top=format!("{}px", dot.y)></i>
-            <p style:left=format!("{left}px") style:top=format!("{}px", if dot.y > 130.0 { dot.y - 120.0 } else { dot.y + 14.0 })>
-                {lines.collect_view()} <b>"Click to open this run →"</b>
-            </p>
-        })
-    };
     view! {
         <div
             class="load-stage sweep-plot"
@@ -89,7 +74,24 @@ pub(super) fn plot(sweeper: Sweeper) -> impl IntoView {
             on:keydown=press
         >
             {picture(Memo::new(move |_| plot.read().drawing.clone()))}
-            <div class="sweep-tip" aria-live="polite">{tip}</div>
+            <div class="sweep-tip" aria-live="polite">{move || tip(sweeper, plot, width)}</div>
         </div>
     }
+}
+
+/// Describes the run whose dot is pointed at.
+fn tip(sweeper: Sweeper, plot: Memo<SweepPlot>, width: RwSignal<f64>) -> Option<impl IntoView> {
+    let pointed = sweeper.pointed.get()?;
+    // The scale changes as runs finish, and takes the dot along.
+    let same = plot.read().dots.iter().copied().filter(|dot| dot.run == pointed.run).collect::<Vec<_>>();
+    let dot =
+        same.into_iter().min_by(|one, other| (one.y - pointed.y).abs().total_cmp(&(other.y - pointed.y).abs()))?;
+    let lines = sweeper.results.read().describe(dot.run).into_iter().map(|line| view! { <span>{line}" "</span> });
+    let left = if dot.x > 250.0 { dot.x - 240.0 } else { (dot.x + 16.0).min(width.get() - 226.0) };
+    Some(view! {
+        <i style:left=format!("{}px", dot.x) style:top=format!("{}px", dot.y)></i>
+        <p style:left=format!("{left}px") style:top=format!("{}px", if dot.y > 130.0 { dot.y - 120.0 } else { dot.y + 14.0 })>
+            {lines.collect_view()} <b>"Click to open this run →"</b>
+        </p>
+    })
 }
