@@ -74,6 +74,15 @@ fn a_file_may_be_just_a_known_database_with_one_setting_changed() {
 }
 
 #[test]
+fn a_database_that_waits_for_a_majority_keeps_its_writes_on_five_nodes() {
+    let loses = |system: &str| out(&run(&["run", "minority-cut", "--system", system])).contains("writes lost");
+    for system in ["mongodb", "postgresql-synchronous", "mysql-waits", "hbase"] {
+        assert!(!loses(system), "{system}");
+    }
+    assert!(loses("mongodb-w1"));
+}
+
+#[test]
 fn a_name_of_a_different_product_still_works_and_says_so() {
     let done = run(&["run", "minority-cut", "--system", "redpanda"]);
     assert!(done.status.success() && err(&done).contains("This is Kafka. Redpanda isn't modelled"), "{}", err(&done));
