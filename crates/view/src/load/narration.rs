@@ -6,8 +6,9 @@ use netsplit_sim::base::SimTime;
 
 use super::moment::{SAMPLES_PER_SECOND, node_capacity, seconds};
 use super::shard::{Cause, Health};
-use super::units::{capitalized, counted, duration, percent, whole};
+use super::units::{counted, duration, percent, whole};
 use super::{Moment, Topic};
+use crate::caption::wording::capitalize;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Narration {
@@ -40,7 +41,7 @@ impl Moment {
         special.unwrap_or_else(|| if is_sharded { self.about_shards() } else { self.about_queue() })
     }
 
-    /// Whether a shard has the most popular key of a load that is skewed enough to matter.
+    /// Whether a skewed load gives a shard well over its even share.
     pub(super) fn is_hot(&self, shard: usize) -> bool {
         self.settings.zipf > 0 && self.shares.len() > 1 && self.shares[shard] * self.shares.len() as f64 > 1.4
     }
@@ -172,11 +173,11 @@ impl Moment {
         let sentence = format!("{subject} {}% of clients.", 100 - self.affected().percentages()[2]);
         match self.topic {
             _ if causes == [("a hot key", false)] => say(
-                capitalized(&sentence),
+                capitalize(&sentence),
                 "The hot key overloads its shard, so the clients of that shard’s other keys suffer too.",
             ),
             Topic::Cells => say(format!("With {}, {sentence}", counted(count, group)), detail),
-            _ => say(capitalized(&sentence), detail),
+            _ => say(capitalize(&sentence), detail),
         }
     }
 

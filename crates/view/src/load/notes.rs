@@ -5,8 +5,9 @@ use netsplit_load::{Setting, Settings, keys};
 
 use super::drawing::Phrase;
 use super::moment::{node_capacity, seconds, shard_capacity};
-use super::units::{capitalized, counted, percent, whole};
+use super::units::{counted, percent, whole};
 use super::{Moment, Topic};
+use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -29,7 +30,7 @@ impl Moment {
     pub fn slider_texts(&self, setting: Setting, value: u64) -> (String, String) {
         let description = setting.describe();
         let label = match setting {
-            Setting::Shards => capitalized(self.topic.group()) + "s",
+            Setting::Shards => capitalize(self.topic.group()) + "s",
             _ => description.label.to_owned(),
         };
         let value = match (setting, value) {

@@ -14,8 +14,9 @@ use netsplit_load::settings::Balancing;
 use super::drawing::{Area, Drawing, rectangle};
 use super::moment::seconds;
 use super::shard::{Cause, Health};
-use super::units::{capitalized, whole};
+use super::units::whole;
 use super::{Moment, Topic};
+use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
 /// Below this width, requests flow downwards.
@@ -89,7 +90,7 @@ impl Moment {
     }
 
     fn shard_name(&self, shard: usize) -> String {
-        format!("{} {}", capitalized(self.topic.group()), shard + 1)
+        format!("{} {}", capitalize(self.topic.group()), shard + 1)
     }
 
     /// `None` unless the stage shows tiles, which are too small to tell what a shard is doing.

@@ -9,8 +9,9 @@ use netsplit_sim::base::SimTime;
 use super::drawing::{Area, CHARACTER_WIDTH, Drawing, Phrase, Point, circle, line, rectangle, spread};
 use super::moment::{SAMPLES_PER_SECOND, last, seconds};
 use super::shard::Health;
-use super::units::{capitalized, duration, round_step, whole};
+use super::units::{duration, round_step, whole};
 use super::{LoadRun, Moment, Topic};
+use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
 /// Percentiles need more calls than one second has.
@@ -174,7 +175,7 @@ impl LoadRun {
     /// The name and the shards of each lane.
     fn lanes(&self) -> Vec<(String, Vec<usize>)> {
         let count = self.health.last().map_or(0, |shards| shards.len());
-        let own = |shard: usize| (format!("{} {}", capitalized(self.topic.group()), shard + 1), vec![shard]);
+        let own = |shard: usize| (format!("{} {}", capitalize(self.topic.group()), shard + 1), vec![shard]);
         if count <= LANES_MAX {
             return (0..count).map(own).collect();
         }

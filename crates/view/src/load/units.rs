@@ -37,8 +37,3 @@ pub(super) fn round_step(value: f64) -> f64 {
     let decades = std::iter::successors(Some(1.0_f64), |decade| Some(decade * 10.0)).take(12);
     decades.flat_map(|decade| [decade, 2.0 * decade, 5.0 * decade]).find(|step| *step >= value).unwrap_or(value)
 }
-
-pub(super) fn capitalized(text: &str) -> String {
-    let mut letters = text.chars();
-    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
-}
