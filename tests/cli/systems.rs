@@ -80,6 +80,16 @@ fn a_database_that_waits_for_a_majority_keeps_its_writes_on_five_nodes() {
         assert!(!loses(system), "{system}");
     }
     assert!(loses("mongodb-w1"));
+
+    let file = folder("five-nodes").join("minority-cut.toml");
+    let source = include_str!("../../assets/scenarios/minority-cut.toml").split("[[claim]]").next().unwrap_or_default();
+    for (known, is_lost) in [("mongodb", false), ("mongodb-w1", true)] {
+        let text = source.replace("[system.raft]", &format!("[system]\nknown = \"{known}\""));
+        std::fs::write(&file, text).expect("a file can be written");
+        let done = run(&["run", file.to_str().expect("the path is text")]);
+        assert!(out(&done).contains("trace_hash"), "{}", err(&done));
+        assert_eq!(out(&done).contains("writes lost"), is_lost, "{known}");
+    }
 }
 
 #[test]

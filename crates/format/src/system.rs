@@ -83,7 +83,9 @@ families!(tables);
 /// Reads `known`, whose settings are the defaults for a protocol's table beside it.
 fn read_known(form: &mut Form<'_, '_>) -> Option<KnownSystem> {
     let known = form.optional("known", KnownDatabase, "A built-in database, with its usual settings.");
-    form.reader()?.names.known = known.as_ref().map(|it| it.system.clone());
+    let names = &mut form.reader()?.names;
+    let known = known.map(|it| KnownSystem { system: it.system_for(names.nodes), ..it });
+    names.known = known.as_ref().map(|it| it.system.clone());
     known
 }
 

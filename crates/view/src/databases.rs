@@ -4,8 +4,8 @@ mod rows;
 
 pub use rows::{Cell, Row, class_source};
 
-use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, System};
-use netsplit_sim::protocol::{Class, OnPartition};
+use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario};
+use netsplit_sim::protocol::Class;
 
 use crate::describe::format_duration;
 use crate::settings::with_system;
@@ -61,27 +61,11 @@ pub fn remedy(from: &MeasuredSystem, to: &MeasuredSystem) -> Option<Remedy> {
     Some(remedy)
 }
 
-/// A database's settings for a cluster of another size. A primary/backup model counts the backups that it waits for, so where
-/// that count stands for a majority, as MongoDB's `w: majority` does, it has to grow with the cluster.
-fn system_for(known: &KnownSystem, nodes: u8) -> System {
-    let mut system = known.system.clone();
-    let keeps_writes = system.class(known.nodes).is_some_and(|class| class.when_cut == OnPartition::Refuse);
-    if let System::Backup(config) = &mut system
-        && keeps_writes
-        && nodes > known.nodes
-        && config.wait_for_replica_count > 0
-        && config.wait_for_replica_count == known.nodes / 2
-    {
-        config.wait_for_replica_count = (nodes / 2).min(nodes - config.arbiters - 1);
-    }
-    system
-}
-
 /// A copy of the scenario that uses a real-world database's protocol and settings, with the same nodes, clients and
 /// faults.
 #[must_use]
 pub fn scenario_on_database(known: &KnownSystem, scenario: &Scenario) -> Scenario {
-    let mut changed = with_system(scenario, &system_for(known, scenario.world.nodes));
+    let mut changed = with_system(scenario, &known.system_for(scenario.world.nodes));
     changed.title = format!("{}, on {}", changed.title, known.name);
     changed
 }

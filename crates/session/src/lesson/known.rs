@@ -9,7 +9,7 @@ pub use card::{Outcomes, Recorded, SystemCard};
 pub use partition::{MinorityRead, MinorityWrite, PartitionBehaviour, Remedy};
 
 use netsplit_sim::base::{Distribution, SimDuration, SimTime};
-use netsplit_sim::protocol::Class;
+use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_sim::sim::{LinkSettings, NetworkConfig, WorldConfig};
 use serde::{Deserialize, Serialize};
 
@@ -60,6 +60,24 @@ impl KnownSystem {
             |text: &str| text.chars().filter(|it| it.is_alphanumeric()).flat_map(char::to_lowercase).collect();
         let word: String = letters(word);
         [&self.id, &self.name].into_iter().chain(&self.also).any(|name| letters(name) == word)
+    }
+
+    /// Its settings for a cluster of this size. A primary/backup model counts the backups that it waits for, so where
+    /// that count stands for a majority, as MongoDB's `w: majority` does, it has to grow with the cluster.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn system_for(&self, nodes: u8) -> System {
+        let mut system = self.system.clone();
+        let keeps_writes = system.class(self.nodes).is_some_and(|class| class.when_cut == OnPartition::Refuse);
+        if let System::Backup(config) = &mut system
+            && keeps_writes
+            && nodes > self.nodes
+            && config.wait_for_replica_count > 0
+            && config.wait_for_replica_count == self.nodes / 2
+        {
+            config.wait_for_replica_count = (nodes / 2).min(nodes - config.arbiters - 1);
+        }
+        system
     }
 
     /// A scenario with its nodes in one data centre, without clients or faults.
