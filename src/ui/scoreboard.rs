@@ -76,7 +76,8 @@ pub(crate) fn ScoreSummary() -> impl IntoView {
     let score = Memo::new(move |_| score.get().unwrap_or_default());
     let note = move || {
         let score = score.get();
-        let note = score.note().filter(|_| matches!(score.verdict, Verdict::NotLinearizable(..)));
+        let needs_note = score.has_unseen_loss() || matches!(score.verdict, Verdict::NotLinearizable(..));
+        let note = score.note().filter(|_| needs_note);
         note.unwrap_or_else(|| format!("{} of {} answered", score.answered, score.ended()))
     };
     let content =
@@ -102,25 +103,31 @@ fn figure(run_state: RunState, shown: Memo<Figure>, tone: &'static str, cause: O
 
 const LINEARIZABLE: &str = "the cluster has behaved like a single node. Every read saw all the writes that had been \
                             acknowledged before it began.";
+const UNSEEN_LOSS: &str = "an acknowledged write was lost, but no read happened to miss it. The responses in this run are \
+                           linearizable, although the system doesn’t guarantee that.";
 const NOT_LINEARIZABLE: &str =
     "a single node couldn’t have given these answers. One stale read is enough, even if no write is lost.";
 
 /// The verdict, which explains its term. A bad one also leads to the request that made it so.
 fn verdict(run_state: RunState, score: Memo<Score>, place: &'static str) -> impl IntoView {
     let judged = Memo::new(move |_| (score.read().verdict, score.read().is_verdict_older));
+    let has_unseen_loss = Memo::new(move |_| score.read().has_unseen_loss());
     let plain = |words: &'static str| view! { <span class="verdict-pill tone-plain">{words}</span> }.into_any();
     move || {
         let (class, icon, word, meaning, cause) = match judged.get() {
             (Verdict::NoRequests, _) => return plain("No requests yet"),
             (Verdict::Undecided, _) => return plain("Undecided"),
-            (Verdict::Linearizable, _) => ("verdict-pill tone-ok", "check", "Linearizable", LINEARIZABLE, None),
+            (Verdict::Linearizable, _) if has_unseen_loss.get() => {
+                ("verdict-pill tone-wait", None, "Linearizable", UNSEEN_LOSS, None)
+            }
+            (Verdict::Linearizable, _) => ("verdict-pill tone-ok", Some("check"), "Linearizable", LINEARIZABLE, None),
             (Verdict::NotLinearizable(at, op), is_older) => {
                 let word = if is_older { "Not linearizable earlier" } else { "Not linearizable" };
-                ("verdict-pill tone-bad", "cross", word, NOT_LINEARIZABLE, Some((at, op)))
+                ("verdict-pill tone-bad", Some("cross"), word, NOT_LINEARIZABLE, Some((at, op)))
             }
         };
         let on_press = cause.map(|cause| Callback::new(move |()| show_cause(run_state, cause)));
-        view! { <Term word place class icon=Some(icon) on_press>{meaning}</Term> }.into_any()
+        view! { <Term word place class icon on_press>{meaning}</Term> }.into_any()
     }
 }
 

@@ -68,6 +68,7 @@ fn current_setup(run_state: RunState) -> Option<Setup> {
 #[component]
 pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
     let run_state = use_run_state();
+    let is_predicting = Memo::new(move |_| run_state.hides_after().is_some());
     let content = move || {
         let setup = current_setup(run_state);
         let selected = setup.and_then(|setup| if is_compact { setup.cap.mode } else { setup.mode });
@@ -83,6 +84,10 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
             Some(setup) if is_compact => ("", setup.cap.summary()),
             Some(_) if selected == Some(Mode::Pacelc) => {
                 ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
+            }
+            // The reason would answer the story's question.
+            Some(setup) if setup.cap.mode.is_none() && is_predicting.get() => {
+                (setup.cap.qualifier, "The reason is shown once you have answered the question.")
             }
             Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
         };

@@ -75,3 +75,19 @@ for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
     }
   });
 }
+
+test("a client's curved connection is a line, not a filled shape", async ({ page }) => {
+  await page.goto("./?page=recording&system=redis&start=60000");
+  await expect(page.locator(".replay-contact").first()).toHaveCSS("fill", "none", { timeout: 20_000 });
+});
+
+test("a lost write that no read saw earns no green verdict, and nothing gives it away first", async ({ page }) => {
+  await open(page, "?system=postgresql");
+  const answer = page.getByRole("button", { name: /survives/ });
+  await expect(answer).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator(".mode-switch")).not.toContainText("discard");
+  await answer.click();
+  await expect(page.locator(".scoreboard")).toContainText("no read saw the loss", { timeout: 60_000 });
+  await expect(page.locator(".scoreboard .verdict-pill")).toHaveClass(/tone-wait/);
+  await expect(page.locator(".mode-switch")).toContainText("discard");
+});

@@ -130,8 +130,15 @@ impl Score {
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
             _ if is_wrong => "answers conflict".to_owned(),
+            _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             _ => return None,
         })
+    }
+
+    /// Whether a write was lost without any response showing it. The history is linearizable then, but only by luck.
+    #[must_use]
+    pub fn has_unseen_loss(&self) -> bool {
+        self.verdict == Verdict::Linearizable && self.lost_writes.count > 0
     }
 
     /// The number of requests that have ended, one way or another.

@@ -125,8 +125,8 @@ const fn explanation(consistency: Consistency) -> &'static str {
             "The process had already seen a write whose session had read something newer before it wrote."
         }
         Consistency::AcknowledgedWrites => {
-            "This write was acknowledged, but the key's last reads or a successful cas found a value that can't have come \
-             after it. Any other lost writes are listed below."
+            "This write ended with `ok`, so it was acknowledged. But the key later had a value that can't have come after \
+             it. Any other lost writes are listed below."
         }
         Consistency::Safe | Consistency::Regular => STALE_READ_EXPLANATION,
         Consistency::SetFull => {

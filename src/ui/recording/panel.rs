@@ -139,7 +139,7 @@ fn setup(loaded: &Loaded) -> impl IntoView + use<> {
     let lines =
         lines.into_iter().chain(connections.iter().map(|it| format!("Connection “{}”: {}", it.name, it.settings)));
     view! {
-        <a href=format!("?system={}", loaded.known.id)>"Cut the links yourself in the playground"</a>
+        <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster in the playground"</a>
         <details>
             <summary>"How it was recorded"</summary>
             <ul>{lines.map(|line| view! { <li>{line}</li> }).collect_view()}</ul>
