@@ -16,8 +16,9 @@ use netsplit_view::caption::Caption;
 use netsplit_view::client_cards::ExplanationStep;
 use netsplit_view::describe::with_key_labels;
 use netsplit_view::messages_in_flight::{MessageAnimations, Streak};
-use netsplit_view::pace::Speed;
+use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
+use netsplit_view::setup::load_of;
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::story::{HOME_SCENARIO, StoryProgress, is_playground};
 use netsplit_view::terms::Terms;
@@ -264,6 +265,7 @@ impl RunState {
     /// the playback may have taken several time slices.
     pub(crate) fn load_playback(self, mut playback: Playback, scenario: ScenarioRef) {
         self.set_home(is_playground(playback.session().scenario()));
+        self.follow_load(playback.session().scenario());
         playback.set_speed(self.speed.get_untracked());
         self.scenario.set(Some(Arc::new(playback.session().scenario().clone())));
         self.scenario_ref.set_value(Some(scenario));
@@ -278,12 +280,21 @@ impl RunState {
 
     /// Notes whether the run is the playground's, which has a pace of its own. A speed that the user chose stays.
     pub(crate) fn set_home(self, is_home: bool) {
-        let usual = |is_home: bool| if is_home { Speed::Requests } else { Speed::Story { skip_quiet: true } };
         if self.is_home.get_untracked() != is_home {
             self.is_home.set(is_home);
-            if self.speed.get_untracked() == usual(!is_home) {
-                self.speed.set(usual(is_home));
+            if self.speed.get_untracked() == usual_speed(!is_home) {
+                self.speed.set(usual_speed(is_home));
             }
+        }
+    }
+
+    /// Plays a run under load in real time, because a pace that follows each request would crawl.
+    fn follow_load(self, next: &Scenario) {
+        let (real, speed) = (Speed::Fixed(Rate::REAL), self.speed.get_untracked());
+        match (self.scenario().is_some_and(|it| load_of(&it).is_some()), load_of(next).is_some()) {
+            (false, true) if !matches!(speed, Speed::Fixed(_)) => self.speed.set(real),
+            (true, false) if speed == real => self.speed.set(usual_speed(self.is_home.get_untracked())),
+            _ => {}
         }
     }
 
@@ -420,4 +431,8 @@ impl RunState {
 /// The run's `RunState` from the Leptos context. The components that draw a comparison run get that run's.
 pub(crate) fn use_run_state() -> RunState {
     expect_context::<RunState>()
+}
+
+fn usual_speed(is_home: bool) -> Speed {
+    if is_home { Speed::Requests } else { Speed::Story { skip_quiet: true } }
 }

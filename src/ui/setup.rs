@@ -1,13 +1,14 @@
 //! The CP | AP | PACELC switch and the Setup tab. Each control stands for one [`Change`], which replays the run.
 
 mod controls;
+mod load;
 mod protocol_menu;
 mod widgets;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
-use netsplit_view::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
+use netsplit_view::setup::{Change, Mode, SERVICE_TIME, Setup, prepare_change, was_rejected_by_follower};
 use netsplit_view::stage::DisplayRole;
 
 use super::icon::Icon;
@@ -113,7 +114,10 @@ pub(crate) fn SetupTab() -> impl IntoView {
     let content = move || {
         let setup = current_setup(run_state)?;
         let add_client = move |_| change_setup(run_state, Change::AddClient);
+        let note = format!("Under load, a node needs {SERVICE_TIME} for each message, so a busy one builds a queue.");
         Some(view! {
+            {load::load_menu(run_state, setup)}
+            <small hidden=setup.load.is_none()>{note} " " <a href="?page=load">"More load scenarios"</a></small>
             <div class="setup-row">
                 "Nodes"
                 {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}

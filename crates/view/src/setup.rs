@@ -4,6 +4,7 @@
 mod cap;
 mod choices;
 mod counter;
+mod load;
 mod members;
 mod systems;
 
@@ -11,6 +12,7 @@ pub use cap::{Cap, Mode, cap, mode};
 pub(crate) use choices::fencing_switch;
 pub use choices::{Controls, Protocol, Setup, was_rejected_by_follower};
 pub use counter::is_counter;
+pub use load::{LOADS, SERVICE_TIME, load_of};
 
 use std::sync::Arc;
 
@@ -34,6 +36,8 @@ pub enum Change {
     Nodes(u8),
     AddClient,
     RemoveClient(ClientId),
+    /// One of [`LOADS`], or the clients' own pace.
+    Load(Option<u8>),
     /// Whether a Raft leader steps down when it loses its quorum.
     CheckQuorum(bool),
     /// Makes Raft's followers forward requests to the leader instead of rejecting them.
@@ -86,7 +90,12 @@ pub fn prepare_change(
         Change::Nodes(nodes) => draft.set_nodes(*nodes),
         Change::AddClient => draft.add_client(),
         Change::RemoveClient(client) => draft.remove_client(*client),
+        Change::Load(rate) => draft.set_load(*rate),
         setting => systems::apply_setting(&mut draft.scenario, setting),
+    }
+    // New nodes and clients join the load.
+    if let Some(rate) = load_of(before).filter(|_| !matches!(change, Change::Load(_))) {
+        draft.set_load(Some(rate));
     }
     if draft.scenario.system.name() != before.system.name() || draft.scenario.world.nodes != before.world.nodes {
         reassign_cut_off_clients(&mut draft.scenario, &draft.commands);

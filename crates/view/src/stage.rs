@@ -145,6 +145,9 @@ impl StageFrame {
                 node.is_removed = !members.members().contains(node.id);
             }
         }
+        for (node, (_, slot)) in nodes.iter_mut().zip(world.nodes()) {
+            nodes::show_queue(node, slot);
+        }
         let map = MapFrame::from_world(world);
         let links = links::link_frames(world, seen_by, map.as_ref());
         let clients = clients::client_frames(world, seen_by);

@@ -12,6 +12,7 @@ use netsplit_sim::sim::{Command, Contact, Outcome};
 use netsplit_test_assets::known_systems;
 use netsplit_view::databases::scenario_on_database;
 use netsplit_view::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
+use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::runs::scenario;
 
@@ -282,4 +283,34 @@ fn a_scenario_on_another_database_runs_as_released() {
         cluster.advance(SimTime::from_secs(10));
         assert_eq!(cluster.trace_hash(), hash, "{id}");
     }
+}
+
+/// The longest queue on the stage after five more seconds, and how many requests have timed out by then.
+fn trouble(run: &mut Run) -> (usize, u64) {
+    run.wait(5_000);
+    let frame = StageFrame::from_cluster(run.session.cluster(), SeenBy::Observer);
+    (frame.nodes.iter().map(|node| node.queued).max().unwrap_or(0), run.session.cluster().counters().unknown)
+}
+
+#[test]
+fn a_high_load_builds_a_queue_at_the_leader_and_a_low_one_does_not() {
+    assert_eq!(trouble(Run::open("playground").change(Change::Load(Some(5)))), (0, 0));
+    let mut run = Run::open("playground");
+    let (queued, timed_out) = trouble(run.change(Change::Load(Some(40))));
+    assert!(queued >= 50 && timed_out >= 100, "{queued} and {timed_out}");
+}
+
+#[test]
+fn a_load_outlasts_other_changes_and_can_be_taken_away() {
+    let mut run = Run::open("playground");
+    let original = run.scenario().world.clone();
+    run.change(Change::Load(Some(10)));
+    for change in [Change::Nodes(7), Change::Mode(Mode::Ap), Change::Mode(Mode::Cp), Change::Nodes(3), Change::Nodes(5)]
+    {
+        let world = &run.change(change).scenario().world;
+        assert_eq!(world.schedule.len(), usize::from(world.nodes), "each node has a service time");
+        assert_eq!(Setup::of(run.scenario()).load, Some(10));
+    }
+    let world = &run.change(Change::Load(None)).scenario().world;
+    assert_eq!((&world.schedule, &world.clients[1].workload), (&original.schedule, &original.clients[1].workload));
 }

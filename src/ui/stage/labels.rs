@@ -7,6 +7,7 @@ use netsplit_view::describe::list;
 use netsplit_view::layout::{PillForm, Point, Rect, Tear};
 use netsplit_view::marks::{RolePill, role_pills};
 use netsplit_view::network_edits::{heal_between, is_broken};
+use netsplit_view::stage::NodeFrame;
 
 use super::gestures::Gestures;
 use super::hints::Hints;
@@ -68,6 +69,7 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
         };
         roles.read().0.iter().filter_map(pill).collect_view()
     };
+    let queues = Memo::new(move |_| queue_pills(run_state, placing));
     let hovered = Memo::new(move |_| hovered_link_pill(run_state, gestures));
     let tears = move || {
         let layout = placing.layout.read();
@@ -76,11 +78,29 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
     };
     view! {
         <div class="stage-labels">
-            <div aria-hidden="true">{move || hints.read().view()} {role_views} {move || hovered.get().map(Pill::view)}</div>
+            <div aria-hidden="true">{move || hints.read().view()} {role_views} {move || queues.get().into_iter().map(Pill::view).collect_view()} {move || hovered.get().map(Pill::view)}</div>
             {tears}
             {move || actions_button(run_state, placing, gestures)}
         </div>
     }
+}
+
+/// A pill under each node that has a queue. It gets one more square each time the queue grows fourfold.
+fn queue_pills(run_state: RunState, placing: LayoutState) -> Vec<Pill> {
+    let pill = |node: &NodeFrame| {
+        let layout = placing.layout.read();
+        let place = layout.node(node.id)?;
+        let at = place.centre.plus(Point::new(0.0, place.radius + 13.0));
+        let squares = if place.radius < 30.0 { 0 } else { node.queued.ilog(4).min(4) as usize };
+        Some(Pill {
+            at,
+            class: "role minor queue",
+            icon: "",
+            bold: format!("{} queued", node.queued),
+            plain: "▪".repeat(squares),
+        })
+    };
+    run_state.frame.read().nodes.iter().filter(|node| node.queued > 0).filter_map(pill).collect()
 }
 
 /// The pill that says what a click on the link under the pointer would do.

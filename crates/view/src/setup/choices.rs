@@ -8,6 +8,7 @@ use netsplit_session::lesson::{KnownSystem, Scenario, System};
 use netsplit_sim::protocol::{Class, Refusal};
 use netsplit_sim::sim::Outcome;
 
+use super::load::{can_take_load, load_of};
 use super::members::CLIENT_NAMES;
 use super::{Cap, Mode, cap, mode};
 use crate::playback::Playback;
@@ -88,6 +89,9 @@ pub struct Setup {
     /// Whether the clients depend on this protocol, as lock holders and the clients of two stores do.
     pub is_fixed: bool,
     pub can_add_client: bool,
+    pub can_take_load: bool,
+    /// Requests per second from each client, if a load has been chosen.
+    pub load: Option<u8>,
     pub controls: Controls,
 }
 
@@ -139,6 +143,8 @@ impl Setup {
             nodes: world.nodes,
             is_fixed: has_locks || scenario.stores.is_some(),
             can_add_client: world.clients.len() < CLIENT_NAMES.len(),
+            can_take_load: !has_locks && scenario.stores.is_none() && can_take_load(scenario),
+            load: load_of(scenario),
             controls,
         }
     }

@@ -25,6 +25,8 @@ pub struct NodeFrame {
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
     pub is_slow: bool,
+    /// How many inputs wait while it is busy. Zero unless there are enough to speak of a queue.
+    pub queued: usize,
     /// The role that the node claims: "leader, term 7", or "says: leader, term 6" if it is stale.
     pub role_label: String,
     /// A short form of its value for the key on display: "5". Empty if it has none or it is unknown.
@@ -182,6 +184,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         is_removed: false,
         is_paused,
         is_slow: false,
+        queued: 0,
         role_label: says,
         value,
         number: None,
@@ -202,6 +205,19 @@ const SLOW_SERVICE_TIME: SimDuration = SimDuration::from_millis(10);
 /// Whether a node's machine handles inputs slowly.
 pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {
     slot.service().median() >= SLOW_SERVICE_TIME
+}
+
+/// Fewer waiting inputs than this come and go with every heartbeat.
+const SHORTEST_QUEUE: usize = 4;
+
+/// Shows the queue of a node that is running but can't keep up.
+pub(super) fn show_queue<P: Protocol>(node: &mut NodeFrame, slot: &NodeSlot<P>) {
+    // The first input of the inbox is being served.
+    let waiting = slot.inbox_len().saturating_sub(1);
+    if waiting >= SHORTEST_QUEUE && !node.is_paused && !node.is_hidden {
+        node.queued = waiting;
+        node.accessible_name += &format!(", {waiting} queued");
+    }
 }
 
 /// Short labels for what is unusual about a node's machine: clock skew, slow processing or queued messages.
