@@ -49,6 +49,7 @@ pub(crate) mod popover;
 pub(crate) mod prefs;
 pub(crate) mod readings;
 pub(crate) mod recording;
+pub(crate) mod run_pool;
 pub(crate) mod run_state;
 pub(crate) mod runs;
 pub(crate) mod saved_cluster;

@@ -9,6 +9,7 @@ mod grading;
 mod hosting;
 mod lessons;
 mod limits;
+mod load_lessons;
 mod problems;
 mod saved;
 mod serve;

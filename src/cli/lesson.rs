@@ -8,10 +8,12 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use netsplit::lesson::format::Problems;
-use netsplit::lesson::format::lesson::{Library, heading_lines, id_in, parse, parse_own};
+use netsplit::lesson::format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
 use netsplit::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
 use netsplit::session::proof::{SeedProver, prove};
 use netsplit::view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
+use netsplit::view::load::prove_lesson;
+use netsplit_load::lesson::LoadLesson;
 
 use crate::folder::{self, write_if_changed};
 use crate::library::{LESSONS, SCENARIOS};
@@ -22,20 +24,31 @@ use crate::{Failure, interrupt, library, load, output, question};
 pub(super) use new::new;
 
 /// Lessons by id, each with its source.
-type Lessons = BTreeMap<String, (LessonSource, Arc<Lesson>)>;
+type Lessons = BTreeMap<String, (LessonSource, OwnLesson)>;
 
-/// A lesson's file, and what it says that isn't part of the compiled lesson.
+/// A lesson's file, and what it lacks.
 struct LessonSource {
     source: SourceFile,
-    placement: Option<Placement>,
     warnings: Vec<String>,
 }
 
-/// An author's lesson, with its place in their course if it names one.
+/// A lesson of either kind, with its place in its author's course if it names one.
 #[derive(Clone)]
 pub(super) struct OwnLesson {
+    /// Only the texts, if the lesson is under load.
     pub(super) lesson: Arc<Lesson>,
+    pub(super) under_load: Option<Arc<LoadLesson>>,
     pub(super) placement: Option<Placement>,
+}
+
+/// Serializes as the compiled lesson.
+impl serde::Serialize for OwnLesson {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        match &self.under_load {
+            Some(lesson) => lesson.as_ref().serialize(serializer),
+            None => self.lesson.as_ref().serialize(serializer),
+        }
+    }
 }
 
 impl LessonSource {
@@ -77,13 +90,13 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     if lessons.contains_key("index") {
         return Err(Failure::Input("error: a lesson cannot have the id `index`: that file lists them all".to_owned()));
     }
-    let new: Vec<LessonEntry> = lessons.values().map(|(_, lesson)| LessonEntry::of(lesson)).collect();
+    let new: Vec<LessonEntry> = lessons.values().map(|(_, it)| LessonEntry::of(&it.lesson)).collect();
     let mut index = load_existing_index(folder, &new)?;
-    add_to_index(&mut index, new, lessons.values().filter_map(|(source, _)| source.placement.clone()));
+    add_to_index(&mut index, new, lessons.values().filter_map(|(_, it)| it.placement.clone()));
     folder::create(folder)?;
     let mut written = 0;
     for (id, (_, lesson)) in &lessons {
-        written += u32::from(write_if_changed(&folder.join(format!("{id}.json")), lesson.as_ref())?);
+        written += u32::from(write_if_changed(&folder.join(format!("{id}.json")), lesson)?);
     }
     let count = index.lessons.len();
     written += u32::from(write_if_changed(&folder.join("index.json"), &index)?);
@@ -96,11 +109,14 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
 /// homework. Returns whether it found any.
 pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failure> {
     let mut lessons = load_all(std::slice::from_ref(file))?;
+    if lessons.values().any(|(_, it)| it.under_load.is_some()) {
+        return Err(Failure::Input("error: a lesson under load can't be homework, so it needs no seeds".to_owned()));
+    }
     // The existing seeds may no longer pass, which may be why the user wants new ones.
-    lessons.values_mut().for_each(|(_, lesson)| Arc::make_mut(lesson).seeds.clear());
+    lessons.values_mut().for_each(|(_, it)| Arc::make_mut(&mut it.lesson).seeds.clear());
     let mut out = output::stdout();
     let mut found = Vec::new();
-    for (_, lesson) in lessons.values() {
+    for (_, OwnLesson { lesson, .. }) in lessons.values() {
         let seeds = SeedProver::of(lesson);
         if !seeds.proof.is_good() {
             prove_all(&lessons, &mut out)?;
@@ -122,26 +138,24 @@ pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failu
 }
 
 /// Reads lesson files without verifying their statements by simulation.
-pub(super) fn read_all(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
+pub(super) fn read_all(files: &[PathBuf]) -> Result<Vec<OwnLesson>, Failure> {
     Ok(load_all(files)?.into_values().map(|(_, lesson)| lesson).collect())
 }
 
-/// Reads lessons and proves them by simulation. Any refuted statement is an error.
+/// Reads the lessons that can be homework, and proves them by simulation. Any refuted statement is an error.
 pub(super) fn load_and_prove(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
-    require_proof(load_all(files)?)
+    Ok(require_proof(load_all(files)?)?.into_iter().filter(|it| it.under_load.is_none()).map(|it| it.lesson).collect())
 }
 
 /// Like `load_and_prove`, for one of many lessons whose `known_ids` have been collected once.
 pub(super) fn load_and_prove_one(file: &Path, known_ids: &[String]) -> Result<OwnLesson, Failure> {
     let (source, lesson) = read(file, known_ids)?;
     source.print_warnings();
-    let placement = source.placement.clone();
-    let lesson = require_proof(Lessons::from([(lesson.id.clone(), (source, Arc::new(lesson)))]))?.remove(0);
-    Ok(OwnLesson { lesson, placement })
+    Ok(require_proof(Lessons::from([(lesson.lesson.id.clone(), (source, lesson))]))?.remove(0))
 }
 
 /// Returns the lessons if all their statements hold, and otherwise an error that lists the refuted ones.
-fn require_proof(lessons: Lessons) -> Result<Vec<Arc<Lesson>>, Failure> {
+fn require_proof(lessons: Lessons) -> Result<Vec<OwnLesson>, Failure> {
     let mut said = Vec::new();
     if !prove_all(&lessons, &mut said)? {
         return Err(Failure::Input(String::from_utf8_lossy(&said).into_owned()));
@@ -214,8 +228,8 @@ fn load_all(files: &[PathBuf]) -> Result<Lessons, Failure> {
         interrupt::check()?;
         match read(path, &ids) {
             Ok((source, lesson)) => {
-                let (id, file) = (lesson.id.clone(), source.source.file.clone());
-                if lessons.insert(id.clone(), (source, Arc::new(lesson))).is_some() {
+                let (id, file) = (lesson.lesson.id.clone(), source.source.file.clone());
+                if lessons.insert(id.clone(), (source, lesson)).is_some() {
                     problems.push(format!("{file}: another file has the id `{id}` too"));
                 }
             }
@@ -241,7 +255,7 @@ pub(super) fn known_ids(files: &[PathBuf]) -> Vec<String> {
 }
 
 /// Reads and parses a lesson file. `lessons` are the ids of the lessons that it may refer to.
-fn read(path: &Path, lessons: &[String]) -> Result<(LessonSource, Lesson), Failure> {
+fn read(path: &Path, lessons: &[String]) -> Result<(LessonSource, OwnLesson), Failure> {
     let source = load::source(path, &LESSONS)?;
     let scenarios = load::known_ids(&SCENARIOS);
     let read = |id: &str| match load::scenario(Path::new(id)) {
@@ -252,25 +266,30 @@ fn read(path: &Path, lessons: &[String]) -> Result<(LessonSource, Lesson), Failu
     let library = Library { scenarios: &scenarios, lessons, load: &read };
     let (text, file, id) = (&source.text, &source.file, source.id.as_deref());
     let refuse = |problems: Problems| Failure::Input(problems.to_string());
-    let parsed = parse_own(text, file, id, &library).map_err(refuse)?;
-    if !parsed.warnings.is_empty() && LESSONS.text(&parsed.lesson.id).is_some() {
-        // For a built-in lesson, they are errors.
-        parse(text, file, id, &library).map_err(refuse)?;
-    }
-    let warnings = parsed.warnings.iter().map(|it| format!("{file}:{}: warning: {}", it.line, it.message)).collect();
-    let (lesson, position) = (parsed.lesson, parsed.position);
-    let placement = parsed.course.map(|course| Placement { lesson: lesson.id.clone(), course, position });
-    Ok((LessonSource { source, placement, warnings }, lesson))
+    let (lesson, under_load, course, position, warnings) = if under_load::is_load_lesson(text) {
+        let it = under_load::parse(text, file, id, lessons).map_err(refuse)?;
+        (it.lesson.text(), Some(Arc::new(it.lesson)), it.course, it.position, it.warnings)
+    } else {
+        let it = parse_own(text, file, id, &library).map_err(refuse)?;
+        if !it.warnings.is_empty() && LESSONS.text(&it.lesson.id).is_some() {
+            // For a built-in lesson, they are errors.
+            parse(text, file, id, &library).map_err(refuse)?;
+        }
+        (it.lesson, None, it.course, it.position, it.warnings)
+    };
+    let warnings = warnings.iter().map(|it| format!("{file}:{}: warning: {}", it.line, it.message)).collect();
+    let placement = course.map(|course| Placement { lesson: lesson.id.clone(), course, position });
+    Ok((LessonSource { source, warnings }, OwnLesson { lesson: Arc::new(lesson), under_load, placement }))
 }
 
 /// Verifies each lesson's statements by simulation, and prints the result. Returns whether all hold.
 fn prove_all(lessons: &Lessons, out: &mut dyn Write) -> Result<bool, Failure> {
     let mut is_good = true;
     let mut progress = ProgressReporter::counting(lessons.len() as u64, "checking lessons");
-    for (done, (id, (LessonSource { source, .. }, lesson))) in (0..).zip(lessons) {
+    for (done, (id, (LessonSource { source, .. }, OwnLesson { lesson, under_load, .. }))) in (0..).zip(lessons) {
         interrupt::check()?;
         progress.set(done);
-        let proof = prove(lesson);
+        let proof = under_load.as_deref().map_or_else(|| prove(lesson), prove_lesson);
         if proof.is_good() {
             writeln!(out, "{id}: good ({} steps, {} things proven)", lesson.steps.len(), proof.proven.len())?;
             continue;

@@ -3,6 +3,7 @@
 use std::path::Path;
 
 use include_dir::{Dir, include_dir};
+use netsplit::lesson::format::lesson::under_load;
 use netsplit::lesson::{LessonEntry, Scenario, ScenarioEntry, format};
 
 use crate::Failure;
@@ -94,6 +95,11 @@ pub(super) fn lessons() -> Vec<LessonEntry> {
     let ids = |library: &Library| -> Vec<String> { library.ids().map(str::to_owned).collect() };
     let (scenarios, lessons) = (ids(&SCENARIOS), ids(&LESSONS));
     let library = format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
-    let parsed = LESSONS.ids().filter_map(|id| format::lesson::parse(LESSONS.text(id)?, id, Some(id), &library).ok());
+    let parsed = LESSONS.ids().filter_map(|id| match LESSONS.text(id)? {
+        text if under_load::is_load_lesson(text) => {
+            Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.text())
+        }
+        text => format::lesson::parse(text, id, Some(id), &library).ok(),
+    });
     sort_by_prerequisites(parsed.map(|lesson| LessonEntry::of(&lesson)).collect())
 }

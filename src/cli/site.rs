@@ -56,8 +56,7 @@ impl Site {
             }
         }
         let shipped: Vec<PathBuf> = LESSONS.ids().map(PathBuf::from).collect();
-        let shipped = lesson::read_all(&shipped)?.into_iter().map(|lesson| OwnLesson { lesson, placement: None });
-        site.add_lessons(&shipped.collect::<Vec<_>>());
+        site.add_lessons(&lesson::read_all(&shipped)?);
         Ok(site)
     }
 
@@ -107,7 +106,7 @@ impl Site {
         let entries = lessons.iter().map(|it| LessonEntry::of(&it.lesson)).collect();
         lesson::add_to_index(&mut index, entries, lessons.iter().filter_map(|it| it.placement.clone()));
         self.compile("index", &index);
-        lessons.iter().for_each(|OwnLesson { lesson, .. }| self.compile(&lesson.id, lesson.as_ref()));
+        lessons.iter().for_each(|own| self.compile(&own.lesson.id, own));
     }
 
     /// Mixes the lessons into the page's version. A browser refreshes its offline copy only when the service worker's script

@@ -37,6 +37,7 @@ pub(crate) fn App(query: Query) -> impl IntoView {
         Route::Recording => OtherPage::Recording(query).view(),
         Route::Load => OtherPage::Load(query).view(),
         Route::Sweep => OtherPage::Sweep(query).view(),
+        Route::Main if query.lesson.is_some() => OtherPage::LessonAddress(query).view(),
         Route::Main if query.is_scene => OtherPage::Embed(query).view(),
         Route::Main => view! { <PageLayout query /> }.into_any(),
     }

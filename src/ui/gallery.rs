@@ -9,6 +9,7 @@ use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
+use netsplit_view::load::Topic;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::scenario_subjects::by_subject;
@@ -21,7 +22,7 @@ use crate::ui::header::Header;
 use crate::ui::load::source;
 use crate::ui::other_pages::list_place;
 use crate::ui::other_pages::search::{Search, SearchField, SearchResults};
-use crate::ui::other_pages::thumbnails::ThumbnailQueue;
+use crate::ui::other_pages::thumbnails::{Picture, ThumbnailQueue};
 use crate::ui::time_slice::TimeSlice;
 
 /// The scenario in which everything is allowed.
@@ -94,18 +95,24 @@ fn Gallery(index: Arc<ScenarioIndex>, under_load: Vec<LoadScenario>, thumbnails:
             {link("all".to_owned(), "All scenarios".to_owned())}
         </nav>
         {groups().map(|(id, group)| group_section(id, group, &index.scenarios, thumbnails)).collect_view()}
-        {(!under_load.is_empty()).then(|| load_section(&under_load))}
+        {(!under_load.is_empty()).then(|| load_section(&under_load, thumbnails))}
         {all_scenarios(&index.scenarios)}
     }
 }
 
 /// The load scenarios, each with its summary, and with a link to its sweep if it has one.
-fn load_section(all: &[LoadScenario]) -> impl IntoView + use<> {
+fn load_section(all: &[LoadScenario], thumbnails: ThumbnailQueue) -> impl IntoView + use<> {
     let entry = |it: &LoadScenario| {
         let sweep = it.sweep.map(|_| view! { " " <a href=source::address(&it.id, true)>"Sweep"<span class="unseen">": "{it.title.clone()}</span></a> });
-        view! { <li><h3><a href=source::address(&it.id, false)>{it.title.clone()}</a></h3> <p>{it.summary.clone()} {sweep}</p></li> }
+        view! {
+            <li class="card">
+                {thumbnails.view(Picture::under_load(it.clone(), Topic::of(it)))}
+                <h3><a href=source::address(&it.id, false)>{it.title.clone()}</a></h3>
+                <p>{it.summary.clone()} {sweep}</p>
+            </li>
+        }
     };
-    view! { <section id="under-load"><h2>"Under load"</h2> <ul>{all.iter().map(entry).collect_view()}</ul></section> }
+    view! { <section id="under-load"><h2>"Under load"</h2> <ul class="lessons">{all.iter().map(entry).collect_view()}</ul></section> }
 }
 
 /// A link to every scenario, by subject.
@@ -139,7 +146,7 @@ fn run_card(card: &GalleryCard, entry: &ScenarioEntry, thumbnails: ThumbnailQueu
 }
 
 /// Runs a scenario up to `at`, in time slices. `None` if it can't be loaded.
-async fn thumbnail(scenario: String, at: SimTime) -> Option<Thumbnail> {
+async fn thumbnail(scenario: String, at: SimTime) -> Option<Picture> {
     let scenario = catalogue::fetch_scenario(&scenario).await.ok()?;
     let mut session = Session::new(&scenario, scenario.seed).ok()?;
     let mut slice = TimeSlice::start();
@@ -149,5 +156,5 @@ async fn thumbnail(scenario: String, at: SimTime) -> Option<Thumbnail> {
         }
     }
     let playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
-    Some(Thumbnail::of(&StageFrame::at_cursor(&playback, SeenBy::Observer)))
+    Some(Picture::Cluster(Thumbnail::of(&StageFrame::at_cursor(&playback, SeenBy::Observer))))
 }

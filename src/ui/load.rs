@@ -1,10 +1,10 @@
 //! The page of a run under load, and the page of a sweep.
 
-mod controls;
-mod drawing;
-mod panel;
-mod player;
-pub(crate) mod run_pool;
+pub(crate) mod controls;
+pub(crate) mod drawing;
+pub(crate) mod panel;
+pub(crate) mod player;
+
 pub(crate) mod source;
 mod sweep;
 
@@ -52,7 +52,7 @@ fn sentence(message: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).chain(['.']).collect()
 }
 
-fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
+pub(crate) fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
     let bar = move |text: String| {
         let dismiss = move |_| error.set(None);
         view! { <p class="replay-error" role="alert">{sentence(&text)} " " <button type="button" class="link" on:click=dismiss>"Dismiss"</button></p> }
@@ -63,6 +63,24 @@ fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
 fn run_view(opened: &Opened) -> Result<AnyView, String> {
     document().set_title(&format!("{} – Netsplit", opened.scenario.title));
     let player = Player::start(opened)?;
+    Ok(view! {
+        {error_bar(player.error)}
+        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
+            {run_column(player, main_action(player).into_any(), Signal::stored(None))}
+            {panel::panel(player, opened)}
+        </main>
+    }
+    .into_any())
+}
+
+/// The button with the fault or repair that suits the moment.
+pub(crate) fn main_action(player: Player) -> impl IntoView {
+    let action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
+    view! { <button type="button" class="go" on:click=move |_| player.act(action.get_untracked().action)>{move || action.read().label.clone()}</button> }
+}
+
+/// The headline with a `button` beside it, the stage and the timeline. `detail` replaces the line under the headline.
+pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<&'static str>>) -> AnyView {
     let narration = Memo::new(move |_| {
         let (moment, time) = (player.moment.read(), player.time.get());
         match time.0.abs_diff(moment.time.0) > 2_000_000 && player.is_behind.get() {
@@ -73,24 +91,19 @@ fn run_view(opened: &Opened) -> Result<AnyView, String> {
             false => moment.narration(),
         }
     });
-    let main_action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
-    let act = move |_| player.act(main_action.get_untracked().action);
-    Ok(view! {
-        {error_bar(player.error)}
-        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
-            <div class="replay-main">
-                <div class="replay-head">
-                    <h1>{move || narration.read().headline.clone()}</h1>
-                    <button type="button" class="go" on:click=act>{move || main_action.read().label.clone()}</button>
-                    <p>{move || narration.read().detail.clone()}</p>
-                </div>
-                {stage(player)}
-                {timeline(player)}
+    let has_lanes = Memo::new(move |_| player.moment.read().topic.is_about_shards());
+    view! {
+        <div class="replay-main">
+            <div class="replay-head">
+                <h1>{move || narration.read().headline.clone()}</h1>
+                {button}
+                <p>{move || detail.get().map_or_else(|| narration.read().detail.clone(), str::to_owned)}</p>
             </div>
-            {panel::panel(player, opened)}
-        </main>
+            {stage(player)}
+            {timeline(player, has_lanes)}
+        </div>
     }
-    .into_any())
+    .into_any()
 }
 
 fn stage(player: Player) -> impl IntoView {
@@ -125,15 +138,14 @@ fn stage(player: Player) -> impl IntoView {
     }
 }
 
-fn timeline(player: Player) -> impl IntoView {
+fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
     let drawing = Memo::new(move |_| match width.get() {
         0.0 => Default::default(),
         width => player.read(|run| run.timeline(&player.moment.read(), width, height.get())),
     });
-    let has_lanes = player.read(LoadRun::has_lanes);
-    let [left, right] = TIMELINE_MARGINS[usize::from(has_lanes)];
+    let margins = move || TIMELINE_MARGINS[usize::from(has_lanes.get())];
     let seconds = |time: SimTime| (time.0 as f64 / 1e6).to_string();
     let end = move || {
         player.moment.track();
@@ -166,8 +178,8 @@ fn timeline(player: Player) -> impl IntoView {
                     step="0.1"
                     max=end
                     prop:value=move || seconds(player.time.get())
-                    style:left=format!("{left}px")
-                    style:width=format!("calc(100% - {}px)", left + right)
+                    style:left=move || format!("{}px", margins()[0])
+                    style:width=move || format!("calc(100% - {}px)", margins()[0] + margins()[1])
                     on:input=seek
                     on:change=move |_| player.update_address()
                 />

@@ -16,9 +16,10 @@ use super::dropped_files::RecordingDrop;
 use super::embed::ScenePage;
 use super::gallery::GalleryPage;
 use super::interview::InterviewPanel;
-use super::lessons::{CataloguePage, LessonPanel, SharedRun, TeachersPage};
-use super::load::{LoadPage, run_pool};
+use super::lessons::{CataloguePage, LessonPage, LessonPanel, SharedRun, TeachersPage};
+use super::load::LoadPage;
 use super::recording::RecordingPage;
+use super::run_pool;
 use super::runs::RunsPage;
 use super::url_parameters::{Query, Route};
 
@@ -34,7 +35,9 @@ pub(crate) enum OtherPage {
     Load(Query),
     Sweep(Query),
     Embed(Query),
-    /// A lesson, the step to begin with, and the run of a link, if there is one.
+    /// The whole page at a lesson's address.
+    LessonAddress(Query),
+    /// The panel of an ordinary lesson: the lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
     /// The interview questions, and the one to begin with.
     Interview(Arc<Vec<Interview>>, Option<usize>),
@@ -103,6 +106,7 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::Load(query) => view! { <LoadPage query is_sweep=false /> }.into_any(),
         OtherPage::Sweep(query) => view! { <LoadPage query is_sweep=true /> }.into_any(),
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
+        OtherPage::LessonAddress(query) => view! { <LessonPage query /> }.into_any(),
         OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
         OtherPage::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
     }

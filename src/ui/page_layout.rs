@@ -21,7 +21,7 @@ use crate::ui::playback::listen_for_undo_keys;
 use crate::ui::side_by_side::Stages;
 use crate::ui::story::NarrationPanel;
 use crate::ui::timeline::PlaybackBar;
-pub(crate) use load::{LoadState, start_loading};
+pub(crate) use load::{FetchedLesson, LoadState, start_loading};
 pub(crate) use opened_files::SavedRuns;
 
 /// The main page, which shows a run, a lesson or an interview.

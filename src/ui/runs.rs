@@ -4,7 +4,7 @@
 mod batch;
 mod results;
 mod run_form;
-mod runner;
+
 mod seeds;
 
 use leptos::prelude::*;

@@ -5,8 +5,10 @@ import { skip } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect } from "./page.mjs";
 
-export const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
 export const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
+export const allIds = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
+/** The lessons that aren't under load, and those that are. */
+export const [ids, loadIds] = [1, 2].map((format) => allIds.filter((id) => lesson(id).format === format));
 
 export const next = (page) => page.locator("#next");
 export const stepLine = (page) => page.locator("#step-line");

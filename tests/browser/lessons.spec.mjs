@@ -1,7 +1,7 @@
 // Lessons: one is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
 import { fastForward } from "./clock.mjs";
 import { choose, clock, details, part, pauseAt, tool } from "./desk.mjs";
-import { doStep, finishLesson, ids, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine, watchPair } from "./lesson.mjs";
+import { allIds, doStep, finishLesson, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine, watchPair } from "./lesson.mjs";
 import { expect, overflow, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 
@@ -336,7 +336,7 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
   const start = page.locator(".card.next .go");
   await expect(start).toHaveText("Start: The CAP theorem");
   const order = await page.locator(".lessons > .card").evaluateAll((cards) => cards.map((card) => card.id));
-  expect(order).toHaveLength(ids.length);
+  expect(order).toHaveLength(allIds.length);
   for (const [at, id] of order.entries()) {
     for (const before of lesson(id).prereqs) expect(order.slice(0, at), `${id} after ${before}`).toContain(before);
   }
@@ -567,7 +567,7 @@ for (const [width, height] of [[390, 844], [320, 640]]) {
   test(`a lesson fits ${width} px, with Next in one place`, rareUnless(width === 390), async ({ page }) => {
     await page.setViewportSize({ width, height });
     await page.goto("./?page=lessons");
-    await expect(page.locator(".lessons .card")).toHaveCount(ids.length);
+    await expect(page.locator(".lessons .card")).toHaveCount(allIds.length);
     expect(await overflow(page)).toBe(0);
     await open(page, "zombie-leader");
     const { steps } = lesson("zombie-leader");

@@ -5,7 +5,8 @@ import { join } from "node:path";
 import { open } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { all as interviews, finishQuestion, open as openQuestion } from "./interview.mjs";
-import { finishLesson, ids as lessons, noteRuns, settled as stepReady } from "./lesson.mjs";
+import { finishLesson, lesson, ids as lessons, loadIds, noteRuns, settled as stepReady } from "./lesson.mjs";
+import { finishLoadLesson } from "./load-lessons.mjs";
 import { faults, hiddenThings, watchCanvases } from "./measure.mjs";
 import { test as base, expect } from "./page.mjs";
 import { settled } from "./views.mjs";
@@ -119,6 +120,10 @@ for (const { id, until, sweep } of JSON.parse(readFileSync(join(dist, "scenarios
     await page.getByRole("button", { name: "Stop and keep the results" }).click();
     await look("stopped");
   });
+}
+
+for (const id of loadIds) {
+  test(`?lesson=${id} can be read at each step under load`, RARE, ({ page, look }) => finishLoadLesson(page, lesson(id), look));
 }
 
 for (const question of interviews) {

@@ -1,16 +1,14 @@
 // Teaching with a lesson: finding it, its pack, the wall with the teacher's window, and homework from its link to its marks.
 import { spawnSync } from "node:child_process";
-import { readFileSync, readdirSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import jsQR from "jsqr";
 import { findings } from "./axe.mjs";
 import { choose } from "./desk.mjs";
-import { dist, netsplit } from "./environment.mjs";
+import { netsplit } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
+import { allIds, ids, lesson } from "./lesson.mjs";
 import { sweep } from "./tags.mjs";
 
-const ids = readdirSync(join(dist, "lessons")).filter((file) => /^(?!index).*\.bin$/.test(file)).map((file) => file.replace(".bin", ""));
-const lesson = (id) => JSON.parse(readFileSync(join(dist, "lessons", `${id}.json`), "utf8"));
 const next = (page) => page.locator("#next");
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
@@ -18,10 +16,10 @@ test.use({ contextOptions: { reducedMotion: "reduce" } });
 test("a lesson is found by its topic and by words", async ({ page }) => {
   await page.goto("./?page=lessons");
   const cards = page.locator(".lessons > li");
-  await expect(cards).toHaveCount(ids.length);
+  await expect(cards).toHaveCount(allIds.length);
   await page.getByRole("button", { name: "For teachers" }).click();
   await page.getByRole("button", { name: "Consensus and Raft", exact: true }).click();
-  await expect(cards).toHaveCount(ids.filter((id) => lesson(id).topics.includes("consensus")).length);
+  await expect(cards).toHaveCount(allIds.filter((id) => lesson(id).topics.includes("consensus")).length);
   await page.getByRole("searchbox").fill("Tie, election");
   await expect(page.locator("#results a[href='?lesson=first-election']")).toBeVisible();
   await page.getByRole("searchbox").fill("tombstone");

@@ -119,3 +119,32 @@ for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
     expect([await overflow(page), await findings(page)]).toEqual([0, []]);
   });
 }
+
+test("the playground's load builds a queue at the leader, and a light one takes it away", async ({ page }) => {
+  await page.goto("./?scenario=playground&start=4000");
+  const load = page.getByRole("combobox", { name: "Load" });
+  const queue = page.locator(".stage-labels .queue");
+  await expect(load).toHaveValue("light");
+  await load.selectOption("40");
+  await expect(queue).toHaveText(/^\d+ queued/, SLOW);
+  await expect(page.locator("#node-n1")).toHaveAttribute("aria-label", /\d+ queued/);
+  await load.selectOption("light");
+  await expect(queue).toHaveCount(0, SLOW);
+});
+
+test("on a phone, the settings are a sheet that leaves the results in view", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./?page=load&scenario=retry-storm&start=20000");
+  await expect(page.locator(".load-summary")).toBeInViewport({ ratio: 1 });
+  await button(page, "Settings").click();
+  await page.getByRole("switch", { name: /^Retry budget/ }).check();
+  await expect(page.locator(".load-summary")).toBeInViewport({ ratio: 1 });
+  await expect(headline(page)).toBeInViewport();
+});
+
+test("a batch of ordinary runs uses the same workers", async ({ page }) => {
+  const worker = page.waitForEvent("worker");
+  await page.goto("./?scenario=minority-cut&seed=1-6&run=1");
+  expect((await worker).url()).toMatch(/run-worker\.js$/);
+  await expect(page.locator("#state")).toHaveText("6 runs are done.", SLOW);
+});

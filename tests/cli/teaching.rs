@@ -6,6 +6,7 @@ use std::io::Read;
 use std::path::Path;
 
 use netsplit::lesson::{Lesson, LessonIndex, packed};
+use netsplit_load::lesson::LoadLesson;
 
 use super::{err, folder, out, run};
 
@@ -36,7 +37,9 @@ fn the_embedded_page_reads_what_this_program_compiles() {
     assert!(packed::pack(&index) == bytes, "{mend}");
     for entry in &index.lessons {
         let bytes = embedded_file(&format!("lessons/{}.bin", entry.id));
-        assert!(packed::pack(&packed::unpack::<Lesson>(&bytes).expect("it can be unpacked")) == bytes, "{mend}");
+        let under_load = packed::unpack::<LoadLesson>(&bytes).map(|lesson| packed::pack(&lesson));
+        let repacked = under_load.or_else(|_| packed::unpack::<Lesson>(&bytes).map(|lesson| packed::pack(&lesson)));
+        assert!(repacked.expect("it can be unpacked") == bytes, "{mend}");
     }
     assert!(
         !String::from_utf8_lossy(&embedded_file("_bg.wasm")).contains("registry/src"),

@@ -8,6 +8,8 @@ mod script;
 mod step;
 #[doc(hidden)]
 pub mod text;
+#[doc(hidden)]
+pub mod under_load;
 
 use std::ops::Range;
 
@@ -99,25 +101,11 @@ fn read(
     }
     register_names(scenario.as_ref(), &mut reader);
     reader.names.has_borrowed_clients = is_named;
-    if outline.steps.len() > STEPS_MAX {
-        reader.problem(outline.steps[STEPS_MAX].heading.clone(), format!("too many steps: the limit is {STEPS_MAX}"));
-    }
-    let mut steps = Vec::new();
-    let parts = outline.steps.len();
-    for part in outline.steps.into_iter().take(STEPS_MAX) {
-        let heading = part.heading.clone();
-        let step = read_step(source, part, &mut reader).map_err(alone)?;
-        steps.extend(step.map(|step| (heading, step)));
-    }
-    if parts == 0 {
-        reader.problem(front_at, "this lesson has no steps: start one with `## step-id {kind}`");
-    }
-    let mut warnings = Vec::new();
-    if steps.len() == parts {
-        let minutes = front.as_ref().map(|front| front.minutes).zip(minutes_at);
-        rules::check(&steps, minutes, &mut reader);
-        warnings = rules::missing_kinds(&steps);
-    }
+    let (table, named) = (|word| Some(step::table(word)), |step, id, say| LessonStep { id, say, ..step });
+    let steps = read_steps(source, outline.steps, front_at, &mut reader, table, named).map_err(alone)?;
+    let steps = steps.unwrap_or_default();
+    let minutes = front.as_ref().map(|front| front.minutes).zip(minutes_at);
+    let mut warnings = check_steps(&steps, minutes, &mut reader);
     if is_strict {
         reader.problems.append(&mut warnings);
     }
@@ -131,6 +119,42 @@ fn read(
         }),
         _ => Err(Problems::new(file, source, reader.problems)),
     }
+}
+
+/// Steps, each with the position of its heading.
+type LocatedSteps<S> = Vec<(Range<usize>, S)>;
+
+/// Reads all steps with the `table` of their kind, and gives each its id and text. `Ok(None)` if one of them can't be built.
+fn read_steps<S>(
+    source: &str,
+    parts: Vec<RawStep>,
+    front_at: Range<usize>,
+    reader: &mut FileReader,
+    table: fn(StepKeyword) -> Option<TableDef<S>>,
+    named: fn(S, String, Vec<Block>) -> S,
+) -> Result<Option<LocatedSteps<S>>, Problem> {
+    let (count, mut steps) = (parts.len(), Vec::new());
+    if count > STEPS_MAX {
+        reader.problem(parts[STEPS_MAX].heading.clone(), format!("too many steps: the limit is {STEPS_MAX}"));
+    }
+    for part in parts.into_iter().take(STEPS_MAX) {
+        let (heading, id, say) = (part.heading.clone(), part.id.clone(), part.text.clone());
+        steps.extend(read_step(source, part, reader, table)?.map(|step| (heading, named(step, id, say))));
+    }
+    if count == 0 {
+        reader.problem(front_at, "this lesson has no steps: start one with `## step-id {kind}`");
+    }
+    Ok((steps.len() == count).then_some(steps))
+}
+
+/// Checks the rules for a lesson as a whole, and returns the warnings.
+fn check_steps(
+    steps: &[(Range<usize>, LessonStep)],
+    minutes: Option<(u8, Range<usize>)>,
+    reader: &mut FileReader,
+) -> Vec<Problem> {
+    rules::check(steps, minutes, reader);
+    rules::missing_kinds(steps)
 }
 
 /// The line of each step's heading, by the step's id: where to report that its proof fails.
@@ -214,7 +238,12 @@ fn register_names(scenario: Option<&Scenario>, reader: &mut FileReader) {
 
 /// Validates a lesson step's id, kind and text, and parses its `toml` block. `Ok(None)` if no step can be built; `Err`
 /// on a TOML syntax error.
-fn read_step(source: &str, part: RawStep, reader: &mut FileReader) -> Result<Option<LessonStep>, Problem> {
+fn read_step<S>(
+    source: &str,
+    part: RawStep,
+    reader: &mut FileReader,
+    table: fn(StepKeyword) -> Option<TableDef<S>>,
+) -> Result<Option<S>, Problem> {
     let RawStep { heading, id, kind, text: say, text_span: said_at, block } = part;
     if kind.is_empty() {
         return Ok(None);
@@ -246,12 +275,16 @@ fn read_step(source: &str, part: RawStep, reader: &mut FileReader) -> Result<Opt
             );
         }
     }
-    let step = match (word, block) {
-        (Some(word), Some(block)) => read_toml_block(source, block, &step::table(word), reader)?.0,
+    let step = match (word.map(table), block) {
+        (Some(Some(table)), Some(block)) => read_toml_block(source, block, &table, reader)?.0,
+        (Some(None), _) => {
+            reader.problem(heading, format!("a lesson under load can't have `{{{kind}}}` steps"));
+            None
+        }
         _ => None,
     };
-    reader.names.steps.push(id.clone());
-    Ok(step.map(|step| LessonStep { id, say, ..step }))
+    reader.names.steps.push(id);
+    Ok(step)
 }
 
 /// Assembles a lesson from its parsed front matter, scenario and steps.

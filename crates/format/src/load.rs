@@ -15,7 +15,8 @@ use crate::problem::Problem;
 use crate::schema_model::SchemaBuilder;
 use crate::system::SYSTEM;
 use crate::{Problems, extension_tables, parse_table};
-use setting::{Changes, SETTINGS, SettingName, SettingValue};
+pub(crate) use setting::{Changes, SettingName};
+use setting::{SETTINGS, SettingValue};
 pub use setting::{setting_named, setting_value};
 
 /// Whether a file is meant as a load scenario, even if it has errors.
@@ -53,6 +54,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<LoadScenar
 pub fn tables() -> String {
     let mut schema = SchemaBuilder::default();
     SCENARIO.describe(&mut schema);
+    crate::lesson::under_load::describe(&mut schema);
     extension_tables(schema, &[])
 }
 
@@ -66,7 +68,34 @@ const SCENARIO: TableDef<Parsed> =
     TableDef { name: "load scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
 
 fn scenario(form: &mut Form<'_, '_>) -> Option<Parsed> {
-    let about = read_metadata(form);
+    let (about, run) = (read_metadata(form), run(form));
+    let claims = form.optional("claim", List { of: CLAIM, min: 0, max: CLAIMS_MAX }, "What the run must show.");
+    reject_duplicate_claims(form);
+    let sweep = form.optional("sweep", SWEEP, "What `netsplit sweep` does by default.");
+    let (ScenarioMetadata { id, title, summary }, Parsed { scenario, entries }) = (about?, run?);
+    let claims = claims.unwrap_or_default();
+    Some(Parsed { scenario: LoadScenario { id, title, summary, claims, sweep, ..scenario }, entries })
+}
+
+pub(crate) const INLINE_SCENARIO: TableDef<LoadScenario> = TableDef {
+    name: "scenario of a lesson under load",
+    heading: "[scenarios.NAME]",
+    doc: "A run that the lesson's steps can name.",
+    form: |form| {
+        let Parsed { scenario, entries } = run(form)?;
+        if let Err(problem) = scenario.validate_run() {
+            match problem.cause {
+                ProblemSource::Key(key) => form.problem(key, problem.message),
+                ProblemSource::Action(at) => form.problem_of_entry("at", entries[at], None, problem.message),
+                ProblemSource::Setting(_) | ProblemSource::Claim(_) => form.problem("load", problem.message),
+            }
+        }
+        Some(scenario)
+    },
+};
+
+/// Reads the keys that determine a run.
+fn run(form: &mut Form<'_, '_>) -> Option<Parsed> {
     let seed = form.with_default("seed", Integer { min: 0, max: u32::MAX }, "The seed that its claims are about.", 1);
     let length = DurationKind { min: netsplit_load::SAMPLE_INTERVAL, max: SimDuration(LoadScenario::UNTIL_MAX.0) };
     let until = form
@@ -82,35 +111,29 @@ fn scenario(form: &mut Form<'_, '_>) -> Option<Parsed> {
     let breaks = form.optional("break_it", rules, "Rules of resharding or two-phase commit that are switched off.");
     let timed =
         form.optional("at", List { of: action::AT, min: 0, max: LoadScenario::ACTIONS_MAX }, "Changes and faults.");
-    let claims = form.optional("claim", List { of: CLAIM, min: 0, max: CLAIMS_MAX }, "What the run must show.");
-    reject_duplicate_claims(form);
-    let sweep = form.optional("sweep", SWEEP, "What `netsplit sweep` does by default.");
-
     let mut actions = Vec::new();
     for (entry, (time, own)) in timed.into_iter().flatten().enumerate() {
         actions.extend(own.into_iter().map(|action| (entry, (time, action))));
     }
     actions.sort_by_key(|(_, (time, _))| *time);
     let (entries, schedule) = actions.into_iter().unzip();
-    let (ScenarioMetadata { id, title, summary }, breaks, claims) =
-        (about?, breaks.unwrap_or_default(), claims.unwrap_or_default());
     let base = LoadScenario::new(system?, settings?, until?);
-    Some(Parsed {
-        scenario: LoadScenario { id, title, summary, seed, schedule, breaks, claims, sweep, ..base },
-        entries,
-    })
+    Some(Parsed { scenario: LoadScenario { seed, schedule, breaks: breaks.unwrap_or_default(), ..base }, entries })
 }
 
-const CLAIM: TableDef<Claim> = TableDef {
+/// A bound on a measure.
+pub(crate) const BOUND: Fraction = Fraction { min_milli: 0, max_milli: 4_000_000_000 };
+
+pub(crate) const CLAIM: TableDef<Claim> = TableDef {
     name: "load claim",
     heading: "[[claim]]",
     doc: "Bounds on a figure that is measured between two times.",
     form: |form| {
         let name = form.required("name", crate::claim::NAME, "The claim in plain words.");
         let measure = form.required("measure", Keywords { what: "a measure", words: &Measure::ALL }, "The figure.");
-        let bound = || Fraction { min_milli: 0, max_milli: 4_000_000_000 };
-        let at_least = form.optional("at_least", bound(), "Its lower bound.");
-        let at_most = form.optional("at_most", bound(), "Its upper bound.");
+
+        let at_least = form.optional("at_least", BOUND, "Its lower bound.");
+        let at_most = form.optional("at_most", BOUND, "Its upper bound.");
         let from = form.with_default("from", Instant, "When measuring starts.", SimTime::ZERO);
         let until = form.optional("until", Instant, "When it stops. Defaults to the end of the run.");
         let with =

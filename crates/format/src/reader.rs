@@ -59,6 +59,10 @@ pub struct Scope {
     pub(crate) steps: Vec<String>,
     /// The index of the first step that belongs to the current run of the lesson.
     pub(crate) run_first_step: usize,
+    /// The scenarios of a lesson under load, with their ends.
+    pub(crate) load_scenarios: Vec<(String, SimTime)>,
+    /// Where its previous step left the run.
+    pub(crate) load_scene: Option<netsplit_load::lesson::Scene>,
 }
 
 impl Scope {
@@ -99,6 +103,8 @@ impl FileReader {
             sources: Vec::new(),
             steps: Vec::new(),
             run_first_step: 0,
+            load_scenarios: Vec::new(),
+            load_scene: None,
         };
         Self { problems: Vec::new(), names, stem: stem.map(str::to_owned), figures: Vec::new(), depth: 0 }
     }

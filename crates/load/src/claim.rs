@@ -35,8 +35,12 @@ impl Claim {
             measure if measure.needs_audit() => run.audit().and_then(|audit| audit.measure(measure)),
             measure => run.window(self.from, self.until).measure(measure),
         };
-        let bound = |milli: Option<u32>, or: f64| milli.map_or(or, |milli| f64::from(milli) / 1e3);
-        let bounds = bound(self.at_least, 0.0)..=bound(self.at_most, f64::INFINITY);
-        Verdict { holds: value.is_some_and(|value| bounds.contains(&value)), value }
+        Verdict { holds: value.is_some_and(|value| is_within(value, self.at_least, self.at_most)), value }
     }
+}
+
+/// Whether a figure is within bounds that are given in thousandths.
+pub(crate) fn is_within(value: f64, at_least: Option<u32>, at_most: Option<u32>) -> bool {
+    let bound = |milli: Option<u32>, or: f64| milli.map_or(or, |milli| f64::from(milli) / 1e3);
+    (bound(at_least, 0.0)..=bound(at_most, f64::INFINITY)).contains(&value)
 }

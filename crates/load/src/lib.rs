@@ -8,6 +8,7 @@ mod claim;
 mod draws;
 mod group;
 pub mod keys;
+pub mod lesson;
 pub mod link;
 mod measure;
 mod node_queue;

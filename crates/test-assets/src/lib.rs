@@ -4,7 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
-use netsplit_format::lesson::Library;
+use netsplit_format::lesson::{Library, under_load};
+use netsplit_load::lesson::LoadLesson;
 use netsplit_recording::Recording;
 use netsplit_session::lesson::{INDEX_FORMAT, KnownSystem, Lesson, Scenario, ScenarioEntry, ScenarioIndex, SystemCard};
 use netsplit_test_support::{files_in, root};
@@ -61,9 +62,34 @@ pub fn lesson(id: &str) -> Arc<Lesson> {
     read_lesson(&root().join(format!("assets/lessons/{id}.md"))).unwrap_or_else(|problems| panic!("{id}: {problems}"))
 }
 
-/// Every bundled lesson, sorted by file name.
+fn lesson_source(id: &str) -> Vec<u8> {
+    fs::read(root().join(format!("assets/lessons/{id}.md"))).unwrap_or_else(|error| panic!("{id}: {error}"))
+}
+
+fn lesson_ids(are_under_load: bool) -> impl Iterator<Item = String> {
+    let is_wanted = move |id: &String| under_load::is_load_lesson(&lesson_source(id)) == are_under_load;
+    ids_in("assets/lessons", "md").into_iter().filter(is_wanted)
+}
+
+/// Every bundled lesson that isn't under load, sorted by file name.
 pub fn lessons() -> Vec<Arc<Lesson>> {
-    ids_in("assets/lessons", "md").iter().map(|id| lesson(id)).collect()
+    lesson_ids(false).map(|id| lesson(&id)).collect()
+}
+
+/// Every bundled lesson under load, sorted by file name. Each has all the recommended kinds of step.
+pub fn load_lessons() -> Vec<LoadLesson> {
+    let parse = |id: String| {
+        let file = under_load::parse(&lesson_source(&id), &id, Some(&id), &ids_in("assets/lessons", "md"));
+        let file = file.unwrap_or_else(|problems| panic!("{problems}"));
+        assert!(file.warnings.is_empty(), "{id}: {:?}", file.warnings);
+        file.lesson
+    };
+    lesson_ids(true).map(parse).collect()
+}
+
+/// The texts of the bundled lessons of both kinds.
+pub fn lesson_texts() -> Vec<Arc<Lesson>> {
+    lessons().into_iter().chain(load_lessons().iter().map(|lesson| Arc::new(lesson.text()))).collect()
 }
 
 /// Every bundled database, sorted by file name.

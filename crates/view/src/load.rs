@@ -2,6 +2,7 @@
 
 mod controls;
 mod drawing;
+mod lesson;
 mod moment;
 mod narration;
 mod notes;
@@ -11,12 +12,14 @@ mod stage;
 mod summary;
 mod sweep_plot;
 mod sweep_results;
+mod thumbnail;
 mod timeline;
 mod topic;
 mod units;
 
 pub use controls::{Control, Controls, MainAction};
 pub use drawing::{Area, Drawing, Phrase, Shape};
+pub use lesson::{lesson_run, prove_lesson};
 pub use moment::Moment;
 pub use narration::Narration;
 pub use notes::{Bar, Bars};

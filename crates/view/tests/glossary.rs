@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_session::lesson::text::{Block, TextSpan};
 use netsplit_session::lesson::{GlossaryEntry, Lesson};
-use netsplit_test_assets::{lesson, lessons};
+use netsplit_test_assets::{lesson, lesson_texts};
 use netsplit_view::glossary::{TermFinder, meaning, terms};
 
 /// A lesson whose first steps have these texts.
@@ -64,7 +64,7 @@ fn the_term_that_the_readings_look_up_by_name_exists() {
 
 #[test]
 fn every_term_leads_to_a_lesson() {
-    let lessons = lessons();
+    let lessons = lesson_texts();
     for term in terms() {
         assert!(lessons.iter().any(|lesson| lesson.id == term.lesson), "{}: no lesson {}", term.name, term.lesson);
     }

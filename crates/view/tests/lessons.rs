@@ -10,7 +10,7 @@ use netsplit_session::lesson::{Lesson, StepKind};
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::{EntryPoint, LessonCursor, SideRun, Walk, WalkError, is_reached};
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_test_assets::lesson;
+use netsplit_test_assets::{lesson, lesson_texts};
 use netsplit_view::caption::transcript;
 use netsplit_view::describe::Names;
 use netsplit_view::layout::{PillForm, Point, Rect, StageSize};
@@ -248,8 +248,9 @@ fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
 #[test]
 fn the_course_has_every_lesson_after_those_that_it_builds_on() {
     let ids: Vec<&str> = PARTS.iter().flat_map(|(_, ids)| *ids).copied().collect();
+    let all = lesson_texts();
     for (at, id) in ids.iter().enumerate() {
-        for before in &lesson(id).prereqs {
+        for before in &all.iter().find(|it| it.id == *id).expect("the lesson exists").prereqs {
             assert!(ids[..at].contains(&before.as_str()), "{id} comes before {before}");
         }
     }

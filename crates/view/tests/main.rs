@@ -18,6 +18,7 @@ mod incidents;
 mod inspector;
 mod lessons;
 mod load;
+mod load_lessons;
 mod lost_writes;
 mod mechanisms;
 mod memory;

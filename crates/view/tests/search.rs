@@ -5,12 +5,12 @@ use std::sync::LazyLock;
 
 use netsplit_interview::{file, search_document};
 use netsplit_session::lesson::LessonEntry;
-use netsplit_test_assets::{id_of, index, known_systems, lessons};
+use netsplit_test_assets::{id_of, index, known_systems, lesson_texts};
 use netsplit_test_support::{files_in, root};
 use netsplit_view::search::{Document, Kind, SearchIndex, documents};
 
 static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {
-    let lessons: Vec<LessonEntry> = lessons().iter().map(|lesson| LessonEntry::of(lesson)).collect();
+    let lessons: Vec<LessonEntry> = lesson_texts().iter().map(|lesson| LessonEntry::of(lesson)).collect();
     let mut all = documents(&lessons, &known_systems(), &index());
     for path in files_in("assets/interviews", "toml") {
         let (id, source) = (id_of(&path), fs::read(&path).expect("a question can be read"));
@@ -77,7 +77,7 @@ fn a_name_finds_its_owner_first() {
     for (name, id) in [("postgres", "postgresql"), ("zk", "zookeeper"), ("hinted handoff", "hinted-handoff")] {
         assert_eq!(found(name)[0], id);
     }
-    for lesson in lessons() {
+    for lesson in lesson_texts() {
         assert!(found(&lesson.title).iter().take(3).any(|id| *id == lesson.id), "{}", lesson.title);
     }
 }

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry};
+use netsplit_load::lesson::LoadLesson;
+use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, packed};
 use netsplit_view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Part};
 
 use super::saved_progress;
-use super::state::LessonPlayer;
-use crate::ui::fetch::{FetchError, bytes, packed};
+use crate::ui::fetch::{FetchError, bytes};
 
 /// The site's directory from which compiled lessons and their index are fetched.
 const FOLDER: &str = "lessons";
@@ -30,35 +30,48 @@ pub(crate) async fn fetch_index() -> Result<Vec<LessonEntry>, FetchError> {
     Ok(fetch_parts().await?.into_iter().flat_map(|part| part.lessons).collect())
 }
 
-impl LessonPlayer {
-    /// Finds the lesson to go on with: the first after this one in the catalogue that is not finished, else the first of all.
-    pub(super) fn find_next_lesson(self) {
-        spawn_local(async move {
-            let Ok(all) = fetch_index().await else { return };
-            let own = self.lesson.with_value(|lesson| lesson.id.clone());
-            let done = saved_progress::load_all();
-            let is_new =
-                |lesson: &&LessonEntry| lesson.id != own && !done.get(&lesson.id).is_some_and(|done| done.is_finished);
-            let here = all.iter().position(|lesson| lesson.id == own).unwrap_or_default();
-            let next = all[here..].iter().find(is_new).or_else(|| all.iter().find(is_new));
-            let _ = self.next_lesson.try_set(next.cloned());
-        });
-    }
+/// Finds the lesson to go on with: the first after `own` in the catalogue that is not finished, else the first of all.
+pub(super) fn find_next_lesson(own: String, found: RwSignal<Option<LessonEntry>>) {
+    spawn_local(async move {
+        let Ok(all) = fetch_index().await else { return };
+        let done = saved_progress::load_all();
+        let is_new =
+            |lesson: &&LessonEntry| lesson.id != own && !done.get(&lesson.id).is_some_and(|done| done.is_finished);
+        let here = all.iter().position(|lesson| lesson.id == own).unwrap_or_default();
+        let _ = found.try_set(all[here..].iter().find(is_new).or_else(|| all.iter().find(is_new)).cloned());
+    });
 }
 
-/// Fetches a lesson, and returns it with the index of the `step` that the URL names, by id or by number from 1.
-pub(crate) async fn fetch(id: &str, step: Option<&str>) -> Result<(Arc<Lesson>, usize), String> {
+/// A lesson of either kind.
+#[derive(Clone)]
+pub(super) struct Fetched {
+    /// Only the texts, if the lesson is under load.
+    pub(super) lesson: Arc<Lesson>,
+    pub(super) under_load: Option<Arc<LoadLesson>>,
+}
+
+pub(super) async fn fetch(id: &str) -> Result<Fetched, String> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
         return Err("A lesson's name consists of lower-case letters, digits and hyphens".to_owned());
     }
     let file = format!("{FOLDER}/{id}.bin");
-    let lesson: Lesson = packed(&file).await.map_err(|error| match error {
+    let explain = |error| match error {
         FetchError::Status { status: 404, .. } => format!("There is no lesson \"{id}\""),
         other => format!("The lesson \"{id}\" could not be loaded: {other}"),
-    })?;
+    };
+    let bytes = bytes(&file).await.map_err(explain)?;
+    if let Some(lesson) = packed::unpack(&bytes).ok().filter(LoadLesson::is_well_formed) {
+        return Ok(Fetched { lesson: Arc::new(lesson.text()), under_load: Some(Arc::new(lesson)) });
+    }
+    let lesson: Lesson = packed::unpack(&bytes)
+        .map_err(|error| explain(FetchError::Content { file: file.clone(), reason: error.to_string() }))?;
     check_format(&file, lesson.format, LESSON_FORMAT).map_err(|error| error.to_string())?;
-    let first = step.and_then(|wanted| step_range(&lesson, wanted)).map_or(0, |(first, _)| first);
-    Ok((Arc::new(lesson), first))
+    Ok(Fetched { lesson: Arc::new(lesson), under_load: None })
+}
+
+/// The index of the step at which an address opens a lesson.
+pub(super) fn first_step(lesson: &Lesson, wanted: Option<&str>) -> usize {
+    wanted.and_then(|wanted| step_range(lesson, wanted)).map_or(0, |(first, _)| first)
 }
 
 /// The index of a step, by id or by number from 1. It may be out of range.

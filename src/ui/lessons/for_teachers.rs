@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::fetching::fetch;
+use super::fetching::{Fetched, fetch, first_step};
 use super::teacher::TeacherWindow;
 use super::teacher_pack::TeacherPack;
 use super::unfinished_homework::unless_homework_is_open;
@@ -16,20 +16,26 @@ use crate::ui::url_parameters::Query;
 #[component]
 pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     let fetched = RwSignal::new(None);
-    spawn_local(async move {
-        fetched.set(Some(fetch(query.lesson.as_deref().unwrap_or_default(), query.step.as_deref()).await));
-    });
+    let id = query.lesson.unwrap_or_default();
+    spawn_local(async move { fetched.set(Some(fetch(&id).await)) });
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
         Some(Err(reason)) => view! { <main>{problem(&LoadState::NoLesson(reason))}</main> }.into_any(),
-        Some(Ok((lesson, step))) => unless_homework_is_open(lesson.clone(), move || {
-            let lesson = lesson.clone();
-            if is_pack {
-                view! { <TeacherPack lesson /> }.into_any()
-            } else {
-                view! { <TeacherWindow lesson step /> }.into_any()
-            }
-        }),
+        // A lesson under load has no projector's view, and its pack says how to present it.
+        Some(Ok(Fetched { lesson, under_load: under_load @ Some(_) })) => {
+            view! { <TeacherPack lesson under_load /> }.into_any()
+        }
+        Some(Ok(Fetched { lesson, .. })) => {
+            let step = first_step(&lesson, query.step.as_deref());
+            unless_homework_is_open(lesson.clone(), move || {
+                let lesson = lesson.clone();
+                if is_pack {
+                    view! { <TeacherPack lesson under_load=None /> }.into_any()
+                } else {
+                    view! { <TeacherWindow lesson step /> }.into_any()
+                }
+            })
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 //! page; its runs are in `runs`, the labels of its buttons in `back_and_next`.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::{LessonStep, Panel, StepKeyword, StepKind, Tool};
+use netsplit_session::lesson::{LessonEntry, LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::walk::{self, LessonCursor};
 use netsplit_view::decisive::{MomentSubject, describe_moment};
@@ -95,18 +95,7 @@ impl LessonPlayer {
         if self.is_homework() {
             return self.hand_in();
         }
-        let location = window().location();
-        let next = self.next_lesson.get_untracked();
-        let address = next.map_or("?page=lessons".to_owned(), |next| {
-            // A frame keeps its other settings.
-            let words = UrlSearchParams::new_with_str(&location.search().unwrap_or_default());
-            let Ok(words) = words else { return format!("?lesson={}", next.id) };
-            words.delete("step");
-            words.delete("option");
-            words.set("lesson", &next.id);
-            format!("?{}", String::from(words.to_string()))
-        });
-        let _ = location.set_href(&address);
+        open_next_lesson(self.next_lesson.get_untracked());
     }
 
     /// Goes to a step, wherever the learner is, but in homework not past an open question.
@@ -225,7 +214,7 @@ impl LessonPlayer {
         self.update_progress(|done| done.current_step = self.step_id(step));
         self.update_url(step);
         if self.is_last(step) {
-            self.find_next_lesson();
+            super::fetching::find_next_lesson(self.lesson().id.clone(), self.next_lesson);
         }
     }
 
@@ -337,30 +326,47 @@ impl LessonPlayer {
         self.run_state.guided.lesson_query.set(format!("?lesson={lesson}&step={id}{option}{homework}"));
     }
 
-    /// Puts the step into the page's URL, so that it can be bookmarked and reloaded. Each step is an entry in the
-    /// browser's history, except in an embed, whose history is its host's.
     fn update_url(self, step: usize) {
-        let location = window().location();
-        let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
-        let (lesson, id) = (self.lesson.with_value(|lesson| lesson.id.clone()), self.step_id(step));
         self.set_share_query(step, None);
-        // A link whose run cannot be decoded is still a link to a run.
-        let has_run = location.hash().is_ok_and(|fragment| !matches!(link::decode(&fragment), Err(LinkError::NoRun)));
-        if has_run && words.get("step").as_deref() == Some(&id) {
-            // Keep the link that was opened: it still leads here.
-            return;
-        }
-        let is_new_entry = self.steps_entered.get_untracked() > 1
-            && words.get("step").as_deref() != Some(&id)
-            && !Query::read().is_scene;
+        put_step_in_address(&self.lesson().id, &self.step_id(step), self.steps_entered.get_untracked() > 1);
+    }
+}
+
+/// Opens a lesson, or the list if there is none to go on with.
+pub(super) fn open_next_lesson(next: Option<LessonEntry>) {
+    let location = window().location();
+    let address = next.map_or("?page=lessons".to_owned(), |next| {
+        // A frame keeps its other settings.
+        let words = UrlSearchParams::new_with_str(&location.search().unwrap_or_default());
+        let Ok(words) = words else { return format!("?lesson={}", next.id) };
+        words.delete("step");
         words.delete("option");
-        words.set("lesson", &lesson);
-        words.set("step", &id);
-        let address = format!("?{}", String::from(words.to_string()));
-        if let Ok(history) = window().history() {
-            let record = if is_new_entry { History::push_state_with_url } else { History::replace_state_with_url };
-            let _ = record(&history, &JsValue::NULL, "", Some(&address));
-        }
+        words.set("lesson", &next.id);
+        format!("?{}", String::from(words.to_string()))
+    });
+    let _ = location.set_href(&address);
+}
+
+/// Puts a step into the page's URL, so that it can be bookmarked and reloaded. A step that the learner `has_moved` to is an
+/// entry in the browser's history, except in an embed, whose history is its host's.
+pub(super) fn put_step_in_address(lesson: &str, step: &str, has_moved: bool) {
+    let location = window().location();
+    let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
+    // A link whose run cannot be decoded is still a link to a run.
+    let has_run = location.hash().is_ok_and(|fragment| !matches!(link::decode(&fragment), Err(LinkError::NoRun)));
+    let is_there = words.get("step").as_deref() == Some(step);
+    if has_run && is_there {
+        // Keep the link that was opened: it still leads here.
+        return;
+    }
+    let is_new_entry = has_moved && !is_there && !Query::read().is_scene;
+    words.delete("option");
+    words.set("lesson", lesson);
+    words.set("step", step);
+    let address = format!("?{}", String::from(words.to_string()));
+    if let Ok(history) = window().history() {
+        let record = if is_new_entry { History::push_state_with_url } else { History::replace_state_with_url };
+        let _ = record(&history, &JsValue::NULL, "", Some(&address));
     }
 }
 

@@ -14,8 +14,9 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use super::back_and_next::LessonFooter;
+use super::hand_in::HandInButton;
 use super::homework::{AskName, load_homework, progress_name};
-use super::outline::{lesson_header, step_list};
+use super::outline::Outline;
 use super::own_database::UserDatabase;
 use super::playground::open_in_playground;
 use super::predictions::PredictionRecap;
@@ -74,8 +75,36 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
     Effect::new(move |_| run_state.guided.predictions.set(player.predicted_responses()));
     on_cleanup(move || _ = run_state.guided.predictions.try_set(Vec::new()));
     let heading = NodeRef::<H2>::new();
+    follow_steps(player.steps_entered, heading, move || {
+        player.phase.track();
+        player.deciding_moment.track();
+        player.watched.track();
+        player.tried_choices.track();
+    });
+    let LessonPlayer { lesson, current_step, progress, open_question, .. } = player;
+    let go_to = Callback::new(move |step| player.go_to(step));
+    let outline = Outline { lesson, current_step, progress, open_question: open_question.into(), go_to };
+    view! {
+        <section class="lesson" aria-labelledby="step-title">
+            <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
+                {outline.view(player.is_homework().then(|| view! { <HandInButton /> }).into_any())}
+                {move || {
+                    let here = player.current_step.get();
+                    view! { {step_text(&player.lesson(), here, heading)} <StepControls here /> }
+                }}
+                <LessonDetails />
+                <SecondaryActions />
+            </div>
+            <LessonFooter />
+        </section>
+    }
+}
+
+/// Focuses the heading of each step that the learner enters, and scrolls to new feedback whenever something changes that
+/// `track_feedback` tracks.
+pub(super) fn follow_steps(steps_entered: RwSignal<u32>, heading: NodeRef<H2>, track_feedback: impl Fn() + 'static) {
     Effect::new(move |_| {
-        if player.steps_entered.get() > 1 && !use_scene().is_some_and(Scene::is_slide) {
+        if steps_entered.get() > 1 && !use_scene().is_some_and(Scene::is_slide) {
             // Wait until the step is rendered: it has another heading element.
             request_animation_frame(move || {
                 if let Some(heading) = heading.get_untracked() {
@@ -85,30 +114,11 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
         }
     });
     Effect::new(move |before: Option<u32>| {
-        player.phase.track();
-        player.deciding_moment.track();
-        player.watched.track();
-        player.tried_choices.track();
-        let arrivals = player.steps_entered.get();
+        track_feedback();
+        let arrivals = steps_entered.get();
         request_animation_frame(if before == Some(arrivals) { scroll_to_new_feedback } else { scroll_text_to_top });
         arrivals
     });
-    let is_listed = RwSignal::new(false);
-    view! {
-        <section class="lesson" aria-labelledby="step-title">
-            <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
-                {lesson_header(player, is_listed)}
-                {move || is_listed.get().then(|| step_list(player, is_listed))}
-                {move || {
-                    let here = player.current_step.get();
-                    view! { <StepText here heading /> <StepControls here /> }
-                }}
-                <LessonDetails />
-                <SecondaryActions />
-            </div>
-            <LessonFooter />
-        </section>
-    }
 }
 
 /// The panel's scrolling column.
@@ -159,16 +169,13 @@ pub(super) fn scroll_to_new_feedback() {
 
 /// The title and introductory text of the step at index `here`. `heading` receives the title element, for
 /// focusing.
-#[component]
-fn StepText(here: usize, heading: NodeRef<H2>) -> impl IntoView {
-    let player = use_lesson_player();
-    let lesson = player.lesson();
+pub(super) fn step_text(lesson: &Lesson, here: usize, heading: NodeRef<H2>) -> impl IntoView + use<> {
     let step = &lesson.steps[here];
     view! {
         <div class="title">
             <h2 id="step-title" tabindex="-1" node_ref=heading aria-describedby="step-line">{step.title.clone()}</h2>
             <div class="lesson-text">
-                {blocks_with_terms(before_and_after(&step.say).0, &mut TermFinder::at_step(&lesson, here))}
+                {blocks_with_terms(before_and_after(&step.say).0, &mut TermFinder::at_step(lesson, here))}
             </div>
         </div>
     }
@@ -208,7 +215,7 @@ fn StepControls(here: usize) -> impl IntoView {
             {controls(step)}
             {recap(!is_recap_first)}
             {(!is_about_recording).then_some(recordings)}
-            {player.is_last(here).then(|| view! { <Takeaways /> })}
+            {move || (player.is_last(here) && player.progress.read().is_finished).then(|| takeaways(&player.lesson()))}
             {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
             {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}
         </div>
@@ -262,21 +269,14 @@ fn SecondaryActions() -> impl IntoView {
 }
 
 /// What the lesson has taught, shown in the last step once the others are done.
-#[component]
-fn Takeaways() -> impl IntoView {
-    let player = use_lesson_player();
-    move || {
-        player.progress.read().is_finished.then(|| {
-            let lesson = player.lesson();
-            let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
-            view! {
-                <section class="feedback learnt" aria-label="What you have learnt">
-                    <p><strong>"You have just disproved:"</strong></p>
-                    <ul class="disproved">{items(&lesson.misconceptions)}</ul>
-                    <p><strong>"Now you can:"</strong></p>
-                    <ul>{items(&lesson.objectives)}</ul>
-                </section>
-            }
-        })
+pub(super) fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
+    let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
+    view! {
+        <section class="feedback learnt" aria-label="What you have learnt">
+            <p><strong>"You have just disproved:"</strong></p>
+            <ul class="disproved">{items(&lesson.misconceptions)}</ul>
+            <p><strong>"Now you can:"</strong></p>
+            <ul>{items(&lesson.objectives)}</ul>
+        </section>
     }
 }

@@ -7,7 +7,7 @@ use netsplit_view::glossary::TermFinder;
 
 use crate::ui::glossary::Term;
 use crate::ui::new_window;
-use crate::ui::run_state::use_run_state;
+use crate::ui::run_state::RunState;
 
 /// Renders a line of lesson text with its inline formatting.
 pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
@@ -65,9 +65,9 @@ pub(super) fn sources(all: &[Citation], used: &[usize]) -> Option<impl IntoView 
 
 /// Renders a citation as a list item, linked if it has a URL.
 fn source(source: &Citation) -> AnyView {
-    let (run_state, title) = (use_run_state(), source.title.clone());
+    let (run_state, title) = (use_context::<RunState>(), source.title.clone());
     match source.url.clone() {
-        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| new_window::handle_click(run_state, &event)>{title}</a></li> }.into_any(),
+        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| run_state.into_iter().for_each(|it| new_window::handle_click(it, &event))>{title}</a></li> }.into_any(),
         None => view! { <li>{title}</li> }.into_any(),
     }
 }

@@ -20,7 +20,7 @@ pub(super) fn answer_content(text: &[TextSpan], mark: AnswerMark) -> AnyView {
 
 /// A question and a button for each answer. `state` says of an answer whether it was picked and, once that may be
 /// shown, whether it is correct.
-fn question_view(
+pub(super) fn question_view(
     question: &MultipleChoice,
     state: Callback<usize, (bool, Option<bool>)>,
     pick: Callback<usize>,
@@ -61,16 +61,23 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
                 _ if player.has_recorded(step, |work| !work.answers.is_empty()) => {
                     view! { <p class="quiet">"Your first answer is recorded, and is the one that counts."</p> }.into_any()
                 }
-                None => view! {
-                    <button type="button" class="link" on:click=move |_| player.predict(step, None)>"Skip the question"</button>
-                }
-                .into_any(),
                 Some(Some(_)) if player.is_homework() => view! { <p class="quiet">"You can change it until you go on or hand in."</p> }.into_any(),
                 Some(None) if player.is_homework() => view! { <p class="quiet">"Skipping earns no point. You can still answer."</p> }.into_any(),
-                Some(Some(_)) => view! { <p class="quiet">"You can still change your answer."</p> }.into_any(),
-                Some(None) => view! { <p class="quiet">"Skipped. You can still answer."</p> }.into_any(),
+                answer => prediction_note(answer, Callback::new(move |()| player.predict(step, None))),
             }}
         </section>
+    }
+}
+
+/// What stands under a prediction's answers. `answer` is `Some(None)` if the question was skipped.
+pub(super) fn prediction_note(answer: Option<Option<usize>>, skip: Callback<()>) -> AnyView {
+    match answer {
+        None => {
+            view! { <button type="button" class="link" on:click=move |_| skip.run(())>"Skip the question"</button> }
+                .into_any()
+        }
+        Some(Some(_)) => view! { <p class="quiet">"You can still change your answer."</p> }.into_any(),
+        Some(None) => view! { <p class="quiet">"Skipped. You can still answer."</p> }.into_any(),
     }
 }
 

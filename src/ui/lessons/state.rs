@@ -116,6 +116,7 @@ impl LessonPlayer {
         let progress =
             RwSignal::new(if storage::is_disabled() { LessonProgress::default() } else { saved_progress::load(&name) });
         saved_progress::follow(move || progress.set(saved_progress::load(&name)));
+
         let keep = StepRuns { entry_states: vec![None; lesson.steps.len()], ..StepRuns::default() };
         let (lesson, homework) = (StoredValue::new(lesson), RwSignal::new(homework));
         let open_question =

@@ -3,14 +3,14 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::text::{Block, TextSpan, before_and_after};
-use netsplit_session::lesson::{LessonStep, StepKind, Variant};
+use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Variant};
 use netsplit_view::glossary::TermFinder;
 
 use super::homework::HomeworkAnswer;
 use super::prose::{blocks, blocks_with_terms, line, line_with_terms};
 use super::questions::{DecidingMoment, ObservationQuestion, PredictionQuestion};
 use super::saved_progress;
-use super::state::{LessonPlayer, StepPhase, use_lesson_player};
+use super::state::{StepPhase, use_lesson_player};
 
 /// Said in place of a run's text if the learner has changed the run, so that the text is not true of it.
 pub(super) const CHANGED_RUN_TEXT: &str = "You changed this run, and it ended differently.";
@@ -21,91 +21,135 @@ pub(super) fn controls(step: &LessonStep) -> AnyView {
         StepKind::Predict(question) => view! { <PredictionQuestion question /> }.into_any(),
         StepKind::Observe { question: Some(question), .. } => view! { <ObservationQuestion question /> }.into_any(),
         StepKind::Observe { question: None, .. } => view! { <DecidingMoment /> }.into_any(),
-        StepKind::Goal { .. } => {
-            view! { <GoalControls hints=step.hints.clone() after=closing_text(step) /> }.into_any()
-        }
+        StepKind::Goal { .. } => view! { <GoalControls hints=step.hints.clone() /> }.into_any(),
         StepKind::Explain { question, model } => view! { <WrittenAnswer question model /> }.into_any(),
         StepKind::Vary { options, .. } => view! { <VaryOptions options /> }.into_any(),
         StepKind::Twin { first, second, .. } => view! { <ComparisonSummary first=*first second=*second /> }.into_any(),
-        StepKind::Run { .. } => view! { <ClosingText after=closing_text(step) /> <DecidingMoment /> }.into_any(),
+        StepKind::Run { .. } => view! { <ClosingText /> <DecidingMoment /> }.into_any(),
         StepKind::Explore => ().into_any(),
     }
 }
 
-/// The part of a lesson step's text that appears only once the step is done.
-fn closing_text(step: &LessonStep) -> Vec<Block> {
-    before_and_after(&step.say).1.to_vec()
+/// The part of a step's text that appears only once it is done, and the finder of the terms that it is the first to use.
+fn text_after(lesson: &Lesson, step: usize) -> (&[Block], TermFinder) {
+    (before_and_after(&lesson.steps[step].say).1, TermFinder::after_step(lesson, step))
 }
 
-/// Finds the glossary terms that the current step's closing text is the first to use.
-fn closing_terms(player: LessonPlayer) -> TermFinder {
-    TermFinder::after_step(&player.lesson(), player.current_step.get_untracked())
+/// The explanation of a run that has been watched.
+pub(super) fn closing_text(lesson: &Lesson, step: usize) -> Option<impl IntoView + use<>> {
+    let (after, mut terms) = text_after(lesson, step);
+    (!after.is_empty())
+        .then(|| view! { <div class="feedback meant news" role="status">{blocks_with_terms(after, &mut terms)}</div> })
 }
 
-/// The explanation shown once the step's run has been watched.
-#[component]
-fn ClosingText(after: Vec<Block>) -> impl IntoView {
-    let player = use_lesson_player();
-    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
-    move || {
-        (is_done.get() && !after.is_empty())
-            .then(|| view! { <div class="feedback meant news" role="status">{blocks_with_terms(&after, &mut closing_terms(player))}</div> })
-    }
-}
-
-/// The hints for a step's goal, revealed one at a time, and a button that shows the solution. `after` is the text shown
-/// once the goal is reached.
-#[component]
-fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
-    let player = use_lesson_player();
-    let count = hints.len();
-    let hints = StoredValue::new(hints);
+/// The explanation of a goal that has been reached.
+pub(super) fn reached_text(lesson: &Lesson, step: usize) -> impl IntoView + use<> {
+    let (after, mut terms) = text_after(lesson, step);
     // The first paragraph stands in one line with "Done".
-    let reached = match after.first() {
-        Some(Block::Paragraph(first)) => (first.clone(), after[1..].to_vec()),
-        _ => (Vec::new(), after),
+    let (first, rest) = match after {
+        [Block::Paragraph(first), rest @ ..] => (first.as_slice(), rest),
+        _ => (&[][..], after),
     };
-    let reached = StoredValue::new(reached);
-    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
+    let (lead, first) = (if first.is_empty() { "Done." } else { "Done: " }, line_with_terms(first, &mut terms));
     view! {
-        <Show when=move || is_done.get()>
-            {reached.with_value(|(first, rest)| {
-                let mut terms = closing_terms(player);
-                let (lead, first) = (if first.is_empty() { "Done." } else { "Done: " }, line_with_terms(first, &mut terms));
-                view! {
-                    <div class="feedback reached meant news" role="status">
-                        <p><strong class="promised">{lead}</strong> {first}</p>
-                        {blocks_with_terms(rest, &mut terms)}
-                    </div>
-                }
-            })}
-        </Show>
-        <ol class="hints" hidden=move || player.hints_shown.get() == 0 aria-label="Hints" aria-live="polite">
-            {move || hints.with_value(|hints| hints.iter().take(player.hints_shown.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view())}
-        </ol>
-        <Show when=move || !is_done.get()>
-            <p class="help">
-                <button
-                    type="button"
-                    class="go quiet"
-                    id="hint"
-                    disabled=move || { player.hints_shown.get() >= count }
-                    on:click=move |_| {
-                        player.hints_shown.update(|hints| *hints += 1);
-                        player.record_help(player.hints_shown.get_untracked(), false);
-                    }
-                >
-                    {move || match player.hints_shown.get() {
-                        0 => "Hint".to_owned(),
-                        told if told < count => format!("Another hint ({told} of {count})"),
-                        _ => "No more hints".to_owned(),
-                    }}
-                </button>
-                <button type="button" class="go quiet" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
-                {player.is_homework().then(|| view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>{move || if player.has_recorded(player.current_step.get(), |work| work.actions.is_some()) { "Go on: this goal already counts" } else { "Skip this goal" }}</button> })}
-            </p>
-        </Show>
+        <div class="feedback reached meant news" role="status">
+            <p><strong class="promised">{lead}</strong> {first}</p>
+            {blocks_with_terms(rest, &mut terms)}
+        </div>
     }
+}
+
+#[component]
+fn ClosingText() -> impl IntoView {
+    let player = use_lesson_player();
+    let step = player.current_step.get_untracked();
+    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
+    move || is_done.get().then(|| closing_text(&player.lesson(), step))
+}
+
+/// The hints for a goal, revealed one at a time, and a button that shows the solution.
+pub(super) struct Hints {
+    pub(super) all: Vec<Vec<TextSpan>>,
+    pub(super) shown: RwSignal<usize>,
+    pub(super) is_done: Memo<bool>,
+    pub(super) on_hint: Callback<()>,
+    pub(super) on_solution: Callback<()>,
+}
+
+impl Hints {
+    /// `extra` follows the buttons.
+    pub(super) fn view(self, extra: impl Fn() -> AnyView + Send + Sync + 'static) -> AnyView {
+        let Self { all, shown, is_done, on_hint, on_solution } = self;
+        let count = all.len();
+        let reveal = move |_| {
+            shown.update(|hints| *hints += 1);
+            on_hint.run(());
+        };
+        view! {
+            <ol class="hints" hidden=move || shown.get() == 0 aria-label="Hints" aria-live="polite">
+                {move || all.iter().take(shown.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view()}
+            </ol>
+            <Show when=move || !is_done.get()>
+                <p class="help">
+                    <button type="button" class="go quiet" id="hint" disabled=move || { shown.get() >= count } on:click=reveal>
+                        {move || match shown.get() {
+                            0 => "Hint".to_owned(),
+                            told if told < count => format!("Another hint ({told} of {count})"),
+                            _ => "No more hints".to_owned(),
+                        }}
+                    </button>
+                    <button type="button" class="go quiet" id="show-me" on:click=move |_| on_solution.run(())>"Show me"</button>
+                    {extra()}
+                </p>
+            </Show>
+        }
+        .into_any()
+    }
+}
+
+#[component]
+fn GoalControls(hints: Vec<Vec<TextSpan>>) -> impl IntoView {
+    let player = use_lesson_player();
+    let step = player.current_step.get_untracked();
+    let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
+    let hints = Hints {
+        all: hints,
+        shown: player.hints_shown,
+        is_done,
+        on_hint: Callback::new(move |()| player.record_help(player.hints_shown.get_untracked(), false)),
+        on_solution: Callback::new(move |()| player.show_solution()),
+    };
+    let counts = move || player.has_recorded(player.current_step.get(), |work| work.actions.is_some());
+    let skip = move || {
+        let label = move || if counts() { "Go on: this goal already counts" } else { "Skip this goal" };
+        let button = || view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>{label}</button> };
+        player.is_homework().then(button).into_any()
+    };
+    view! { {move || is_done.get().then(|| reached_text(&player.lesson(), step))} {hints.view(skip)} }
+}
+
+/// One of the runs to compare, with what it showed. `outcome` is set once it has been watched, and says whether it ended
+/// as its author intended.
+pub(super) fn option_item(
+    label: String,
+    say: impl Fn(bool) -> AnyView + Send + 'static,
+    is_shown: Memo<bool>,
+    is_running: Signal<bool>,
+    outcome: Memo<Option<bool>>,
+    choose: impl Fn() + 'static,
+) -> AnyView {
+    view! {
+        <li class:shown=move || is_shown.get()>
+            <button type="button" class="answer option" aria-pressed=move || is_shown.get().to_string() on:click=move |_| choose()>
+                <span>{label}</span>
+                <small class="state">
+                    {move || if is_running.get() { "Running …" } else if outcome.get().is_some() { "Run again" } else { "Run" }}
+                </small>
+            </button>
+            {move || outcome.get().map(|it| view! { <p class="feedback came" class:news=move || is_shown.get()>{say(it)}</p> })}
+        </li>
+    }
+    .into_any()
 }
 
 /// Buttons that each play the simulation with different settings, for comparison. The outcome of each stays visible.
@@ -113,24 +157,12 @@ fn GoalControls(hints: Vec<Vec<TextSpan>>, after: Vec<Block>) -> impl IntoView {
 fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
-    let items = options.into_iter().enumerate().map(|(at, option)| {
-        let came = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
+    let items = options.into_iter().enumerate().map(|(at, Variant { label, say, .. })| {
+        let outcome = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
         let is_shown = Memo::new(move |_| player.shown_option.get() == Some(at));
         let runs = move || is_shown.get() && matches!(player.phase.get(), StepPhase::Running | StepPhase::Computing);
-        let say = StoredValue::new(option.say);
-        view! {
-            <li class:shown=move || is_shown.get()>
-                <button type="button" class="answer option" aria-pressed=move || if is_shown.get() { "true" } else { "false" } on:click=move |_| player.choose(at)>
-                    <span>{option.label}</span>
-                    <small class="state">
-                        {move || if runs() { "Running …" } else if came.get().is_some() { "Run again" } else { "Run" }}
-                    </small>
-                </button>
-                {move || came.get().map(|is_as_meant| view! {
-                    <p class="feedback came" class:news=move || is_shown.get()>{if is_as_meant { line(&say.get_value()).into_any() } else { CHANGED_RUN_TEXT.into_any() }}</p>
-                })}
-            </li>
-        }
+        let say = move |is_as_meant| if is_as_meant { line(&say).into_any() } else { CHANGED_RUN_TEXT.into_any() };
+        option_item(label, say, is_shown, Signal::derive(runs), outcome, move || player.choose(at))
     });
     view! { <ul class="options" aria-label="Runs to compare">{items.collect_view()}</ul> }
 }
@@ -159,45 +191,54 @@ fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
     }
 }
 
-/// A text box for the learner's own explanation, and a button that then reveals the model answer.
+/// A question, a `field` for the learner's own explanation, and a button that then reveals the model answer.
+pub(super) fn written_answer(
+    question: &[TextSpan],
+    model: Vec<Block>,
+    field: AnyView,
+    is_missing: Signal<bool>,
+    on_open: Callback<()>,
+) -> AnyView {
+    let is_open = RwSignal::new(false);
+    let open = move |_| {
+        is_open.set(true);
+        on_open.run(());
+    };
+    view! {
+        <div class="own-words"><label for="own-words"><strong>{line(question)}</strong></label> {field}</div>
+        <Show
+            when=move || is_open.get()
+            fallback=move || view! { <button type="button" class="go quiet" id="compare" disabled=is_missing on:click=open>"Compare with a model answer"</button> }
+        >
+            <section class="feedback model news" aria-label="A model answer" role="status">{blocks(&model)}</section>
+        </Show>
+    }
+    .into_any()
+}
+
 #[component]
 fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
-    let is_missing = move || player.is_homework() && player.written_answer(step).trim().is_empty();
-    let is_open = RwSignal::new(false);
-    let answer = StoredValue::new(model);
-    view! {
-        <div class="own-words">
-            <label for="own-words"><strong>{line(&question)}</strong></label>
-            {if player.is_homework() { view! { <HomeworkAnswer /> }.into_any() } else { view! { <PrivateAnswer /> }.into_any() }}
-        </div>
-        <Show
-            when=move || is_open.get()
-            fallback=move || view! {
-                <button type="button" class="go quiet" id="compare" disabled=is_missing on:click=move |_| {
-                    player.record_help(0, true);
-                    is_open.set(true);
-                    player.complete_step();
-                }>
-                    "Compare with a model answer"
-                </button>
-            }
-        >
-            <section class="feedback model news" aria-label="A model answer" role="status">{answer.with_value(|model| blocks(model))}</section>
-        </Show>
-    }
+    let is_missing = Signal::derive(move || player.is_homework() && player.written_answer(step).trim().is_empty());
+    let field = match player.is_homework() {
+        true => view! { <HomeworkAnswer /> }.into_any(),
+        false => private_answer(&player.lesson().id, &player.step_id(step)),
+    };
+    let on_open = move |()| {
+        player.record_help(0, true);
+        player.complete_step();
+    };
+    written_answer(&question, model, field, is_missing, Callback::new(on_open))
 }
 
 /// The field for a written answer outside homework.
-#[component]
-fn PrivateAnswer() -> impl IntoView {
-    let player = use_lesson_player();
-    let step = player.current_step.get_untracked();
-    let written = saved_progress::written_answer(&player.lesson().id, &player.step_id(step));
+pub(super) fn private_answer(lesson: &str, step: &str) -> AnyView {
+    let written = saved_progress::written_answer(lesson, step);
     view! {
         <p class="not-saved" role="status">{move || written.warning()}</p>
         <textarea id="own-words" rows="5" prop:value=move || written.get() on:input=move |event| written.set(event_target_value(&event))></textarea>
         <p class="quiet" hidden=move || written.warning().is_some()>"Your answer stays in this browser. Nobody else sees it."</p>
     }
+    .into_any()
 }

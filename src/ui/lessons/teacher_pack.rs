@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::text::{TextSpan, before_and_after, plain_text};
 use netsplit_session::lesson::{COURSES, Lesson, LessonStep, StepKind};
 use netsplit_view::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
@@ -11,6 +12,7 @@ use netsplit_view::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
 use super::for_teachers::is_local;
 use super::prose::{blocks, line};
 use super::snapshots::StepSnapshots;
+use super::under_load::stills::stills;
 use crate::ui::dialogs::page_url;
 use crate::ui::header::Header;
 use crate::ui::prefs;
@@ -18,13 +20,13 @@ use crate::ui::prefs;
 /// A printable page for teaching a lesson: objectives, a timed plan, each step with pictures and notes, a handout and
 /// the answers.
 #[component]
-pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
+pub(super) fn TeacherPack(lesson: Arc<Lesson>, under_load: Option<Arc<LoadLesson>>) -> impl IntoView {
     document().set_title(&format!("{}: teacher's pack – Netsplit", lesson.title));
     prefs::use_light_theme_for_print();
     let id = &lesson.id;
-    let homework = format!("{}?lesson={id}&homework=1", page_url());
+    let is_under_load = under_load.is_some();
     let minutes = plan::step_minutes(&lesson);
-    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, at, minutes[at]));
+    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, under_load.as_ref(), at, minutes[at]));
     view! {
         <div class="catalogue pack">
             <Header />
@@ -32,15 +34,13 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
                 <h1>{lesson.title.clone()}</h1>
                 <p class="line">{lesson.summary.clone()}</p>
                 <p class="ways">
-                    <a class="go" href=format!("?page=teacher&lesson={id}")>"Present"</a>
+                    {(!is_under_load).then(|| view! { <a class="go" href=format!("?page=teacher&lesson={id}")>"Present"</a> })}
                     <button type="button" class="go quiet" on:click=|_| drop(window().print())>"Print, or save as PDF"</button>
                     <a class="go quiet" href=format!("?lesson={id}")>"Take the lesson"</a>
                 </p>
                 {objectives_section(&lesson)}
-                <h2>"As homework"</h2>
-                <p>"Give your class this address: " <a id="homework-address" href=homework.clone()>{homework.clone()}</a></p>
-                {is_local().then(|| view! { <p><strong>"This one opens only on your computer."</strong> " Put the page on a host first, or hand it out as one file, with the same ending."</p> })}
-                <p>"Each of them hands in a small file. " <code>"netsplit grade FOLDER"</code> " replays them all, and prints a table."</p>
+                {is_under_load.then(|| view! { <p>"To present this lesson, take it in a full-screen window. It can’t be set as graded homework."</p> })}
+                {(!is_under_load).then(|| homework_section(id))}
                 {plan_table(&lesson, &minutes)}
                 <section class="leaf"><h2>"The steps"</h2> {steps.collect_view()}</section>
                 <section class="leaf" id="questions">
@@ -53,6 +53,16 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
                 </section>
             </main>
         </div>
+    }
+}
+
+fn homework_section(id: &str) -> impl IntoView + use<> {
+    let homework = format!("{}?lesson={id}&homework=1", page_url());
+    view! {
+        <h2>"As homework"</h2>
+        <p>"Give your class this address: " <a id="homework-address" href=homework.clone()>{homework.clone()}</a></p>
+        {is_local().then(|| view! { <p><strong>"This one opens only on your computer."</strong> " Put the page on a host first, or hand it out as one file, with the same ending."</p> })}
+        <p>"Each of them hands in a small file. " <code>"netsplit grade FOLDER"</code> " replays them all, and prints a table."</p>
     }
 }
 
@@ -113,7 +123,7 @@ fn plan_table(lesson: &Lesson, minutes: &[u32]) -> impl IntoView + use<> {
 
 /// The section of the teacher's pack for the step with index `at`: its text, question, pictures, notes and planned
 /// minutes.
-fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
+fn step_section(lesson: &Arc<Lesson>, under_load: Option<&Arc<LoadLesson>>, at: usize, minutes: u32) -> AnyView {
     let step = &lesson.steps[at];
     let (before, after) = before_and_after(&step.say);
     view! {
@@ -124,7 +134,7 @@ fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
             </h3>
             {blocks(before)}
             {question_text(step).map(|text| view! { <p><strong>{line(text)}</strong></p> })}
-            <StepSnapshots lesson=lesson.clone() step=at />
+            {under_load.map_or_else(|| view! { <StepSnapshots lesson=lesson.clone() step=at /> }.into_any(), |it| stills(it, at))}
             {(!after.is_empty()).then(|| view! { <div class="meant">{blocks(after)}</div> })}
             {step.notes.as_ref().map(|notes| view! { <div class="card notes"><b>"Notes"</b> {blocks(notes)}</div> })}
         </article>

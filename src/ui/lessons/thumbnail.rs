@@ -2,20 +2,28 @@
 
 use netsplit_session::lesson::StepKeyword;
 use netsplit_session::session::walk::Walk;
+use netsplit_view::load::lesson_run;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::thumbnail::Thumbnail;
 
 use super::compute::run_to_completion;
-use super::fetching::fetch;
+use super::fetching::{Fetched, fetch};
+use crate::ui::other_pages::thumbnails::Picture;
 
 /// How many of a lesson's runs are searched for an eventful picture.
 const RUNS_SEARCHED: usize = 3;
 
 /// The end of the lesson's first run in which something can be seen. `None` if the lesson can't be loaded or has no run.
-pub(super) async fn compute(id: String) -> Option<Thumbnail> {
-    let (lesson, _) = fetch(&id, None).await.ok()?;
+pub(super) async fn compute(id: String) -> Option<Picture> {
+    let Fetched { lesson, under_load } = fetch(&id).await.ok()?;
+    if let Some(under_load) = under_load {
+        let deciding =
+            lesson.steps.iter().position(|step| step.kind.word() == StepKeyword::Predict).map_or(0, |at| at + 1);
+        let (scenario, topic) = lesson_run(&under_load, deciding.min(lesson.steps.len() - 1), None);
+        return Picture::under_load(scenario, topic).await;
+    }
     let runs = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].kind.word() == StepKeyword::Run);
     let mut picture = None;
     for step in runs.take(RUNS_SEARCHED) {
@@ -26,5 +34,5 @@ pub(super) async fn compute(id: String) -> Option<Thumbnail> {
             break;
         }
     }
-    picture
+    picture.map(Picture::Cluster)
 }

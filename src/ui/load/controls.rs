@@ -7,7 +7,7 @@ use web_sys::HtmlInputElement;
 
 use super::player::Player;
 
-pub(super) fn control(player: Player, control: Control) -> AnyView {
+pub(crate) fn control(player: Player, control: Control) -> AnyView {
     match control {
         Control::Slider { setting, min, max, step } => slider(player, setting, [min, max, step]),
         Control::Choice { setting, values } => choice(player, setting, values),

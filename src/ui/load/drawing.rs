@@ -14,6 +14,12 @@ pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
     }
 }
 
+/// A still picture of the given size that is scaled to its box. A caption beside it says what it shows.
+pub(crate) fn scaled(drawing: Drawing, (width, height): (f64, f64)) -> AnyView {
+    let shapes = drawing.shapes.into_iter().map(shape).collect_view();
+    view! { <svg class="drawing scaled" viewBox=format!("0 0 {} {}", width as u32, height as u32) aria-hidden="true">{shapes}</svg> }.into_any()
+}
+
 fn shape(shape: Shape) -> AnyView {
     match shape {
         Shape::Path { class, data } => view! { <path class=class d=data /> }.into_any(),

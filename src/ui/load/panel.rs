@@ -11,31 +11,42 @@ use netsplit_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Topi
 use super::controls::control;
 use super::drawing::picture;
 use super::player::Player;
-use super::run_pool::RunPool;
+
 use super::source::Opened;
 use crate::ui::element_size::use_size;
+use crate::ui::icon::Icon;
+use crate::ui::run_pool::RunPool;
 
 pub(super) fn panel(player: Player, opened: &Opened) -> impl IntoView + use<> {
     let (topic, Controls { first, heading, second }) = (opened.topic, Controls::of(opened.topic));
     let controls = |all: Vec<_>| all.into_iter().map(|it| control(player, it)).collect_view();
-    let note = Memo::new(move |_| player.moment.read().note());
-    let note = move || {
-        note.get().map(|Phrase { before, strong, after, tone }| {
-            view! { <p class=format!("load-note {}", tone.class())>{before}<b>{strong}</b>{after}</p> }
-        })
-    };
     // The other topics have little to control, and their summary says what to look for.
     let has_summary = !matches!(topic, Topic::Retries | Topic::Shards | Topic::Cells | Topic::TailLatency);
     let summary = has_summary.then(|| view! { <p class="quiet">{opened.scenario.summary.clone()}</p> });
+    // Where the panel is a bottom sheet, it starts with only its footer in view.
+    let is_raised = RwSignal::new(false);
     view! {
-        <aside class="replay-panel" aria-label="Settings and results">
+        <aside class="replay-panel load-sheet" class:raised=is_raised aria-label="Settings and results">
+            <button type="button" class="go quiet" aria-expanded=move || is_raised.get().to_string() on:click=move |_| is_raised.update(|it| *it = !*it)>
+                "Settings" <Icon name="down" />
+            </button>
             <div>
-                <section>{opened.title()} {summary} {controls(first)} {note}</section>
+                <section>{opened.title()} {summary} {controls(first)} {note(player)}</section>
                 {shard_detail(player)}
                 <section>{(!heading.is_empty()).then(|| view! { <h2>{heading}</h2> })} {controls(second)} {bars(player, topic)} {replay_button(player)}</section>
             </div>
             {footer(player, topic)}
         </aside>
+    }
+}
+
+/// What follows from the settings.
+pub(crate) fn note(player: Player) -> impl IntoView {
+    let note = Memo::new(move |_| player.moment.read().note());
+    move || {
+        note.get().map(|Phrase { before, strong, after, tone }| {
+            view! { <p class=format!("load-note {}", tone.class())>{before}<b>{strong}</b>{after}</p> }
+        })
     }
 }
 
@@ -48,7 +59,7 @@ fn replay_button(player: Player) -> impl IntoView {
     }
 }
 
-fn shard_detail(player: Player) -> impl IntoView {
+pub(crate) fn shard_detail(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, _] = use_size(element);
     let detail = Memo::new(move |_| player.moment.read().shard_detail(player.selected(), width.get().max(280.0)));
@@ -116,7 +127,7 @@ fn stuck_seeds(player: Player) -> impl IntoView {
         let count = move |_, outcome: Outcome| {
             counts.update(|(stuck, all)| (*stuck, *all) = (*stuck + u32::from(outcome.ends_without_goodput), *all + 1));
         };
-        pool.set_value(Some(RunPool::start(1, (0..Sweep::DEFAULT_SEEDS).collect(), with_seed, count)));
+        pool.set_value(Some(RunPool::under_load(1, (0..Sweep::DEFAULT_SEEDS).collect(), with_seed, count)));
     });
     move || {
         let (stuck, all) = counts.get();

@@ -5,9 +5,10 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_load::{Action, Problem, SAMPLE_INTERVAL, Setting, Settings};
+use netsplit_load::lesson::SPEEDS;
+use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_view::load::{LoadRun, Moment};
+use netsplit_view::load::{LoadRun, Moment, Topic};
 
 use super::source::{Opened, keep_in_address};
 use crate::ui::prefs::prefers_reduced_motion;
@@ -15,47 +16,100 @@ use crate::ui::time_slice::{TimeSlice, now};
 
 const TIMER: Duration = Duration::from_millis(25);
 const FIRST_SAMPLE: SimTime = SimTime(SAMPLE_INTERVAL.0);
-const SPEEDS: [u8; 4] = [1, 2, 5, 10];
 /// While a run catches up, drawing it more often than this would only slow that down.
 const CATCH_UP_FRAME_MS: f64 = 250.0;
 
 #[derive(Clone, Copy)]
-pub(super) struct Player {
+pub(crate) struct Player {
     run: StoredValue<LoadRun, LocalStorage>,
     /// Where the playhead is. `moment` is earlier while the run is behind.
-    pub(super) time: RwSignal<SimTime>,
-    pub(super) moment: RwSignal<Arc<Moment>>,
+    pub(crate) time: RwSignal<SimTime>,
+    pub(crate) moment: RwSignal<Arc<Moment>>,
     /// The settings at the playhead.
-    pub(super) settings: RwSignal<Settings>,
-    pub(super) is_playing: RwSignal<bool>,
-    pub(super) is_behind: RwSignal<bool>,
-    pub(super) speed: RwSignal<u8>,
-    pub(super) chosen_shard: RwSignal<Option<usize>>,
-    pub(super) error: RwSignal<Option<String>>,
+    pub(crate) settings: RwSignal<Settings>,
+    pub(crate) is_playing: RwSignal<bool>,
+    pub(crate) is_behind: RwSignal<bool>,
+    pub(crate) speed: RwSignal<u8>,
+    pub(crate) chosen_shard: RwSignal<Option<usize>>,
+    pub(crate) error: RwSignal<Option<String>>,
+    /// Where playing again starts, and where playback stops if that is before the run's end.
+    span: StoredValue<(SimTime, Option<SimTime>)>,
+    /// Whether the run is kept in the address bar.
+    keeps_address: bool,
+}
+
+/// A run with its first sample, and that moment.
+fn begin(scenario: LoadScenario, topic: Topic) -> Result<(LoadRun, Moment), String> {
+    let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
+    run.step_towards(FIRST_SAMPLE);
+    let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
+    Ok((run, first))
+}
+
+/// Simulates a run that isn't on the stage.
+pub(crate) async fn simulate_in_slices(run: &mut LoadRun, until: SimTime) {
+    let mut slice = TimeSlice::start();
+    while run.step_towards(until.max(FIRST_SAMPLE)) {
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
 }
 
 impl Player {
-    pub(super) fn start(opened: &Opened) -> Result<Self, String> {
-        let mut run = LoadRun::new(opened.scenario.clone(), opened.topic).map_err(|problem| problem.message)?;
-        run.step_towards(FIRST_SAMPLE);
-        let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
-        // With reduced motion, nothing plays by itself, so the run opens after its first events.
-        let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
-        let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
+    /// A player that is paused at the beginning of a run.
+    pub(crate) fn new(scenario: LoadScenario, topic: Topic, keeps_address: bool) -> Result<Self, String> {
+        let (run, first) = begin(scenario, topic)?;
         let player = Self {
             run: StoredValue::new_local(run),
             time: RwSignal::new(FIRST_SAMPLE),
             settings: RwSignal::new(first.settings),
             moment: RwSignal::new(Arc::new(first)),
-            is_playing: RwSignal::new(start.is_none()),
+            is_playing: RwSignal::new(false),
             is_behind: RwSignal::new(false),
             speed: RwSignal::new(1),
             chosen_shard: RwSignal::new(None),
             error: RwSignal::new(None),
+            span: StoredValue::new((SimTime::ZERO, None)),
+            keeps_address,
         };
-        player.go_to(start.unwrap_or(FIRST_SAMPLE));
         player.start_timer();
         Ok(player)
+    }
+
+    pub(super) fn start(opened: &Opened) -> Result<Self, String> {
+        let player = Self::new(opened.scenario.clone(), opened.topic, true)?;
+        // With reduced motion, nothing plays by itself, so the run opens after its first events.
+        let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
+        let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
+        player.is_playing.set(start.is_none());
+        player.go_to(start.unwrap_or(FIRST_SAMPLE));
+        Ok(player)
+    }
+
+    /// Switches to another run, paused at `start`. The run on the stage is kept if it is the same one and hasn't got further,
+    /// since its timeline would give the future away.
+    pub(crate) fn open(self, scenario: LoadScenario, topic: Topic, start: SimTime, stop: Option<SimTime>) {
+        if !self.read(|run| **run.scenario() == scenario && run.reached() <= start && !run.can_undo()) {
+            match begin(scenario, topic) {
+                Ok((run, _)) => self.run.set_value(run),
+                Err(why) => return self.error.set(Some(why)),
+            }
+        }
+        self.span.set_value((if stop == Some(start) { SimTime::ZERO } else { start }, stop));
+        self.chosen_shard.set(None);
+        self.seek(start);
+    }
+
+    /// Where playback stops.
+    fn end(self) -> SimTime {
+        let end = self.read(LoadRun::end);
+        self.span.get_value().1.map_or(end, |stop| stop.min(end))
+    }
+
+    /// Plays, unless the playhead is at the end.
+    pub(crate) fn play_on(self) {
+        self.is_playing.set(self.time.get_untracked() < self.end());
     }
 
     fn start_timer(self) {
@@ -76,17 +130,17 @@ impl Player {
         }
     }
 
-    pub(super) fn read<T>(self, of: impl FnOnce(&LoadRun) -> T) -> T {
+    pub(crate) fn read<T>(self, of: impl FnOnce(&LoadRun) -> T) -> T {
         self.run.with_value(of)
     }
 
-    pub(super) fn selected(self) -> usize {
+    pub(crate) fn selected(self) -> usize {
         self.moment.read().selected_shard(self.chosen_shard.get())
     }
 
     /// Moves the playhead, and simulates up to it in time slices.
     fn go_to(self, time: SimTime) {
-        let time = SimTime(time.0 - time.0 % SAMPLE_INTERVAL.0).min(self.read(LoadRun::end)).max(FIRST_SAMPLE);
+        let time = SimTime(time.0 - time.0 % SAMPLE_INTERVAL.0).min(self.end()).max(FIRST_SAMPLE);
         self.time.set(time);
         self.settings.set(self.read(|run| run.settings_at(time)));
         let mut slice = TimeSlice::start();
@@ -123,7 +177,7 @@ impl Player {
     }
 
     fn publish(self) {
-        let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.read(LoadRun::end));
+        let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.end());
         let moment = self.run.write_value().moment(time);
         if let Some(moment) = moment {
             self.moment.set(Arc::new(moment));
@@ -133,34 +187,36 @@ impl Player {
         }
     }
 
-    pub(super) fn seek(self, time: SimTime) {
+    pub(crate) fn seek(self, time: SimTime) {
         self.is_playing.set(false);
         self.go_to(time);
     }
 
-    pub(super) fn toggle(self) {
+    pub(crate) fn toggle(self) {
         if self.is_playing.get_untracked() {
             self.is_playing.set(false);
             return self.update_address();
         }
-        if self.time.get_untracked() >= self.read(LoadRun::end) {
-            self.go_to(SimTime::ZERO);
+        if self.time.get_untracked() >= self.end() {
+            self.go_to(self.span.get_value().0);
         }
         self.is_playing.set(true);
     }
 
-    pub(super) fn change_speed(self) {
+    pub(crate) fn change_speed(self) {
         self.speed.update(|speed| *speed = SPEEDS.into_iter().find(|it| it > speed).unwrap_or(SPEEDS[0]));
     }
 
-    pub(super) fn update_address(self) {
-        self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
+    pub(crate) fn update_address(self) {
+        if self.keeps_address {
+            self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
+        }
     }
 
     /// Makes a change at the playhead, or shows why it can't be made.
     fn edit(self, change: impl FnOnce(&mut LoadRun, SimTime) -> Result<(), Problem>) {
         let time = self.time.get_untracked();
-        let was_over = time >= self.read(LoadRun::end);
+        let was_over = time >= self.end();
         let result = change(&mut self.run.write_value(), time);
         self.error.set(result.err().map(|problem| problem.message));
         if was_over {
@@ -170,31 +226,31 @@ impl Player {
         self.update_address();
     }
 
-    pub(super) fn set(self, setting: Setting, value: u64) {
+    pub(crate) fn set(self, setting: Setting, value: u64) {
         self.edit(|run, time| run.set(time, setting, value));
     }
 
     /// A fault shows only once time moves on, so this plays the run.
-    pub(super) fn act(self, action: Action) {
+    pub(crate) fn act(self, action: Action) {
         // Otherwise the selection would move on to another shard once this one is healed.
         self.chosen_shard.set(Some(untrack(|| self.selected())));
         self.is_playing.set(true);
         self.edit(|run, time| run.act(time, action));
     }
 
-    pub(super) fn replay_with_changes(self) {
+    pub(crate) fn replay_with_changes(self) {
         self.edit(LoadRun::apply_from_the_start);
         self.go_to(SimTime::ZERO);
         self.is_playing.set(true);
         self.update_address();
     }
 
-    pub(super) fn can_undo(self) -> bool {
+    pub(crate) fn can_undo(self) -> bool {
         self.moment.track();
         self.read(LoadRun::can_undo)
     }
 
-    pub(super) fn undo(self) {
+    pub(crate) fn undo(self) {
         self.edit(|run, _| {
             run.undo();
             Ok(())

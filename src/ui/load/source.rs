@@ -20,6 +20,11 @@ pub(crate) fn address(id: &str, is_sweep: bool) -> String {
     format!("?page={}&scenario={id}", if is_sweep { "sweep" } else { "load" })
 }
 
+/// The address of a run at a moment.
+pub(crate) fn link_address(scenario: &LoadScenario, time: SimTime) -> String {
+    format!("?page=load#{}", link::encode(scenario, time))
+}
+
 /// Puts a run into the address bar, so that a reload and Share keep it. A sandboxed frame may not allow that.
 pub(super) fn keep_in_address(scenario: &LoadScenario, time: SimTime) {
     let location = window().location();

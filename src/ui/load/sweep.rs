@@ -18,15 +18,14 @@ use wasm_bindgen::JsCast;
 
 use super::drawing::picture;
 use super::error_bar;
-use super::run_pool::RunPool;
+
 use super::source::{Opened, keep_in_address};
 use crate::ui::dialogs::file::save_text;
 use crate::ui::element_size::use_size;
 use crate::ui::icon::Icon;
+use crate::ui::run_pool::{RunPool, WORKERS_MAX};
 use crate::ui::time_slice::now;
 
-/// Each worker has a copy of the program, so more than this cost more memory than they save time.
-const WORKERS_MAX: usize = 8;
 /// Runs can finish far more often than the plot is worth redrawing.
 const REDRAW: Duration = Duration::from_millis(150);
 
@@ -48,7 +47,7 @@ impl Sweeper {
         let SweepResults { scenario, sweep, outcomes } = self.results.get_untracked();
         let missing = (0..sweep.runs()).filter(|run| outcomes[*run as usize].is_none()).collect();
         self.started.set(Some((now(), outcomes.iter().flatten().count())));
-        let pool = RunPool::start(
+        let pool = RunPool::under_load(
             WORKERS_MAX,
             missing,
             move |run| sweep.scenario(&scenario, run),

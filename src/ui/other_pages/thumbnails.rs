@@ -6,18 +6,44 @@ use std::pin::Pin;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load::LoadScenario;
+use netsplit_view::load::{Drawing, LoadRun, Topic};
 use netsplit_view::thumbnail::{SIZE, Thumbnail, ThumbnailDisc};
 
 use super::search::Search;
+use crate::ui::load::drawing::scaled;
+use crate::ui::load::player::simulate_in_slices;
 
 /// A thumbnail is drawn once it is within this many pixels of the viewport.
 const PRELOAD_MARGIN: f64 = 400.0;
 
+#[derive(Clone)]
+pub(crate) enum Picture {
+    Cluster(Thumbnail),
+    UnderLoad(Drawing),
+}
+
+impl Picture {
+    pub(crate) async fn under_load(scenario: LoadScenario, topic: Topic) -> Option<Self> {
+        let mut run = LoadRun::new(scenario, topic).ok()?;
+        let time = run.thumbnail_time();
+        simulate_in_slices(&mut run, time).await;
+        run.thumbnail().map(Self::UnderLoad)
+    }
+
+    fn view(self) -> AnyView {
+        match self {
+            Self::Cluster(thumbnail) => thumbnail_view(thumbnail),
+            Self::UnderLoad(drawing) => scaled(drawing, (SIZE.0.into(), SIZE.1.into())),
+        }
+    }
+}
+
 /// A thumbnail that hasn't been drawn yet.
 struct Pending {
     element: NodeRef<Div>,
-    run: Pin<Box<dyn Future<Output = Option<Thumbnail>>>>,
-    result: RwSignal<Option<Thumbnail>>,
+    run: Pin<Box<dyn Future<Output = Option<Picture>>>>,
+    result: RwSignal<Option<Picture>>,
 }
 
 /// The thumbnails that are waiting to be drawn, one at a time.
@@ -46,12 +72,12 @@ impl ThumbnailQueue {
     }
 
     /// A box for the thumbnail that `run` computes. A card still works as a link if that fails.
-    pub(crate) fn view(self, run: impl Future<Output = Option<Thumbnail>> + 'static) -> AnyView {
+    pub(crate) fn view(self, run: impl Future<Output = Option<Picture>> + 'static) -> AnyView {
         let (element, result) = (NodeRef::<Div>::new(), RwSignal::new(None));
         self.pending.update_value(|all| all.push(Pending { element, run: Box::pin(run), result }));
         // The box has no position until it is on the page.
         request_animation_frame(move || self.draw());
-        view! { <div class="thumbnail" node_ref=element>{move || result.get().map(thumbnail_view)}</div> }.into_any()
+        view! { <div class="thumbnail" node_ref=element>{move || result.get().map(Picture::view)}</div> }.into_any()
     }
 
     /// Starts drawing the pending thumbnails near the viewport, unless that is already under way.

@@ -18,7 +18,7 @@ use netsplit_view::stage::SeenBy;
 use netsplit_view::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 
 use crate::ui::deferred::use_deferred_mount;
-use crate::ui::lessons::{self, SharedRun};
+use crate::ui::lessons::SharedRun;
 use crate::ui::run_state::{ComparisonRun, RunState};
 use crate::ui::stage::fetch_coast;
 use crate::ui::time_slice::TimeSlice;
@@ -52,10 +52,14 @@ pub(crate) enum LoadState {
     Unreadable(String),
 }
 
+/// Context: the lesson that the URL names and the step to begin with, or why it couldn't be fetched.
+#[derive(Clone)]
+pub(crate) struct FetchedLesson(pub(crate) Result<(Arc<Lesson>, usize), String>);
+
 /// Starts loading what the URL asks for.
 pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
     let loaded = RwSignal::new(LoadState::Waiting);
-    let linked = SharedRun::new_local(None);
+    let (lesson, linked) = (use_context::<FetchedLesson>(), SharedRun::new_local(None));
     let (query, mount) = (query.clone(), use_deferred_mount());
     // Lessons and interviews keep their own progress.
     let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview();
@@ -65,7 +69,7 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
             Some(saved) => restore(run_state, saved).await.is_ok(),
             None => false,
         };
-        let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, linked).await };
+        let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, lesson, linked).await };
         if let Some(owner) = owner.filter(|_| is_saved) {
             owner.with(|| {
                 saved_cluster::keep_saved(run_state, was_restored);
@@ -83,7 +87,12 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
 
 /// Loads the lesson, interview, shared run or scenario that the URL asks for. A shared run within a lesson is put in
 /// `linked`.
-async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<LoadState, String> {
+async fn load(
+    run_state: RunState,
+    query: &Query,
+    lesson: Option<FetchedLesson>,
+    linked: SharedRun,
+) -> Result<LoadState, String> {
     let record = match link::decode(&query.fragment) {
         Ok(record) => Some(record),
         Err(LinkError::NoRun) => None,
@@ -97,8 +106,8 @@ async fn load(run_state: RunState, query: &Query, linked: SharedRun) -> Result<L
             None
         }
     };
-    if let Some(id) = &query.lesson {
-        let (lesson, step) = match lessons::fetch(id, query.step.as_deref()).await {
+    if let Some(FetchedLesson(fetched)) = lesson {
+        let (lesson, step) = match fetched {
             Ok(found) => found,
             Err(reason) => return Ok(LoadState::NoLesson(reason)),
         };

@@ -1,5 +1,7 @@
-//! The batch runner's state and its loop, which works through a list of runs in time slices.
+//! The batch runner's state. Its runs go through the same pool of workers as a sweep's.
 
+use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -8,8 +10,7 @@ use leptos::task::spawn_local;
 use netsplit_session::lesson::Scenario;
 
 use super::super::catalogue::{self, ScenarioCache, ScenarioEntry};
-use super::super::time_slice::TimeSlice;
-use super::runner::{RunSummary, Runner};
+use super::super::run_pool::{Job, Report, RunPool, RunSummary, WORKERS_MAX};
 
 /// The list of scenarios that the batch runner offers: still loading, fetched, or failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,8 +40,6 @@ pub(super) struct BatchProgress {
     pub(super) done: usize,
     /// All runs of the batch.
     pub(super) total: usize,
-    /// The share of the whole batch that is done, from 0 to 1.
-    pub(super) fraction: f64,
 }
 
 /// The batch runner's state. It holds only handles, so it is `Copy` and moves into every event handler.
@@ -54,9 +53,10 @@ pub(super) struct Batch {
     pub(super) progress: RwSignal<Option<BatchProgress>>,
     /// The last error, in words.
     pub(super) notice: RwSignal<Option<String>>,
-    /// Incremented by each start and stop, so that an older loop notices that it is outdated.
+    /// Incremented by each start and stop, so that an older batch notices that it is outdated.
     generation: RwSignal<u32>,
     cache: StoredValue<ScenarioCache, LocalStorage>,
+    pool: StoredValue<Option<RunPool>, LocalStorage>,
 }
 
 /// A run of the batch: scenario and seed.
@@ -71,6 +71,7 @@ impl Batch {
             notice: RwSignal::new(None),
             generation: RwSignal::new(0),
             cache: StoredValue::new_local(ScenarioCache::default()),
+            pool: StoredValue::new_local(None),
         }
     }
 
@@ -87,24 +88,31 @@ impl Batch {
 
     /// Runs a batch to its end, and discards earlier results.
     pub(super) fn run(self, jobs: Vec<BatchJob>) {
-        let call = self.generation.get_untracked().wrapping_add(1);
-        self.generation.set(call);
+        self.stop();
+        let call = self.generation.get_untracked();
         self.done.set(Vec::new());
         self.notice.set(None);
-        self.progress.set(Some(BatchProgress { total: jobs.len(), ..BatchProgress::default() }));
+        self.progress.set(Some(BatchProgress { done: 0, total: jobs.len() }));
         spawn_local(async move {
-            let failed = self.run_jobs(call, jobs).await.err();
-            if self.is_current(call) {
-                self.progress.set(None);
-                self.notice.set(failed);
+            let runs = self.fetch_runs(call, jobs).await;
+            match runs {
+                _ if !self.is_current(call) => {}
+                Ok(runs) => self.start_pool(call, runs),
+                Err(why) => self.fail(why),
             }
         });
     }
 
-    /// Stops after the current time slice. Results so far stay.
+    /// Results so far stay.
     pub(super) fn stop(self) {
         self.generation.update(|call| *call = call.wrapping_add(1));
+        self.pool.set_value(None);
         self.progress.set(None);
+    }
+
+    fn fail(self, why: String) {
+        self.stop();
+        self.notice.set(Some(why));
     }
 
     /// Whether the batch with the generation number `call` has been neither stopped nor replaced.
@@ -112,48 +120,45 @@ impl Batch {
         self.generation.try_get_untracked() == Some(call)
     }
 
-    /// Runs each job to its end, yielding to the browser between time slices. Stops early once `call` is no longer the
-    /// current batch's generation number.
-    async fn run_jobs(self, call: u32, jobs: Vec<BatchJob>) -> Result<(), String> {
-        let mut slice = TimeSlice::start();
-        let mut finished = Vec::new();
-        let wanted = jobs.len();
-        for (done, (entry, seed)) in jobs.into_iter().enumerate() {
-            let scenario = self.scenario(&entry).await?;
-            let stores = scenario.per_store();
-            let count = stores.len() as f64;
-            for (store, scenario) in stores.into_iter().enumerate() {
-                let mut runner = Runner::new(&scenario, seed)
-                    .map_err(|error| format!("“{}” cannot be run: {error}", scenario.title))?;
-                while !runner.advance(&slice) {
-                    let share = (done as f64 + (store as f64 + runner.progress()) / count) / wanted as f64;
-                    self.publish(&mut finished, BatchProgress { done, total: wanted, fraction: share });
-                    slice.yield_now().await;
-                    if !self.is_current(call) {
-                        return Ok(());
-                    }
-                }
-                let outcome = runner.outcome();
-                finished.push(FinishedRun {
-                    generation: call,
-                    scenario: scenario.id,
-                    title: scenario.title,
-                    seed,
-                    outcome,
-                });
+    /// The scenario and seed of each run. A scenario with several stores has a run for each.
+    async fn fetch_runs(self, call: u32, jobs: Vec<BatchJob>) -> Result<Rc<[(Rc<Scenario>, u32)]>, String> {
+        let mut runs = Vec::new();
+        for (entry, seed) in jobs.iter().take_while(|_| self.is_current(call)) {
+            match self.scenario(entry).await? {
+                scenario if scenario.stores.is_none() => runs.push((scenario, *seed)),
+                scenario => runs.extend(scenario.per_store().into_iter().map(|store| (Rc::new(store), *seed))),
             }
         }
-        self.publish(&mut finished, BatchProgress { done: wanted, total: wanted, fraction: 1.0 });
-        Ok(())
+        Ok(runs.into())
     }
 
-    /// Moves the runs that have finished since the last time slice into the displayed results, and updates the
-    /// progress.
-    fn publish(self, finished: &mut Vec<FinishedRun>, progress: BatchProgress) {
-        if !finished.is_empty() {
-            self.done.update(|all| all.append(finished));
-        }
-        self.progress.set(Some(progress));
+    fn start_pool(self, generation: u32, runs: Rc<[(Rc<Scenario>, u32)]>) {
+        let (total, jobs) = (runs.len(), Rc::clone(&runs));
+        self.progress.set((total > 0).then_some(BatchProgress { done: 0, total }));
+        let job = move |run: u32| {
+            let (scenario, seed) = &jobs[run as usize];
+            Job::Traced(Box::new(Scenario::clone(scenario)), *seed)
+        };
+        // Workers finish in any order, but the results are listed in that of the batch.
+        let early = RefCell::new(BTreeMap::new());
+        let on_report = move |run: u32, report| {
+            let ((scenario, seed), mut early) = (&runs[run as usize], early.borrow_mut());
+            let outcome = match report {
+                Report::Traced(outcome) => outcome,
+                Report::Refused(why) => return self.fail(why),
+                Report::UnderLoad(_) => return,
+            };
+            let (id, title) = (scenario.id.clone(), scenario.title.clone());
+            early.insert(run as usize, FinishedRun { generation, scenario: id, title, seed: *seed, outcome });
+            self.done.update(|done| {
+                while let Some(next) = early.remove(&done.len()) {
+                    done.push(next);
+                }
+            });
+            let done = self.done.read_untracked().len();
+            self.progress.set((done < total).then_some(BatchProgress { done, total }));
+        };
+        self.pool.set_value(Some(RunPool::start(WORKERS_MAX, (0..total as u32).collect(), job, on_report)));
     }
 
     /// The scenario for an entry of the list, from the cache or else fetched and cached.

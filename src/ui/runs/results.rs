@@ -50,7 +50,7 @@ fn ProgressBar(batch: Batch) -> impl IntoView {
         <div class="progress">
             <p role="status" id="state">{state}</p>
             <Show when=move || running.get()>
-                <progress max="1" aria-label="Progress of the runs" prop:value=move || now().fraction></progress>
+                <progress max=move || now().total aria-label="Progress of the runs" prop:value=move || now().done></progress>
                 <span class="quiet" aria-hidden="true">
                     {move || format!("{} of {}", now().done, now().total)}
                 </span>
@@ -104,7 +104,7 @@ fn SingleResult(done: FinishedRun) -> impl IntoView {
 
 /// Says that rules were switched off, so that the run is not taken for one of the correct protocol.
 #[component]
-fn SwitchedOff(rules: Vec<&'static str>) -> impl IntoView {
+fn SwitchedOff(rules: Vec<String>) -> impl IntoView {
     let names = rules.into_iter().map(|rule| view! { <code>{rule}</code> " " }).collect_view();
     view! { <p class="trouble" id="switched-off"><strong>"Rules switched off: "</strong> {names}</p> }
 }

@@ -45,11 +45,16 @@ pub(super) const FRONT_MATTER: TableDef<FrontMatter> = TableDef {
     name: "front matter",
     heading: "the front matter",
     doc: "The TOML between the two `+++` lines at the top of a lesson.",
-    form: front,
+    form: |form| {
+        let front = about(form);
+        let doc = "Its scenario: the id of one in `assets/scenarios`, or an inline scenario.";
+        let scenario = form.required("scenario", ScenarioSpecKind, doc);
+        Some(FrontMatter { scenario, ..front? })
+    },
 };
 
-/// Reads the keys of a lesson's front matter.
-fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
+/// Reads the keys of a lesson's front matter, except its scenario.
+pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let doc = "Its name in links: lower-case words with hyphens. In `assets/lessons` it must match the file name.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
@@ -84,8 +89,6 @@ fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     if let Some(reader) = form.reader() {
         reader.names.sources = sources.iter().map(|(id, _)| id.clone()).collect();
     }
-    let doc = "Its scenario: the id of one in `assets/scenarios`, or an inline scenario.";
-    let scenario = form.required("scenario", ScenarioSpecKind, doc);
     let glossary = glossary.unwrap_or_default().into_iter();
     Some(FrontMatter {
         id: id?,
@@ -101,7 +104,7 @@ fn front(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
         prereqs,
         glossary: glossary.map(|(word, meaning)| GlossaryEntry { word, meaning }).collect(),
         sources: sources.into_iter().map(|(_, source)| source).collect(),
-        scenario,
+        scenario: None,
         topics,
         seeds,
     })

@@ -316,7 +316,7 @@ fn read_endpoint(item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Endpoin
 
 /// The id of one of the lesson's sources, read as its index.
 #[derive(Clone, Copy)]
-struct SourceId;
+pub(super) struct SourceId;
 
 impl FieldKind for SourceId {
     type Value = usize;

@@ -31,7 +31,7 @@ pub(super) const SETTINGS: TableDef<Settings> = TableDef {
 };
 
 /// Some keys of `[load]`, with new values.
-pub(super) struct Changes;
+pub(crate) struct Changes;
 
 impl FieldKind for Changes {
     type Value = Vec<(Setting, u64)>;
@@ -47,7 +47,8 @@ impl FieldKind for Changes {
     }
 }
 
-pub(super) struct SettingName;
+#[derive(Clone, Copy)]
+pub(crate) struct SettingName;
 
 impl FieldKind for SettingName {
     type Value = Setting;

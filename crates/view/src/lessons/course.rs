@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 /// The title of each part and the ids of its lessons. The last part takes every lesson that no other lists, such as an
 /// author's own that names no course.
-pub const PARTS: [(&str, &[&str]); 7] = [
+pub const PARTS: [(&str, &[&str]); 8] = [
     ("Partitions and CAP", &["the-cut", "news-feed", "else-latency", "map", "failover"]),
     (
         "Consensus and Raft",
@@ -41,6 +41,18 @@ pub const PARTS: [(&str, &[&str]); 7] = [
         ],
     ),
     ("Clocks and locks", &["split-brain-fencing", "truetime"]),
+    (
+        "Load and sharding",
+        &[
+            "leader-bottleneck",
+            "hot-keys",
+            "tail-latency",
+            "retry-storms",
+            "repair-traffic",
+            "cell-architecture",
+            "two-phase-commit",
+        ],
+    ),
     ("More lessons", &[]),
 ];
 

@@ -33,6 +33,24 @@ pub enum Control {
     },
 }
 
+impl Control {
+    #[must_use]
+    pub fn setting(self) -> Setting {
+        let (Self::Slider { setting, .. } | Self::Choice { setting, .. } | Self::Switch { setting, .. }) = self;
+        setting
+    }
+
+    /// Whether the user can choose this value with it.
+    #[must_use]
+    pub fn offers(self, value: u64) -> bool {
+        match self {
+            Self::Slider { min, max, step, .. } => (min..=max).contains(&value) && (value - min).is_multiple_of(step),
+            Self::Choice { values, .. } => values.contains(&value),
+            Self::Switch { on, .. } => value == 0 || value == on,
+        }
+    }
+}
+
 const fn slider(setting: Setting, min: u64, max: u64, step: u64) -> Control {
     Control::Slider { setting, min, max, step }
 }
@@ -70,6 +88,12 @@ impl Controls {
     pub fn of(topic: Topic) -> Self {
         let (heading, second) = remedies(topic);
         Self { first: conditions(topic), heading, second }
+    }
+
+    /// The controls of some settings, in the panel's order.
+    #[must_use]
+    pub fn only(self, settings: &[Setting]) -> Vec<Control> {
+        self.first.into_iter().chain(self.second).filter(|control| settings.contains(&control.setting())).collect()
     }
 }
 

@@ -4,7 +4,7 @@
 mod clients;
 mod close_up;
 mod cluster;
-mod queue;
+pub(super) mod queue;
 mod rows;
 mod tiles;
 
@@ -57,6 +57,11 @@ impl Moment {
             (..=ROWS_MAX, _) => Layout::Shards,
             _ => Layout::Tiles,
         }
+    }
+
+    /// Whether each replica of a single shard gets a row.
+    pub(super) fn shows_replicas(&self) -> bool {
+        self.layout() == Layout::Replicas
     }
 
     /// The least height that the stage needs at a width.

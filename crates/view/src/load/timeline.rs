@@ -91,8 +91,7 @@ impl LoadRun {
         self.reached().max(SHORTEST_AXIS.min(self.end()))
     }
 
-    #[must_use]
-    pub fn has_lanes(&self) -> bool {
+    fn has_lanes(&self) -> bool {
         self.topic.is_about_shards()
     }
 
@@ -126,8 +125,9 @@ impl LoadRun {
         let top = highest.max(capacity.unwrap_or(0.0) * 2.6) * 1.08;
         let y = |value: f64| plot.bottom() - plot.height * value / top;
         let has_goodput = chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
+        let notes = self.chart_notes(moment, axis).filter(|_| has_goodput).unwrap_or_default();
         let hint = match plot.width {
-            _ if !has_goodput => "",
+            _ if !has_goodput || notes.iter().any(|(class, ..)| *class == "good centre") => "",
             400.0.. => " · Goodput counts the replies that arrive in time.",
             240.0.. => " · Goodput: replies in time",
             _ => "",
@@ -158,6 +158,9 @@ impl LoadRun {
             labels.push(("Capacity", capacity, "mute"));
         }
         lines.into_iter().for_each(|(class, data)| drawing.path(class, data));
+        for (class, x, text) in notes {
+            drawing.text(class, (x, plot.bottom() - 10.0), text);
+        }
         let wanted: Vec<f64> = labels.iter().map(|(_, value, _)| y(*value) - 3.0).collect();
         for ((name, value, class), y) in
             labels.into_iter().zip(spread(&wanted, 33.0, plot.y - 8.0, plot.bottom() - 15.0))
@@ -170,6 +173,23 @@ impl LoadRun {
             drawing.text(plain, (plot.right() + 10.0, y), name);
             drawing.text(strong, (plot.right() + 10.0, y + 16.0), (chart.label)(value));
         }
+    }
+
+    /// The notes of a retry storm's chart, with their classes and centres: one in the goodput before it, and one where that
+    /// goodput is missing. Each needs room below the lines.
+    fn chart_notes(&self, moment: &Moment, axis: Axis) -> Option<Vec<(&'static str, f64, &'static str)>> {
+        let capacity = moment.capacity().filter(|_| self.topic == Topic::Retries)?;
+        let line_of = |values: &Vec<Option<f64>>, at: usize| values[at].unwrap_or(0.0) / capacity;
+        let is_low = self.values.iter().all(|values| line_of(values, 0) < 3.2);
+        let healthy = self.values.iter().take_while(|values| line_of(values, 1) >= 0.6).count();
+        let dead = self.values.iter().rev().take_while(|it| line_of(it, 1) == 0.0 && line_of(it, 0) >= 0.6).count();
+        let note = |class, [from, to]: [usize; 2], text: &'static str| {
+            let [left, right] = [from, to].map(|second| axis.x(second as f64));
+            (is_low && right - left >= text.len() as f64 * 6.4).then_some((class, left.midpoint(right), text))
+        };
+        let storm = [self.values.len() - dead + 1, self.values.len()];
+        let storm = note("mute centre", storm, "Retries keep the queue growing.").filter(|_| moment.is_metastable());
+        Some(note("good centre", [1, healthy], "Goodput: replies in time").into_iter().chain(storm).collect())
     }
 
     /// The name and the shards of each lane.

@@ -58,7 +58,8 @@ impl Topic {
     }
 
     /// Whether the run is told shard by shard.
-    pub(super) fn is_about_shards(self) -> bool {
+    #[must_use]
+    pub fn is_about_shards(self) -> bool {
         matches!(self, Self::Cells | Self::Shards | Self::Resharding)
     }
 }

@@ -3,6 +3,7 @@
 use netsplit_load::Measure;
 use netsplit_load::settings::{Balancing, Placement};
 
+use super::queue;
 use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, circle, line, rectangle};
 use crate::load::units::{counted, whole};
@@ -92,15 +93,16 @@ pub(super) fn draw_with_router(
         [0, 1, 2].map(|kind| Some(Phrase::new("", &format!("{}%", counts[kind]), names[kind].0, names[kind].1)));
     let subtitle = format!("{} calls/s", whole(moment.settings.rate.into()));
     let (name, detail, is_down) = router(moment);
-    let router_width = match name {
-        _ if moment.settings.writes.are_transfers() => 132.0,
-        "Work queue" => 100.0,
-        _ => 82.0,
+    let has_backlog = moment.settings.work_queue;
+    let (router_width, router_height) = match () {
+        () if moment.settings.writes.are_transfers() => (132.0, 60.0),
+        () if has_backlog => (150.0, 190.0),
+        () => (82.0, 60.0),
     };
     let (router, exit, rest) = if is_narrow {
         card(drawing, Area::new(0.5, 0.5, width - 1.0, 112.0), subtitle);
         marks(drawing, Area::new(width - 132.0, 8.0, 120.0, 97.0), 10, &kinds, (14.0, 66.0), labels);
-        let router = Area::new(0.5, 138.0, router_width + 20.0, 48.0);
+        let router = Area::new(0.5, 138.0, if has_backlog { width - 1.0 } else { router_width + 20.0 }, 48.0);
         drawing.arrow((router.x + router.width / 2.0, 114.0), (router.x + router.width / 2.0, 135.0));
         (
             router,
@@ -111,14 +113,30 @@ pub(super) fn draw_with_router(
         let top = middle - 136.0;
         card(drawing, Area::new(0.5, top, 156.0, 272.0), subtitle);
         marks(drawing, Area::new(13.0, top + 57.0, 130.0, 130.0), 10, &kinds, (14.0, top + 212.0), labels);
-        let router = Area::new(182.0, middle - 30.0, router_width, 60.0);
+        let router = Area::new(182.0, middle - router_height / 2.0, router_width, router_height);
         drawing.arrow((158.0, middle), (179.0, middle));
         let left = router.right() + 28.0;
         (router, (router.right(), middle), Area::new(left, 0.5, width - left - 0.5, whole_stage.height - 1.0))
     };
-    let centre = router.x + router.width / 2.0;
     drawing.path("lifted", rectangle(router, 14.0));
-    drawing.text("strong centre", (centre, router.middle() - 4.0), name);
-    drawing.text(if is_down { "label bad centre" } else { "mute centre" }, (centre, router.middle() + 14.0), detail);
+    let label = if has_backlog { draw_backlog(drawing, moment, router, is_narrow) } else { router };
+    let centre = label.x + label.width / 2.0;
+    drawing.text("strong centre", (centre, label.middle() - 4.0), name);
+    drawing.text(if is_down { "label bad centre" } else { "mute centre" }, (centre, label.middle() + 14.0), detail);
     (exit, rest)
+}
+
+/// Draws the work queue's jobs into its card, and returns the room that is left for its name.
+fn draw_backlog(drawing: &mut Drawing, moment: &Moment, card: Area, is_narrow: bool) -> Area {
+    let (label, trough, rows) = match is_narrow {
+        true => (Area { width: 112.0, ..card }, Area::new(card.x + 112.0, card.y + 8.0, card.width - 122.0, 32.0), 2),
+        false => (Area { height: 54.0, ..card }, Area::new(card.x + 10.0, card.y + 54.0, card.width - 20.0, 106.0), 8),
+    };
+    let gauges = moment.sample().gauges;
+    drawing.path("trough", rectangle(trough, 8.0));
+    let class = if gauges.backlog_age.0 < 1_000_000 { "mark-line" } else { "mark-slow" };
+    let scale = queue::draw(drawing, trough.grown(-4.0), rows, [gauges.backlog, 0], class).scale;
+    let note = if is_narrow || scale <= 1.0 { String::new() } else { format!("one square is {}", whole(scale)) };
+    drawing.text("mute centre", (card.x + card.width / 2.0, card.bottom() - 11.0), note);
+    label
 }

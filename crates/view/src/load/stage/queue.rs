@@ -6,7 +6,7 @@ use crate::load::units::round_step;
 const SQUARES_MAX: usize = 150;
 
 /// Where the squares went.
-pub(super) struct Filled {
+pub(in crate::load) struct Filled {
     /// How many requests one square stands for.
     pub(super) scale: f64,
     /// The left end of all squares, and of the hollow ones.
@@ -15,7 +15,7 @@ pub(super) struct Filled {
 }
 
 /// Draws `queued` requests in `rows` rows. The oldest, which are the `expired` ones, are nearest to the node.
-pub(super) fn draw(
+pub(in crate::load) fn draw(
     drawing: &mut Drawing,
     inside: Area,
     rows: usize,

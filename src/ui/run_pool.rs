@@ -1,7 +1,9 @@
-//! Runs many load scenarios in web workers. Where the browser allows none, as in a sandboxed frame or a page that is one file,
-//! they run on the main thread in time slices.
+//! Runs many scenarios in web workers, for sweeps and batches. Where the browser allows none, as in a sandboxed frame or a page
+//! that is one file, they run on the main thread in time slices.
 //!
-//! A worker loads the page's own program. It gets each scenario as a link, and answers with the packed outcome.
+//! A worker loads the page's own program. It gets each job packed, and answers with the packed report.
+
+mod job;
 
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
@@ -9,10 +11,9 @@ use std::rc::Rc;
 
 use js_sys::{Promise, Reflect, Uint8Array};
 use leptos::prelude::{document, window};
-use netsplit_load::sweep::Outcome;
-use netsplit_load::{LoadScenario, Simulation, link};
+
 use netsplit_session::lesson::packed;
-use netsplit_sim::base::SimTime;
+
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -20,18 +21,24 @@ use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
 
 use crate::ui::time_slice::TimeSlice;
 
+use job::Running;
+pub(crate) use job::{Job, Report, RunSummary};
+
 const SCRIPT: &str = "./run-worker.js";
+
+/// Each worker has a copy of the program, so more than this cost more memory than they save time.
+pub(crate) const WORKERS_MAX: usize = 8;
 
 struct Jobs {
     waiting: RefCell<VecDeque<u32>>,
-    scenario_of: Box<dyn Fn(u32) -> LoadScenario>,
-    on_outcome: Box<dyn Fn(u32, Outcome)>,
+    job_of: Box<dyn Fn(u32) -> Job>,
+    on_report: Box<dyn Fn(u32, Report)>,
     workers: RefCell<Vec<Worker>>,
     is_stopped: Cell<bool>,
 }
 
 /// Dropping it stops its runs.
-pub(super) struct RunPool(Rc<Jobs>);
+pub(crate) struct RunPool(Rc<Jobs>);
 
 impl Drop for RunPool {
     fn drop(&mut self) {
@@ -42,18 +49,18 @@ impl Drop for RunPool {
 
 impl RunPool {
     /// Starts the numbered `runs` in up to `workers_max` workers, and no more than there are cores.
-    pub(super) fn start(
+    pub(crate) fn start(
         workers_max: usize,
         runs: VecDeque<u32>,
-        scenario_of: impl Fn(u32) -> LoadScenario + 'static,
-        on_outcome: impl Fn(u32, Outcome) + 'static,
+        job_of: impl Fn(u32) -> Job + 'static,
+        on_report: impl Fn(u32, Report) + 'static,
     ) -> Self {
-        let count = (window().navigator().hardware_concurrency() as usize).clamp(1, workers_max);
+        let count = (window().navigator().hardware_concurrency() as usize).min(runs.len()).clamp(1, workers_max);
         let workers: Vec<Worker> = (0..count).map_while(|_| new_worker()).collect();
         let jobs = Rc::new(Jobs {
             waiting: RefCell::new(runs),
-            scenario_of: Box::new(scenario_of),
-            on_outcome: Box::new(on_outcome),
+            job_of: Box::new(job_of),
+            on_report: Box::new(on_report),
             workers: RefCell::new(workers.clone()),
             is_stopped: Cell::new(false),
         });
@@ -62,6 +69,21 @@ impl RunPool {
         }
         workers.into_iter().for_each(|worker| spawn_local(Rc::clone(&jobs).run_in(worker)));
         Self(jobs)
+    }
+
+    /// Like [`Self::start`], for load scenarios.
+    pub(crate) fn under_load(
+        workers_max: usize,
+        runs: VecDeque<u32>,
+        scenario_of: impl Fn(u32) -> netsplit_load::LoadScenario + 'static,
+        on_outcome: impl Fn(u32, netsplit_load::sweep::Outcome) + 'static,
+    ) -> Self {
+        let on_report = move |run, report| {
+            if let Report::UnderLoad(outcome) = report {
+                on_outcome(run, outcome);
+            }
+        };
+        Self::start(workers_max, runs, move |run| Job::UnderLoad(Box::new(scenario_of(run))), on_report)
     }
 }
 
@@ -85,9 +107,9 @@ impl Jobs {
         self.waiting.borrow_mut().pop_front().filter(|_| !self.is_stopped.get())
     }
 
-    fn report(&self, run: u32, outcome: Outcome) {
+    fn report(&self, run: u32, report: Report) {
         if !self.is_stopped.get() {
-            (self.on_outcome)(run, outcome);
+            (self.on_report)(run, report);
         }
     }
 
@@ -96,13 +118,13 @@ impl Jobs {
         let files = Reflect::get(&window(), &"netsplit".into()).and_then(|it| Reflect::get(&it, &"files".into()));
         let is_ready = ask(&worker, &files.unwrap_or_default()).await.is_some_and(|it| it.is_truthy());
         while is_ready && let Some(run) = self.next() {
-            let link = format!("#{}", link::encode(&(self.scenario_of)(run), SimTime::ZERO));
-            let answer = ask(&worker, &link.into()).await.and_then(|it| it.dyn_into::<Uint8Array>().ok());
-            let Some(outcome) = answer.and_then(|bytes| packed::unpack(&bytes.to_vec()).ok()) else {
+            let job = Uint8Array::from(&packed::pack(&(self.job_of)(run))[..]);
+            let answer = ask(&worker, &job).await.and_then(|it| it.dyn_into::<Uint8Array>().ok());
+            let Some(report) = answer.and_then(|bytes| packed::unpack(&bytes.to_vec()).ok()) else {
                 self.waiting.borrow_mut().push_front(run);
                 break;
             };
-            self.report(run, outcome);
+            self.report(run, report);
         }
         worker.terminate();
         self.workers.borrow_mut().retain(|other| *other != worker);
@@ -115,8 +137,8 @@ impl Jobs {
     async fn run_in_slices(self: Rc<Self>) {
         let mut slice = TimeSlice::start();
         while let Some(run) = self.next() {
-            let mut simulation = Simulation::new((self.scenario_of)(run));
-            while simulation.tick() {
+            let mut running = Running::start((self.job_of)(run));
+            while running.step() {
                 if slice.is_over() {
                     slice.yield_now().await;
                 }
@@ -124,18 +146,25 @@ impl Jobs {
                     return;
                 }
             }
-            self.report(run, Outcome::of(&simulation));
+            self.report(run, running.report());
+            if slice.is_over() {
+                slice.yield_now().await;
+            }
         }
     }
 }
 
-/// The worker's side: says that it is ready, and then answers each link with the outcome of its run.
+/// The worker's side: says that it is ready, and then answers each job with its report.
 pub(crate) fn serve() {
     let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
     let replying = scope.clone();
     let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        let scenario = event.data().as_string().and_then(|text| link::decode(&text)?.ok());
-        let bytes = scenario.map(|(scenario, _)| packed::pack(&Outcome::of(&Simulation::run(scenario))));
+        let job = event.data().dyn_into::<Uint8Array>().ok().and_then(|bytes| packed::unpack(&bytes.to_vec()).ok());
+        let bytes = job.map(|job| {
+            let mut running = Running::start(job);
+            while running.step() {}
+            packed::pack(&running.report())
+        });
         let _ = replying.post_message(&bytes.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
     });
     scope.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));

@@ -1,0 +1,115 @@
+//! Lessons whose front matter has `[scenarios.NAME]` tables: their runs are under load.
+
+mod step;
+
+use netsplit_load::LoadScenario;
+use netsplit_load::lesson::{LOAD_LESSON_FORMAT, LoadLesson, Step};
+use netsplit_session::lesson::StepKeyword;
+use toml::de::DeTable;
+
+use super::front::{FrontMatter, about};
+use super::outline::outline;
+use super::{check_steps, read_steps, read_toml_block};
+use crate::keys::{FieldKind, TableDef};
+use crate::kinds::MapOf;
+use crate::load::INLINE_SCENARIO;
+use crate::problem::{Diagnostic, Problems};
+use crate::reader::FileReader;
+use crate::schema_model::SchemaBuilder;
+
+/// A lesson under load, with what its file says besides.
+#[derive(Clone, Debug)]
+pub struct LoadLessonFile {
+    pub lesson: LoadLesson,
+    pub course: Option<String>,
+    pub position: Option<u16>,
+    /// The recommended kinds of step that the lesson lacks.
+    pub warnings: Vec<Diagnostic>,
+}
+
+const FRONT_MATTER: TableDef<(FrontMatter, Vec<(String, LoadScenario)>)> = TableDef {
+    name: "front matter under load",
+    heading: "the front matter",
+    doc: "The TOML between the two `+++` lines at the top of a lesson.",
+    form: |form| {
+        let front = about(form);
+        let scenarios = MapOf { key: "a scenario", of: INLINE_SCENARIO, max: 8, key_max: 40 };
+        let scenarios = form.required("scenarios", scenarios, "Its load scenarios, by name.");
+        if scenarios.as_ref().is_some_and(Vec::is_empty) {
+            form.problem("scenarios", "a lesson needs at least one scenario");
+            return None;
+        }
+        if front.as_ref().is_some_and(|front| !front.seeds.is_empty()) {
+            form.problem("seeds", "a lesson under load can't be homework, so it has no `seeds`");
+        }
+        front.zip(scenarios)
+    },
+};
+
+/// Whether a file is meant as a lesson under load, even if it has errors.
+#[must_use]
+pub fn is_load_lesson(source: &[u8]) -> bool {
+    let Ok(source) = crate::decode_source(source, "", "lesson") else { return false };
+    let front = outline(source).front.map(|at| DeTable::parse_recoverable(&source[at]).0);
+    // `[scenarios]` with keys of its own is a misspelt `[scenario]`.
+    let scenarios = front.as_ref().and_then(|front| front.get_ref().get("scenarios")?.get_ref().as_table());
+    scenarios.is_some_and(|all| all.values().all(|scenario| scenario.get_ref().is_table()))
+}
+
+/// Parses a lesson under load. `lessons` are the ids that it may name as prerequisites.
+///
+/// # Errors
+/// All problems of the file, sorted by position; a syntax error is reported alone.
+pub fn parse(source: &[u8], file: &str, stem: Option<&str>, lessons: &[String]) -> Result<LoadLessonFile, Problems> {
+    let source = crate::decode_source(source, file, "lesson")?;
+    let (mut outline, mut reader) = (outline(source), FileReader::new(stem));
+    reader.names.lessons = lessons.to_vec();
+    reader.problems.append(&mut outline.problems);
+    let Some(front_at) = outline.front else { return Err(Problems::new(file, source, reader.problems)) };
+    let alone = |problem| Problems::new(file, source, vec![problem]);
+    let (front, minutes_at) = read_toml_block(source, front_at.clone(), &FRONT_MATTER, &mut reader).map_err(alone)?;
+    // Without the scenarios, any message about a step might be wrong.
+    let Some((front, scenarios)) = front else { return Err(Problems::new(file, source, reader.problems)) };
+    reader.names.load_scenarios = scenarios.iter().map(|(name, it)| (name.clone(), it.until)).collect();
+    let named = |step, id, say| Step { id, say, ..step };
+    let steps = read_steps(source, outline.steps, front_at, &mut reader, step::table, named).map_err(alone)?;
+    let texts: Vec<_> = steps.iter().flatten().map(|(heading, step)| (heading.clone(), step.text())).collect();
+    let warnings = check_steps(&texts, minutes_at.map(|at| (front.minutes, at)), &mut reader);
+    let Some(steps) = steps.filter(|_| reader.problems.is_empty()) else {
+        return Err(Problems::new(file, source, reader.problems));
+    };
+    let (course, position) = (front.course.clone(), front.position);
+    let lesson = assemble(front, scenarios, steps.into_iter().map(|(_, step)| step).collect());
+    Ok(LoadLessonFile { lesson, course, position, warnings: Problems::new(file, source, warnings).all })
+}
+
+fn assemble(front: FrontMatter, scenarios: Vec<(String, LoadScenario)>, steps: Vec<Step>) -> LoadLesson {
+    let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
+    let FrontMatter { glossary, sources, topics, .. } = front;
+    let scenarios = scenarios.into_iter().map(|(_, it)| LoadScenario { title: title.clone(), ..it }).collect();
+    LoadLesson {
+        format: LOAD_LESSON_FORMAT,
+        id,
+        title,
+        summary,
+        section,
+        minutes,
+        level,
+        objectives,
+        misconceptions,
+        prereqs,
+        glossary,
+        sources,
+        topics,
+        scenarios,
+        steps,
+    }
+}
+
+/// Adds the tables that only lessons under load have.
+pub(crate) fn describe(schema: &mut SchemaBuilder) {
+    INLINE_SCENARIO.describe(schema);
+    for table in StepKeyword::ALL.into_iter().filter_map(|(_, word, _)| step::table(word)) {
+        table.describe(schema);
+    }
+}

@@ -1,0 +1,134 @@
+//! The runs of a lesson under load, and the proof that they show what its text says. A goal is proven with the same
+//! controls that the learner gets.
+
+use netsplit_load::lesson::{Choice, Goal, LoadLesson, Scene, Task};
+use netsplit_load::{Claim, LoadScenario, SAMPLE_INTERVAL, Simulation};
+use netsplit_session::lesson::text::plain_text;
+use netsplit_session::session::proof::{Finding, Proof};
+use netsplit_sim::base::SimTime;
+
+use super::{Controls, LoadRun, Moment, Topic};
+
+/// The scenario of a step or of one of its options, and what it is about.
+#[must_use]
+pub fn lesson_run(lesson: &LoadLesson, step: usize, option: Option<usize>) -> (LoadScenario, Topic) {
+    let scenario = lesson.scenario(step, option);
+    let topic = Topic::of_variant(&scenario, &lesson.scenarios[lesson.steps[step].scene.scenario]);
+    (scenario, topic)
+}
+
+impl Moment {
+    /// Whether the goal of a scene is reached now. Before the scene, the trouble may not have begun.
+    #[must_use]
+    pub fn reaches(&self, goal: &Goal, scene: &Scene) -> bool {
+        self.time >= scene.start && goal.reach.iter().all(|condition| condition.holds(&self.samples))
+    }
+}
+
+/// What holds, or what is wrong.
+type Statement = Result<String, String>;
+
+/// Checks every claim, prediction and goal of a lesson against its runs.
+#[must_use]
+pub fn prove_lesson(lesson: &LoadLesson) -> Proof {
+    let (mut proof, mut runs) = (Proof::default(), Runs::default());
+    for (at, step) in lesson.steps.iter().enumerate() {
+        let own = [(None, &step.claims)].into_iter();
+        let options = step.variants().iter().enumerate().map(|(option, it)| (Some(option), &it.claims));
+        let mut statements = Vec::new();
+        for (option, claims) in own.chain(options) {
+            let scenario = lesson.scenario(at, option);
+            statements.push(runs.until(&scenario, step.scene.until).map(|_| "it runs to its end".to_owned()));
+            statements.extend(claims.iter().map(|claim| runs.judge(&scenario, claim)));
+        }
+        match (&step.task, lesson.steps.get(at + 1)) {
+            (Task::Predict { choices, .. }, Some(next)) => {
+                let deciding = lesson.scenario(at + 1, Some(0));
+                statements.extend(choices.iter().map(|choice| runs.decide(&deciding, next.scene.until, choice)));
+            }
+            (Task::Goal(goal), _) => statements.push(prove_goal(lesson, at, goal)),
+            _ => {}
+        }
+        for statement in statements {
+            let list = if statement.is_ok() { &mut proof.proven } else { &mut proof.refuted };
+            list.push(Finding { step: Some(step.id.clone()), what: statement.unwrap_or_else(|why| why) });
+        }
+    }
+    proof
+}
+
+/// The runs so far. Most steps of a lesson share a few.
+#[derive(Default)]
+struct Runs(Vec<Simulation>);
+
+impl Runs {
+    /// The run of a scenario, simulated at least up to a time.
+    fn until(&mut self, scenario: &LoadScenario, time: SimTime) -> Result<&Simulation, String> {
+        scenario.validate_run().map_err(|problem| problem.message)?;
+        let at = self.0.iter().position(|run| **run.scenario() == *scenario).unwrap_or_else(|| {
+            self.0.push(Simulation::new(scenario.clone()));
+            self.0.len() - 1
+        });
+        let run = &mut self.0[at];
+        while run.now() < time && run.tick() {}
+        match run.halted().filter(|_| run.now() < time) {
+            Some(halt) => Err(format!("the run stops early, because {halt}")),
+            None => Ok(run),
+        }
+    }
+
+    fn judge(&mut self, scenario: &LoadScenario, claim: &Claim) -> Statement {
+        let claimed = LoadScenario { claims: vec![claim.clone()], ..scenario.clone() };
+        claimed.validate().map_err(|problem| format!("“{}”: {problem}", claim.name))?;
+        let verdict = claim.judge(self.until(&scenario.with(&claim.with), claim.until)?);
+        match verdict.holds {
+            true => Ok(claim.name.clone()),
+            false => {
+                Err(format!("“{}” doesn't hold: `{}` is {}", claim.name, claim.measure.word(), shown(verdict.value)))
+            }
+        }
+    }
+
+    fn decide(&mut self, scenario: &LoadScenario, time: SimTime, choice: &Choice) -> Statement {
+        let samples = self.until(scenario, time)?.window(SimTime::ZERO, time).0;
+        let (text, kind) = (plain_text(&choice.text), if choice.is_right { "right" } else { "wrong" });
+        if choice.shows.holds(samples) == choice.is_right {
+            return Ok(format!("“{text}” is {kind}"));
+        }
+        let (measure, value) = (choice.shows.measure.word(), shown(choice.shows.value(samples)));
+        Err(format!("“{text}” is marked as {kind}, but `{measure}` is {value}"))
+    }
+}
+
+fn shown(value: Option<f64>) -> String {
+    value.map_or("not measurable".to_owned(), |value| format!("{value:.1}"))
+}
+
+fn prove_goal(lesson: &LoadLesson, step: usize, goal: &Goal) -> Statement {
+    let ((scenario, topic), scene) = (lesson_run(lesson, step, None), &lesson.steps[step].scene);
+    let controls = Controls::of(topic).only(&goal.allow);
+    if let Some(missing) = goal.allow.iter().find(|setting| controls.iter().all(|it| it.setting() != **setting)) {
+        return Err(format!("the page has no control for `{}` in this kind of scenario", missing.describe().key));
+    }
+    let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
+    if let Some(time) = first_reached(&mut run, goal, scene) {
+        return Err(format!("the goal is reached at {time} without any change"));
+    }
+    for &(setting, value) in &goal.solution {
+        if !controls.iter().any(|control| control.setting() == setting && control.offers(value)) {
+            let (key, value) = (setting.describe().key, setting.describe().kind.label(value));
+            return Err(format!("no learner can reach the goal: no control in `allow` sets `{key}` to {value}"));
+        }
+        run.set(scene.start, setting, value).map_err(|problem| problem.message)?;
+    }
+    let time = first_reached(&mut run, goal, scene).ok_or("the solution does not reach the goal")?;
+    Ok(format!("the solution reaches the goal at {time}, and waiting doesn't"))
+}
+
+fn first_reached(run: &mut LoadRun, goal: &Goal, scene: &Scene) -> Option<SimTime> {
+    let mut times = (scene.start.0..=scene.until.0).step_by(SAMPLE_INTERVAL.0 as usize).map(SimTime);
+    times.find(|time| {
+        while run.step_towards((*time).max(SimTime(SAMPLE_INTERVAL.0))) {}
+        run.moment(*time).is_some_and(|moment| moment.reaches(goal, scene))
+    })
+}

@@ -1,0 +1,95 @@
+//! One run for the pool, of either kind of scenario, and what is reported of it.
+
+use netsplit_load::sweep::Outcome;
+use netsplit_load::{LoadScenario, Simulation};
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Session;
+use netsplit_sim::sim::MemoryLimit;
+use serde::{Deserialize, Serialize};
+
+/// How many events make one step: well below a millisecond of work.
+const EVENTS_PER_STEP: u64 = 500;
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Job {
+    UnderLoad(Box<LoadScenario>),
+    /// A scenario and a seed.
+    Traced(Box<Scenario>, u32),
+}
+
+#[derive(Serialize, Deserialize)]
+pub(crate) enum Report {
+    UnderLoad(Outcome),
+    Traced(RunSummary),
+    /// Why the scenario can't run.
+    Refused(String),
+}
+
+/// The result of an ordinary run: its trace hash, and counts of events and operation outcomes.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(crate) struct RunSummary {
+    /// The trace's hash, as the command line prints it.
+    pub(crate) hash: String,
+    pub(crate) events: u64,
+    /// The simulated time that the run has reached.
+    pub(crate) time: String,
+    /// Operations that were acknowledged.
+    pub(crate) ok: u64,
+    /// Operations that definitely had no effect.
+    pub(crate) failed: u64,
+    /// Operations whose outcome their client does not know.
+    pub(crate) unknown: u64,
+    /// The rules that were switched off, by name.
+    pub(crate) switched_off: Vec<String>,
+    /// The limit of the simulation that halted the run before its end, if there was one.
+    pub(crate) halted: Option<String>,
+}
+
+pub(super) enum Running {
+    UnderLoad(Box<Simulation>),
+    Traced(Box<Session>),
+    Refused(String),
+}
+
+impl Running {
+    pub(super) fn start(job: Job) -> Self {
+        match job {
+            Job::UnderLoad(scenario) => Self::UnderLoad(Box::new(Simulation::new(*scenario))),
+            Job::Traced(scenario, seed) => match Session::with_memory_limit(&scenario, seed, MemoryLimit::default()) {
+                Ok(session) => Self::Traced(Box::new(session)),
+                Err(error) => Self::Refused(format!("“{}” cannot be run: {error}", scenario.title)),
+            },
+        }
+    }
+
+    /// Does a little work. Returns whether there is more.
+    pub(super) fn step(&mut self) -> bool {
+        match self {
+            Self::UnderLoad(simulation) => simulation.tick(),
+            Self::Traced(session) => !session.advance_some(session.scenario().until, EVENTS_PER_STEP),
+            Self::Refused(_) => false,
+        }
+    }
+
+    pub(super) fn report(self) -> Report {
+        match self {
+            Self::UnderLoad(simulation) => Report::UnderLoad(Outcome::of(&simulation)),
+            Self::Traced(session) => Report::Traced(summarize(&session)),
+            Self::Refused(why) => Report::Refused(why),
+        }
+    }
+}
+
+fn summarize(session: &Session) -> RunSummary {
+    let counters = session.cluster().counters();
+    RunSummary {
+        hash: format!("{:016x}", session.trace_hash()),
+        events: session.now().events,
+        time: session.now().time.to_string(),
+        ok: counters.ok,
+        failed: counters.failed,
+        unknown: counters.unknown,
+        switched_off: session.scenario().system.switched_off().into_iter().map(str::to_owned).collect(),
+        halted: session.cluster().halt_reason(),
+    }
+}

@@ -1,0 +1,49 @@
+// How a learner goes through a lesson under load.
+import { next, stepLine } from "./lesson.mjs";
+import { expect } from "./page.mjs";
+
+export const SLOW = { timeout: 90_000 };
+
+export const idle = (page) => expect(page.locator("main")).toHaveAttribute("aria-busy", "false", SLOW);
+
+/** Moves the playhead to a step's end, as far as the timeline reaches each time. */
+async function seekToEnd(page, { until }) {
+  const time = page.getByRole("slider", { name: "Time in seconds" });
+  if (Number(await time.getAttribute("max")) >= until / 1e6) await time.fill(String(until / 1e6));
+  else await page.getByRole("button", { name: "Skip to the end" }).click();
+}
+
+/** Does what a step asks for. A prediction gets the right answer. */
+export async function doStep(page, { task, scene }) {
+  await idle(page);
+  if (task.predict) {
+    await page.locator(".question .answer").nth(task.predict.choices.findIndex((choice) => choice.is_right)).click();
+  } else if (task.explain) {
+    await page.locator("#compare").click();
+  } else if (task.goal) {
+    await page.locator("#show-me").click();
+    await expect(page.locator(".reached")).toBeVisible(SLOW);
+  } else if (task === "run") {
+    if ((await next(page).textContent()) === "Play") await next(page).click();
+    await seekToEnd(page, scene);
+    await expect(page.locator(".meant")).toBeVisible(SLOW);
+  }
+  for (const at of task.vary?.keys() ?? []) {
+    await page.locator(".option").nth(at).click();
+    await seekToEnd(page, scene);
+    await expect(page.locator(".came")).toHaveCount(at + 1, SLOW);
+  }
+  await idle(page);
+}
+
+/** Goes through a whole lesson, and calls `look` after each step. */
+export async function finishLoadLesson(page, { id, steps }, look = async () => {}) {
+  await page.goto(`./?lesson=${id}`);
+  for (const [at, step] of steps.entries()) {
+    await expect(stepLine(page)).toHaveText(`Step ${at + 1} of ${steps.length}`, SLOW);
+    await doStep(page, step);
+    await look(step.id);
+    await expect(next(page)).toHaveAttribute("aria-disabled", "false");
+    if (at + 1 < steps.length) await next(page).click();
+  }
+}

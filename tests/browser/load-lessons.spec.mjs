@@ -1,0 +1,69 @@
+// Lessons under load: their steps, progress, addresses and teacher's pack.
+import { findings } from "./axe.mjs";
+import { lesson, next, stepLine } from "./lesson.mjs";
+import { finishLoadLesson, idle, SLOW } from "./load-lessons.mjs";
+import { expect, overflow, test } from "./page.mjs";
+
+const headline = (page) => page.getByRole("heading", { level: 1 });
+
+test("a lesson under load is finished from the list, which then says so", async ({ page }) => {
+  await finishLoadLesson(page, lesson("leader-bottleneck"));
+  await expect(page.getByRole("region", { name: "What you have learnt" })).toBeVisible();
+  await expect(page.locator("#why-not")).toContainText("Hot keys and consistent hashing");
+  await page.goto("./?page=lessons");
+  const card = page.locator("#leader-bottleneck");
+  await card.scrollIntoViewIfNeeded();
+  await expect(card).toContainText("Done");
+  await expect(card.locator(".thumbnail svg path").first()).toBeAttached(SLOW);
+});
+
+test("a prediction can't be looked up, a wrong one is corrected, and Back returns to it", async ({ page }) => {
+  await page.goto("./?lesson=retry-storms");
+  const time = page.getByRole("slider", { name: "Time in seconds" });
+  await expect(next(page)).toHaveAttribute("aria-disabled", "true");
+  await time.fill("30");
+  await expect(time).toHaveValue("8");
+  await page.getByRole("button", { name: "About 80 again." }).click();
+  await next(page).click();
+  await expect(page).toHaveURL(/\?lesson=retry-storms&step=storm$/);
+  await page.getByRole("button", { name: "Skip to the end" }).click();
+  await expect(page.locator(".recall")).toContainText("Not quite.", SLOW);
+  await expect(headline(page)).toHaveText("The stall ended 10 s ago. Goodput is still zero.");
+  await page.goBack();
+  await expect(stepLine(page)).toHaveText("Step 1 of 8");
+  await expect(time).toHaveValue("8");
+});
+
+test("a goal is reached only with a remedy that works", async ({ page }) => {
+  await page.goto("./?lesson=leader-bottleneck&step=shard");
+  await idle(page);
+  await page.getByRole("button", { name: "9", exact: true }).click();
+  await page.getByRole("slider", { name: "Time in seconds" }).fill("30");
+  await idle(page);
+  await expect(next(page)).toHaveAttribute("aria-disabled", "true");
+  await page.getByRole("slider", { name: "Shards" }).fill("4");
+  await expect(page.locator(".reached")).toContainText("Done:", SLOW);
+  await page.getByRole("link", { name: "Open as a scenario" }).click();
+  await expect(headline(page)).toHaveText("4 shards keep up with 250 calls/s.", SLOW);
+});
+
+test("a lesson under load has a teacher's pack, and says that it can't be homework", async ({ page }) => {
+  await page.goto("./?page=pack&lesson=leader-bottleneck");
+  await expect(page.locator(".load-still svg")).toHaveCount(8, SLOW);
+  await expect(page.locator("#answers")).toContainText("B: About 100.");
+  await page.goto("./?lesson=leader-bottleneck&homework=1");
+  await expect(page.getByRole("alert")).toContainText("can’t be homework");
+});
+
+for (const [width, colorScheme] of [[1280, "dark"], [320, "light"]]) {
+  test(`a lesson under load fits, and axe finds nothing, at ${width} px`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 720 });
+    await page.emulateMedia({ colorScheme });
+    for (const step of ["guess", "break", "explore"]) {
+      await page.goto(`./?lesson=retry-storms&step=${step}`);
+      await idle(page);
+      await expect(next(page)).toBeInViewport();
+      expect([await overflow(page), await findings(page)]).toEqual([0, []]);
+    }
+  });
+}
