@@ -1,9 +1,10 @@
-// `cargo xtask bench-page --against REVISION`: how busy the main thread is on this page and on an earlier one. The visits alternate, so
-// that a change in the machine's speed affects both alike.
+// `cargo xtask bench-page --against REVISION`: how busy the main thread is, and how fast the scenarios run, on this page and on an earlier
+// one. The visits alternate, so that a change in the machine's speed affects both alike.
 import { chromium } from "@playwright/test";
 import { dist, launchOptions } from "../environment.mjs";
 import { median } from "./machine.mjs";
 import { busyAtHome, busyPlaying, THOROUGH } from "./measure.mjs";
+import { compareScenarios } from "./scenarios.mjs";
 import { serveWithBenchScenarios } from "./site.mjs";
 
 const VISITS = 7;
@@ -24,6 +25,7 @@ try {
     const [now, earlier] = shares;
     console.log(`| ${name} | ${summary(now)} | ${summary(earlier)} | ${(median(now) / median(earlier)).toFixed(2)} |`);
   }
+  console.log(await compareScenarios(browser, sites.map((site) => site.url), process.env.NETSPLIT_EARLIER_DIST));
 } finally {
   await browser.close();
   await Promise.all(sites.map((site) => site.stop()));

@@ -9,6 +9,11 @@ use crate::tools::{self, Toolbox};
 
 /// The task `bench`. Absolute figures depend on the machine, so everything that is compared is measured in one run.
 pub(super) fn run(args: &Args) -> Outcome {
+    if args.has("--simpy") {
+        return cargo::run(
+            cargo(["bench", "-p", "netsplit-load", "--bench", "queue"]).env("PYTHONPATH", tools::python::simpy()?),
+        );
+    }
     let tools = tools::ensure(&web_test::NEEDS, None)?;
     if !args.has("--figures") {
         report::heading("criterion, native");

@@ -12,8 +12,8 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The task `bench-page`. Its table goes to stdout, and all figures go to a file in the build folder. With `--start`, it only
-/// measures how soon the page is usable on slow connections. With `--against`, it compares the main thread's load with that of the page
-/// that was packed at a revision.
+/// measures how soon the page is usable on slow connections, and with `--load` runs under load. With `--against`, it compares the main
+/// thread's load and the scenarios with those of the page that was packed at a revision.
 pub(super) fn run(args: &Args) -> Outcome {
     let earlier = args.last("--against").map(unpack_page).transpose()?;
     Page::Release.build(&tools::ensure(&[Page::Release.needs(), &browser_test::CHROMIUM].concat(), None)?)?;
@@ -22,7 +22,11 @@ pub(super) fn run(args: &Args) -> Outcome {
     }
     let scenarios = paths::target().join("bench-scenarios");
     compiled::compile_scenarios("benches/page", &scenarios)?;
-    let mut command = browser_test::script(if earlier.is_some() { "bench/against.mjs" } else { "bench/main.mjs" })?;
+    let mut command = browser_test::script(match earlier {
+        Some(_) => "bench/against.mjs",
+        None if args.has("--load") => "bench/load.mjs",
+        None => "bench/main.mjs",
+    })?;
     command.envs(earlier.map(|folder| ("NETSPLIT_EARLIER_DIST", folder)));
     process::run(command.env("NETSPLIT_BENCH_SCENARIOS", scenarios), "the page's bench")
 }

@@ -114,16 +114,16 @@ const TASKS: [Task; 18] = [
     },
     Task {
         name: "bench",
-        usage: "[--figures] [--filter WORDS]",
-        summary: "Run the benchmarks; with --figures only those that set native and browser side by side",
-        accepts: Accepts { flags: &["--figures"], options: &["--filter"] },
+        usage: "[--figures | --simpy] [--filter WORDS]",
+        summary: "Run the benchmarks; with --figures only those that set native and browser side by side; with --simpy only a queue beside SimPy's",
+        accepts: Accepts { flags: &["--figures", "--simpy"], options: &["--filter"] },
         run: bench::run,
     },
     Task {
         name: "bench-page",
-        usage: "[--start | --against REVISION]",
-        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow connections; with --against its main thread beside an earlier page's",
-        accepts: Accepts { flags: &["--start"], options: &["--against"] },
+        usage: "[--start | --load | --against REVISION]",
+        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow connections; with --load its runs under load; with --against its main thread and scenarios beside an earlier page's",
+        accepts: Accepts { flags: &["--start", "--load"], options: &["--against"] },
         run: bench_page::run,
     },
     Task {

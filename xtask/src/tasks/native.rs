@@ -27,7 +27,7 @@ const ENGINE_INPUTS: [&str; 6] = ["crates", "assets", "docs", ".cargo", "Cargo.t
 
 /// Runs the tests. Those of the engine take minutes, so they are reported as skipped if they have passed with the same inputs.
 pub(super) fn check(count: &mut Count) -> Outcome {
-    let anki = tools::anki::ensure();
+    let anki = tools::python::anki();
     let application = run(APPLICATION, anki.as_deref(), count);
     let inputs =
         fingerprint(anki.as_deref()).map_err(|error| Failure::Step(format!("cannot read a source: {error}")))?;

@@ -1,7 +1,6 @@
 //! The tools that tasks need, each with a pinned version. They are taken from `PATH` if the right version is there, else from the
 //! per-user cache, and are installed into that if necessary.
 
-pub(crate) mod anki;
 mod apt;
 pub(crate) mod browser;
 mod cargo_tool;
@@ -9,6 +8,7 @@ mod conda;
 pub(crate) mod fonts;
 mod install;
 mod node;
+pub(crate) mod python;
 pub(crate) mod servers;
 mod wasm_opt;
 mod wasm_target;
