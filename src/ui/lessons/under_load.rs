@@ -51,10 +51,12 @@ fn frame(guide: Guide, is_homework: bool) -> AnyView {
         true => main_action(player).into_any(),
         false => {
             let address = move || player.read(|run| source::link_address(run.scenario(), player.time.get()));
+            // A frame must not replace itself or its host.
+            let target = Query::read().is_scene.then_some("_blank");
             // The address is long, so it is only written when it may be used.
             let link = RwSignal::new(untrack(address));
             let renew = move || link.set(untrack(address));
-            view! { <a class="go quiet" href=link target="_top" on:pointerdown=move |_| renew() on:focus=move |_| renew()>"Open as a scenario"</a> }
+            view! { <a class="go quiet" href=link target=target on:pointerdown=move |_| renew() on:focus=move |_| renew()>"Open as a scenario"</a> }
                 .into_any()
         }
     };

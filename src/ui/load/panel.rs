@@ -96,6 +96,12 @@ fn figure(Figure { value, unit, label, is_bad }: Figure) -> impl IntoView {
     view! { <div><dt>{label}</dt> <dd><b class:is-harmful=is_bad>{value}</b>{unit}</dd></div> }
 }
 
+/// The figures of the run so far, as the entries of a description list.
+pub(crate) fn figures(player: Player) -> impl IntoView {
+    let figures = Memo::new(move |_| player.moment.read().summary().figures);
+    move || figures.get().into_iter().map(figure).collect_view()
+}
+
 fn footer(player: Player, topic: Topic) -> impl IntoView {
     let summary = Memo::new(move |_| player.moment.read().summary());
     view! {
@@ -105,7 +111,7 @@ fn footer(player: Player, topic: Topic) -> impl IntoView {
                 <span role="status" class=move || format!("verdict-pill {}", summary.read().tone.class())>{move || summary.read().verdict.clone()}</span>
             </div>
             <dl>
-                {move || summary.get().figures.into_iter().map(figure).collect_view()}
+                {figures(player)}
                 {(topic == Topic::Retries).then(|| stuck_seeds(player))}
             </dl>
         </footer>

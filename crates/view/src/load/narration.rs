@@ -214,9 +214,13 @@ impl Moment {
             }
             _ => "Each rejected client waits a random time, so the retries arrive spread out.",
         };
-        let calls = whole(f64::from(calls).max(since.count(|it| it.calls)));
-        let failures = if failed > 0.0 { format!(" and {} failed", whole(failed)) } else { " so far".to_owned() };
-        Some(say(format!("Of {calls} calls, {} got through{failures}.", whole(served)), detail))
+        let calls = f64::from(calls).max(since.count(|it| it.calls));
+        let rest = match () {
+            () if failed > 0.0 => format!(" and {} failed", whole(failed)),
+            () if served < calls => " so far".to_owned(),
+            () => String::new(),
+        };
+        Some(say(format!("Of {} calls, {} got through{rest}.", whole(calls), whole(served)), detail))
     }
 
     fn about_elections(&self) -> Option<Narration> {
@@ -263,10 +267,15 @@ impl Moment {
         }
         let [median, tail] = [Measure::P50, Measure::P99].map(|it| window.measure(it).map(|ms| duration(ms / 1e3)));
         let detail = match it.balancing {
-            _ if !it.hedge_after.is_zero() => format!(
-                "A read that takes {} is sent to a second replica too, and the first answer wins.",
-                it.hedge_after
-            ),
+            _ if !it.hedge_after.is_zero() => {
+                let (hedges, requests) =
+                    (window.count(|it| it.hedges), window.measure(Measure::Requests)? * window.seconds());
+                let extra = percent(hedges / (requests - hedges).max(1.0));
+                format!(
+                    "A read that takes {} is sent to a second replica too. That makes {extra} more requests.",
+                    it.hedge_after
+                )
+            }
             _ if it.fan_out > 1 => {
                 format!("Each call sends {} requests, and is as slow as the slowest of them.", it.fan_out)
             }

@@ -112,8 +112,8 @@ impl Moment {
             }
             Topic::TailLatency if it.stragglers > 0 => {
                 let chance = 1.0 - libm::pow(1.0 - f64::from(it.stragglers) / 1e6, it.fan_out.into());
-                let before = format!("A read waits for {}, so ", counted(it.fan_out.into(), "request"));
-                Phrase::new(&before, &percent(chance), " of reads meet a straggler.", Tone::Plain)
+                let before = format!("A call waits for {}, so ", counted(it.fan_out.into(), "request"));
+                Phrase::new(&before, &percent(chance), " of calls meet a straggler.", Tone::Plain)
             }
             Topic::WorkQueue => {
                 let limit = f64::from(it.workers) / (seconds(it.work_time.0) + seconds(it.service_time.0));

@@ -13,7 +13,7 @@ use crate::ui::lessons::prose::line;
 use crate::ui::lessons::questions::{correct_choice, prediction_note, question_view};
 use crate::ui::lessons::steps::{Hints, closing_text, option_item, private_answer, reached_text, written_answer};
 use crate::ui::load::controls::control;
-use crate::ui::load::panel::note;
+use crate::ui::load::panel::{figures, note};
 
 pub(super) fn controls(guide: Guide, here: usize) -> AnyView {
     let text = guide.text.get_value();
@@ -43,7 +43,12 @@ fn topic_controls(guide: Guide, here: usize) -> Controls {
 }
 
 fn settings(guide: Guide, controls: Vec<Control>) -> impl IntoView {
-    view! { <div class="load-settings">{controls.into_iter().map(|it| control(guide.player, it)).collect_view()}</div> }
+    view! {
+        <div class="load-settings">
+            {controls.into_iter().map(|it| control(guide.player, it)).collect_view()}
+            <div class="load-summary"><dl>{figures(guide.player)}</dl></div>
+        </div>
+    }
 }
 
 fn prediction(guide: Guide, here: usize) -> AnyView {
@@ -64,10 +69,7 @@ fn recap(guide: Guide, here: usize, is_decided: Memo<bool>) -> Option<impl IntoV
     let asked = here.checked_sub(1)?;
     let StepKind::Predict(question) = guide.text.get_value().steps[asked].kind.clone() else { return None };
     let answer = untrack(|| guide.answer(asked)).flatten();
-    Some(move || {
-        let is_shown = guide.shown_option.get().is_none_or(|option| option == 0);
-        is_shown.then(|| recap_card(&question, answer, is_decided.get().then(|| correct_choice(&question)), true))
-    })
+    Some(move || recap_card(&question, answer, is_decided.get().then(|| correct_choice(&question)), true))
 }
 
 fn explanation(guide: Guide, here: usize, question: &[TextSpan], model: Vec<Block>) -> AnyView {

@@ -125,7 +125,7 @@ fn retries(moment: &Moment, has_room: bool) -> Phrase {
     let rate = window.rate(|it| it.retries);
     let cause = match window.count(|it| it.shed) > 0.0 {
         _ if moment.settings.retries == 0 => return "Clients don’t retry".into(),
-        _ if rate == 0.0 => return "No retries".into(),
+        _ if rate == 0.0 => return "No call is retrying".into(),
         _ if !has_room => String::new(),
         true => "Rejections cause ".to_owned(),
         false if moment.shards[0].expired() > 0 || window.count(|it| it.dropped) > 0.0 => {
