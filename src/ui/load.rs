@@ -83,7 +83,7 @@ pub(crate) fn main_action(player: Player) -> impl IntoView {
 pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<&'static str>>) -> AnyView {
     let narration = Memo::new(move |_| {
         let (moment, time) = (player.moment.read(), player.time.get());
-        match time.0.abs_diff(moment.time.0) > 2_000_000 && player.is_behind.get() {
+        match player.is_catching_up() {
             true => Narration {
                 headline: format!("Simulating up to {} s …", time.0 / 1_000_000),
                 detail: "The picture is catching up with the playhead.".to_owned(),

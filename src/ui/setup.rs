@@ -114,7 +114,9 @@ pub(crate) fn SetupTab() -> impl IntoView {
     let content = move || {
         let setup = current_setup(run_state)?;
         let add_client = move |_| change_setup(run_state, Change::AddClient);
-        let note = format!("Under load, a node needs {SERVICE_TIME} for each message, so a busy one builds a queue.");
+        let note = format!(
+            "A node now needs {SERVICE_TIME} per message. Once its queue outlasts the timeout, no reply arrives in time. Changing the load replays the run."
+        );
         Some(view! {
             {load::load_menu(run_state, setup)}
             <small hidden=setup.load.is_none()>{note} " " <a href="?page=load">"More load scenarios"</a></small>

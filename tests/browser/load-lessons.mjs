@@ -6,15 +6,13 @@ export const SLOW = { timeout: 90_000 };
 
 export const idle = (page) => expect(page.locator("main")).toHaveAttribute("aria-busy", "false", SLOW);
 
-/** Moves the playhead to a step's end, as far as the timeline reaches each time. */
-async function seekToEnd(page, { until }) {
-  const time = page.getByRole("slider", { name: "Time in seconds" });
-  if (Number(await time.getAttribute("max")) >= until / 1e6) await time.fill(String(until / 1e6));
-  else await page.getByRole("button", { name: "Skip to the end" }).click();
+async function skipToEnd(page) {
+  // The click can't miss: a run that has ended meanwhile has another label.
+  await next(page).evaluate((button) => button.textContent === "Skip to the end" && button.click());
 }
 
 /** Does what a step asks for. A prediction gets the right answer. */
-export async function doStep(page, { task, scene }) {
+export async function doStep(page, { task }) {
   await idle(page);
   if (task.predict) {
     await page.locator(".question .answer").nth(task.predict.choices.findIndex((choice) => choice.is_right)).click();
@@ -25,12 +23,12 @@ export async function doStep(page, { task, scene }) {
     await expect(page.locator(".reached")).toBeVisible(SLOW);
   } else if (task === "run") {
     if ((await next(page).textContent()) === "Play") await next(page).click();
-    await seekToEnd(page, scene);
+    await skipToEnd(page);
     await expect(page.locator(".meant")).toBeVisible(SLOW);
   }
   for (const at of task.vary?.keys() ?? []) {
     await page.locator(".option").nth(at).click();
-    await seekToEnd(page, scene);
+    await skipToEnd(page);
     await expect(page.locator(".came")).toHaveCount(at + 1, SLOW);
   }
   await idle(page);

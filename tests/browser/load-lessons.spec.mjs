@@ -55,6 +55,14 @@ test("a lesson under load has a teacher's pack, and says that it can't be homewo
   await expect(page.getByRole("alert")).toContainText("can’t be homework");
 });
 
+test("a phone shows every replica above the text, and the chart on request", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./?lesson=repair-traffic");
+  await expect(page.locator(".load-stage")).toBeInViewport({ ratio: 1, ...SLOW });
+  await page.getByRole("button", { name: "Chart" }).click();
+  await expect(page.locator(".load-timeline")).toBeInViewport({ ratio: 1 });
+});
+
 for (const [width, colorScheme] of [[1280, "dark"], [320, "light"]]) {
   test(`a lesson under load fits, and axe finds nothing, at ${width} px`, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 });

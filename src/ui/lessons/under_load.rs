@@ -34,7 +34,7 @@ pub(super) fn LoadLessonPage(text: Arc<Lesson>, lesson: Arc<LoadLesson>, query: 
     document().set_title(&format!("{} – Netsplit", lesson.title));
     let step = first_step(&text, query.step.as_deref());
     let (scenario, topic) = lesson_run(&lesson, step, None);
-    let content = match Player::new(scenario, topic, false) {
+    let content = match Player::new(scenario, topic, true) {
         Ok(player) => frame(Guide::start(text, lesson, player, step), query.is_homework),
         Err(why) => view! { <main>{problem(&LoadState::Failed(why))}</main> }.into_any(),
     };
@@ -64,10 +64,24 @@ fn frame(guide: Guide, is_homework: bool) -> AnyView {
     let detail = Signal::derive(move || {
         is_task(|task| matches!(task, Task::Predict { .. })).then_some("The run waits for your prediction.")
     });
+    // A phone has room for either the stage or the timeline.
+    let shows_chart = RwSignal::new(false);
+    let buttons = view! {
+        {button}
+        <button type="button" class="go quiet stage-or-chart" on:click=move |_| shows_chart.update(|it| *it = !*it)>
+            {move || if shows_chart.get() { "Stage" } else { "Chart" }}
+        </button>
+    };
     view! {
         {error_bar(player.error)}
-        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
-            {run_column(player, button.into_any(), detail)}
+        <main
+            class="replay-frame"
+            class:is-playing=player.is_playing
+            class:shows-chart=shows_chart
+            class:is-catching-up=move || player.is_catching_up()
+            aria-busy=move || player.is_behind.get().to_string()
+        >
+            {run_column(player, buttons.into_any(), detail)}
             <aside class="load-lesson">{lesson_panel(guide)}</aside>
         </main>
     }

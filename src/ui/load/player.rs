@@ -34,8 +34,8 @@ pub(crate) struct Player {
     pub(crate) error: RwSignal<Option<String>>,
     /// Where playing again starts, and where playback stops if that is before the run's end.
     span: StoredValue<(SimTime, Option<SimTime>)>,
-    /// Whether the run is kept in the address bar.
-    keeps_address: bool,
+    /// A lesson's run isn't kept in the address bar, and has less room.
+    is_in_lesson: bool,
 }
 
 /// A run with its first sample, and that moment.
@@ -58,7 +58,7 @@ pub(crate) async fn simulate_in_slices(run: &mut LoadRun, until: SimTime) {
 
 impl Player {
     /// A player that is paused at the beginning of a run.
-    pub(crate) fn new(scenario: LoadScenario, topic: Topic, keeps_address: bool) -> Result<Self, String> {
+    pub(crate) fn new(scenario: LoadScenario, topic: Topic, is_in_lesson: bool) -> Result<Self, String> {
         let (run, first) = begin(scenario, topic)?;
         let player = Self {
             run: StoredValue::new_local(run),
@@ -71,14 +71,14 @@ impl Player {
             chosen_shard: RwSignal::new(None),
             error: RwSignal::new(None),
             span: StoredValue::new((SimTime::ZERO, None)),
-            keeps_address,
+            is_in_lesson,
         };
         player.start_timer();
         Ok(player)
     }
 
     pub(super) fn start(opened: &Opened) -> Result<Self, String> {
-        let player = Self::new(opened.scenario.clone(), opened.topic, true)?;
+        let player = Self::new(opened.scenario.clone(), opened.topic, false)?;
         // With reduced motion, nothing plays by itself, so the run opens after its first events.
         let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
         let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
@@ -99,6 +99,11 @@ impl Player {
         self.span.set_value((if stop == Some(start) { SimTime::ZERO } else { start }, stop));
         self.chosen_shard.set(None);
         self.seek(start);
+    }
+
+    /// Whether the moment on screen is far from the playhead, so that its figures would mislead.
+    pub(crate) fn is_catching_up(self) -> bool {
+        self.time.get().0.abs_diff(self.moment.read().time.0) > 2_000_000 && self.is_behind.get()
     }
 
     /// Where playback stops.
@@ -179,7 +184,8 @@ impl Player {
     fn publish(self) {
         let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.end());
         let moment = self.run.write_value().moment(time);
-        if let Some(moment) = moment {
+        if let Some(mut moment) = moment {
+            moment.is_compact = self.is_in_lesson;
             self.moment.set(Arc::new(moment));
         }
         if time >= end {
@@ -208,7 +214,7 @@ impl Player {
     }
 
     pub(crate) fn update_address(self) {
-        if self.keeps_address {
+        if !self.is_in_lesson {
             self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
         }
     }

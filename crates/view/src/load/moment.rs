@@ -77,6 +77,8 @@ pub struct Moment {
     pub scenario: Arc<LoadScenario>,
     pub settings: Settings,
     pub time: SimTime,
+    /// Whether a narrow stage saves height, as it must above a lesson's text.
+    pub is_compact: bool,
     /// The run so far; never empty.
     pub(super) samples: Vec<Arc<Sample>>,
     pub(super) shards: Vec<ShardState>,
@@ -175,6 +177,7 @@ impl Moment {
     pub fn selected_shard(&self, selected: Option<usize>) -> usize {
         let targeted = || self.scenario.schedule.iter().find_map(|(_, action)| Some(action.target()?.shard.into()));
         let partitioned = || self.shards.iter().position(ShardState::has_cut_links);
-        selected.or_else(partitioned).or_else(targeted).unwrap_or(0).min(self.shards.len() - 1)
+        let troubled = || self.shards.iter().position(|shard| shard.health != Health::Healthy);
+        selected.or_else(partitioned).or_else(targeted).or_else(troubled).unwrap_or(0).min(self.shards.len() - 1)
     }
 }

@@ -86,6 +86,7 @@ impl LoadRun {
         self.shares = Some((settings, Arc::clone(&shares)));
         Some(Moment {
             topic: self.topic,
+            is_compact: false,
             shards: (0..shards).map(|shard| ShardState::of(last(&samples, 1), shard, &settings)).collect(),
             halted: self.replay.run().halted().filter(|_| time == self.end()),
             scenario,

@@ -68,11 +68,13 @@ impl Moment {
     #[must_use]
     pub fn stage_height(&self, width: f64) -> f64 {
         let is_narrow = width < NARROW;
-        let beside_clients = |height: f64| if is_narrow { clients::NARROW_HEIGHT + height } else { height.max(352.0) };
+        let above = if self.is_compact { clients::COMPACT_HEIGHT } else { clients::NARROW_HEIGHT };
+        let beside_clients = |height: f64| if is_narrow { above + height } else { height.max(352.0) };
+        let rows = |count: usize| rows::height(count, is_narrow, self.is_compact);
         match self.layout() {
             Layout::CloseUp => close_up::height(is_narrow),
-            Layout::Replicas => beside_clients(rows::height(self.settings.nodes as usize, is_narrow)),
-            Layout::Shards => beside_clients(rows::height(self.shards.len(), is_narrow)),
+            Layout::Replicas => beside_clients(rows(self.settings.nodes as usize)),
+            Layout::Shards => beside_clients(rows(self.shards.len())),
             Layout::Tiles => beside_clients(tiles::height(self.shards.len(), width, is_narrow)),
         }
     }
@@ -85,7 +87,10 @@ impl Moment {
             close_up::draw(&mut drawing, self, whole, is_narrow);
             return drawing;
         }
-        let (exit, rest) = clients::draw_with_router(&mut drawing, self, whole, is_narrow);
+        let (exit, rest) = match is_narrow && self.is_compact {
+            true => clients::draw_compact(&mut drawing, self, whole),
+            false => clients::draw_with_router(&mut drawing, self, whole, is_narrow),
+        };
         match layout {
             Layout::Tiles => tiles::draw(&mut drawing, self, exit, rest, selected, is_narrow),
             Layout::Replicas => rows::draw_replicas(&mut drawing, self, exit, rest, is_narrow),

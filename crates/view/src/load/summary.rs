@@ -72,7 +72,7 @@ impl Moment {
         let latency =
             |measure, label| Figure::time(self.last(LATENCY_SECONDS).measure(measure).map(|ms| ms / 1e3), label);
         let so_far = |measure| self.so_far().measure(measure).unwrap_or(0.0);
-        let failed = || Figure::harm(self.so_far().count(|it| it.rejected + it.timed_out), "Failed calls");
+        let failed = || Figure::harm(self.so_far().count(|it| it.rejected + it.timed_out), "Failed so far");
         let gauges = self.sample().gauges;
         match self.topic {
             Topic::Retries => vec![served("Goodput"), wait("Queue wait")],

@@ -12,6 +12,9 @@ use crate::mechanisms::Tone;
 /// The height that the clients and the router take above the shards of a narrow stage.
 pub(super) const NARROW_HEIGHT: f64 = 196.0;
 
+/// The same for a compact one.
+pub(super) const COMPACT_HEIGHT: f64 = 36.0;
+
 /// Draws the card and its title.
 pub(super) fn card(drawing: &mut Drawing, card: Area, subtitle: String) {
     drawing.path("lifted", rectangle(card, 14.0));
@@ -76,6 +79,24 @@ fn router(moment: &Moment) -> (&'static str, String, bool) {
         _ => "at random",
     };
     ("Router", rule.to_owned(), false)
+}
+
+/// Draws the clients as one line. Returns what [`draw_with_router`] does.
+pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: Area) -> (Point, Area) {
+    let (width, [failing, slow, _]) = (whole_stage.width, moment.affected().percentages());
+    drawing.path("lifted", rectangle(Area::new(0.5, 0.5, width - 1.0, 28.0), 10.0));
+    let rate = format!("{} calls/s", whole(moment.settings.rate.into()));
+    drawing.text("mute", (10.0, 19.0), Phrase::new("", &rate, "", Tone::Plain));
+    for (share, name, tone, x) in
+        [(failing, " failing", Tone::Bad, width - 92.0), (slow, " slow", Tone::Wait, width - 10.0)]
+    {
+        drawing.text(
+            "mute end",
+            (x, 19.0),
+            Phrase::new("", &format!("{share}%"), name, if share > 0 { tone } else { Tone::Plain }),
+        );
+    }
+    ((9.0, 28.0), Area::new(22.0, COMPACT_HEIGHT, width - 22.5, whole_stage.height - COMPACT_HEIGHT))
 }
 
 /// Draws 100 clients and the router. Returns where requests leave the router, and the room that is left for the shards.

@@ -14,8 +14,13 @@ use crate::mechanisms::Tone;
 const GAP: f64 = 8.0;
 const TALLEST: f64 = 105.0;
 
-pub(super) fn height(rows: usize, is_narrow: bool) -> f64 {
-    rows as f64 * (if is_narrow { 96.0 } else { 80.0 } + GAP) - GAP + 1.0
+pub(super) fn height(rows: usize, is_narrow: bool, is_compact: bool) -> f64 {
+    let row = match (is_narrow, is_compact) {
+        (true, true) => 72.0,
+        (true, false) => 96.0,
+        (false, _) => 80.0,
+    };
+    rows as f64 * (row + GAP) - GAP + 1.0
 }
 
 /// The rows' areas, in the middle of the room that they have.
@@ -45,7 +50,10 @@ impl Row {
         drawing.path("route", if is_narrow { line(&[exit, (exit.0, entry.1 + 2.0)]) } else { String::new() });
         drawing.path(["route", "route slow", "route failing"][self.health as usize], route);
         drawing.path("sheet", rectangle(area, 14.0));
-        let (left, reach) = (area.x + if is_narrow { 10.0 } else { 16.0 }, (area.height * 0.31).max(27.0));
+        let (left, reach) = (
+            area.x + if is_narrow { 10.0 } else { 16.0 },
+            (area.height * 0.31).max(27.0).min(area.height / 2.0 - 12.0),
+        );
         drawing.text("mute body", (left, area.middle() - reach + 4.0), self.title);
         let half = (area.height * 0.145).min(15.0);
         let trough = Area::new(left, area.middle() - half, area.right() - nodes - left, 2.0 * half);
