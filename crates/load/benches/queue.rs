@@ -1,6 +1,6 @@
 //! One M/M/1 node in the load engine beside the same queue in SimPy. The two take turns, so that a change in the machine's speed
 //! affects both alike. Python must find SimPy; `cargo xtask bench --simpy` sees to that.
-#![expect(clippy::disallowed_types, clippy::disallowed_methods, reason = "a benchmark reads the clock")]
+#![expect(clippy::disallowed_types, reason = "a benchmark reads the clock")]
 
 use std::process::Command;
 use std::time::Instant;
