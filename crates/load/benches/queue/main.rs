@@ -40,7 +40,7 @@ fn netsplit() -> Figures {
 }
 
 fn simpy() -> Figures {
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/benches/simpy_queue.py");
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/benches/queue/simpy_queue.py");
     let output = Command::new("python3").arg(script).args([RATE.to_string(), SECONDS.to_string()]).output();
     let output = output.expect("python3 can be started");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
