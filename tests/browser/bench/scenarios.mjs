@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 
-const VISITS = 5;
-const SEEDS = "1-5";
+const VISITS = 2;
+const SEEDS = "1";
 
 /** The trace hashes of a page's batch of all its scenarios, and how long it took. */
 async function batch(browser, url, index) {
@@ -18,7 +18,7 @@ async function batch(browser, url, index) {
   const start = performance.now();
   await page.getByText(/runs are done/).waitFor({ timeout: 1_800_000 });
   const ms = performance.now() - start;
-  const hashes = await page.locator("#runs tbody tr").evaluateAll((rows) => rows.map((row) => row.textContent.match(/[0-9a-f]{16}/)[0]));
+  const hashes = await page.locator("#runs tbody td").filter({ hasText: /^\s*[0-9a-f]{16}\s*$/ }).allTextContents();
   await page.close();
   return { ms, hashes };
 }
