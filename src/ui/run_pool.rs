@@ -11,16 +11,13 @@ use std::rc::Rc;
 
 use js_sys::{Promise, Reflect, Uint8Array};
 use leptos::prelude::{document, window};
-
 use netsplit_session::lesson::packed;
-
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
 
 use crate::ui::time_slice::TimeSlice;
-
 use job::Running;
 pub(crate) use job::{Job, Report, RunSummary};
 

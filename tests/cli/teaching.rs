@@ -28,18 +28,18 @@ fn embedded_file(ending: &str) -> Vec<u8> {
 
 #[test]
 fn the_embedded_page_reads_what_this_program_compiles() {
-    let mend = "`cargo xtask pack` packs the page anew";
+    let advice = "`cargo xtask pack` packs the page anew";
     let package: serde_json::Value = serde_json::from_slice(&embedded_file("/package.json")).expect("it is JSON");
-    assert_eq!(package["version"], env!("CARGO_PKG_VERSION"), "{mend}");
+    assert_eq!(package["version"], env!("CARGO_PKG_VERSION"), "{advice}");
     // Repacking would write any field that was added after the page was packed.
     let bytes = embedded_file("lessons/index.bin");
     let index: LessonIndex = packed::unpack(&bytes).expect("it can be unpacked");
-    assert!(packed::pack(&index) == bytes, "{mend}");
+    assert!(packed::pack(&index) == bytes, "{advice}");
     for entry in &index.lessons {
         let bytes = embedded_file(&format!("lessons/{}.bin", entry.id));
         let under_load = packed::unpack::<LoadLesson>(&bytes).map(|lesson| packed::pack(&lesson));
         let repacked = under_load.or_else(|_| packed::unpack::<Lesson>(&bytes).map(|lesson| packed::pack(&lesson)));
-        assert!(repacked.expect("it can be unpacked") == bytes, "{mend}");
+        assert!(repacked.expect("it can be unpacked") == bytes, "{advice}");
     }
     assert!(
         !String::from_utf8_lossy(&embedded_file("_bg.wasm")).contains("registry/src"),

@@ -101,12 +101,17 @@ fn run(form: &mut Form<'_, '_>) -> Option<Parsed> {
     let until = form
         .required("until", length, "When the run ends: a multiple of 100 ms, up to 10 minutes.")
         .map(|it| SimTime(it.0));
+    let settings = form.required("load", SETTINGS, "The clients, the shards and what is between them.");
     if let Some(reader) = form.reader() {
-        (reader.names.until, reader.names.nodes) =
-            (until.unwrap_or(LoadScenario::UNTIL_MAX), Setting::Nodes.describe().kind.bounds().1 as u8);
+        // A known database's settings depend on the size of a shard.
+        reader.names.nodes = settings.unwrap_or_default().nodes as u8;
+        reader.names.until = until.unwrap_or(LoadScenario::UNTIL_MAX);
     }
     let system = form.required("system", SYSTEM, "What every shard runs: `raft`, `backup` or `leaderless`.");
-    let settings = form.required("load", SETTINGS, "The clients, the shards and what is between them.");
+    if let Some(reader) = form.reader() {
+        // Whether a fault's node exists is checked with the whole scenario.
+        reader.names.nodes = Setting::Nodes.describe().kind.bounds().1 as u8;
+    }
     let rules = List { of: Keywords { what: "a rule to break", words: &Break::ALL }, min: 0, max: Break::ALL.len() };
     let breaks = form.optional("break_it", rules, "Rules of resharding or two-phase commit that are switched off.");
     let timed =
