@@ -46,7 +46,7 @@ fn a_known_database_waits_for_a_majority_of_its_shard() {
     for (nodes, backups) in [(3, 1), (5, 2)] {
         let about = "id = \"k\"\ntitle = \"K\"\nsummary = \"A known database.\"\nuntil = \"2s\"";
         let source = format!("{about}\nsystem.known = \"mongodb\"\nload.nodes = {nodes}");
-        let scenario = netsplit_format::load::parse(source.as_bytes(), "k", None).unwrap_or_else(|it| panic!("{it}"));
+        let scenario = parse(source.as_bytes(), "k", None).unwrap_or_else(|it| panic!("{it}"));
         let netsplit_session::lesson::System::Backup(config) = scenario.system else { panic!("it has a primary") };
         assert_eq!(config.wait_for_replica_count, backups);
     }
