@@ -5,11 +5,19 @@ use netsplit_view::load::{Drawing, Phrase, Shape};
 
 /// Its texts are read out as the picture's description.
 pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
-    let description =
-        move || drawing.read().texts().filter(|text| text.contains(' ')).reduce(|all, text| all + ". " + &text);
+    let description = Memo::new(move |_| {
+        drawing.read().texts().filter(|text| text.contains(' ')).reduce(|all, text| all + ". " + &text)
+    });
+    let count = Memo::new(move |_| drawing.read().shapes.len());
+    // Rebuilding a shape sets all its attributes, and the browser then lays its text out again. With a memo for each, that
+    // happens only to the few that have changed.
+    let shape_at = move |at: usize| {
+        let current = Memo::new(move |_| drawing.read().shapes.get(at).cloned());
+        move || current.get().map(shape)
+    };
     view! {
-        <svg class="drawing" role="img" aria-label=description aria-hidden=move || description().is_none().then_some("true")>
-            {move || drawing.read().shapes.iter().cloned().map(shape).collect_view()}
+        <svg class="drawing" role="img" aria-label=description aria-hidden=move || description.read().is_none().then_some("true")>
+            <For each=move || 0..count.get() key=|at| *at children=shape_at />
         </svg>
     }
 }
