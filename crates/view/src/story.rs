@@ -6,6 +6,7 @@ mod comparison;
 mod demo;
 pub mod first_minute;
 mod narration;
+mod overload;
 mod pacelc;
 mod panel;
 mod phenomena;

@@ -11,8 +11,11 @@ use netsplit_sim::protocol::{Class, Operation, Otherwise, Update, Value};
 use netsplit_sim::sim::{Command, Contact, Outcome};
 use netsplit_test_assets::known_systems;
 use netsplit_view::databases::scenario_on_database;
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
 use netsplit_view::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
 use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::story::{Audience, StoryPanel};
 
 use super::runs::scenario;
 
@@ -298,6 +301,19 @@ fn a_high_load_builds_a_queue_at_the_leader_and_a_low_one_does_not() {
     let mut run = Run::open("playground");
     let (queued, timed_out) = trouble(run.change(Change::Load(Some(40))));
     assert!(queued >= 50 && timed_out >= 100, "{queued} and {timed_out}");
+}
+
+#[test]
+fn the_headline_names_an_overload_only_while_there_is_one() {
+    let headline = |rate: u8| {
+        let mut run = Run::open("playground");
+        run.change(Change::Load(Some(rate)));
+        let mut playback = Playback::without_invariants(run.session, Speed::Requests);
+        playback.seek(SimTime::from_secs(5));
+        StoryPanel::at_cursor(&playback, &StageFrame::at_cursor(&playback, SeenBy::Observer), Audience::Driver).headline
+    };
+    assert_eq!(headline(20), StoryPanel::INVITATION);
+    assert_eq!(headline(40), "n1 is overloaded, so requests queue up.");
 }
 
 #[test]

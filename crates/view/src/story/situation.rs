@@ -334,6 +334,9 @@ impl<'a> Situation<'a> {
     fn connected(&self) -> StoryPanel {
         let (scenario, now) = (self.scenario(), self.playback.session().now().time);
         let fault = describe_fault(self.frame);
+        if let Some(panel) = self.overload().filter(|_| fault.is_none()) {
+            return panel.offering(self.cut_offer());
+        }
         let news = self.playback.last_notable_caption().and_then(|news| news.record);
         let is_current =
             |request: &OperationSpan| request.ended.as_ref().is_none_or(|(end, _)| Some(end.record) >= news);
