@@ -47,6 +47,15 @@ test("a goal is reached only with a remedy that works", async ({ page }) => {
   await expect(headline(page)).toHaveText("4 shards keep up with 250 calls/s.", SLOW);
 });
 
+test("a change after a goal's run has ended replays it", async ({ page }) => {
+  await page.goto("./?lesson=repair-traffic&step=protect");
+  await idle(page);
+  await page.getByRole("slider", { name: "Time in seconds" }).fill("60");
+  await expect(page.locator("#why-not")).toContainText("The run has ended.", SLOW);
+  await page.getByRole("switch", { name: "Repair at low priority" }).click();
+  await expect(page.locator(".reached")).toContainText("Done:", SLOW);
+});
+
 test("a lesson under load has a teacher's pack, and says that it can't be homework", async ({ page }) => {
   await page.goto("./?page=pack&lesson=leader-bottleneck");
   await expect(page.locator(".load-still svg")).toHaveCount(8, SLOW);

@@ -232,7 +232,14 @@ impl Player {
         self.update_address();
     }
 
+    /// A lesson's step can't run on past its end, so a change made there replays it.
     pub(crate) fn set(self, setting: Setting, value: u64) {
+        if let (start, Some(_)) = self.span.get_value()
+            && self.time.get_untracked() >= self.end()
+        {
+            self.go_to(start);
+            self.is_playing.set(true);
+        }
         self.edit(|run, time| run.set(time, setting, value));
     }
 

@@ -102,14 +102,16 @@ impl Moment {
         if spare > 0.0 {
             let served_in_time = node_capacity(&self.settings) * seconds(self.settings.timeout.0);
             let left = ((f64::from(self.shards[0].queued()) - served_in_time) / spare).max(1.0).ceil();
-            let detail = format!(
-                "The leader has {} requests/s to spare, so replies should be in time again in roughly {}.",
+            let outlook = format!(
+                "{} requests/s to spare, so replies should be in time again in roughly {}.",
                 whole(spare),
                 duration(left)
             );
             // The queue's growth is an average, which takes a few seconds to show the change.
-            let progress = if self.queue_growth() < 10.0 { "The queue is draining" } else { "The overload is over" };
-            return say(format!("{progress}, but goodput is still zero."), detail);
+            return match self.queue_growth() < 10.0 {
+                true => say("The queue is draining, but goodput is still zero.", format!("The leader has {outlook}")),
+                false => say("The load is about to fall below the capacity.", format!("That leaves {outlook}")),
+            };
         }
         let stall_end =
             self.latest(|action| matches!(action, Action::Stall(..))).and_then(|(time, action)| match action {

@@ -159,7 +159,7 @@ impl Moment {
                 (format!(". Backoff only delays them, so that still exceeds the capacity of {limit}."), Tone::Bad)
             }
             () if self.is_metastable() => (format!(". That exceeds the capacity of {limit}, so the storm sustains itself: a metastable failure."), Tone::Bad),
-() => (format!(". A storm lasts as long as that exceeds the capacity of {limit}."), Tone::Bad),
+            () => (format!(". That exceeds the capacity of {limit}, so with these settings a storm doesn’t end."), Tone::Bad),
         };
         Phrase::new(&before, &format!("{} requests/s", whole(storm)), &after, tone)
     }

@@ -156,7 +156,7 @@ impl Guide {
             Task::Run if self.watched.read().is_empty() => NextButton::new("Play", NextAction::Play),
             Task::Vary(_) if awaits_verdict && !self.watched.read().is_empty() => NextButton::awaiting_first_run(),
             Task::Goal(_) if !was_done && player.time.get() >= step.scene.until => {
-                NextButton::blocked("The run has ended. Restart this step to try again.")
+                NextButton::blocked("The run has ended. Change a setting to try again.")
             }
             Task::Predict { .. } | Task::Vary(_) | Task::Goal(_) if !was_done => blocked(),
             _ if self.is_last(here) => NextButton::leaving_for(self.next_lesson.get()),
