@@ -38,6 +38,7 @@ words! {
         LostWrites = "lost_writes", "Acknowledged writes that the audit can't find.";
         DuplicateWrites = "duplicate_writes", "Extra copies of writes that the audit finds.";
         AtomicityViolations = "atomicity_violations", "Transfers that both committed and aborted, plus wrong balances.";
+        Repairs = "repair_backlog", "The most repairs that waited at one node. A key counts each time that it is sent.";
     }
 }
 
@@ -111,6 +112,7 @@ impl<'a> Window<'a> {
             Measure::P99 => self.quantile(990)?,
             Measure::P999 => self.quantile(999)?,
             Measure::Queue => self.peak(|it| it.nodes().map(|node| node.queued).max().unwrap_or(0)),
+            Measure::Repairs => self.peak(|it| it.nodes().map(|node| node.repair_keys).max().unwrap_or(0)),
             Measure::Retries => self.count(|it| it.retries),
             Measure::Hedges => self.count(|it| it.hedges),
             Measure::Shed => self.count(|it| it.shed),
