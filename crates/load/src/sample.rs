@@ -50,6 +50,8 @@ pub struct Gauges {
     /// What sagas have taken from one account, and have neither delivered nor refunded.
     pub cents_in_transit: u32,
     pub is_coordinator_down: bool,
+    /// The unfinished transfers in each phase: prepare and then commit or abort, or debit and then credit or refund.
+    pub transfers: [u32; 2],
 }
 
 /// The router's requests to one shard.

@@ -118,6 +118,18 @@ fn the_retry_storm_is_told_with_the_figures_of_the_run() {
 }
 
 #[test]
+fn every_layout_shows_the_coordinator_and_the_shards_that_its_crash_blocks() {
+    let mut run = open(scenario("blocked-commit"));
+    let has = |moment: &Moment, width: f64, text: &str| moment.stage(width, 0.0, 0).texts().any(|it| it.contains(text));
+    for (width, is_compact) in [(872.0, false), (366.0, false), (366.0, true)] {
+        let [mut before, mut after] = [4, 15].map(|time| at(&mut run, second(time)));
+        (before.is_compact, after.is_compact) = (is_compact, is_compact);
+        assert!(has(&before, width, "Coordinator") && !has(&before, width, "for the coordinator"));
+        assert!(has(&after, width, "Crashed") && has(&after, width, "Lock waits for the coordinator"));
+    }
+}
+
+#[test]
 fn each_remedy_is_described_by_what_it_does() {
     let after = |setting: Setting, value: u64| {
         let mut run = open(scenario("retry-storm"));

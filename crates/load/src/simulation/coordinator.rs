@@ -73,6 +73,15 @@ impl Coordinator {
         }
     }
 
+    pub(super) fn transfers_by_phase(&self) -> [u32; 2] {
+        let is_in_second = |it: &&Transfer| {
+            it.logged == Some(LogRecord::Commit)
+                || matches!(it.step, Some(Step::Commit | Step::Abort | Step::Credit | Step::Refund))
+        };
+        let second = self.transfers.values().filter(is_in_second).count();
+        [(self.transfers.len() - second) as u32, second as u32]
+    }
+
     pub(super) fn transfer(&mut self, id: u32) -> &mut Transfer {
         self.transfers.get_mut(&id).expect("the transfer is unfinished")
     }

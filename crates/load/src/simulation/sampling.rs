@@ -54,6 +54,7 @@ impl Simulation {
                 0
             },
             is_coordinator_down: self.coordinator.is_down,
+            transfers: self.coordinator.transfers_by_phase(),
         };
         let (counts, latencies) = (std::mem::take(&mut self.counts), self.latencies.drain(..).collect());
         self.samples.push(Arc::new(Sample { counts, gauges, latencies, shards }));

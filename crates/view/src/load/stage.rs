@@ -4,6 +4,7 @@
 mod clients;
 mod close_up;
 mod cluster;
+mod coordinator;
 pub(super) mod queue;
 mod rows;
 mod tiles;
@@ -68,7 +69,7 @@ impl Moment {
     #[must_use]
     pub fn stage_height(&self, width: f64) -> f64 {
         let is_narrow = width < NARROW;
-        let above = if self.is_compact { clients::COMPACT_HEIGHT } else { clients::NARROW_HEIGHT };
+        let above = clients::narrow_height(self);
         let beside_clients = |height: f64| if is_narrow { above + height } else { height.max(352.0) };
         let rows = |count: usize| rows::height(count, is_narrow, self.is_compact);
         match self.layout() {

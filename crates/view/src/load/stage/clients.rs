@@ -3,17 +3,29 @@
 use netsplit_load::Measure;
 use netsplit_load::settings::{Balancing, Placement};
 
-use super::queue;
+use super::{coordinator, queue};
 use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, circle, line, rectangle};
 use crate::load::units::{counted, whole};
 use crate::mechanisms::Tone;
 
-/// The height that the clients and the router take above the shards of a narrow stage.
-pub(super) const NARROW_HEIGHT: f64 = 196.0;
+/// The height that the clients, the router and any coordinator take above the shards of a narrow stage.
+pub(super) fn narrow_height(moment: &Moment) -> f64 {
+    let coordinator = if moment.settings.writes.are_transfers() { coordinator::BAR_HEIGHT + 8.0 } else { 0.0 };
+    coordinator + if moment.is_compact { 36.0 } else { 196.0 }
+}
 
-/// The same for a compact one.
-pub(super) const COMPACT_HEIGHT: f64 = 36.0;
+/// Draws any coordinator on the trunk of a narrow stage, which starts at `exit`. Returns what [`draw_with_router`] does.
+fn leave_downwards(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, exit: Point) -> (Point, Area) {
+    let top = narrow_height(moment);
+    let rest = Area::new(22.0, top, whole_stage.width - 22.5, whole_stage.height - top);
+    if moment.settings.writes.are_transfers() {
+        let bar = Area { y: top - coordinator::BAR_HEIGHT - 8.0, height: coordinator::BAR_HEIGHT, ..rest };
+        drawing.path("route", line(&[(exit.0, bar.middle()), (bar.x, bar.middle())]));
+        coordinator::draw_bar(drawing, moment, bar);
+    }
+    (exit, rest)
+}
 
 /// Draws the card and its title.
 pub(super) fn card(drawing: &mut Drawing, card: Area, subtitle: String) {
@@ -58,18 +70,14 @@ pub(super) fn marks(
     }
 }
 
-/// The name of what stands between the clients and the shards, a line about it, and whether part of it is down.
-fn router(moment: &Moment) -> (&'static str, String, bool) {
+/// The name of what stands between the clients and the shards, and a line about it.
+fn router(moment: &Moment) -> (&'static str, String) {
     let (it, gauges) = (&moment.settings, moment.sample().gauges);
-    if it.writes.are_transfers() {
-        let detail = if gauges.is_coordinator_down { "coordinator down" } else { "and coordinator" };
-        return ("Router", detail.to_owned(), gauges.is_coordinator_down);
-    }
     if it.work_queue {
-        return ("Work queue", counted(gauges.backlog.into(), "job"), false);
+        return ("Work queue", counted(gauges.backlog.into(), "job"));
     }
     if !it.cache_ttl.is_zero() {
-        return ("Cache", format!("{}% hits", whole(moment.now(Measure::CacheHits))), false);
+        return ("Cache", format!("{}% hits", whole(moment.now(Measure::CacheHits))));
     }
     let rule = match it.balancing {
         _ if it.placement == Placement::RoundRobin => "by tenant",
@@ -78,7 +86,7 @@ fn router(moment: &Moment) -> (&'static str, String, bool) {
         Balancing::BestOfTwo => "best of 2",
         _ => "at random",
     };
-    ("Router", rule.to_owned(), false)
+    ("Router", rule.to_owned())
 }
 
 /// Draws the clients as one line. Returns what [`draw_with_router`] does.
@@ -96,7 +104,7 @@ pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: 
             Phrase::new("", &format!("{share}%"), name, if share > 0 { tone } else { Tone::Plain }),
         );
     }
-    ((9.0, 28.0), Area::new(22.0, COMPACT_HEIGHT, width - 22.5, whole_stage.height - COMPACT_HEIGHT))
+    leave_downwards(drawing, moment, whole_stage, (9.0, 28.0))
 }
 
 /// Draws 100 clients and the router. Returns where requests leave the router, and the room that is left for the shards.
@@ -113,7 +121,7 @@ pub(super) fn draw_with_router(
     let labels =
         [0, 1, 2].map(|kind| Some(Phrase::new("", &format!("{}%", counts[kind]), names[kind].0, names[kind].1)));
     let subtitle = format!("{} calls/s", whole(moment.settings.rate.into()));
-    let (name, detail, is_down) = router(moment);
+    let (name, detail) = router(moment);
     let has_backlog = moment.settings.work_queue;
     let (router_width, router_height) = match () {
         () if moment.settings.writes.are_transfers() => (132.0, 60.0),
@@ -125,17 +133,21 @@ pub(super) fn draw_with_router(
         marks(drawing, Area::new(width - 132.0, 8.0, 120.0, 97.0), 10, &kinds, (14.0, 66.0), labels);
         let router = Area::new(0.5, 138.0, if has_backlog { width - 1.0 } else { router_width + 20.0 }, 48.0);
         drawing.arrow((router.x + router.width / 2.0, 114.0), (router.x + router.width / 2.0, 135.0));
-        (
-            router,
-            (9.0, router.bottom() - 3.0),
-            Area::new(22.0, NARROW_HEIGHT, width - 22.5, whole_stage.height - NARROW_HEIGHT),
-        )
+        let (exit, rest) = leave_downwards(drawing, moment, whole_stage, (9.0, router.bottom() - 3.0));
+        (router, exit, rest)
     } else {
         let top = middle - 136.0;
         card(drawing, Area::new(0.5, top, 156.0, 272.0), subtitle);
         marks(drawing, Area::new(13.0, top + 57.0, 130.0, 130.0), 10, &kinds, (14.0, top + 212.0), labels);
         let router = Area::new(182.0, middle - router_height / 2.0, router_width, router_height);
         drawing.arrow((158.0, middle), (179.0, middle));
+        if moment.settings.writes.are_transfers() {
+            let height = coordinator::CARD_HEIGHT;
+            let (card, centre) =
+                (Area { y: router.y - 20.0 - height, height, ..router }, router.x + router.width / 2.0);
+            drawing.path("wire", line(&[(centre, card.bottom()), (centre, router.y)]));
+            coordinator::draw_card(drawing, moment, card);
+        }
         let left = router.right() + 28.0;
         (router, (router.right(), middle), Area::new(left, 0.5, width - left - 0.5, whole_stage.height - 1.0))
     };
@@ -143,7 +155,7 @@ pub(super) fn draw_with_router(
     let label = if has_backlog { draw_backlog(drawing, moment, router, is_narrow) } else { router };
     let centre = label.x + label.width / 2.0;
     drawing.text("strong centre", (centre, label.middle() - 4.0), name);
-    drawing.text(if is_down { "label bad centre" } else { "mute centre" }, (centre, label.middle() + 14.0), detail);
+    drawing.text("mute centre", (centre, label.middle() + 14.0), detail);
     (exit, rest)
 }
 

@@ -93,6 +93,11 @@ pub(super) fn draw_shards(
         };
         let is_compact = area.width < 480.0;
         let mut status = shard.status(moment.is_hot(at));
+        let is_blocked = moment.sample().gauges.is_coordinator_down && shard.sample.locks > 0;
+        if is_blocked && shard.health == Health::Healthy {
+            let locks = if shard.sample.locks == 1 { "Lock waits" } else { "Locks wait" };
+            status = Phrase::new("", locks, " for the coordinator", Tone::Bad);
+        }
         if is_compact && shard.is_torn() {
             // The tear runs through where the rest would be.
             status = Phrase::new("", "Partitioned", "", status.tone);
@@ -135,10 +140,11 @@ pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point,
             }
             _ if node.is_stalled => (Health::Slow, Phrase::new("", "Stalled:", &queued, Tone::Wait)),
             _ if node.repair_keys > 0 && shard.busy[slot] >= 0.9 => {
-                let after = format!(" {} to apply,{queued}", whole(node.repair_keys.into()));
+                let requests = format!(" and {} wait", counted(node.queued.into(), "request"));
+                let after = if node.queued > 0 { requests.as_str() } else { " to apply" };
                 (
                     if is_backed_up { Health::Slow } else { Health::Healthy },
-                    Phrase::new("", "Repairs:", &after, Tone::Wait),
+                    Phrase::new("", &counted(node.repair_keys.into(), "repair"), after, Tone::Wait),
                 )
             }
             _ if is_backed_up => {
