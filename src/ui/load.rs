@@ -132,7 +132,7 @@ fn stage(player: Player) -> impl IntoView {
     let least = move || format!("{}px", player.moment.read().stage_height(width.get()));
     view! {
         <div class="load-stage" node_ref=element style:min-height=least>
-            {picture(drawing)}
+            {picture(drawing, [width, height])}
             {move || targets.get().into_iter().enumerate().map(target).collect_view()}
         </div>
     }
@@ -170,7 +170,7 @@ fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
                 </button>
             </div>
             <div class="replay-plot" node_ref=element>
-                {picture(drawing)}
+                {picture(drawing, [width, height])}
                 <input
                     type="range"
                     aria-label="Time in seconds"

@@ -3,8 +3,9 @@
 use leptos::prelude::*;
 use netsplit_view::load::{Drawing, Phrase, Shape};
 
-/// Its texts are read out as the picture's description.
-pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
+/// Its texts are read out as the picture's description. It is sized in pixels: with percentages, a change anywhere on the page
+/// makes the browser lay out all its texts again.
+pub(super) fn picture(drawing: Memo<Drawing>, [width, height]: [RwSignal<f64>; 2]) -> impl IntoView {
     let description = Memo::new(move |_| {
         drawing.read().texts().filter(|text| text.contains(' ')).reduce(|all, text| all + ". " + &text)
     });
@@ -16,7 +17,14 @@ pub(super) fn picture(drawing: Memo<Drawing>) -> impl IntoView {
         move || current.get().map(shape)
     };
     view! {
-        <svg class="drawing" role="img" aria-label=description aria-hidden=move || description.read().is_none().then_some("true")>
+        <svg
+            class="drawing"
+            role="img"
+            aria-label=description
+            aria-hidden=move || description.read().is_none().then_some("true")
+            style:width=move || format!("{}px", width.get())
+            style:height=move || format!("{}px", height.get())
+        >
             <For each=move || 0..count.get() key=|at| *at children=shape_at />
         </svg>
     }

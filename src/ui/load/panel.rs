@@ -61,14 +61,14 @@ fn replay_button(player: Player) -> impl IntoView {
 
 pub(crate) fn shard_detail(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
-    let [width, _] = use_size(element);
+    let [width, height] = use_size(element);
     let detail = Memo::new(move |_| player.moment.read().shard_detail(player.selected(), width.get().max(280.0)));
     let text = move |of: fn(&ShardDetail) -> &str| move || detail.read().as_ref().map(|it| of(it).to_owned());
     let drawing = Memo::new(move |_| detail.read().as_ref().map(|it| it.drawing.clone()).unwrap_or_default());
     view! {
         <section class="load-detail" hidden=move || detail.read().is_none()>
             <h2>{text(|it| &it.name)} " " <span class=text(|it| it.tone.class())>{text(|it| &it.state)}</span></h2>
-            <div><div node_ref=element style:height=format!("{}px", ShardDetail::HEIGHT)>{picture(drawing)}</div></div>
+            <div><div node_ref=element style:height=format!("{}px", ShardDetail::HEIGHT)>{picture(drawing, [width, height])}</div></div>
             <p>{text(|it| &it.text)}</p>
         </section>
     }

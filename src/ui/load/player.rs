@@ -126,8 +126,13 @@ impl Player {
             let elapsed = if is_running { ((now() - last).min(250.0) * 1e3) as u64 } else { 0 };
             let due = rest + elapsed * u64::from(self.speed.get_untracked());
             clock.set_value((now(), due % SAMPLE_INTERVAL.0));
+            let time = self.time.get_untracked();
             if due >= SAMPLE_INTERVAL.0 {
-                self.go_to(self.time.get_untracked() + SimDuration(due));
+                self.go_to(time + SimDuration(due));
+            } else if is_running && due >= SAMPLE_INTERVAL.0 / 2 {
+                // With fifty shards, simulating a sample and drawing it don't fit into one frame together.
+                let next = (time + SAMPLE_INTERVAL).min(self.end());
+                self.run.write_value().step_towards(next);
             }
         };
         if let Ok(timer) = set_interval_with_handle(advance, TIMER) {

@@ -193,7 +193,7 @@ fn table(SweepTable { title, columns, rows }: SweepTable) -> impl IntoView {
 
 fn progress(sweeper: Sweeper) -> impl IntoView {
     let element = NodeRef::<Div>::new();
-    let [width, _] = use_size(element);
+    let [width, height] = use_size(element);
     let count = move || sweeper.results.with(|it| format!("{} of {} runs", it.finished(), it.outcomes.len()));
     let state = move || {
         let (finished, all) = sweeper.results.with(|it| (it.finished(), it.outcomes.len()));
@@ -225,7 +225,7 @@ fn progress(sweeper: Sweeper) -> impl IntoView {
                 </button>
             </div>
             <p><span><b>{count}</b>{state}</span> <small>{running}</small></p>
-            <div node_ref=element aria-hidden="true">{picture(Memo::new(move |_| sweeper.results.read().progress(width.get())))}</div>
+            <div node_ref=element aria-hidden="true">{picture(Memo::new(move |_| sweeper.results.read().progress(width.get())), [width, height])}</div>
         </div>
     }
 }

@@ -73,7 +73,7 @@ pub(super) fn plot(sweeper: Sweeper) -> impl IntoView {
             on:click=click
             on:keydown=press
         >
-            {picture(Memo::new(move |_| plot.read().drawing.clone()))}
+            {picture(Memo::new(move |_| plot.read().drawing.clone()), [width, height])}
             <div class="sweep-tip" aria-live="polite">{move || tip(sweeper, plot, width)}</div>
         </div>
     }
