@@ -50,7 +50,7 @@ test("a goal is reached only with a remedy that works", async ({ page }) => {
 test("a change after a goal's run has ended replays it", async ({ page }) => {
   await page.goto("./?lesson=repair-traffic&step=protect");
   await idle(page);
-  await page.getByRole("slider", { name: "Time in seconds" }).fill("60");
+  await page.getByRole("button", { name: "Play", exact: true }).click();
   await expect(page.locator("#why-not")).toContainText("The run has ended.", SLOW);
   await page.getByRole("switch", { name: "Repair at low priority" }).click();
   await expect(page.locator(".reached")).toContainText("Done:", SLOW);
