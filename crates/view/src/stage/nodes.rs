@@ -210,11 +210,12 @@ pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {
 /// Fewer waiting inputs than this come and go with every heartbeat.
 const SHORTEST_QUEUE: usize = 4;
 
-/// Shows the queue of a node that is running but can't keep up.
+/// Shows the queue of a node that can't keep up with the playground's load. What waits after a pause is no overload.
 pub(super) fn show_queue<P: Protocol>(node: &mut NodeFrame, slot: &NodeSlot<P>) {
     // The first input of the inbox is being served.
     let waiting = slot.inbox_len().saturating_sub(1);
-    if waiting >= SHORTEST_QUEUE && !node.is_paused && !node.is_hidden {
+    let is_under_load = slot.service().constant() == Some(crate::setup::SERVICE_TIME);
+    if is_under_load && waiting >= SHORTEST_QUEUE && !node.is_paused && !node.is_hidden {
         node.queued = waiting;
         node.accessible_name += &format!(", {waiting} queued");
     }
