@@ -210,7 +210,7 @@ pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {
 /// Fewer waiting inputs than this come and go with every heartbeat.
 const SHORTEST_QUEUE: usize = 4;
 
-/// Shows the queue of a node that can't keep up with the playground's load. What waits after a pause is no overload.
+/// Shows a node's queue under the playground's load only. Elsewhere, messages also queue up during a pause.
 pub(super) fn show_queue<P: Protocol>(node: &mut NodeFrame, slot: &NodeSlot<P>) {
     // The first input of the inbox is being served.
     let waiting = slot.inbox_len().saturating_sub(1);
