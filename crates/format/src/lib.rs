@@ -44,6 +44,8 @@ pub mod system;
 
 pub use kinds::duration;
 pub use markdown::tables;
+#[doc(hidden)]
+pub use nearest::help;
 pub use nearest::nearest;
 pub use problem::{Diagnostic, Problems};
 pub use schema::schema;

@@ -1,6 +1,7 @@
 //! Scenario files that have a `[load]` table: clusters under load.
 
 mod action;
+pub mod application;
 mod setting;
 
 use netsplit_load::sweep::{SEEDS_MAX, Sweep};
@@ -15,9 +16,8 @@ use crate::problem::Problem;
 use crate::schema_model::SchemaBuilder;
 use crate::system::SYSTEM;
 use crate::{Problems, extension_tables, parse_table};
-pub(crate) use setting::{Changes, SettingName};
+pub use setting::{Changes, SettingName, setting_named, setting_value};
 use setting::{SETTINGS, SettingValue};
-pub use setting::{setting_named, setting_value};
 
 /// Whether a file is meant as a load scenario, even if it has errors.
 #[must_use]

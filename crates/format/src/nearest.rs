@@ -21,7 +21,7 @@ pub fn nearest<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Opti
 }
 
 /// The hint for a name that does not exist: the nearest valid one, or all of them if none is near.
-pub(super) fn help<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Option<String> {
+pub fn help<'n>(word: &str, names: impl IntoIterator<Item = &'n str>) -> Option<String> {
     let names: Vec<&str> = names.into_iter().collect();
     match nearest(word, names.iter().copied()) {
         Some(name) => Some(format!("did you mean `{name}`?")),

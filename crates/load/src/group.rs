@@ -1,4 +1,4 @@
-//! A shard's replica group: a hosted world of any protocol, behind one interface. Its only client is the router.
+//! A shard's replica group: a hosted world of any protocol, behind one interface. Its clients are the routers, one per site.
 
 use std::fmt::Debug;
 
@@ -11,12 +11,18 @@ use netsplit_sim::protocol::{Key, Observation, Protocol, Refusal, Reply, Request
 use netsplit_sim::sim::{ClientConfig, Command, Flight, LinkSettings, NetworkConfig, Payload, World, WorldConfig};
 
 use crate::Settings;
+use crate::layout::Layout;
 
-pub(crate) const ROUTER: Endpoint = Endpoint::Client(ClientId(0));
+/// The router of the first site, which is the only one unless an application has several.
+pub(crate) const ROUTER: Endpoint = router(0);
 pub(crate) const NEVER: SimTime = SimTime(u64::MAX);
 
 const WARM_UP_STEP: SimDuration = SimDuration::from_millis(100);
 const WARM_UP_MAX: SimTime = SimTime::from_secs(120);
+
+pub(crate) const fn router(site: u8) -> Endpoint {
+    Endpoint::Client(ClientId(site))
+}
 
 /// What a message asks of the node that receives it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,19 +85,20 @@ impl Clone for Box<dyn Group> {
 }
 
 /// Starts a group that has already elected its leader at the time `now`.
-pub(crate) fn start(system: &System, settings: &Settings, seed: u32, now: SimTime) -> Box<dyn Group> {
+pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTime) -> Box<dyn Group> {
     let link = LinkSettings { delay: Distribution::Constant(settings.network_delay), ..LinkSettings::default() };
     let world = WorldConfig {
         nodes: settings.nodes as u8,
-        network: NetworkConfig { between_nodes: link.clone(), to_clients: link, rules: Vec::new() },
-        clients: vec![ClientConfig::default()],
+        network: NetworkConfig { between_nodes: link.clone(), to_clients: link, rules: layout.links.clone() },
+        clients: vec![ClientConfig::default(); layout.sites],
         ..WorldConfig::default()
     };
-    match system {
-        System::Raft(config) => Hosted::<Raft>::warm_up(World::new(&world, config, seed), raft_work, now),
-        System::Backup(config) => Hosted::<Backup>::warm_up(World::new(&world, config, seed), backup_work, now),
+    let settle = layout.settle;
+    match &layout.system {
+        System::Raft(config) => Hosted::<Raft>::warm_up(World::new(&world, config, seed), raft_work, settle, now),
+        System::Backup(config) => Hosted::<Backup>::warm_up(World::new(&world, config, seed), backup_work, settle, now),
         System::Leaderless(config) => {
-            Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), leaderless_work, now)
+            Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), leaderless_work, settle, now)
         }
         System::Redlock(_) | System::Clocked(_) => unreachable!("a valid scenario has no such shards"),
     }
@@ -138,7 +145,12 @@ impl<P: Protocol> Hosted<P>
 where
     Self: Send + Sync,
 {
-    fn warm_up(mut world: World<P>, work_of: fn(&P::Message) -> Work, now: SimTime) -> Box<dyn Group> {
+    fn warm_up(
+        mut world: World<P>,
+        work_of: fn(&P::Message) -> Work,
+        settle: SimDuration,
+        now: SimTime,
+    ) -> Box<dyn Group> {
         world.start_hosting();
         let mut group = Self { world, work_of, offset: 0, held: Vec::new(), free_tickets: Vec::new() };
         let (mut time, mut was_ready) = (SimTime::ZERO, false);
@@ -146,7 +158,7 @@ where
         while !was_ready && time < WARM_UP_MAX {
             let can_serve = |seen: Observation| matches!(seen.role, Role::Leader | Role::Replica);
             was_ready = group.world.nodes().filter_map(|(node, _)| group.observe(node)).any(can_serve);
-            time += WARM_UP_STEP;
+            time += WARM_UP_STEP + if was_ready { settle } else { SimDuration::ZERO };
             while group.next_event_at() <= time {
                 group.step(false);
             }
@@ -198,7 +210,7 @@ where
     }
 
     fn send(&mut self, now: SimTime, to: NodeId, request: Request) {
-        self.world_at(now).send_for_host(ROUTER, to.into(), Payload::Request(Box::new(request)));
+        self.world_at(now).send_for_host(request.id.client.into(), to.into(), Payload::Request(Box::new(request)));
     }
 
     fn release(&mut self, now: SimTime, ticket: u32, how: Release) {
@@ -208,7 +220,7 @@ where
             (Release::Process, _) => self.world_at(now).deliver(flight),
             (Release::Reject, Some(request)) => {
                 let reply = Reply::Refused(Refusal::Unavailable);
-                self.world_at(now).send_for_host(flight.to, ROUTER, Payload::Reply { request, reply });
+                self.world_at(now).send_for_host(flight.to, request.client.into(), Payload::Reply { request, reply });
             }
             (Release::Reject | Release::Drop, _) => {}
         }

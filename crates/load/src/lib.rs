@@ -4,10 +4,12 @@
 //! A *call* is what a user waits for. It needs one or more *operations* on the store, and each of those is sent as one
 //! or more *requests*, because of retries and hedging.
 
+pub mod application;
 mod claim;
 mod draws;
 mod group;
 pub mod keys;
+mod layout;
 pub mod lesson;
 pub mod link;
 mod measure;

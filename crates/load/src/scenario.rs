@@ -185,15 +185,20 @@ impl LoadScenario {
 
     /// The protocol as the shards run it: logs are compacted, there is no lock service, and leaderless replicas store counters.
     pub(crate) fn shard_system(&self) -> System {
-        let mut system = self.system.clone();
-        match &mut system {
-            System::Raft(config) => {
-                config.snapshot_after = config.snapshot_after.or(Some(SNAPSHOT_AFTER));
-                config.locks = None;
-            }
-            System::Leaderless(config) => (config.conflicts, config.rules) = (Conflicts::Counter, Vec::new()),
-            _ => {}
-        }
-        system
+        as_shard(&self.system, Conflicts::Counter)
     }
+}
+
+/// A protocol as a shard runs it. Without leaders, every key resolves `conflicts` in the same way.
+pub(crate) fn as_shard(system: &System, conflicts: Conflicts) -> System {
+    let mut system = system.clone();
+    match &mut system {
+        System::Raft(config) => {
+            config.snapshot_after = config.snapshot_after.or(Some(SNAPSHOT_AFTER));
+            config.locks = None;
+        }
+        System::Leaderless(config) => (config.conflicts, config.rules) = (conflicts, Vec::new()),
+        _ => {}
+    }
+    system
 }

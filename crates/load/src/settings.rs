@@ -2,22 +2,22 @@
 //! setting's position and leave out defaults. So no default may change, and a new setting goes at the end, with a default
 //! that leaves existing runs as they are.
 
-mod choices;
-mod kind;
+pub(crate) mod choices;
+pub(crate) mod kind;
+pub(crate) mod table;
 
 use netsplit_sim::base::SimDuration;
-use serde::{Deserialize, Serialize};
 
 pub use choices::{BackoffJitter, Balancing, Placement, ServiceShape, Writes};
-use kind::AsInteger;
 pub use kind::Kind;
 use kind::Kind::{Count, Decimal, Duration, Share, Switch};
+use table::settings;
 
 pub const SHARDS_MAX: u32 = 50;
-const SECOND: u64 = 1_000_000;
-const MINUTE: u64 = 60 * SECOND;
+pub(crate) const SECOND: u64 = 1_000_000;
+pub(crate) const MINUTE: u64 = 60 * SECOND;
 
-const fn ms(millis: u64) -> SimDuration {
+pub(crate) const fn ms(millis: u64) -> SimDuration {
     SimDuration::from_millis(millis)
 }
 
@@ -30,52 +30,8 @@ pub struct Description {
     pub sentence: &'static str,
 }
 
-macro_rules! settings {
-    ($($variant:ident $field:ident: $type:ty = $default:expr, $kind:expr, $label:literal, $sentence:literal;)+) => {
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        #[serde(rename_all = "snake_case")]
-        pub enum Setting {
-            $($variant,)+
-        }
-
-        #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        #[serde(try_from = "Vec<(Setting, u64)>", into = "Vec<(Setting, u64)>")]
-        pub struct Settings {
-            $(#[doc = $sentence] pub $field: $type,)+
-        }
-
-        impl Default for Settings {
-            fn default() -> Self {
-                Self { $($field: $default,)+ }
-            }
-        }
-
-        const DESCRIPTIONS: &[Description] =
-            &[$(Description { key: stringify!($field), label: $label, kind: $kind, sentence: $sentence }),+];
-
-        impl Setting {
-            pub const ALL: &[Self] = &[$(Self::$variant),+];
-        }
-
-        impl Settings {
-            #[must_use]
-            pub fn get(&self, setting: Setting) -> u64 {
-                match setting {
-                    $(Setting::$variant => self.$field.to_integer(),)+
-                }
-            }
-
-            /// Sets a value that has passed [`Setting::check`].
-            pub fn set(&mut self, setting: Setting, value: u64) {
-                match setting {
-                    $(Setting::$variant => self.$field = AsInteger::from_integer(value),)+
-                }
-            }
-        }
-    };
-}
-
 settings! {
+    Setting Settings;
     Rate rate: u32 = 50, Count(0, 20_000, "calls/s"), "Load",
         "New calls per second. They arrive at random, however many are still waiting (open loop).";
     Keys keys: u32 = 1_000, Count(1, 100_000, ""), "Keys", "How many keys there are.";
@@ -149,52 +105,10 @@ settings! {
 }
 
 impl Setting {
-    #[must_use]
-    pub fn describe(self) -> &'static Description {
-        &DESCRIPTIONS[self as usize]
-    }
-
-    #[must_use]
-    pub fn named(key: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|setting| setting.describe().key == key)
-    }
-
     /// Whether it can only be chosen before a run starts.
     #[must_use]
     pub fn is_fixed(self) -> bool {
         use Setting::{Keys, NetworkDelay, Nodes, Placement, Shards, VirtualNodes, WorkQueue, Writes};
         matches!(self, Keys | Writes | Shards | Nodes | Placement | VirtualNodes | NetworkDelay | WorkQueue)
-    }
-
-    /// # Errors
-    /// When the value is out of bounds.
-    pub fn check(self, value: u64) -> Result<(), String> {
-        let Description { key, kind, .. } = self.describe();
-        let (min, max) = kind.bounds();
-        if (min..=max).contains(&value) {
-            return Ok(());
-        }
-        Err(format!("`{key}` must be between {} and {}", kind.label(min), kind.label(max)))
-    }
-}
-
-impl From<Settings> for Vec<(Setting, u64)> {
-    fn from(settings: Settings) -> Self {
-        let defaults = Settings::default();
-        let all = Setting::ALL.iter().map(|&setting| (setting, settings.get(setting)));
-        all.filter(|&(setting, value)| value != defaults.get(setting)).collect()
-    }
-}
-
-impl TryFrom<Vec<(Setting, u64)>> for Settings {
-    type Error = String;
-
-    fn try_from(values: Vec<(Setting, u64)>) -> Result<Self, String> {
-        let mut settings = Self::default();
-        for (setting, value) in values {
-            setting.check(value)?;
-            settings.set(setting, value);
-        }
-        Ok(settings)
     }
 }

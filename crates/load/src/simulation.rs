@@ -1,9 +1,11 @@
 //! A run: one clock over all shards' worlds and everything around them. A clone is a checkpoint.
 //!
 //! A call starts in `clients`, may pass through `cache`, `work_queue` or `coordinator`, and becomes `operations`. The
-//! `router` sends their requests, which wait in `serving` until a node's protocol gets them.
+//! `router` sends their requests, which wait in `serving` until a node's protocol gets them. In the run of an
+//! `application`, its users take the place of the calls.
 
 mod actions;
+mod application;
 mod atomicity;
 mod audit;
 mod cache;
@@ -26,6 +28,7 @@ use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::EventQueue;
 
 use crate::group::{Arrival, Group, NEVER};
+use crate::layout::Layout;
 use crate::{Break, Counts, LoadScenario, SAMPLE_INTERVAL, Sample, Settings, Window};
 pub use audit::Audit;
 pub use sampling::Halt;
@@ -85,6 +88,7 @@ enum Event {
         transfer: u32,
         side: u8,
     },
+    Application(application::Event),
 }
 
 #[derive(Clone, Debug)]
@@ -108,6 +112,7 @@ pub struct Simulation {
     coordinator: coordinator::Coordinator,
     ledger: ledger::Ledger,
     atomicity: atomicity::AtomicityMonitor,
+    app: application::State,
     counts: Counts,
     latencies: Vec<u32>,
     samples: Vec<Arc<Sample>>,
@@ -118,6 +123,11 @@ impl Simulation {
     /// Starts a scenario that has passed [`LoadScenario::validate_run`].
     #[must_use]
     pub fn new(scenario: LoadScenario) -> Self {
+        let layouts = vec![Layout::plain(&scenario); scenario.settings.shards as usize];
+        Self::start(scenario, &layouts, application::State::default())
+    }
+
+    fn start(scenario: LoadScenario, layouts: &[Layout], app: application::State) -> Self {
         let (seed, settings) = (scenario.seed, scenario.settings);
         let mut run = Self {
             scenario: Arc::new(scenario),
@@ -136,13 +146,14 @@ impl Simulation {
             coordinator: coordinator::Coordinator::new(seed),
             ledger: ledger::Ledger::new(&settings),
             atomicity: atomicity::AtomicityMonitor::default(),
+            app,
             counts: Counts::default(),
             latencies: Vec::new(),
             samples: Vec::new(),
             halted: None,
         };
-        for _ in 0..settings.shards {
-            run.start_shard();
+        for layout in layouts {
+            run.start_shard(layout);
         }
         run.on_health_check();
         run.restart_arrivals();
@@ -244,6 +255,7 @@ impl Simulation {
             Event::JobVisible { job } => self.on_job_visible(job),
             Event::Logged { transfer, record, incarnation } => self.on_logged(transfer, record, incarnation),
             Event::ParticipantTimeout { transfer, side } => self.on_participant_timeout(transfer, side),
+            Event::Application(event) => self.on_application_event(event),
         }
     }
 
@@ -265,8 +277,8 @@ impl Simulation {
         result
     }
 
-    fn start_shard(&mut self) {
-        let mut shard = shard::Shard::start(&self.scenario, self.shards.len() as u32, self.now);
+    fn start_shard(&mut self, layout: &Layout) {
+        let mut shard = shard::Shard::start(&self.scenario, layout, self.shards.len() as u32, self.now);
         self.shards_due.push(shard.group.next_event_at());
         self.shards.push(shard);
     }

@@ -1,5 +1,6 @@
 //! The tests of clusters under load, and what they share.
 
+mod application;
 mod components;
 mod determinism;
 mod metastable;

@@ -1,7 +1,7 @@
 //! What the page shows of a run under load, and of a sweep. Everything here is derived from the run's samples.
 
 mod controls;
-mod drawing;
+pub mod drawing;
 mod lesson;
 mod moment;
 mod narration;
@@ -15,7 +15,7 @@ mod sweep_results;
 mod thumbnail;
 mod timeline;
 mod topic;
-mod units;
+pub mod units;
 
 pub use controls::{Control, Controls, MainAction};
 pub use drawing::{Area, Drawing, Phrase, Shape};

@@ -31,7 +31,7 @@ pub(super) const SETTINGS: TableDef<Settings> = TableDef {
 };
 
 /// Some keys of `[load]`, with new values.
-pub(crate) struct Changes;
+pub struct Changes;
 
 impl FieldKind for Changes {
     type Value = Vec<(Setting, u64)>;
@@ -48,7 +48,7 @@ impl FieldKind for Changes {
 }
 
 #[derive(Clone, Copy)]
-pub(crate) struct SettingName;
+pub struct SettingName;
 
 impl FieldKind for SettingName {
     type Value = Setting;
@@ -75,7 +75,32 @@ impl FieldKind for SettingValue {
     type Value = u64;
 
     fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<u64> {
-        match self.0?.describe().kind {
+        ValueOf(self.0?.describe().kind).read(item, reader)
+    }
+
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        match self.0 {
+            Some(setting) => ValueOf(setting.describe().kind).describe(schema),
+            None => {
+                schema.define_value("setting value", "A value as it is written in `[load]`.", SchemaType::Pattern(".+"))
+            }
+        }
+    }
+
+    fn show(&self, value: &u64) -> String {
+        self.0.map_or(String::new(), |setting| ValueOf(setting.describe().kind).show(value))
+    }
+}
+
+/// A value of one kind of setting.
+#[derive(Clone, Copy)]
+pub(super) struct ValueOf(pub(super) Kind);
+
+impl FieldKind for ValueOf {
+    type Value = u64;
+
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<u64> {
+        match self.0 {
             Kind::Switch => Flag.read(item, reader).map(u64::from),
             Kind::Count(min, max, _) => Integer { min, max }.read(item, reader),
             Kind::Duration(min, max) => duration(min, max).read(item, reader).map(|length| length.0),
@@ -86,26 +111,23 @@ impl FieldKind for SettingValue {
     }
 
     fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
-        match self.0.map(|setting| setting.describe().kind) {
-            None => {
-                schema.define_value("setting value", "A value as it is written in `[load]`.", SchemaType::Pattern(".+"))
-            }
-            Some(Kind::Switch) => Flag.describe(schema),
-            Some(Kind::Count(min, max, _)) => Integer { min, max }.describe(schema),
-            Some(Kind::Duration(min, max)) => duration(min, max).describe(schema),
-            Some(Kind::Share) => Percent::CHANCE.describe(schema),
-            Some(Kind::Decimal(max)) => SchemaType::Fraction { min: 0, max: max as u32 },
-            Some(Kind::Choice(options)) => KeywordIndex::of(options).describe(schema),
+        match self.0 {
+            Kind::Switch => Flag.describe(schema),
+            Kind::Count(min, max, _) => Integer { min, max }.describe(schema),
+            Kind::Duration(min, max) => duration(min, max).describe(schema),
+            Kind::Share => Percent::CHANCE.describe(schema),
+            Kind::Decimal(max) => SchemaType::Fraction { min: 0, max: max as u32 },
+            Kind::Choice(options) => KeywordIndex::of(options).describe(schema),
         }
     }
 
     fn show(&self, value: &u64) -> String {
-        self.0.map_or(String::new(), |setting| match setting.describe().kind {
+        match self.0 {
             Kind::Duration(min, max) => duration(min, max).show(&SimDuration(*value)),
             Kind::Share => Percent::CHANCE.show(&(*value as u32)),
             kind @ Kind::Choice(_) => format!("\"{}\"", kind.plain(*value)),
             kind => kind.plain(*value),
-        })
+        }
     }
 }
 

@@ -1,9 +1,5 @@
 //! The options of the settings that offer a choice. Links store an option's position, so new ones go at the end.
 
-use netsplit_sim::protocol::settings::ChoiceOption;
-
-use super::kind::{AsInteger, Kind};
-
 macro_rules! choices {
     ($($name:ident { $($variant:ident $key:literal $label:literal $sentence:literal;)+ })+) => {$(
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -12,11 +8,12 @@ macro_rules! choices {
         }
 
         impl $name {
-            pub(super) const KIND: Kind =
-                Kind::Choice(&[$(ChoiceOption { key: $key, name: $label, sentence: $sentence }),+]);
+            pub(crate) const KIND: $crate::settings::Kind = $crate::settings::Kind::Choice(&[
+                $(netsplit_sim::protocol::settings::ChoiceOption { key: $key, name: $label, sentence: $sentence }),+
+            ]);
         }
 
-        impl AsInteger for $name {
+        impl $crate::settings::kind::AsInteger for $name {
             fn to_integer(self) -> u64 {
                 self as u64
             }
@@ -27,6 +24,8 @@ macro_rules! choices {
         }
     )+};
 }
+
+pub(crate) use choices;
 
 choices! {
     Writes {

@@ -72,7 +72,7 @@ impl Kind {
 }
 
 /// A type that a setting can have. `from_integer` is only given values within the setting's bounds.
-pub(super) trait AsInteger {
+pub(crate) trait AsInteger {
     fn to_integer(self) -> u64;
     fn from_integer(value: u64) -> Self;
 }

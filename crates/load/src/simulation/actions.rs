@@ -6,6 +6,7 @@ use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 use super::{Event, Simulation};
 use crate::group::{ROUTER, Release};
 use crate::keys::KeyChooser;
+use crate::layout::Layout;
 use crate::{Action, Setting, Target};
 
 impl Simulation {
@@ -19,7 +20,7 @@ impl Simulation {
             Action::Set(setting, value) => self.set(setting, value),
             Action::Burst(calls) => (0..calls).for_each(|_| self.start_call()),
             Action::AddShard => {
-                self.start_shard();
+                self.start_shard(&Layout::plain(&self.scenario));
                 self.continue_resharding();
             }
             Action::FlushCache => self.cache.entries.clear(),

@@ -18,13 +18,18 @@ pub(super) struct Cache {
 }
 
 impl Simulation {
+    /// What the cache has for a key, unless that has expired.
+    pub(super) fn cached(&self, key: u32) -> Option<Option<Value>> {
+        let (value, stored_at) = self.cache.entries.get(&key)?;
+        (self.now < *stored_at + self.settings.cache_ttl).then(|| value.clone())
+    }
+
     /// Returns false if the reader has to ask the store itself.
     pub(super) fn read_from_cache(&mut self, reader: Reader, key: u32) -> bool {
-        let ttl = self.settings.cache_ttl;
-        if ttl.is_zero() {
+        if self.settings.cache_ttl.is_zero() {
             return false;
         }
-        if let Some((value, _)) = self.cache.entries.get(&key).filter(|(_, stored_at)| self.now < *stored_at + ttl) {
+        if let Some(value) = self.cached(key) {
             self.counts.cache_hits += 1;
             self.counts.stale_reads += u32::from(self.ledger.missing(key, reader.acknowledged, value.as_ref()) > 0);
             self.answer_directly(reader.call);

@@ -78,8 +78,12 @@ impl Simulation {
     }
 
     pub(super) fn start_call(&mut self) {
-        self.counts.calls += 1;
         let is_read = self.clients.kind_draws.chance(self.settings.reads);
+        self.make_call(is_read);
+    }
+
+    pub(super) fn make_call(&mut self, is_read: bool) {
+        self.counts.calls += 1;
         let parts = if is_read { self.settings.fan_out } else { 1 };
         let call = self.clients.calls.insert(Call { began_at: self.now, parts, is_blocked: false });
         for _ in 0..parts {
@@ -173,6 +177,7 @@ impl Simulation {
                 self.counts.blocked_reads += u32::from(state.is_blocked);
             }
         }
+        self.on_user_call_ended(call, result);
         // A quick rejection would make an overloaded system look fast.
         if result != Err(Failure::Rejected) {
             self.latencies.push(self.now.since(state.began_at).0 as u32);

@@ -165,7 +165,7 @@ impl Simulation {
         self.coordinator.incarnation += 1;
         self.coordinator.transfers.retain(|_, transfer| {
             transfer.step = None;
-            transfer.logged.is_some()
+            transfer.logged.is_some() && self.app.settings.compensation
         });
         self.operations.open.remove_where(|operation| matches!(operation.owner, Owner::Coordinator { .. }));
     }

@@ -1,11 +1,11 @@
 //! Operations on the store: their retries, backoff and retry budget, and who gets their result.
 
-use netsplit_sim::base::Purpose;
+use netsplit_sim::base::{NodeId, Purpose};
 use netsplit_sim::protocol::{SessionStamp, Update, Value};
 use netsplit_sim::sim::{Jitter, Retry};
 
 use super::coordinator::Step;
-use super::router::{Location, Reason};
+use super::router::{Location, Reason, Route};
 use super::{Event, Simulation};
 use crate::draws::Draws;
 use crate::settings::BackoffJitter;
@@ -20,6 +20,7 @@ pub(super) struct Answer {
     pub(super) value: Option<Value>,
     /// False if a compare-and-set found another value, which is then `value`.
     pub(super) swapped: bool,
+    pub(super) node: NodeId,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -62,11 +63,15 @@ pub(super) enum Owner {
         transfer: u32,
     },
     Audit,
+    Application {
+        task: u32,
+        policy: Policy,
+    },
 }
 
 /// What happens after a failed attempt.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Policy {
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Policy {
     GiveUp,
     ClientSettings,
     UntilAnswered,
@@ -77,6 +82,7 @@ impl Owner {
         match self {
             Self::Read(_) | Self::SharedMiss | Self::Write { .. } => Policy::ClientSettings,
             Self::Worker { .. } | Self::Coordinator { step: Step::Read | Step::Prepare, .. } => Policy::GiveUp,
+            Self::Application { policy, .. } => policy,
             _ => Policy::UntilAnswered,
         }
     }
@@ -89,6 +95,9 @@ pub(super) struct Operation {
     pub(super) update: Update,
     /// Overrides the routing table.
     pub(super) location: Option<Location>,
+    /// The site whose router sends it.
+    pub(super) site: u8,
+    pub(super) route: Route,
     pub(super) session: Option<SessionStamp>,
     pub(super) attempts: u16,
     /// The current attempt's requests that haven't ended.
@@ -98,7 +107,18 @@ pub(super) struct Operation {
 
 impl Operation {
     pub(super) fn new(owner: Owner, key: u32, update: Update) -> Self {
-        Self { owner, key, update, location: None, session: None, attempts: 0, unanswered: 0, has_timed_out: false }
+        Self {
+            owner,
+            key,
+            update,
+            location: None,
+            site: 0,
+            route: Route::Balanced,
+            session: None,
+            attempts: 0,
+            unanswered: 0,
+            has_timed_out: false,
+        }
     }
 }
 
@@ -191,6 +211,7 @@ impl Simulation {
             (Owner::Coordinator { transfer, side, step }, result) => {
                 self.on_step_ended(transfer, side, step, result.ok())
             }
+            (Owner::Application { task, .. }, result) => self.on_task_ended(task, result),
             (Owner::CopyRead, Ok(answer)) => self.on_copy_read(key, answer.value),
             (Owner::CopyWrite, Ok(_)) => self.on_copy_written(key),
             (Owner::Participant { transfer }, Ok(answer)) => {

@@ -4,6 +4,7 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, Purpose, RequestId, Si
 use netsplit_sim::protocol::{self, Context, Key, Refusal, Reply};
 
 use super::operations::{Answer, Failure};
+use super::shard::View;
 use super::{Event, Simulation};
 use crate::draws::Draws;
 use crate::settings::Balancing;
@@ -15,6 +16,18 @@ use crate::{Settings, keys};
 pub(super) struct Location {
     pub(super) shard: u8,
     pub(super) name: Key,
+}
+
+/// Which node of a shard gets a request.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Route {
+    /// The one that the setting `balancing` chooses.
+    Balanced,
+    /// The leader, or else the nearest node.
+    Leader,
+    Nearest,
+    /// One of the last this many nodes.
+    ReadReplica(u8),
 }
 
 /// Why a request is sent.
@@ -30,6 +43,7 @@ pub(super) enum Reason {
 #[derive(Clone, Copy, Debug)]
 struct Request {
     operation: u32,
+    site: u8,
     reason: Reason,
     sent_at: SimTime,
     deadline: SimTime,
@@ -85,6 +99,7 @@ impl Simulation {
         open.unanswered += 1;
         let request = self.router.requests.insert(Request {
             operation,
+            site: open.site,
             reason,
             sent_at: self.now,
             deadline,
@@ -97,7 +112,7 @@ impl Simulation {
 
     /// Puts a request on the network, unless its key is moving.
     pub(super) fn route(&mut self, id: u32) {
-        let Some(&Request { operation, reason, .. }) = self.router.requests.get(id) else { return };
+        let Some(&Request { operation, site, reason, .. }) = self.router.requests.get(id) else { return };
         let Some(open) = self.operations.open.get(operation) else { return };
         if open.location.is_none() && self.resharding.hold(open.key, id) {
             return;
@@ -107,12 +122,16 @@ impl Simulation {
         let is_read = open.update.is_read();
         let writes = (!is_read && open.location.is_none()).then_some(open.key);
         let message = protocol::Request {
-            id: RequestId { client: ClientId(0), op: OpId(id), attempt: 1 },
+            id: RequestId { client: ClientId(site), op: OpId(id), attempt: 1 },
             operation: protocol::Operation { key: name, update: open.update.clone() },
             session: open.session,
             context: Context::default(),
         };
-        let node = self.choose_node(shard, is_read, reason);
+        let node = match open.route {
+            Route::Balanced => self.balance(shard, is_read, reason),
+            _ if reason == Reason::Redirect => self.follow_route(shard, site, Route::Leader),
+            route => self.follow_route(shard, site, route),
+        };
         if let Some(request) = self.router.requests.get_mut(id) {
             (request.to, request.writes) = (Some((shard, node)), writes);
         }
@@ -128,13 +147,35 @@ impl Simulation {
         }
     }
 
-    fn choose_node(&mut self, shard: u8, is_read: bool, reason: Reason) -> NodeId {
+    fn follow_route(&mut self, shard: u8, site: u8, route: Route) -> NodeId {
+        let shard = &self.shards[usize::from(shard)];
+        let View { healthy, known_leader } = shard.views[usize::from(site)];
+        let distance = |node: &NodeId| self.app.distance(site, shard.node_sites[node.slot()]);
+        let nearest = healthy.iter().min_by_key(distance);
+        // Of equally near replicas, a store without leaders uses the first, which then stands for its site.
+        let chosen = match route {
+            _ if !shard.has_leaders => nearest,
+            Route::ReadReplica(count) => {
+                let first = shard.nodes.len().saturating_sub(count.into());
+                self.router.pick(healthy.iter().filter(|node| node.slot() >= first).collect())
+            }
+            Route::Nearest => {
+                let least = nearest.as_ref().map(distance);
+                self.router.pick(healthy.iter().filter(|node| Some(distance(node)) == least).collect())
+            }
+            Route::Leader | Route::Balanced => known_leader,
+        };
+        chosen.or(nearest).unwrap_or(NodeId(1))
+    }
+
+    fn balance(&mut self, shard: u8, is_read: bool, reason: Reason) -> NodeId {
         let (shard, balancing) = (&self.shards[usize::from(shard)], self.settings.balancing);
-        let candidates = match (reason, shard.known_leader) {
-            (Reason::Hedge(slow), _) => shard.healthy.without(slow),
+        let View { healthy, known_leader } = shard.views[0];
+        let candidates = match (reason, known_leader) {
+            (Reason::Hedge(slow), _) => healthy.without(slow),
             (Reason::Redirect, Some(leader)) => return leader,
             (_, Some(leader)) if !is_read || balancing == Balancing::Leader => return leader,
-            _ => shard.healthy,
+            _ => healthy,
         };
         let first = self.router.pick(candidates).unwrap_or(NodeId(1));
         if balancing != Balancing::BestOfTwo {
@@ -146,7 +187,7 @@ impl Simulation {
 
     pub(super) fn on_hedge_due(&mut self, id: u32) {
         if let Some(&Request { operation, deadline, to: Some((shard, node)), .. }) = self.router.requests.get(id)
-            && !self.shards[usize::from(shard)].healthy.without(node).is_empty()
+            && !self.shards[usize::from(shard)].views[0].healthy.without(node).is_empty()
         {
             self.counts.hedges += 1;
             self.send_request(operation, Reason::Hedge(node), deadline);
@@ -154,21 +195,29 @@ impl Simulation {
     }
 
     pub(super) fn on_reply(&mut self, id: u32, reply: Reply) {
-        let Some(request @ Request { to: Some((shard, _)), .. }) = self.router.requests.remove(id) else {
+        if matches!(reply, Reply::Done { swapped: true, .. })
+            && let Some(open) = self.router.requests.get(id).and_then(|it| self.operations.open.get(it.operation))
+            && !open.update.is_read()
+            && self.loses_reply(open.owner)
+        {
+            return;
+        }
+        let Some(request @ Request { to: Some((shard, node)), .. }) = self.router.requests.remove(id) else {
             self.counts.late_replies += u32::from(matches!(reply, Reply::Done { .. }));
             return;
         };
         let shard = &mut self.shards[usize::from(shard)];
+        let view = &mut shard.views[usize::from(request.site)];
         let result = match reply {
             Reply::Done { mut values, swapped, .. } => {
                 shard.counts.succeeded += 1;
                 shard.counts.latency += self.now.since(request.sent_at).0;
-                Ok(Answer { value: values.pop(), swapped })
+                Ok(Answer { value: values.pop(), swapped, node })
             }
             Reply::Refused(Refusal::NotLeader { hint: Some(leader) })
-                if request.reason != Reason::Redirect && shard.healthy.contains(leader) =>
+                if request.reason != Reason::Redirect && view.healthy.contains(leader) =>
             {
-                shard.known_leader = Some(leader);
+                view.known_leader = Some(leader);
                 self.send_request(request.operation, Reason::Redirect, request.deadline);
                 Err(Failure::Rejected)
             }

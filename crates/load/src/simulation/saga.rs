@@ -28,15 +28,15 @@ impl Simulation {
             SessionStamp { client: ClientId(0), sequence: id * STEPS + number, outstanding_from: oldest * STEPS };
         let operation =
             Operation::new(Owner::Coordinator { transfer: id, side, step }, transfer.keys[usize::from(side)], update);
-        self.start_operation(Operation { session: Some(session), ..operation });
+        self.start_operation(Operation { session: self.app.has_idempotent_steps().then_some(session), ..operation });
     }
 
     pub(super) fn on_saga_step_ended(&mut self, id: u32, step: Step, was_applied: bool) {
         match step {
             Step::Debit => self.start_saga_step(id, Step::Credit),
-            Step::Credit if !was_applied => self.start_saga_step(id, Step::Refund),
+            Step::Credit if !was_applied && self.app.settings.compensation => self.start_saga_step(id, Step::Refund),
             _ => {
-                self.announce(id, step == Step::Credit);
+                self.announce(id, step == Step::Credit && was_applied);
                 self.coordinator.transfers.remove(&id);
             }
         }

@@ -58,6 +58,7 @@ impl Simulation {
         };
         let (counts, latencies) = (std::mem::take(&mut self.counts), self.latencies.drain(..).collect());
         self.samples.push(Arc::new(Sample { counts, gauges, latencies, shards }));
+        self.take_frame();
         self.halted = self.limit_reached();
     }
 
@@ -130,7 +131,7 @@ impl Shard {
             counts: std::mem::take(&mut self.counts),
             locks: 0,
             leader: leader.map(|(_, node)| node),
-            contact: self.known_leader.or(self.healthy.iter().next()).unwrap_or(NodeId(1)),
+            contact: self.views[0].known_leader.or(self.views[0].healthy.iter().next()).unwrap_or(NodeId(1)),
         }
     }
 }

@@ -4,22 +4,32 @@ use netsplit_sim::base::{NodeId, NodeSet, Purpose, SimTime};
 use netsplit_sim::protocol::{Key, Role, Value};
 
 use crate::draws::Draws;
-use crate::group::{self, Group, ROUTER};
+use crate::group::{self, Group, router};
+use crate::layout::Layout;
 use crate::node_queue::NodeQueue;
 use crate::{LoadScenario, ShardCounts};
 
 /// Even among nine nodes, n1 is all but certain to win one of this many first elections.
 const SEEDS_TRIED: u32 = 200;
 
+/// A shard as one router sees it.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct View {
+    /// The nodes that passed its last health check.
+    pub(super) healthy: NodeSet,
+    pub(super) known_leader: Option<NodeId>,
+}
+
 #[derive(Clone, Debug)]
 pub(super) struct Shard {
     pub(super) group: Box<dyn Group>,
     pub(super) nodes: NodeSet,
     pub(super) queues: Vec<NodeQueue>,
-    /// The nodes that passed the router's last health check.
-    pub(super) healthy: NodeSet,
-    /// The leader, as far as the router knows.
-    pub(super) known_leader: Option<NodeId>,
+    /// What the router of each site knows.
+    pub(super) views: Vec<View>,
+    /// The site of each node.
+    pub(super) node_sites: Vec<u8>,
+    pub(super) has_leaders: bool,
     /// For each node, the router's requests that have neither been answered nor timed out.
     pub(super) outstanding: Vec<u32>,
     pub(super) counts: ShardCounts,
@@ -29,22 +39,23 @@ pub(super) struct Shard {
 
 impl Shard {
     /// Starts a shard whose leader is n1, so that a scenario can name a follower whatever its seed.
-    pub(super) fn start(scenario: &LoadScenario, index: u32, now: SimTime) -> Self {
+    pub(super) fn start(scenario: &LoadScenario, layout: &Layout, index: u32, now: SimTime) -> Self {
         let mut seeds = Draws::new(scenario.seed, Purpose::Swarm, index);
-        let mut next = || Self::with_seed(scenario, seeds.next() as u32, now);
+        let mut next = || Self::with_seed(scenario, layout, seeds.next() as u32, now);
         let led_by_n1 =
-            (0..SEEDS_TRIED).map(|_| next()).find(|shard| shard.known_leader.is_none_or(|it| it == NodeId(1)));
+            (0..SEEDS_TRIED).map(|_| next()).find(|shard| shard.views[0].known_leader.is_none_or(|it| it == NodeId(1)));
         led_by_n1.unwrap_or_else(next)
     }
 
-    fn with_seed(scenario: &LoadScenario, seed: u32, now: SimTime) -> Self {
+    fn with_seed(scenario: &LoadScenario, layout: &Layout, seed: u32, now: SimTime) -> Self {
         let nodes = scenario.settings.nodes;
         let mut shard = Self {
-            group: group::start(&scenario.shard_system(), &scenario.settings, seed, now),
+            group: group::start(layout, &scenario.settings, seed, now),
             nodes: NodeSet::first(nodes as u8),
             queues: (0..nodes).map(|node| NodeQueue::new(seed, node)).collect(),
-            healthy: NodeSet::EMPTY,
-            known_leader: None,
+            views: vec![View { healthy: NodeSet::EMPTY, known_leader: None }; layout.sites],
+            node_sites: layout.node_sites.clone(),
+            has_leaders: layout.system.roles().contains(&Role::Leader),
             outstanding: vec![0; nodes as usize],
             counts: ShardCounts::default(),
             sampled_term: 0,
@@ -62,10 +73,13 @@ impl Shard {
     }
 
     pub(super) fn check_health(&mut self) {
-        let responds =
-            |node: &NodeId| self.group.is_link_up(ROUTER, (*node).into()) && self.group.observe(*node).is_some();
-        self.healthy = self.nodes.iter().filter(responds).collect();
-        self.known_leader = self.leaders(self.healthy).max().map(|(_, node)| node);
+        for site in 0..self.views.len() {
+            let responds = |node: &NodeId| {
+                self.group.is_link_up(router(site as u8), (*node).into()) && self.group.observe(*node).is_some()
+            };
+            let healthy = self.nodes.iter().filter(responds).collect();
+            self.views[site] = View { healthy, known_leader: self.leaders(healthy).max().map(|(_, node)| node) };
+        }
     }
 
     /// A key's value at the node that has applied the most. For observers only.

@@ -29,6 +29,20 @@ impl WorkQueue {
         (self.visible.len() + self.in_progress.len()) as u32
     }
 
+    pub(super) fn push(&mut self, id: u32, key: u32, now: SimTime) {
+        self.visible.insert(id, Job { key, enqueued_at: now, was_delivered: false });
+    }
+
+    /// Removes the waiting jobs that `is_lost` accepts, and returns them.
+    pub(super) fn lose(&mut self, is_lost: impl Fn(u32) -> bool) -> Vec<u32> {
+        self.visible.extract_if(.., |id, _| is_lost(*id)).map(|(id, _)| id).collect()
+    }
+
+    /// Removes a job that is done. Returns false if another worker has finished it before.
+    pub(super) fn remove(&mut self, id: u32) -> bool {
+        self.in_progress.remove(&id).or_else(|| self.visible.remove(&id)).is_some()
+    }
+
     fn oldest(&self) -> Option<(&u32, &Job)> {
         [&self.visible, &self.in_progress].into_iter().filter_map(BTreeMap::first_key_value).min_by_key(|(id, _)| **id)
     }
@@ -48,7 +62,7 @@ impl Simulation {
             self.counts.shed += 1;
             return self.end_call(call, Err(Failure::Rejected));
         }
-        self.work_queue.visible.insert(call, Job { key, enqueued_at: self.now, was_delivered: false });
+        self.work_queue.push(call, key, self.now);
         self.ledger.record(key, call, Ok(()));
         self.answer_directly(call);
         self.deliver_jobs();
@@ -62,6 +76,10 @@ impl Simulation {
             self.counts.redeliveries += u32::from(job.was_delivered);
             self.work_queue.busy_workers += 1;
             self.work_queue.in_progress.insert(id, Job { was_delivered: true, ..job });
+            if self.app.is_running {
+                self.on_job_delivered(id);
+                continue;
+            }
             self.schedule(self.settings.visibility_timeout, Event::JobVisible { job: id });
             let incarnation = self.work_queue.incarnation;
             self.schedule(self.settings.work_time, Event::Worked { job: id, key: job.key, incarnation });
@@ -75,11 +93,9 @@ impl Simulation {
     }
 
     pub(super) fn on_job_written(&mut self, job: u32, key: u32, is_acknowledged: bool) {
-        let queue = &mut self.work_queue;
-        queue.busy_workers -= 1;
+        self.work_queue.busy_workers -= 1;
         if is_acknowledged {
-            let removed = queue.in_progress.remove(&job).or_else(|| queue.visible.remove(&job));
-            self.counts.jobs_done += u32::from(removed.is_some());
+            self.counts.jobs_done += u32::from(self.work_queue.remove(job));
             self.invalidate(key);
         }
         self.deliver_jobs();

@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use crate::mechanisms::Tone;
 
-pub(super) type Point = (f64, f64);
+pub type Point = (f64, f64);
 
 /// A generous estimate of a character's width at 12 px.
-pub(super) const CHARACTER_WIDTH: f64 = 7.2;
+pub const CHARACTER_WIDTH: f64 = 7.2;
 
 /// A text whose middle part is emphasized.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,7 +19,7 @@ pub struct Phrase {
 }
 
 impl Phrase {
-    pub(super) fn new(before: &str, strong: &str, after: &str, tone: Tone) -> Self {
+    pub fn new(before: &str, strong: &str, after: &str, tone: Tone) -> Self {
         Self { before: before.to_owned(), strong: strong.to_owned(), after: after.to_owned(), tone }
     }
 
@@ -50,7 +50,7 @@ pub struct Area {
 }
 
 impl Area {
-    pub(super) fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
+    pub fn new(x: f64, y: f64, width: f64, height: f64) -> Self {
         Self { x, y, width, height }
     }
 
@@ -65,11 +65,11 @@ impl Area {
     }
 
     /// Halfway between its top and its bottom.
-    pub(super) fn middle(self) -> f64 {
+    pub fn middle(self) -> f64 {
         self.y + self.height / 2.0
     }
 
-    pub(super) fn grown(self, by: f64) -> Self {
+    pub fn grown(self, by: f64) -> Self {
         Self::new(self.x - by, self.y - by, self.width + 2.0 * by, self.height + 2.0 * by)
     }
 }
@@ -88,16 +88,22 @@ pub struct Drawing {
 }
 
 impl Drawing {
-    pub(super) fn path(&mut self, class: &'static str, data: String) {
+    pub fn path(&mut self, class: &'static str, data: String) {
         self.shapes.push(Shape::Path { class, data });
     }
 
-    pub(super) fn text(&mut self, class: &'static str, (x, y): Point, phrase: impl Into<Phrase>) {
+    pub fn text(&mut self, class: &'static str, (x, y): Point, phrase: impl Into<Phrase>) {
         self.shapes.push(Shape::Text { class, x: x.round(), y: y.round(), phrase: phrase.into() });
     }
 
+    /// The badge of a leader.
+    pub fn crown(&mut self, centre: Point) {
+        self.path("ink", circle(centre, 8.0));
+        self.path("on-ink", crown(centre));
+    }
+
     /// A straight arrow.
-    pub(super) fn arrow(&mut self, from: Point, to: Point) {
+    pub fn arrow(&mut self, from: Point, to: Point) {
         self.path("wire", line(&[from, to]) + &arrowhead(from, to));
     }
 
@@ -111,7 +117,7 @@ impl Drawing {
 }
 
 /// A coordinate to a tenth of a pixel. Hundreds are written for each frame, and integers format much faster than floats.
-pub(super) struct Px(pub(super) f64);
+pub struct Px(pub f64);
 
 impl std::fmt::Display for Px {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
@@ -120,7 +126,7 @@ impl std::fmt::Display for Px {
     }
 }
 
-pub(super) fn line(points: &[Point]) -> String {
+pub fn line(points: &[Point]) -> String {
     let mut data = String::new();
     for (at, &(x, y)) in points.iter().enumerate() {
         let _ = write!(data, "{}{} {}", if at == 0 { 'M' } else { 'L' }, Px(x), Px(y));
@@ -129,7 +135,7 @@ pub(super) fn line(points: &[Point]) -> String {
 }
 
 /// A line whose corners are rounded.
-pub(super) fn bent_line(points: &[Point]) -> String {
+pub fn bent_line(points: &[Point]) -> String {
     const RADIUS: f64 = 18.0;
     let mut data = line(&points[..1]);
     for corner in points.windows(3) {
@@ -142,12 +148,12 @@ pub(super) fn bent_line(points: &[Point]) -> String {
 }
 
 /// An S-shaped line that starts and ends level.
-pub(super) fn curve(from: Point, to: Point) -> String {
+pub fn curve(from: Point, to: Point) -> String {
     let [x1, y1, x, x2, y2] = [from.0, from.1, from.0.midpoint(to.0), to.0, to.1].map(Px);
     format!("M{x1} {y1}C{x} {y1} {x} {y2} {x2} {y2}")
 }
 
-pub(super) fn rectangle(area: Area, radius: f64) -> String {
+pub fn rectangle(area: Area, radius: f64) -> String {
     let radius = radius.min(area.width / 2.0).min(area.height / 2.0);
     let [x, y, r, w, h] =
         [area.x + radius, area.y, radius, area.width - 2.0 * radius, area.height - 2.0 * radius].map(Px);
@@ -156,35 +162,39 @@ pub(super) fn rectangle(area: Area, radius: f64) -> String {
     )
 }
 
-pub(super) fn circle((x, y): Point, radius: f64) -> String {
+pub fn circle((x, y): Point, radius: f64) -> String {
     let radius = (radius * 10.0).round() / 10.0;
     let [x, y, r, d] = [x - radius, y, radius, 2.0 * radius].map(Px);
     format!("M{x} {y}a{r} {r} 0 1 0 {d} 0a{r} {r} 0 1 0 -{d} 0z")
 }
 
-pub(super) fn cross((x, y): Point, reach: f64) -> String {
+pub(super) fn crown((x, y): Point) -> String {
+    format!("M{} {}l-.4-6.4 3 2.4 2.2-4 2.2 4 3-2.4-.4 6.4z", Px(x - 4.8), Px(y + 4.0))
+}
+
+pub fn cross((x, y): Point, reach: f64) -> String {
     line(&[(x - reach, y - reach), (x + reach, y + reach)]) + &line(&[(x + reach, y - reach), (x - reach, y + reach)])
 }
 
 /// The head of an arrow that ends at `tip`.
-pub(super) fn arrowhead(from: Point, tip: Point) -> String {
+pub fn arrowhead(from: Point, tip: Point) -> String {
     let base = toward(tip, from, 6.0);
     let (dx, dy) = ((tip.1 - base.1) * 0.85, (base.0 - tip.0) * 0.85);
     line(&[(base.0 + dx, base.1 + dy), tip, (base.0 - dx, base.1 - dy)])
 }
 
-pub(super) fn distance(from: Point, to: Point) -> f64 {
+pub fn distance(from: Point, to: Point) -> f64 {
     libm::hypot(to.0 - from.0, to.1 - from.1)
 }
 
 /// The point that is `length` away from `from`, in the direction of `to`.
-pub(super) fn toward(from: Point, to: Point, length: f64) -> Point {
+pub fn toward(from: Point, to: Point, length: f64) -> Point {
     let share = length / distance(from, to).max(0.001);
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
 /// Moves labels up or down until they are `gap` apart, between the heights `highest` and `lowest`.
-pub(super) fn spread(wanted: &[f64], gap: f64, highest: f64, lowest: f64) -> Vec<f64> {
+pub fn spread(wanted: &[f64], gap: f64, highest: f64, lowest: f64) -> Vec<f64> {
     let mut order: Vec<usize> = (0..wanted.len()).collect();
     netsplit_sim::base::sort_by(&mut order, |one, other| wanted[*other].total_cmp(&wanted[*one]));
     let (mut placed, mut limit) = (wanted.to_vec(), lowest);

@@ -3,22 +3,22 @@
 use crate::numbers::format_number;
 
 /// A whole number with thousands separators.
-pub(super) fn whole(number: f64) -> String {
+pub fn whole(number: f64) -> String {
     format_number(number.round())
 }
 
 /// "1 cell", "50 cells".
-pub(super) fn counted(count: f64, noun: &str) -> String {
+pub fn counted(count: f64, noun: &str) -> String {
     format!("{} {noun}{}", whole(count), if count.round() == 1.0 { "" } else { "s" })
 }
 
 /// A share from 0 to 1 as a whole percentage.
-pub(super) fn percent(share: f64) -> String {
+pub fn percent(share: f64) -> String {
     whole(share * 100.0) + "%"
 }
 
 /// A duration's number and unit: "26 ms", "3.6 s", "30 s", "4 min".
-pub(super) fn duration_parts(seconds: f64) -> (String, &'static str) {
+pub fn duration_parts(seconds: f64) -> (String, &'static str) {
     match seconds {
         ..0.9995 => (whole(seconds * 1e3), "ms"),
         ..10.0 => (format_number((seconds * 10.0).round() / 10.0), "s"),
@@ -27,13 +27,13 @@ pub(super) fn duration_parts(seconds: f64) -> (String, &'static str) {
     }
 }
 
-pub(super) fn duration(seconds: f64) -> String {
+pub fn duration(seconds: f64) -> String {
     let (number, unit) = duration_parts(seconds);
     format!("{number} {unit}")
 }
 
 /// The first of 1, 2, 5, 10, 20, 50 and so on that is at least `value`.
-pub(super) fn round_step(value: f64) -> f64 {
+pub fn round_step(value: f64) -> f64 {
     let decades = std::iter::successors(Some(1.0_f64), |decade| Some(decade * 10.0)).take(12);
     decades.flat_map(|decade| [decade, 2.0 * decade, 5.0 * decade]).find(|step| *step >= value).unwrap_or(value)
 }

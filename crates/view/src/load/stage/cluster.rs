@@ -3,7 +3,7 @@
 use netsplit_load::NodeSample;
 use netsplit_sim::protocol::Role;
 
-use crate::load::drawing::{Area, Drawing, Point, Px, circle, distance, line, rectangle, toward};
+use crate::load::drawing::{Area, Drawing, Point, circle, crown, distance, line, rectangle, toward};
 use crate::load::shard::ShardState;
 
 /// A node's centre and radius.
@@ -110,14 +110,12 @@ pub(super) fn draw_node(drawing: &mut Drawing, node: &NodeSample, slot: usize, (
     if node.role != Some(Role::Leader) {
         return;
     }
-    let crown = |x: f64, y: f64| format!("M{} {}l-.4-6.4 3 2.4 2.2-4 2.2 4 3-2.4-.4 6.4z", Px(x - 4.8), Px(y + 4.0));
     if radius >= LARGE {
         let pill = Area::new(x - 41.0, y - radius - 18.0, 82.0, 22.0);
         drawing.path("ink", rectangle(pill, 11.0));
-        drawing.path("on-ink", crown(pill.x + 15.0, pill.middle()));
+        drawing.path("on-ink", crown((pill.x + 15.0, pill.middle())));
         drawing.text("on-ink label centre", (x + 9.0, pill.middle() + 4.0), "Leader");
     } else {
-        drawing.path("ink", circle((x, y - radius - 4.0), 8.0));
-        drawing.path("on-ink", crown(x, y - radius - 4.0));
+        drawing.crown((x, y - radius - 4.0));
     }
 }

@@ -1,0 +1,194 @@
+//! How a user claims a record: look at it, pay, and write. A user who loses a race moves on to another record, if any
+//! will do.
+
+use netsplit_sim::protocol::Update;
+
+use super::arrivals::Visit;
+use super::store::{Entry, Purpose};
+use super::{Ending, Event};
+use crate::application::{ClaimMethod, Pick, RecordEventKind};
+use crate::simulation::Simulation;
+use crate::simulation::operations::Answer;
+
+impl Simulation {
+    /// Sends a new request to the queue or the store, unless the cache can turn it down.
+    pub(super) fn admit(&mut self, visit: u32) {
+        if self.is_known_to_be_taken(visit) {
+            self.answer_locally(visit, Ending::Rejected);
+        } else if self.settings.work_queue {
+            self.enqueue(visit);
+        } else {
+            self.start_claim(visit);
+        }
+    }
+
+    pub(super) fn start_claim(&mut self, visit: u32) {
+        let (pick, wanted) = (self.app.settings.pick, self.app.visit(visit).record);
+        if self.waits_for_cutover(visit) {
+            return;
+        }
+        if matches!(pick, Pick::Popular | Pick::Own) {
+            return self.try_record(visit, wanted, self.app.settings.claim != ClaimMethod::Unchecked);
+        }
+        match self.hand_out(visit) {
+            Some(record) => self.try_record(visit, record, pick == Pick::Lowest),
+            None => match self.app.stock.next_probe() {
+                Some(record) => self.try_record(visit, record, true),
+                None => self.run_out(visit),
+            },
+        }
+    }
+
+    fn try_record(&mut self, visit: u32, record: u32, looks_first: bool) {
+        let site = self.app.visit(visit).site;
+        let shard = self.choose_database(visit).unwrap_or_else(|| self.app.stock.home(site, record));
+        let it = self.app.visit(visit);
+        (it.record, it.shard, it.seen) = (record, shard, Entry::Absent);
+        if looks_first { self.ask_for(visit, Purpose::Look { visit }, Update::Read) } else { self.take(visit) }
+    }
+
+    /// Makes a request about a visit's record.
+    pub(super) fn ask_for(&mut self, visit: u32, purpose: Purpose, update: Update) {
+        let Visit { site, shard, record, .. } = *self.app.visit(visit);
+        self.ask(purpose, site, self.location(shard, record), update);
+    }
+
+    pub(super) fn on_looked(&mut self, visit: u32, answer: Option<Answer>) {
+        let Some(answer) = answer else { return self.fail(visit) };
+        let entry = Entry::of(answer.value.as_ref());
+        if !self.is_free(entry) {
+            // Most reads of a taken record are mere checks, but a duplicate that is turned down is part of its story.
+            if self.app.visit(visit).is_repeat {
+                self.note(visit, RecordEventKind::Rejected);
+            }
+            return self.move_on(visit, &answer, true);
+        }
+        self.note(visit, RecordEventKind::SawFree);
+        self.app.visit(visit).seen = entry;
+        self.take(visit);
+    }
+
+    /// Goes on with a record that seems free.
+    fn take(&mut self, visit: u32) {
+        let Visit { user, seen, has_paid, .. } = *self.app.visit(visit);
+        match self.app.settings.claim {
+            ClaimMethod::Hold => self.hold(visit),
+            _ if !has_paid => self.pay(visit),
+            ClaimMethod::Conditional => {
+                self.ask_for(visit, Purpose::Claim { visit }, Entry::Claimed { user }.replacing(seen))
+            }
+            _ => self.ask_for(visit, Purpose::Claim { visit }, Entry::Claimed { user }.write()),
+        }
+    }
+
+    pub(super) fn pay(&mut self, visit: u32) {
+        let it = self.app.visit(visit);
+        it.work_began_at = Some(self.now);
+        let work_time = it.work_time;
+        self.after(work_time, Event::Worked { visit });
+    }
+
+    pub(super) fn on_paid(&mut self, visit: u32) {
+        let is_held = self.app.settings.claim == ClaimMethod::Hold;
+        self.app.visit(visit).has_paid = true;
+        if self.app.visit(visit).abandons {
+            self.note(visit, RecordEventKind::Abandoned);
+            self.end_visit(visit, Ending::Rejected);
+        } else if is_held {
+            self.confirm(visit);
+        } else {
+            self.take(visit);
+        }
+    }
+
+    pub(super) fn on_claim_answered(&mut self, visit: u32, answer: Option<Answer>) {
+        match answer {
+            Some(answer) if self.is_own_claim(visit, &answer) => self.succeed(visit, &answer),
+            Some(answer) => self.on_conflict(visit, &answer),
+            None => self.fail(visit),
+        }
+    }
+
+    /// Whether a write succeeded, or a retry has found that an earlier attempt did.
+    pub(super) fn is_own_claim(&self, visit: u32, answer: &Answer) -> bool {
+        let Visit { user, is_repeat, .. } = self.app.visits[visit as usize];
+        let is_recognized =
+            self.app.settings.request_ids && Entry::of(answer.value.as_ref()) == Entry::Claimed { user };
+        answer.swapped || is_recognized && !is_repeat
+    }
+
+    /// A conditional write has found something other than it expected.
+    pub(super) fn on_conflict(&mut self, visit: u32, answer: &Answer) {
+        let entry = Entry::of(answer.value.as_ref());
+        if self.is_free(entry) {
+            self.app.visit(visit).seen = entry;
+            return self.take(visit);
+        }
+        self.note(visit, RecordEventKind::Rejected);
+        self.move_on(visit, answer, false);
+    }
+
+    /// Leaves a record that is taken, for the next one if there is any.
+    fn move_on(&mut self, visit: u32, answer: &Answer, looks_first: bool) {
+        let Visit { site, record, .. } = *self.app.visit(visit);
+        self.app.stock.set_taken(site, record, true);
+        if let Some(next) = self.hand_out(visit) {
+            return self.try_record(visit, next, looks_first);
+        }
+        self.remember_as_taken(visit, answer);
+        self.reject(visit);
+    }
+
+    pub(super) fn reject(&mut self, visit: u32) {
+        let Visit { has_paid, work_time, is_repeat, .. } = *self.app.visit(visit);
+        self.app.rejected_late += u32::from(has_paid && !work_time.is_zero() && !is_repeat);
+        self.end_visit(visit, Ending::Rejected);
+    }
+
+    pub(super) fn succeed(&mut self, visit: u32, answer: &Answer) {
+        let Visit { user, site, record, shard, seen, is_repeat, .. } = *self.app.visit(visit);
+        // What a retry recognizes may be the write of its duplicate, which has the same ID and was counted then.
+        if !answer.swapped && self.app.stock.claimants[record as usize].contains(&user) {
+            return self.end_visit(visit, Ending::Served);
+        }
+        let is_late = matches!(seen, Entry::Held { user: holder, until } if holder == user && until <= self.now);
+        self.note(visit, RecordEventKind::Claimed { shard, node: answer.node, is_late });
+        let stock = &mut self.app.stock;
+        stock.set_taken(site, record, true);
+        stock.claimants[record as usize].push(user);
+        stock.first_claimed_at[record as usize].get_or_insert(self.now);
+        stock.charges[user as usize] += 1;
+        self.kill_leader_if_doomed(shard, answer.node);
+        self.pass_on_to_new_database(visit);
+        if !self.app.settings.reload_after.is_zero() && !is_repeat {
+            self.after(self.app.settings.reload_after, Event::Reload { visit });
+        }
+        self.end_visit(visit, Ending::Served);
+    }
+
+    pub(super) fn fail(&mut self, visit: u32) {
+        let Visit { site, record, has_paid, .. } = *self.app.visit(visit);
+        if has_paid {
+            self.note(visit, RecordEventKind::Failed);
+        }
+        if self.app.settings.pick == Pick::Next {
+            self.app.stock.set_taken(site, record, false);
+        }
+        let ending = if self.draw_on_overdraft(site) { Ending::Served } else { Ending::Error };
+        self.end_visit(visit, ending);
+    }
+
+    /// A site has no record left that it may hand out.
+    fn run_out(&mut self, visit: u32) {
+        let site = self.app.visit(visit).site;
+        let is_served = self.is_cut_off_from_stock(site) && self.draw_on_overdraft(site);
+        self.answer_locally(visit, if is_served { Ending::Served } else { Ending::Rejected });
+    }
+
+    fn draw_on_overdraft(&mut self, site: u8) -> bool {
+        let overdrawn = &mut self.app.stock.overdrawn[usize::from(site)];
+        let is_allowed = *overdrawn < self.app.settings.overdraft;
+        *overdrawn += u32::from(is_allowed);
+        is_allowed
+    }
+}

@@ -1,0 +1,93 @@
+//! How users add to a count: each with a write of their own, or in batches that each site keeps in memory.
+
+use netsplit_sim::protocol::{Update, Value};
+
+use super::arrivals::Visit;
+use super::store::Purpose;
+use super::{Ending, Event};
+use crate::application::Counting;
+use crate::simulation::Simulation;
+use crate::simulation::operations::Answer;
+use crate::simulation::router::Location;
+
+/// A site's count in memory.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Counter {
+    total: u32,
+    /// How much of it the site has written, or has given up on.
+    flushed: u32,
+    is_flushing: bool,
+}
+
+/// The number in a key of a count.
+pub(super) fn number(value: Option<&Value>) -> i64 {
+    if let Some(Value::Int(count)) = value { *count } else { 0 }
+}
+
+impl Simulation {
+    /// The key of the whole count, which is number 0, or of a site's running total.
+    pub(super) fn count_location(number: u8) -> Location {
+        Location { shard: 0, name: number.to_string().as_str().into() }
+    }
+
+    pub(super) fn row_location(&self, user: u32) -> Location {
+        Location { shard: (user % self.shards.len() as u32) as u8, name: format!("row {user}").as_str().into() }
+    }
+
+    pub(super) fn count(&mut self, visit: u32) {
+        let Visit { user, site, .. } = *self.app.visit(visit);
+        if !self.app.settings.batch.is_zero() {
+            self.app.counters[usize::from(site)].total += 1;
+            return self.answer_locally(visit, Ending::Served);
+        }
+        let (purpose, location, update) = match self.app.settings.counting {
+            Counting::Row => (Purpose::Count { visit }, self.row_location(user), Update::Write(Value::Int(1))),
+            Counting::ReadThenWrite => (Purpose::ReadCount { visit }, Self::count_location(0), Update::Read),
+            Counting::Increment | Counting::RunningTotal => {
+                (Purpose::Count { visit }, Self::count_location(0), Update::Add(1))
+            }
+        };
+        self.ask(purpose, site, location, update);
+    }
+
+    pub(super) fn on_count_read(&mut self, visit: u32, answer: Option<Answer>) {
+        let Some(answer) = answer else { return self.end_visit(visit, Ending::Error) };
+        let (site, sum) = (self.app.visit(visit).site, Value::Int(number(answer.value.as_ref()) + 1));
+        self.ask(Purpose::Count { visit }, site, Self::count_location(0), Update::Write(sum));
+    }
+
+    pub(super) fn on_counted(&mut self, visit: u32, is_acknowledged: bool) {
+        self.end_visit(visit, if is_acknowledged { Ending::Served } else { Ending::Error });
+    }
+
+    pub(super) fn schedule_flush(&mut self) {
+        if !self.app.settings.batch.is_zero() {
+            self.after(self.app.settings.batch, Event::Flush);
+        }
+    }
+
+    pub(super) fn flush(&mut self) {
+        self.schedule_flush();
+        for site in 0..self.app.counters.len() as u8 {
+            let counter = &mut self.app.counters[usize::from(site)];
+            let (total, amount) = (counter.total, counter.total - counter.flushed);
+            if amount == 0 || std::mem::replace(&mut counter.is_flushing, true) {
+                continue;
+            }
+            let (location, update) = match self.app.settings.counting {
+                Counting::RunningTotal => (Self::count_location(site), Update::Write(Value::Int(total.into()))),
+                _ => (Self::count_location(0), Update::Add(amount.into())),
+            };
+            self.ask(Purpose::Flush { amount }, site, location, update);
+        }
+    }
+
+    /// A site that retries sends a failed batch again with the next one.
+    pub(super) fn on_flushed(&mut self, site: u8, amount: u32, is_acknowledged: bool) {
+        let counter = &mut self.app.counters[usize::from(site)];
+        counter.is_flushing = false;
+        if is_acknowledged || self.settings.retries == 0 {
+            counter.flushed += amount;
+        }
+    }
+}

@@ -1,0 +1,156 @@
+//! Injects an application's faults.
+
+use netsplit_sim::base::{Distribution, Endpoint, NodeId, SimDuration, SimTime, sort_by_key};
+use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
+
+use super::migration::NEW;
+use super::store::Purpose;
+use crate::application::{Fault, RecordEventKind};
+use crate::group::router;
+use crate::simulation::Simulation;
+use crate::simulation::coordinator::Step;
+use crate::simulation::operations::Owner;
+use crate::simulation::shard::Shard;
+use crate::{Action, SAMPLE_INTERVAL, Target};
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Active {
+    replies_to_lose: u32,
+    /// Whether the first shard's leader dies after its next claim, and when it did.
+    is_leader_doomed: bool,
+    leader_died_at: Option<SimTime>,
+    pub(super) partitioned_site: Option<u8>,
+    pub(super) is_sweeper_dead: bool,
+    /// The lag of the read replicas, and how long the batch job still has to work.
+    pub(super) lag: SimDuration,
+    batch_work: SimDuration,
+}
+
+/// Changes the links from one node to some others.
+fn patch_links(from: NodeId, to: impl Iterator<Item = NodeId>, patch: &LinkPatch) -> Vec<Command> {
+    let others = to.filter(|node| *node != from);
+    others.map(|node| Command::SetLink { wire: LinkSpec::one_way(from, node), patch: patch.clone() }).collect()
+}
+
+fn delay_of(delay: SimDuration) -> LinkPatch {
+    LinkPatch { delay: Some(Distribution::Constant(delay)), ..LinkPatch::default() }
+}
+
+impl Simulation {
+    pub(super) fn inject(&mut self, fault: Fault) {
+        let sites = self.app.sites.len() as u8;
+        match fault {
+            Fault::LoseReplies(count) => self.app.faults.replies_to_lose += count,
+            Fault::Lag(delay) => self.command_shards(|_, shard| {
+                let leader = shard.leaders(shard.nodes).max().map_or(NodeId(1), |(_, node)| node);
+                patch_links(leader, shard.nodes.iter(), &delay_of(delay))
+            }),
+            Fault::KillLeader => {
+                let node = self.shards[0].leaders(self.shards[0].nodes).max().map(|(_, node)| node);
+                // What it has sent but is still on the way is lost with it.
+                self.apply(Action::Isolate(Target { shard: 0, node }));
+                self.apply(Action::Crash(Target { shard: 0, node }));
+            }
+            Fault::KillLeaderAfterClaim => self.app.faults.is_leader_doomed = true,
+            Fault::Partition(site) => {
+                self.app.faults.partitioned_site = Some(site);
+                self.start_lease_timer(site);
+                self.command_shards(|_, shard| {
+                    let nodes = shard.nodes.iter().map(|node| (Endpoint::from(node), shard.node_sites[node.slot()]));
+                    let all: Vec<(Endpoint, u8)> = nodes.chain((0..sites).map(|at| (router(at), at))).collect();
+                    let side = |is_cut_off: bool| {
+                        all.iter().filter(|it| (it.1 == site) == is_cut_off).map(|it| it.0).collect()
+                    };
+                    vec![Command::Partition { groups: vec![side(true), side(false)] }]
+                });
+            }
+            Fault::SplitShard => self.apply(Action::Partition(Target::default())),
+            Fault::Heal => {
+                self.app.faults.partitioned_site = None;
+                self.command_shards(|_, _| vec![Command::HealAll]);
+            }
+            Fault::LoseMessages(ppm) => self.command_shards(|_, shard| {
+                let patch = LinkPatch { loss_ppm: Some(ppm), ..LinkPatch::default() };
+                shard.nodes.iter().flat_map(|from| patch_links(from, shard.nodes.iter(), &patch)).collect()
+            }),
+            Fault::KillQueue => self.kill_queue(),
+            Fault::KillSweeper => self.app.faults.is_sweeper_dead = true,
+            Fault::BatchJob(length) => self.app.faults.batch_work = length,
+            Fault::CrashCoordinator => self.crash_coordinator(),
+            Fault::RestartCoordinator => self.restart_coordinator(),
+            Fault::Backfill(delay) => self.start_backfill(delay),
+            Fault::Outage => self.command_shards(|at, _| {
+                (0..sites).filter(|_| at == NEW).map(|site| Command::Isolate(router(site))).collect()
+            }),
+            Fault::Cutover => self.start_cutover(),
+        }
+    }
+
+    /// A shard has just acknowledged a claim.
+    pub(super) fn kill_leader_if_doomed(&mut self, shard: u8, node: NodeId) {
+        let is_first = self.shards[0].has_leaders || node == NodeId(1);
+        if shard == 0 && is_first && std::mem::take(&mut self.app.faults.is_leader_doomed) {
+            self.app.faults.leader_died_at = Some(self.now);
+            self.inject(Fault::KillLeader);
+        }
+    }
+
+    /// The planned faults, at the times at which they happened.
+    pub(super) fn faults_as_they_happened(&self, planned: &[(SimTime, Fault)]) -> Vec<(SimTime, Fault)> {
+        let timed = planned.iter().copied().filter(|(_, fault)| *fault != Fault::KillLeaderAfterClaim);
+        let mut all: Vec<_> = timed.chain(self.app.faults.leader_died_at.map(|at| (at, Fault::KillLeader))).collect();
+        sort_by_key(&mut all, |(time, _)| *time);
+        all
+    }
+
+    fn command_shards(&mut self, commands_for: impl Fn(u8, &Shard) -> Vec<Command>) {
+        for shard in 0..self.shards.len() as u8 {
+            let commands = commands_for(shard, &self.shards[usize::from(shard)]);
+            self.with_group(shard, |group, now| commands.iter().for_each(|command| group.apply(now, command)));
+        }
+    }
+
+    /// Whether the reply to a write that has succeeded is one of those that get lost. They are the replies that would
+    /// complete a user's request or a batch.
+    pub(in crate::simulation) fn loses_reply(&mut self, owner: Owner) -> bool {
+        let visit = match owner {
+            _ if self.app.faults.replies_to_lose == 0 => return false,
+            Owner::Coordinator { step: Step::Credit | Step::Commit, .. } => None,
+            Owner::Application { task, .. } => match self.app.store.purpose(task) {
+                Some(Purpose::Claim { visit } | Purpose::Confirm { visit }) => Some(visit),
+                Some(Purpose::Count { .. } | Purpose::Flush { .. }) => None,
+                _ => return false,
+            },
+            _ => return false,
+        };
+        self.app.faults.replies_to_lose -= 1;
+        if let Some(visit) = visit {
+            self.note(visit, RecordEventKind::ReplyLost);
+        }
+        true
+    }
+
+    pub(super) fn set_replica_lag(&mut self, lag: SimDuration) {
+        let count = self.app.settings.read_replicas as usize;
+        if count > 0 && lag != self.app.faults.lag {
+            self.app.faults.lag = lag;
+            self.command_shards(|_, shard| {
+                let first = shard.nodes.len() - count;
+                let from = |node: NodeId| patch_links(node, shard.nodes.iter().skip(first), &delay_of(lag));
+                shard.nodes.iter().take(first).flat_map(from).collect()
+            });
+        }
+    }
+
+    /// While the batch job works, the replicas fall behind by a second each second. Otherwise they catch up as fast.
+    pub(super) fn advance_batch_job(&mut self) {
+        let (Active { lag, batch_work, .. }, settings) = (self.app.faults.clone(), self.app.settings);
+        let is_paused = !settings.lag_limit.is_zero() && lag >= settings.lag_limit;
+        if batch_work.is_zero() || is_paused {
+            self.set_replica_lag(SimDuration(lag.0.saturating_sub(SAMPLE_INTERVAL.0)).max(settings.replica_lag));
+        } else {
+            self.app.faults.batch_work = SimDuration(batch_work.0.saturating_sub(SAMPLE_INTERVAL.0));
+            self.set_replica_lag(lag + SAMPLE_INTERVAL);
+        }
+    }
+}

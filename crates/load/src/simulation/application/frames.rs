@@ -1,0 +1,200 @@
+//! Observes the application from outside: a frame with each sample, and an audit of the store at the end. It compares
+//! what users were told with what the nodes hold, and no user or node knows about it.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Key;
+
+use super::counting::number;
+use super::store::Entry;
+use crate::application::{
+    Application, Counting, Frame, Harm, HoldExpiry, RecordEventKind, Report, SiteCounts, Workload,
+};
+use crate::simulation::Simulation;
+use crate::simulation::shard::Shard;
+
+/// The node whose data counts: the latest leader or, without leaders, the first node that is up.
+fn authority(shard: &Shard) -> Option<NodeId> {
+    match shard.has_leaders {
+        true => shard.leaders(shard.nodes).max().map(|(_, node)| node),
+        false => shard.nodes.iter().find(|node| shard.group.observe(*node).is_some()),
+    }
+}
+
+impl Simulation {
+    /// What a shard holds for a record. `None` during an election, when that is undecided. If all its nodes are gone,
+    /// so is the record's entry.
+    pub(super) fn stored(&self, shard: u8, record: u32) -> Option<Entry> {
+        let (shard, name) = (&self.shards[usize::from(shard)], &self.app.stock.names[record as usize]);
+        let is_gone = || shard.nodes.iter().all(|node| shard.group.observe(node).is_none());
+        match authority(shard) {
+            Some(node) => Some(Entry::of(shard.group.value(node, name).as_ref())),
+            None => is_gone().then_some(Entry::Absent),
+        }
+    }
+
+    fn entries(&self) -> Vec<Option<Entry>> {
+        let shard = |record: u32| self.database_for_reads().unwrap_or_else(|| self.app.stock.home(0, record));
+        (0..self.app.stock.len()).map(|record| self.stored(shard(record), record)).collect()
+    }
+
+    pub(in crate::simulation) fn take_frame(&mut self) {
+        if !self.app.is_running {
+            return;
+        }
+        let app = &self.app;
+        let progress = |visit: u32| {
+            let it = &app.visits[visit as usize];
+            let worked = it.work_began_at.map_or(0, |at| self.now.since(at).0);
+            (worked * 100 / it.work_time.0.max(1)).min(100) as u8
+        };
+        let mut frame = Frame {
+            sites: app.sites.clone(),
+            workers: app.queue.workers.iter().map(|job| job.map(progress)).collect(),
+            partitioned_site: app.faults.partitioned_site,
+            is_queue_down: app.queue.is_down,
+            lag: app.faults.lag,
+            phase: app.migration.phase,
+            relay_backlog: app.migration.relay_backlog,
+            values: (0..).zip(&self.shards).map(|(at, shard)| self.node_values(at, shard)).collect(),
+            ..Frame::default()
+        };
+        frame.harms[Harm::Lost] = frame.sum(|it| it.dropped);
+        frame.harms[Harm::Stale] = frame.sum(|it| it.stale_reads);
+        frame.harms[Harm::Errors] = frame.sum(|it| it.errors);
+        frame.harms[Harm::Unavailable] = frame.sum(|it| it.failed_reads);
+        frame.harms[Harm::Slow] = frame.sum(|it| it.slow);
+        frame.harms[Harm::RejectedLate] = app.rejected_late;
+        match app.settings.workload {
+            Workload::Claim => self.observe_records(&mut frame),
+            Workload::Count if app.settings.counting == Counting::Row => frame.total = frame.sum(|it| it.served).into(),
+            Workload::Count => {
+                let last = app.frames.last().map_or(0, |it| it.total);
+                frame.total = authority(&self.shards[0]).map_or(last, |node| self.count_at(node));
+            }
+            Workload::Transfer => frame.total = (0..app.stock.len()).map(|key| self.account(key).balance).sum(),
+        }
+        self.app.frames.push(frame);
+        self.advance_batch_job();
+    }
+
+    fn count_at(&self, node: NodeId) -> i64 {
+        let value = |site: u8| number(self.shards[0].group.value(node, &Self::count_location(site).name).as_ref());
+        (0..self.app.sites.len() as u8).map(value).sum()
+    }
+
+    fn node_values(&self, at: u8, shard: &Shard) -> Vec<Option<i64>> {
+        let (app, site) = (&self.app, shard.node_sites[0]);
+        let is_here = |record: &u32| self.database_for_reads().is_some() || app.stock.home(site, *record) == at;
+        let value = |node: NodeId| {
+            shard.group.observe(node)?;
+            let is_free = |name: &&Key| self.is_free(Entry::of(shard.group.value(node, name).as_ref()));
+            let names = (0..app.stock.len()).filter(is_here).map(|record| &app.stock.names[record as usize]);
+            match app.settings.workload {
+                Workload::Claim => Some(names.filter(is_free).count() as i64),
+                Workload::Count if at == 0 && app.settings.counting != Counting::Row => Some(self.count_at(node)),
+                _ => None,
+            }
+        };
+        shard.nodes.iter().map(value).collect()
+    }
+
+    /// Whether a user has got a final answer. Only asked about the few users whom the store has but who weren't told.
+    fn has_left(&self, user: u32) -> bool {
+        self.app.visits.iter().filter(|it| it.user == user && !it.is_reader).all(|it| it.is_done)
+    }
+
+    fn observe_records(&self, frame: &mut Frame) {
+        let (stock, expiry) = (&self.app.stock, self.app.settings.hold_expiry);
+        // The records that users have in the store, although they weren't told.
+        let mut untold: BTreeMap<u32, Vec<u32>> = BTreeMap::new();
+        let mut extra = 0;
+        for ((record, claimants), entry) in (0..).zip(&stock.claimants).zip(self.entries()) {
+            let others = claimants.iter().filter(|user| **user != claimants[0]).count() as u32;
+            extra += others;
+            frame.oversold.extend((others > 0).then_some(record));
+            frame.claims.push(claimants.len() as u32);
+            match entry {
+                Some(Entry::Claimed { user }) if !claimants.contains(&user) => {
+                    untold.entry(user).or_default().push(record)
+                }
+                Some(entry @ Entry::Held { user, until }) if !self.is_free(entry) && claimants.is_empty() => {
+                    let is_never_freed =
+                        expiry == HoldExpiry::Never || self.app.faults.is_sweeper_dead && until < self.now;
+                    if is_never_freed && self.has_left(user) { &mut frame.stuck } else { &mut frame.held }.push(record);
+                }
+                _ => {}
+            }
+        }
+        let mut duplicated: u32 = stock.charges.iter().map(|count| count.saturating_sub(1)).sum();
+        for (user, records) in untold {
+            let was_told = stock.charges[user as usize] > 0;
+            duplicated += records.len() as u32 - u32::from(!was_told);
+            if !was_told && self.has_left(user) {
+                frame.stuck.push(records[0]);
+            }
+        }
+        frame.overdrawn = stock.overdrawn.iter().sum();
+        let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
+        frame.harms[Harm::Oversold] = extra + frame.overdrawn.saturating_sub(unclaimed);
+        frame.harms[Harm::Duplicated] = duplicated;
+        frame.harms[Harm::Stuck] = frame.stuck.len() as u32;
+    }
+
+    pub(crate) fn into_report(mut self, mut application: Application) -> Report {
+        application.faults = self.faults_as_they_happened(&application.faults);
+        let mut frame = self.app.frames.pop().expect("a run has a frame");
+        let (mut owners, mut lost_records) = (Vec::new(), Vec::new());
+        frame.harms[Harm::Waiting] = frame.sum(SiteCounts::waiting);
+        match application.settings.workload {
+            Workload::Claim => (owners, lost_records) = self.audit_records(&mut frame),
+            Workload::Count => {
+                if application.settings.counting == Counting::Row {
+                    frame.total = (0..application.settings.users).filter(|user| self.has_row(*user)).count() as i64;
+                }
+                frame.harms[Harm::Lost] = (i64::from(frame.sum(|it| it.served)) - frame.total).max(0) as u32;
+                frame.harms[Harm::Duplicated] = (frame.total - i64::from(frame.sum(|it| it.arrived))).max(0) as u32;
+            }
+            Workload::Transfer => {
+                let dollars = frame.total.unsigned_abs().div_ceil(100) as u32;
+                frame.harms[if frame.total < 0 { Harm::Lost } else { Harm::Duplicated }] = dollars;
+            }
+        }
+        self.app.frames.push(frame);
+        let (frames, events) = (self.app.frames, self.app.events);
+        Report { application, samples: self.samples, frames, events, owners, lost_records, halted: self.halted }
+    }
+
+    fn has_row(&self, user: u32) -> bool {
+        let location = self.row_location(user);
+        let shard = &self.shards[usize::from(location.shard)];
+        shard.nodes.iter().any(|node| shard.group.value(node, &location.name).is_some())
+    }
+
+    /// Adds the harms that show only at the end, and returns each record's owner and the records whose claim is lost.
+    fn audit_records(&self, frame: &mut Frame) -> (Vec<Option<u32>>, Vec<u32>) {
+        let (entries, stock) = (self.entries(), &self.app.stock);
+        let is_free = |record: &u32| entries[*record as usize].is_some_and(|entry| self.is_free(entry));
+        // A record that was reclaimed is also at the site that had it before.
+        let is_free_everywhere = |record: &u32| {
+            let elsewhere =
+                stock.homes.iter().map(|homes| homes[*record as usize]).filter(|it| *it != stock.home(0, *record));
+            is_free(record)
+                && elsewhere.filter_map(|shard| self.stored(shard, *record)).all(|entry| self.is_free(entry))
+        };
+        // A failover can also turn a claim back into the hold that came before it.
+        let is_held = |record: &u32| matches!(entries[*record as usize], Some(Entry::Held { .. }));
+        let (claimed, unclaimed): (Vec<u32>, Vec<u32>) =
+            (0..stock.len()).partition(|record| frame.claims[*record as usize] > 0);
+        let lost: Vec<u32> =
+            claimed.into_iter().filter(|record| is_free_everywhere(record) || is_held(record)).collect();
+        let unsold: Vec<u32> = unclaimed.into_iter().filter(is_free_everywhere).collect();
+        let left = self.app.events.iter().filter(|it| it.kind == RecordEventKind::Abandoned).count() as u32;
+        let turned_away = frame.sum(|it| it.rejected + it.errors).saturating_sub(left);
+        frame.harms[Harm::Lost] += lost.len() as u32;
+        frame.harms[Harm::Unsold] = turned_away.min((unsold.len() as u32).saturating_sub(frame.overdrawn));
+        let owner = |entry: &Option<Entry>| if let Some(Entry::Claimed { user }) = entry { Some(*user) } else { None };
+        (entries.iter().map(owner).collect(), lost)
+    }
+}

@@ -1,0 +1,209 @@
+//! The application's requests to the store, and what a record holds.
+//!
+//! A store without leaders has no compare-and-set. There, a condition is checked as a multi-leader database does it:
+//! atomically, but only against the site's own replica. So such writes of a key take turns at each site.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::{Element, Key, Update, Value};
+
+use crate::application::ReadFrom;
+use crate::simulation::Simulation;
+use crate::simulation::operations::{Answer, Failure, Operation, Owner, Policy};
+use crate::simulation::router::{Location, Route};
+use crate::slots::Slots;
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(in crate::simulation) enum Entry {
+    /// Never written, which also means free.
+    #[default]
+    Absent,
+    Free,
+    Held {
+        user: u32,
+        until: SimTime,
+    },
+    Claimed {
+        user: u32,
+    },
+    /// Another shard has taken the record over.
+    Moved,
+}
+
+impl Entry {
+    pub(super) fn of(value: Option<&Value>) -> Self {
+        match value {
+            Some(Value::Int(0)) => Self::Free,
+            Some(Value::Int(-1)) => Self::Moved,
+            Some(&Value::Int(number)) => Self::Claimed { user: number as u32 - 1 },
+            Some(Value::List(fields)) => match fields[..] {
+                [Element::Int(user), Element::Int(until)] => {
+                    Self::Held { user: user as u32, until: SimTime(until as u64) }
+                }
+                _ => unreachable!("a hold has two numbers"),
+            },
+            _ => Self::Absent,
+        }
+    }
+
+    fn value(self) -> Value {
+        match self {
+            Self::Absent | Self::Free => Value::Int(0),
+            Self::Moved => Value::Int(-1),
+            Self::Claimed { user } => Value::Int(i64::from(user) + 1),
+            Self::Held { user, until } => Value::List(vec![Element::Int(user.into()), Element::Int(until.0 as i64)]),
+        }
+    }
+
+    pub(super) fn write(self) -> Update {
+        Update::Write(self.value())
+    }
+
+    /// Writes this entry if the record still holds `expected`.
+    pub(super) fn replacing(self, expected: Self) -> Update {
+        Update::CompareAndSet { expect: (expected != Self::Absent).then(|| expected.value()), value: self.value() }
+    }
+}
+
+/// Why a request is made.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Purpose {
+    Look { visit: u32 },
+    Claim { visit: u32 },
+    Hold { visit: u32, hold: Entry },
+    Confirm { visit: u32 },
+    Sweep { record: u32 },
+    Move { record: u32, to: u8 },
+    Browse { visit: u32 },
+    Reload { visit: u32, is_at_leader: bool },
+    ReadCount { visit: u32 },
+    Count { visit: u32 },
+    Flush { amount: u32 },
+    Copy { record: u32, user: u32 },
+    BackfillRead { record: u32 },
+    BackfillWrite,
+}
+
+#[derive(Clone, Debug)]
+struct Task {
+    purpose: Purpose,
+    site: u8,
+    location: Location,
+    update: Update,
+    /// For a condition that is checked locally: how often that has begun, and whether the write has been sent.
+    local_check: Option<(u32, bool)>,
+}
+
+#[derive(Clone, Debug, Default)]
+pub(super) struct Tasks {
+    open: Slots<Task>,
+    /// For each site, shard and key, the tasks that check a condition locally. The first has its turn.
+    turns: BTreeMap<(u8, u8, Key), VecDeque<u32>>,
+}
+
+impl Tasks {
+    pub(super) fn purpose(&self, task: u32) -> Option<Purpose> {
+        Some(self.open.get(task)?.purpose)
+    }
+}
+
+impl Simulation {
+    pub(super) fn ask(&mut self, purpose: Purpose, site: u8, location: Location, update: Update) {
+        let is_conditional = matches!(update, Update::CompareAndSet { .. });
+        let is_local = is_conditional && !self.shards[usize::from(location.shard)].has_leaders;
+        let turn = (site, location.shard, location.name.clone());
+        let task = Task { purpose, site, location, update, local_check: is_local.then_some((1, false)) };
+        let id = self.app.store.open.insert(task);
+        if is_local {
+            let waiting = self.app.store.turns.entry(turn).or_default();
+            waiting.push_back(id);
+            if waiting.len() > 1 {
+                return;
+            }
+        }
+        self.send_task(id);
+    }
+
+    fn send_task(&mut self, id: u32) {
+        let Task { purpose, site, location, update, local_check } =
+            self.app.store.open.get(id).expect("the task is open").clone();
+        let (update, policy) = match (update, local_check) {
+            (Update::CompareAndSet { value, .. }, Some((_, true))) => (Update::Write(value), Policy::GiveUp),
+            (_, Some(_)) => (Update::Read, self.policy_of(purpose)),
+            (update, None) => (update, self.policy_of(purpose)),
+        };
+        let route = match purpose {
+            Purpose::Look { .. } | Purpose::Browse { .. } | Purpose::Reload { is_at_leader: false, .. } => {
+                self.read_route()
+            }
+            _ => Route::Leader,
+        };
+        let operation = Operation::new(Owner::Application { task: id, policy }, 0, update);
+        self.start_operation(Operation { location: Some(location), site, route, ..operation });
+    }
+
+    fn policy_of(&self, purpose: Purpose) -> Policy {
+        match purpose {
+            Purpose::Copy { .. } if self.has_relay() => Policy::UntilAnswered,
+            Purpose::Copy { .. } | Purpose::Flush { .. } => Policy::GiveUp,
+            Purpose::Sweep { .. } | Purpose::Move { .. } | Purpose::BackfillRead { .. } | Purpose::BackfillWrite => {
+                Policy::UntilAnswered
+            }
+            _ => Policy::ClientSettings,
+        }
+    }
+
+    fn read_route(&self) -> Route {
+        let settings = &self.app.settings;
+        match settings.read_from {
+            _ if settings.fallback && self.app.faults.lag > settings.freshness => Route::Leader,
+            ReadFrom::Leader => Route::Leader,
+            ReadFrom::Nearest => Route::Nearest,
+            ReadFrom::ReadReplica => Route::ReadReplica(settings.read_replicas as u8),
+        }
+    }
+
+    pub(in crate::simulation) fn on_task_ended(&mut self, id: u32, mut result: Result<Answer, Failure>) {
+        let task = self.app.store.open.get_mut(id).expect("the task is open");
+        if let (Some((checks, is_writing)), Update::CompareAndSet { expect, .. }) = (task.local_check, &task.update) {
+            match &mut result {
+                Ok(answer) if !is_writing && answer.value == *expect => task.local_check = Some((checks, true)),
+                Err(_) if is_writing && checks <= self.settings.retries => task.local_check = Some((checks + 1, false)),
+                Ok(answer) => answer.swapped = is_writing,
+                Err(_) => {}
+            }
+            if task.local_check != Some((checks, is_writing)) {
+                return self.send_task(id);
+            }
+        }
+        let task = self.app.store.open.remove(id).expect("the task is open");
+        if task.local_check.is_some() {
+            let waiting = self.app.store.turns.entry((task.site, task.location.shard, task.location.name)).or_default();
+            waiting.pop_front();
+            if let Some(&next) = waiting.front() {
+                self.send_task(next);
+            }
+        }
+        self.on_answer(task.purpose, task.site, result.ok());
+    }
+
+    fn on_answer(&mut self, purpose: Purpose, site: u8, answer: Option<Answer>) {
+        match purpose {
+            Purpose::Look { visit } => self.on_looked(visit, answer),
+            Purpose::Claim { visit } => self.on_claim_answered(visit, answer),
+            Purpose::Hold { visit, hold } => self.on_hold_answered(visit, hold, answer),
+            Purpose::Confirm { visit } => self.on_confirmation_answered(visit, answer),
+            Purpose::Sweep { record } => self.on_swept(record, answer),
+            Purpose::Move { record, to } => self.on_moved(record, to, answer),
+            Purpose::Browse { visit } => self.on_browsed(visit, answer),
+            Purpose::Reload { visit, is_at_leader } => self.on_reloaded(visit, is_at_leader, answer),
+            Purpose::ReadCount { visit } => self.on_count_read(visit, answer),
+            Purpose::Count { visit } => self.on_counted(visit, answer.is_some()),
+            Purpose::Flush { amount } => self.on_flushed(site, amount, answer.is_some()),
+            Purpose::Copy { record, user } => self.on_copied(record, user, answer.is_some()),
+            Purpose::BackfillRead { record } => self.on_backfill_read(record, answer),
+            Purpose::BackfillWrite => {}
+        }
+    }
+}
