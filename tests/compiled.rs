@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use netsplit::interview::{Interviews, file};
+use netsplit::interview::{QuestionList, file};
 use netsplit::lesson::{Scenario, ScenarioIndex, packed};
 use netsplit::session::run_scenario;
 use netsplit_test_assets::{id_of, index, scenarios};
@@ -65,12 +65,12 @@ fn earlier_editions_are_compiled_and_their_claims_hold() {
 
 #[test]
 fn compiled_interview_questions_equal_their_sources() {
-    let compiled = Interviews::unpack(&read("interviews", "index.bin")).expect("it unpacks").questions;
+    let compiled = QuestionList::unpack(&read("interviews", "index.bin")).expect("it unpacks").into_questions();
     let sources = files_in("assets/interviews", "toml");
     assert_eq!(compiled.len(), sources.len());
     for path in sources {
         let (id, source) = (id_of(&path), fs::read(&path).expect("a question can be read"));
-        let parsed = file::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
-        assert!(compiled.contains(&parsed.to_interview()), "{id}");
+        let (parsed, _) = file::parse_any(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
+        assert!(compiled.contains(&parsed), "{id}");
     }
 }

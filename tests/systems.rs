@@ -9,7 +9,7 @@ use netsplit::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
 use netsplit::protocol::{Class, OnPartition, Otherwise};
 use netsplit::session::pacelc::measure_pacelc;
 use netsplit::session::under_cut::measure_partition;
-use netsplit::view::databases::{examples_of_class, find_by_name, remedy};
+use netsplit::view::databases::{find_by_name, remedy};
 use netsplit::view::settings::with_system;
 use netsplit_test_assets::{known_systems as systems, scenario};
 use netsplit_test_support::root;
@@ -65,14 +65,6 @@ fn the_page_has_what_the_files_say() {
         let measured = system.published.measured.as_ref().map(|(class, _)| *class);
         assert_eq!(*class, measured.or(system.published.class), "{}", system.id);
     }
-    let alike = |when_cut, otherwise| examples_of_class(&compiled, Class::new(when_cut, otherwise), None);
-    let own = examples_of_class(&compiled, Class::new(OnPartition::Refuse, Otherwise::Wait), Some("pg"));
-    assert_eq!(own.as_deref(), Some("As in PostgreSQL with one synchronous standby, MongoDB or Kafka"));
-    assert_eq!(alike(OnPartition::Refuse, Otherwise::Wait).as_deref(), Some("As in MongoDB, Kafka or etcd"));
-    assert_eq!(
-        alike(OnPartition::Answer, Otherwise::BeFast).as_deref(),
-        Some("As in PostgreSQL with Patroni, Redis or Cassandra at ONE")
-    );
 }
 
 #[test]

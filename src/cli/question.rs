@@ -2,9 +2,13 @@
 
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
-use netsplit::interview::file::{self, ParsedQuestion};
-use netsplit::interview::{CountedRun, INTERVIEW_FORMAT, Interview, Interviews, QuestionsV1, RunId, anki, prove};
+use netsplit::interview::design::{DESIGN_FORMAT, DesignProof};
+use netsplit::interview::{
+    AnyQuestion, CountedRun, INTERVIEW_FORMAT, Interview, Interviews, Proof, QuestionList, QuestionV1, QuestionsV1,
+    RunId, anki, file, prove,
+};
 
 use crate::folder::{self, write_if_changed};
 use crate::library::INTERVIEWS;
@@ -25,29 +29,18 @@ pub(super) fn load_and_prove(
     files: &[PathBuf],
     each: bool,
     out: &mut dyn Write,
-) -> Result<Option<Vec<Interview>>, Failure> {
+) -> Result<Option<Vec<AnyQuestion>>, Failure> {
     let mut is_good = true;
     let questions = load_all(files)?;
     let mut progress = ProgressReporter::new(questions.len() as u64, "checking questions");
-    for (done, (source, written, question)) in (0..).zip(&questions) {
+    for (done, (source, first, question)) in (0..).zip(&questions) {
         interrupt::check()?;
         progress.set(done);
         let mut lines = Vec::new();
-        let proof = match written {
-            ParsedQuestion::First(first) => {
-                lines.extend(
-                    question.runs().filter(|_| each).map(|id| run_summary_line(question, id, &question.play(id))),
-                );
-                prove(first)
-            }
-            ParsedQuestion::Second(_) => {
-                question.prove(|id, played| lines.extend(each.then(|| run_summary_line(question, id, played))))
-            }
-        };
+        let (proof, extent) = prove_one(question, first.as_ref(), each.then_some(&mut lines));
         lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         if proof.is_good() {
-            let operations = question.tasks.iter().filter(|task| task.follows.is_none()).count();
-            writeln!(out, "{}: good ({operations} operations, {} runs)", question.id, proof.runs)?;
+            writeln!(out, "{}: good ({extent}, {} runs)", question.text.id, proof.runs)?;
             continue;
         }
         is_good = false;
@@ -56,6 +49,35 @@ pub(super) fn load_and_prove(
         }
     }
     Ok(is_good.then(|| questions.into_iter().map(|(.., question)| question).collect()))
+}
+
+/// Proves a question of any format, and says what that covered. `lines` gets a line for each run.
+fn prove_one(
+    question: &AnyQuestion,
+    first: Option<&QuestionV1>,
+    mut lines: Option<&mut Vec<String>>,
+) -> (Proof, String) {
+    let text = &question.text;
+    if let Some(design) = &question.design {
+        let DesignProof { proof, designs, designs_run } =
+            Arc::new(design.clone()).prove(|_, line| lines.iter_mut().for_each(|lines| lines.push(line.clone())));
+        let extent = match designs_run == designs {
+            true => format!("all {designs} designs"),
+            false => format!("{designs} designs are too many, so {designs_run} that have every pair of options"),
+        };
+        return (proof, extent);
+    }
+    let proof = match (first, lines) {
+        (Some(first), lines) => {
+            lines
+                .into_iter()
+                .for_each(|it| it.extend(text.runs().map(|id| run_summary_line(text, id, &text.play(id)))));
+            prove(first)
+        }
+        (None, Some(lines)) => text.prove(|id, played| lines.push(run_summary_line(text, id, played))),
+        (None, None) => text.prove(|_, _| {}),
+    };
+    (proof, format!("{} operations", text.tasks.iter().filter(|task| task.follows.is_none()).count()))
 }
 
 /// A line of output for one simulated run of an interview question: its name, its outcome's headline and its counts.
@@ -72,27 +94,34 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
         return Ok(false);
     };
     let mut all = load_existing_index(folder, &questions)?;
-    folder::upsert(&mut all, questions, |question| &question.id);
+    folder::upsert(&mut all, questions, |question| &question.text.id);
     folder::create(folder)?;
     let count = all.len();
-    write_if_changed(&folder.join("index.json"), &Interviews { format: INTERVIEW_FORMAT, questions: all })?;
+    let (list, path) = (QuestionList::from(all), folder.join("index.json"));
+    // Without a design, the list stays readable for the pages of earlier releases.
+    match list.designs.is_empty() {
+        true => write_if_changed(&path, &Interviews { format: INTERVIEW_FORMAT, questions: list.questions })?,
+        false => write_if_changed(&path, &list)?,
+    };
     writeln!(out, "{}: {count} questions", folder.display())?;
     out.flush()?;
     Ok(true)
 }
 
 /// Loads a folder's existing questions, and checks that the new ones can be added.
-fn load_existing_index(folder: &Path, new: &[Interview]) -> Result<Vec<Interview>, Failure> {
-    let list = match folder::read_index::<QuestionsV1>(folder) {
-        Ok(Some(first)) if first.format == 1 => Some(Interviews::from(&first)),
-        _ => folder::read_index(folder)?,
+fn load_existing_index(folder: &Path, new: &[AnyQuestion]) -> Result<Vec<AnyQuestion>, Failure> {
+    let list = match (folder::read_index::<QuestionList>(folder), folder::read_index::<QuestionsV1>(folder)) {
+        (Ok(Some(list)), _) if list.format >= DESIGN_FORMAT => Some(list),
+        (_, Ok(Some(first))) if first.format == 1 => Some(Interviews::from(&first).into()),
+        _ => folder::read_index::<Interviews>(folder)?.map(QuestionList::from),
     };
-    let Some(Interviews { format, questions }) = list else { return Ok(Vec::new()) };
-    folder::check_format(folder, format, INTERVIEW_FORMAT)?;
-    let titled = |question: &Interview| (question.id.clone(), question.title.clone());
-    let shipped = INTERVIEWS.ids().filter_map(|id| file::parse(INTERVIEWS.text(id)?, id, Some(id)).ok());
-    let shipped: Vec<folder::IdAndTitle> = shipped.map(|written| titled(&written.to_interview())).collect();
-    let all = |questions: &[Interview]| questions.iter().map(titled).collect::<Vec<_>>();
+    let Some(list) = list else { return Ok(Vec::new()) };
+    folder::check_format(folder, list.format, DESIGN_FORMAT)?;
+    let questions = list.into_questions();
+    let titled = |question: &AnyQuestion| (question.text.id.clone(), question.text.title.clone());
+    let shipped = INTERVIEWS.ids().filter_map(|id| file::parse_any(INTERVIEWS.text(id)?, id, Some(id)).ok());
+    let shipped: Vec<folder::IdAndTitle> = shipped.map(|(question, _)| titled(&question)).collect();
+    let all = |questions: &[AnyQuestion]| questions.iter().map(titled).collect::<Vec<_>>();
     folder::reject_builtin_clashes(folder, &INTERVIEWS, &all(&questions), &all(new), &shipped)?;
     Ok(questions)
 }
@@ -101,22 +130,25 @@ fn load_existing_index(folder: &Path, new: &[Interview]) -> Result<Vec<Interview
 pub(super) fn cards(files: &[PathBuf]) -> Result<bool, Failure> {
     let questions = load_all(files)?;
     let mut out = output::stdout();
-    out.write_all(anki(questions.iter().map(|(.., question)| question)).as_bytes())?;
+    out.write_all(anki(questions.iter().map(|(.., question)| &question.text)).as_bytes())?;
     out.flush()?;
     Ok(true)
 }
 
-/// Loads interview question files, each as source, parsed and compiled. The error lists all problems of all files.
-fn load_all(files: &[PathBuf]) -> Result<Vec<(SourceFile, ParsedQuestion, Interview)>, Failure> {
-    let (mut questions, mut problems) = (Vec::<(SourceFile, ParsedQuestion, Interview)>::new(), Vec::new());
+/// A question's source, its form in format 1 if it was written so, and its compiled form.
+type Loaded = (SourceFile, Option<QuestionV1>, AnyQuestion);
+
+/// Loads interview question files. The error lists all problems of all files.
+fn load_all(files: &[PathBuf]) -> Result<Vec<Loaded>, Failure> {
+    let (mut questions, mut problems) = (Vec::<Loaded>::new(), Vec::new());
     for path in files {
         interrupt::check()?;
         let source = load::source(path, &INTERVIEWS)?;
-        match file::parse(&source.text, &source.file, source.id.as_deref()).map(|it| (it.to_interview(), it)) {
-            Ok((question, _)) if questions.iter().any(|(.., other)| other.id == question.id) => {
-                problems.push(format!("{}: another file has the id `{}` too", source.file, question.id));
+        match file::parse_any(&source.text, &source.file, source.id.as_deref()) {
+            Ok((question, _)) if questions.iter().any(|(.., other)| other.text.id == question.text.id) => {
+                problems.push(format!("{}: another file has the id `{}` too", source.file, question.text.id));
             }
-            Ok((question, written)) => questions.push((source, written, question)),
+            Ok((question, first)) => questions.push((source, first, question)),
             Err(found) => problems.push(found.to_string()),
         }
     }

@@ -39,6 +39,7 @@ pub(crate) fn App(query: Query) -> impl IntoView {
         Route::Sweep => OtherPage::Sweep(query).view(),
         Route::Main if query.lesson.is_some() => OtherPage::LessonAddress(query).view(),
         Route::Main if query.is_scene => OtherPage::Embed(query).view(),
+        Route::Main if query.is_interview() => OtherPage::InterviewAddress(query).view(),
         Route::Main => view! { <PageLayout query /> }.into_any(),
     }
 }

@@ -8,14 +8,13 @@ pub(crate) mod thumbnails;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_interview::Interview;
 use netsplit_session::lesson::Lesson;
 
 use super::databases::DatabasesPage;
 use super::dropped_files::RecordingDrop;
 use super::embed::ScenePage;
 use super::gallery::GalleryPage;
-use super::interview::InterviewPanel;
+use super::interview::{InterviewPage, InterviewPanel};
 use super::lessons::{CataloguePage, LessonPage, LessonPanel, SharedRun, TeachersPage};
 use super::load::LoadPage;
 use super::recording::RecordingPage;
@@ -39,8 +38,10 @@ pub(crate) enum OtherPage {
     LessonAddress(Query),
     /// The panel of an ordinary lesson: the lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
-    /// The interview questions, and the one to begin with.
-    Interview(Arc<Vec<Interview>>, Option<usize>),
+    /// The whole page at an interview's address.
+    InterviewAddress(Query),
+    /// The panel of an interview question in format 1 or 2.
+    Interview,
 }
 
 /// Context: the ways into the second module. The splitter moves whatever only these functions reach, so nothing may call them by
@@ -108,6 +109,7 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
         OtherPage::LessonAddress(query) => view! { <LessonPage query /> }.into_any(),
         OtherPage::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-        OtherPage::Interview(questions, first) => view! { <InterviewPanel questions first /> }.into_any(),
+        OtherPage::InterviewAddress(query) => view! { <InterviewPage query /> }.into_any(),
+        OtherPage::Interview => view! { <InterviewPanel /> }.into_any(),
     }
 }

@@ -62,7 +62,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                     {move || match shown.get() {
                         LoadState::Scenario => view! { <PlaygroundPanel /> }.into_any(),
                         LoadState::Lesson(lesson, step, linked) => OtherPage::Lesson(lesson, step, linked).view(),
-                        LoadState::Interview(questions, first) => OtherPage::Interview(questions, first).view(),
+                        LoadState::Interview => OtherPage::Interview.view(),
                         _ => ().into_any(),
                     }}
                 </div>

@@ -222,7 +222,7 @@ impl Query {
 const MAX_ECHOED_CHARS: usize = 40;
 
 /// Truncates an invalid parameter value to `MAX_ECHOED_CHARS`, for quoting in an error message.
-fn shortened(text: &str) -> String {
+pub(crate) fn shortened(text: &str) -> String {
     text.chars().take(MAX_ECHOED_CHARS).collect()
 }
 

@@ -1,77 +1,99 @@
 // How a candidate goes through an interview question, in words that tests share.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { skip } from "./desk.mjs";
 import { dist } from "./environment.mjs";
 import { expect } from "./page.mjs";
 
-export const all = JSON.parse(readFileSync(join(dist, "interviews", "index.json"), "utf8")).questions;
-export const questions = all.filter((question) => !question.is_exercise);
-export const next = (page) => page.locator("#next");
-export const headline = (page) => page.locator(".outcome:not(.before) .headline");
-export const part = (page, name) => page.locator(".parts-of-talk").getByRole("button", { name }).click();
+const list = JSON.parse(readFileSync(join(dist, "interviews", "index.json"), "utf8"));
+export const all = list.questions.map((text) => ({ ...text, ...list.designs.find(({ id }) => id === text.id) }));
+export const next = (page) => page.locator("#next .go");
+export const headline = (page) => page.locator("#headline");
+export const slot = (page, name) => page.locator(".request-path").getByRole("button", { name, exact: true });
+export const choose = (page, id) => page.locator(`.radio input[value="${id}"]`).check();
 
-export async function open(page, id) {
-  await page.goto(`./?page=interview&question=${id}`);
+/** Waits until every run that the page needs has been simulated. */
+export async function simulated(page) {
+  await expect(page.locator("#headline, #panel-title").filter({ hasText: /^(Simulating|Running|One moment)/ })).toHaveCount(0, { timeout: 90_000 });
+  await expect(page.locator("main")).toHaveAttribute("aria-busy", "false", { timeout: 90_000 });
+}
+
+export async function open(page, id, rest = "") {
+  await page.goto(`./?page=interview&question=${id}${rest}`);
   await expect(next(page)).toBeVisible({ timeout: 20_000 });
+  await simulated(page);
 }
 
-export async function choose(page, ...ids) {
-  for (const id of ids) await page.locator(`.alternative[data-id="${id}"]`).click();
+export async function part(page, name) {
+  await page.locator(".design-panel").getByRole("button", { name, exact: true }).click();
+  await simulated(page);
 }
 
-/** Skips to the end of the run that plays. A short one may be over by then. */
-export async function finish(page) {
-  await skip(page);
-  await expect(headline(page)).not.toBeEmpty({ timeout: 20_000 });
-}
-
-export async function run(page) {
-  await expect(next(page)).toHaveText("Run it");
+export async function goOn(page) {
   await next(page).click();
-  await finish(page);
+  await simulated(page);
 }
 
-/** Designs, runs, follows up and grades a question, without a network. `look` is called in each part, with its name. */
+/** Answers each follow-up with the model's option, and returns their titles. Motion must be reduced. */
+export async function answerFollowUps(page, question, look) {
+  const titles = [];
+  while ((await next(page).textContent()) !== "Next: Review") {
+    titles.push(await page.locator("#panel-title").textContent());
+    expect(titles.length, titles.join()).toBeLessThan(12);
+    const label = await page.locator("#change small").textContent();
+    const choice = question.choices.find((it) => it.label === label);
+    await choose(page, choice.options[choice.model].id);
+    await goOn(page);
+    await expect(page.locator(".result").first()).toBeVisible();
+    await simulated(page);
+    await look?.(`follow-up ${titles.length}`);
+  }
+  return titles;
+}
+
+/** Goes from the starting design to the summary, without a network. `look` is called in each part, with its name. */
 export async function finishQuestion(page, question, look) {
   await page.goto("./?page=interview");
-  await expect(page.locator(".interview .answer")).toHaveCount(all.length, { timeout: 20_000 });
-  // From here on, nothing may be fetched.
+  await page.getByRole("link", { name: question.title, exact: true }).click();
+  await expect(next(page)).toBeVisible({ timeout: 20_000 });
   await page.waitForLoadState("networkidle");
   await page.context().setOffline(true);
-  await page.getByRole("button", { name: question.title }).click();
-  await expect(page).toHaveURL(new RegExp(`question=${question.id}$`));
-  await page.locator(".questions .answer").first().click();
-  await page.locator("#estimate-0").fill(String(Math.ceil(1.2 * question.estimates[0].is)));
-  await page.keyboard.press("Enter");
-  await expect(page.locator(".came")).toContainText([/\w/, "Near enough"]);
-  await look?.("requirements");
-  await next(page).click();
-  await expect(page.locator("#why-not")).toHaveText("Make each choice first.");
-  await look?.("design");
-  let runs = 0;
-  for (; (await page.locator(".rubric").count()) === 0; runs += 1) {
-    const open = page.locator(".decision:not(:has([aria-pressed=true])) .alternative");
-    while ((await open.count()) > 0) await open.first().click();
-    await run(page);
-    await look?.(`run ${runs + 1}`);
-    await next(page).click();
+  if (question.is_exercise) {
+    while ((await next(page).textContent()) !== "All questions") {
+      await simulated(page);
+      await look?.(await next(page).textContent());
+      await goOn(page);
+    }
+    await look?.("review");
+  } else {
+    await page.locator(".questions .answer").first().click();
+    await page.locator("#estimate-0").fill(String(Math.ceil(1.2 * question.estimates[0].is)));
+    await page.keyboard.press("Enter");
+    await expect(page.locator(".came")).toContainText([/\w/, "Near enough"]);
+    await look?.("requirements");
+    await goOn(page);
+    await look?.("design");
+    await goOn(page);
+    await look?.("outcome");
+    expect((await answerFollowUps(page, question, look)).length).toBeGreaterThanOrEqual(3);
+    await goOn(page);
+    await expect(headline(page)).toHaveText("Your design holds up at staff level.");
+    await look?.("review");
+    await goOn(page);
+    await expect(page.getByRole("button", { name: "See the run" })).toHaveCount(question.evidence.length);
+    await look?.("model answer");
+    await page.getByRole("button", { name: "Load this design" }).click();
+    await simulated(page);
+    await look?.("model design");
+    await page.goBack();
+    await goOn(page);
+    await expect(page.locator("#comes-back")).toContainText("comes back tomorrow");
+    await look?.("take away");
+    const download = page.waitForEvent("download");
+    await page.locator("#anki").click();
+    const cards = readFileSync(await (await download).path(), "utf8");
+    expect(cards.trim().split("\n").filter((line) => !line.startsWith("#"))).toHaveLength(question.cards.length);
   }
-  expect(runs).toBeGreaterThanOrEqual(3);
-  await page.getByRole("button", { name: "I said it" }).first().click();
-  await look?.("rubric");
-  await next(page).click();
-  await expect(page.getByRole("button", { name: "See the run" })).toHaveCount(question.answer.filter((it) => it.run).length);
-  await look?.("model answer");
-  await next(page).click();
-  await expect(page.locator("#comes-back")).toContainText("comes back tomorrow");
-  await expect(page.locator(".sheet-to-print .counts")).toHaveCount(runs);
-  await look?.("take away");
-  const download = page.waitForEvent("download");
-  await page.locator("#anki").click();
-  const cards = readFileSync(await (await download).path(), "utf8");
-  expect(cards.trim().split("\n").filter((line) => !line.startsWith("#"))).toHaveLength(question.cards.length);
-  await next(page).click();
-  await expect(page.getByRole("button", { name: question.title })).toContainText("done");
   await page.context().setOffline(false);
+  await next(page).click();
+  await expect(page.locator(".card", { hasText: question.listing.summary })).toContainText(question.is_exercise ? "Done" : "Rated staff");
 }

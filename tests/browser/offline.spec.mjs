@@ -60,7 +60,7 @@ const OTHER_PAGES = {
   "?page=pack&lesson=the-cut": ".pack .ways",
   "?page=databases": ".database-table",
   "?page=explore": ".card svg",
-  "?page=interview&question=concert-seats": ".talk",
+  "?page=interview&question=concert-seats": ".design-panel",
   "?page=runs": ".runs h1",
   "?embed=1&scenario=across-oceans": ".scene #node-n1",
 };

@@ -71,7 +71,7 @@ for (const [place, [open, name]] of Object.entries(FIELDS)) {
     await open(page);
     await answer(page).fill("Still here");
     await expect(warning(page)).toContainText("Not saved here: this browser blocks storage");
-    await page.locator("#back").click();
+    await page.locator("#back, #next .go").first().click();
     await expect(answer(page)).toHaveCount(0);
     await page.goBack();
     await expect(answer(page)).toHaveValue("Still here");
@@ -104,12 +104,14 @@ test("questions, estimates, choices and prices of an interview appear in the oth
   await expect(other.locator("#estimate-0")).toHaveValue("12 thousand");
   await expect(other.locator(".estimate .came"), "it hasn't been compared yet").toHaveCount(0);
   await part(other, "Design");
-  const open = other.locator(".decision:not(:has([aria-pressed=true])) .alternative");
-  await expect(open.first()).toBeVisible();
-  while ((await open.count()) > 0) await choose(other, await open.first().getAttribute("data-id"));
+  await choose(other, "batch");
   await expect(page.locator("#estimate-0"), "each tab stays in its own part").toBeVisible();
   await part(page, "Design");
-  await expect(page.locator(".decision:not(:has([aria-pressed=true]))")).toHaveCount(0);
+  await expect(page.locator(".radio :checked")).toHaveValue("batch");
+  for (const tab of [page, other]) {
+    await part(tab, "Review");
+    await tab.getByText("The prices behind the costs").click();
+  }
   await page.locator(".price input").first().fill("7.5");
   await expect(other.locator(".price input").first()).toHaveValue("7.50");
   await expect(page.locator(".price input").first()).toHaveValue("7.5");
@@ -126,8 +128,13 @@ test("an interview tab that has missed a change doesn't undo it", async ({ page,
   await openQuestion(page, "view-counter");
   await page.locator(".questions .answer").first().click();
   await expect.poll(() => stored(other, "attempt.interview.view-counter")).toContain("asked|0|");
+  await other.locator(".questions .answer").nth(1).click();
+  expect(await stored(other, "attempt.interview.view-counter")).toMatch(/asked\|0\|.*asked\|1\|/s);
+  await part(page, "Design");
+  await choose(page, "batch");
+  await expect.poll(() => stored(other, "design.interview.view-counter")).toContain("count.batch");
   await part(other, "Design");
-  expect(await stored(other, "attempt.interview.view-counter")).toMatch(/^part\|1\|.*asked\|0\|/s);
+  expect(await stored(other, "design.interview.view-counter")).toContain("count.batch");
 });
 
 for (const isFollowing of [true, false]) {

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { open } from "./desk.mjs";
 import { dist } from "./environment.mjs";
-import { all as interviews, finishQuestion, open as openQuestion } from "./interview.mjs";
+import { all as interviews, finishQuestion } from "./interview.mjs";
 import { finishLesson, lesson, ids as lessons, loadIds, noteRuns, settled as stepReady } from "./lesson.mjs";
 import { finishLoadLesson } from "./load-lessons.mjs";
 import { faults, hiddenThings, watchCanvases } from "./measure.mjs";
@@ -128,9 +128,12 @@ for (const id of loadIds) {
 
 for (const question of interviews) {
   test(`?page=interview&question=${question.id} can be read in each part`, RARE, async ({ page, look }) => {
-    if (!question.is_exercise) return finishQuestion(page, question, look);
-    await openQuestion(page, question.id);
-    await look("opened");
+    test.setTimeout(240_000);
+    await finishQuestion(page, question, async (name) => {
+      // On a phone, the lowered sheet hides some of the controls that the next step needs.
+      await look(name);
+      await page.setViewportSize(LAPTOP);
+    });
   });
 }
 

@@ -8,7 +8,7 @@ use std::time::Duration;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 
-use netsplit::interview::Interviews;
+use netsplit::interview::{Interviews, QuestionList};
 use netsplit::lesson::{Lesson, LessonIndex, ScenarioIndex, packed};
 
 use super::{err, folder, netsplit, out, run, write};
@@ -197,15 +197,27 @@ fn scenarios_and_questions_are_added_too() {
     assert!(!after.gallery.is_empty() && after.gallery == before.gallery, "the page Explore stays as it was");
 
     let questions = page("added-questions", "interviews");
-    let before: Interviews = packed(&questions, "index.bin");
+    let before: QuestionList = packed(&questions, "index.bin");
     let shipped = fs::read_to_string("assets/interviews/view-counter.toml").expect("the question is there");
     let own = here.join("own.toml");
     fs::write(&own, shipped.replacen("id = \"view-counter\"", "id = \"own\"", 1)).expect("a file can be written");
     let built = run(&["lesson", "build", text(&own), "--out", text(&questions)]);
     assert_eq!(built.status.code(), Some(0), "{}", err(&built));
-    let after: Interviews = packed(&questions, "index.bin");
+    let after: QuestionList = packed(&questions, "index.bin");
     let (last, others) = after.questions.split_last().expect("there are some");
     assert!(last.id == "own" && others == before.questions);
+    assert_eq!(after.designs.len(), before.designs.len() + 1);
+
+    let earlier = fs::read_to_string("crates/interview/tests/format-2/cells.toml").expect("the question is there");
+    let own = here.join("earlier.toml");
+    fs::write(&own, earlier.replacen("id = \"cells\"", "id = \"earlier\"", 1)).expect("a file can be written");
+    let built = run(&["lesson", "build", text(&own), "--out", text(&questions)]);
+    assert_eq!(built.status.code(), Some(0), "{}", err(&built));
+    let mixed: QuestionList = packed(&questions, "index.bin");
+    assert!(
+        mixed.questions.len() == after.questions.len() + 1 && mixed.designs == after.designs,
+        "format 2 joins format 3"
+    );
 }
 
 #[test]

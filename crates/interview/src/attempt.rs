@@ -128,8 +128,8 @@ impl Attempt {
     /// Serializes the candidate's progress as lines of `kind|id|value`, for saving.
     #[must_use]
     pub fn to_text(&self, question: &Interview) -> String {
-        let task = |at: usize| &question.tasks[at].id;
-        let mut lines = vec![format!("part|{}|", self.part as usize), format!("task|{}|", task(self.task))];
+        let mut lines = vec![format!("part|{}|", self.part as usize)];
+        lines.extend(question.tasks.get(self.task).map(|task| format!("task|{}|", task.id)));
         lines.extend(self.asked.iter().map(|at| format!("asked|{at}|")));
         lines.extend(self.guesses.iter().map(|(at, text)| format!("guess|{at}|{}", text.replace('\n', " "))));
         lines.extend(

@@ -1,5 +1,6 @@
 //! The authors' format for questions: TOML, read as strictly as scenarios.
 
+mod design;
 mod designs;
 mod figures;
 pub(super) mod shared;
@@ -12,7 +13,8 @@ use netsplit_format::lesson::text::Prose;
 use netsplit_format::schema_model::SchemaBuilder;
 use netsplit_format::{Problems, extension_tables, parse_table};
 
-use super::{INTERVIEW_FORMAT, Interview, LEVELS, Passage, QuestionV1, RubricPoint, format};
+use super::design::DESIGN_FORMAT;
+use super::{AnyQuestion, INTERVIEW_FORMAT, Interview, LEVELS, Passage, QuestionV1, RubricPoint, format};
 use shared::{CARD, NAME, PartialScenario, SENTENCE, read_metric_bounds};
 use task::{FOLLOW_UP, ID, IDS, OPERATION};
 
@@ -39,7 +41,7 @@ impl ParsedQuestion {
     }
 }
 
-/// Parses a question of any format. `file` is its name in messages; `stem`, if it is known, is what its id must be.
+/// Parses a question of format 1 or 2. `file` is its name in messages; `stem`, if it is known, is what its id must be.
 ///
 /// # Errors
 /// All problems of the file, sorted by position; a syntax error is reported alone.
@@ -54,7 +56,37 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<ParsedQues
     }
 }
 
-/// The reference tables in `docs/interview-reference.md`: the keys that this format adds to those of scenarios.
+/// Like [`parse`], but also for format 3, which [`ParsedQuestion`] has no room for. A question of format 1 also comes as
+/// it was written, because that is what its proof needs.
+///
+/// # Errors
+/// All problems of the file, sorted by position; a syntax error is reported alone.
+#[doc(hidden)]
+pub fn parse_any(source: &[u8], file: &str, stem: Option<&str>) -> Result<(AnyQuestion, Option<QuestionV1>), Problems> {
+    let text = str::from_utf8(source).unwrap_or_default();
+    let has_design = |table: &toml::de::DeTable<'_>| {
+        let format = table.get("format").and_then(|it| it.get_ref().as_integer()?.as_str().parse::<u32>().ok());
+        table.contains_key("choice")
+            || format.is_some_and(|format| format >= DESIGN_FORMAT) && !table.contains_key("operation")
+    };
+    if toml::de::DeTable::parse(text).is_ok_and(|table| has_design(table.get_ref())) {
+        return parse_table(source, file, "question", stem, &design::QUESTION, |_, _| Vec::new()).map(|it| (it, None));
+    }
+    let parsed = parse(source, file, stem)?;
+    let question = AnyQuestion { text: parsed.to_interview(), design: None };
+    Ok((question, if let ParsedQuestion::First(first) = parsed { Some(first) } else { None }))
+}
+
+/// The reference tables of format 3.
+#[doc(hidden)]
+#[must_use]
+pub fn design_tables() -> String {
+    let mut guide = SchemaBuilder::default();
+    design::QUESTION.describe(&mut guide);
+    extension_tables(guide, &[])
+}
+
+/// The reference tables of format 2 in `docs/interview-reference.md`: the keys that this format adds to those of scenarios.
 #[must_use]
 pub fn tables() -> String {
     let mut guide = SchemaBuilder::default();
@@ -156,7 +188,7 @@ const POINT: TableDef<RubricPoint> = TableDef {
         };
         let say = form.required("say", SENTENCE, "The point.");
         let level = form.with_default("level", LEVEL, "The lowest level at which it is expected.", 0);
-        let doc = "Keywords or their prefixes. The page shows the candidate's sentence that matches the most.";
+        let doc = "Keywords or their prefixes. They find the paragraph of the model answer that makes the point.";
         let words = form.required("words", List { of: Text { min: 2, max: 40 }, min: 1, max: 20 }, doc);
         Some(RubricPoint { say: say?, level, words: words? })
     },

@@ -13,7 +13,7 @@ pub struct BusinessNeed {
     pub stores: &'static str,
     /// What to tell which stakeholders.
     pub tell: &'static str,
-    /// The question whose run shows it, and the name of that run.
+    /// The question whose model design shows it, and the name of such a run in that question’s file of format 2.
     pub question: &'static str,
     pub run: &'static str,
 }
@@ -61,7 +61,7 @@ pub const NEEDS: [BusinessNeed; 4] = [
         risk: "Each consensus round across an ocean takes about 100 ms or more, and a region that is cut off can't \
             reach a quorum.",
         choice: "Allot the stock beforehand. Each region decides about its own.",
-        stores: "One store in each region. In the run, a single node represents each store.",
+        stores: "One store in each region.",
         tell: "Tell operations: a region may sell out while another has some left.",
         question: "global-stock",
         run: "buy: allotted",

@@ -1,16 +1,19 @@
-//! System design interview questions. Each describes a system by a few operations, and for each operation the candidate
-//! makes some decisions: which store, whether to use compare-and-set, whether to put a queue in front. Every design is
-//! simulated, and the outcome is counted in business terms.
+//! System design interview questions. In format 3, which `design` has, the candidate fills the slots of a request path,
+//! and the whole path is simulated under load. In formats 1 and 2, a question describes a system by a few operations, and
+//! each combination of an operation's decisions is a scenario. Either way, the outcome is counted in business terms.
 
 mod attempt;
 mod cards;
 mod compat;
 mod counting;
 mod counts;
+#[doc(hidden)]
+pub mod design;
 #[cfg(feature = "files")]
 pub mod file;
 mod first_format;
 mod flow;
+mod list;
 mod outcome_picture;
 mod own_words;
 mod proof;
@@ -31,6 +34,8 @@ pub use first_format::{
     QuestionsV1, RUBRIC, RunIdV1, prove,
 };
 pub use flow::{BusinessNeed, NEEDS};
+#[doc(hidden)]
+pub use list::{AnyQuestion, QuestionList};
 pub use outcome_picture::{DotGrid, WaitChart};
 pub use own_words::{best_keyword_match, number_in, sentence_with};
 pub use proof::{Finding, Proof};

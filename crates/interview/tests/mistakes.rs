@@ -1,14 +1,16 @@
 //! Authoring mistakes in an interview question are rejected with their cause.
 
 use std::fs;
+use std::sync::Arc;
 
 use netsplit_interview::file;
 
 use super::root;
 
-/// The errors reported for the concert seats question after replacing `from` with `to`.
+/// The errors reported for the concert seats question of format 2 after replacing `from` with `to`.
 fn errors_after_replacing(from: &str, to: &str) -> String {
-    let source = fs::read_to_string(root().join("assets/interviews/concert-seats.toml")).expect("it can be read");
+    let source =
+        fs::read_to_string(root().join("crates/interview/tests/format-2/concert-seats.toml")).expect("it can be read");
     assert!(source.contains(from), "{from}");
     match file::parse(source.replacen(from, to, 1).as_bytes(), "seats.toml", Some("concert-seats")) {
         Ok(written) => format!("{:?}", written.to_interview().prove(|_, _| {}).refuted),
@@ -19,7 +21,7 @@ fn errors_after_replacing(from: &str, to: &str) -> String {
 #[test]
 fn a_mistake_in_the_file_is_named_once() {
     let mistakes = [
-        ("format = 2", "format = 3", "seats.toml:1:"),
+        ("format = 2", "format = 4", "seats.toml:1:"),
         ("format = 2\n", "", "needs the key `format`"),
         ("operation = \"take\"", "operation = \"taek\"", "no operation is called `taek`"),
         ("id = \"map\"", "id = \"take\"", "already has the id `take`"),
@@ -50,6 +52,40 @@ fn a_question_that_contradicts_its_runs_is_rejected() {
     ];
     for (from, to, said) in mistakes {
         let told = errors_after_replacing(from, to);
+        assert!(told.contains(said), "{to}: {told}");
+    }
+}
+
+/// The same for the view counter, which has format 3.
+fn design_errors_after_replacing(from: &str, to: &str) -> String {
+    let source = fs::read_to_string(root().join("assets/interviews/view-counter.toml")).expect("it can be read");
+    assert!(source.contains(from), "{from}");
+    // A tenth of the load on a tenth of the capacity is quicker to prove.
+    let source = source.replacen(from, to, 1).replace("users = 6000", "users = 600").replace("\"2500us\"", "\"25ms\"");
+    match file::parse_any(source.as_bytes(), "views.toml", Some("view-counter")) {
+        Ok((question, _)) => {
+            format!("{:?}", Arc::new(question.design.expect("it has format 3")).prove(|_, _| {}).proof.refuted)
+        }
+        Err(problems) => problems.to_string(),
+    }
+}
+
+#[test]
+fn a_mistake_in_a_design_question_is_named() {
+    let mistakes = [
+        ("model = \"total\"", "model = \"totl\"", "totl"),
+        ("trial = \"reply\"", "trial = \"repyl\"", "repyl"),
+        ("when = { store = [\"quorum\"] }", "when = { stroe = [\"quorum\"] }", "stroe"),
+        ("counting = \"increment\"", "countnig = \"increment\"", "countnig"),
+        ("region = \"frankfurt\"", "region = \"atlantis\"", "atlantis"),
+        ("lost = \"{n} {record}", "lost = \"{n} {thing}", "there is no placeholder `{thing}`"),
+        ("\"running_total\", batch = \"1s\"", "\"running_total\"", "running totals need a `batch`"),
+        ("model = \"total\"", "model = \"batch\"", "the model design misses it"),
+        ("misses = \"exact\"", "meets = \"exact\"", "the run shows something else: lost ="),
+        ("harms = [\"unavailable\"]", "harms = [\"stuck\"]", "every design meets it, so it tests nothing"),
+    ];
+    for (from, to, said) in mistakes {
+        let told = design_errors_after_replacing(from, to);
         assert!(told.contains(said), "{to}: {told}");
     }
 }

@@ -19,22 +19,6 @@ pub fn alias_warning(known: &KnownSystem, word: &str) -> Option<String> {
     known.missing.iter().find(is_about).map(|line| format!("This is {}. {line}", known.name))
 }
 
-/// Up to three example databases of a PACELC class: "As in etcd, Kafka or MongoDB". The one that the user named (`own`)
-/// comes first, then the best known.
-#[must_use]
-pub fn examples_of_class(all: &[MeasuredSystem], class: Class, own: Option<&str>) -> Option<String> {
-    let own = own.and_then(|word| find_by_name(all, word)).map(|it| &it.system);
-    // A variant that differs in one setting still counts as the user's database.
-    let is_own = |it: &KnownSystem| {
-        own.is_some_and(|own| own.id == it.id || own.remedy.as_ref().is_some_and(|remedy| remedy.system == it.id))
-    };
-    let mut alike: Vec<&KnownSystem> = all.iter().filter(|it| it.class == Some(class)).map(|it| &it.system).collect();
-    netsplit_sim::base::sort_by_key(&mut alike, |it| (!is_own(it), it.button.unwrap_or(u8::MAX), it.name.clone()));
-    let names: Vec<&str> = alike.into_iter().take(3).map(|it| it.name.as_str()).collect();
-    let (last, others) = names.split_last()?;
-    Some(if others.is_empty() { format!("As in {last}") } else { format!("As in {} or {last}", others.join(", ")) })
-}
-
 /// The database with this name or alias.
 #[must_use]
 pub fn find_by_name<'p>(all: &'p [MeasuredSystem], word: &str) -> Option<&'p MeasuredSystem> {

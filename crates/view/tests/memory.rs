@@ -200,7 +200,7 @@ fn every_scenario_and_interview_fits_into_the_page() {
     let mut all: Vec<Scenario> = scenarios().iter().flat_map(Scenario::per_store).collect();
     let source = std::fs::read(root().join("benches/page/bench-ten-minutes.toml")).expect("it can be read");
     all.push(netsplit_format::parse(&source, "bench", None).expect("it is valid"));
-    for path in files_in("assets/interviews", "toml") {
+    for path in files_in("crates/interview/tests/format-2", "toml") {
         let source = std::fs::read(path).expect("it can be read");
         let question = netsplit_interview::file::parse(&source, "question", None).expect("it is valid").to_interview();
         all.extend(question.runs().map(|id| question.scenario(id)));

@@ -3,7 +3,7 @@
 use std::fs;
 use std::sync::LazyLock;
 
-use netsplit_interview::{file, search_document};
+use netsplit_interview::file;
 use netsplit_session::lesson::LessonEntry;
 use netsplit_test_assets::{id_of, index, known_systems, lesson_texts};
 use netsplit_test_support::{files_in, root};
@@ -14,8 +14,8 @@ static INDEX: LazyLock<SearchIndex> = LazyLock::new(|| {
     let mut all = documents(&lessons, &known_systems(), &index());
     for path in files_in("assets/interviews", "toml") {
         let (id, source) = (id_of(&path), fs::read(&path).expect("a question can be read"));
-        let question = file::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
-        all.push(search_document(&question.to_interview()));
+        let (question, _) = file::parse_any(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
+        all.push(question.search_document());
     }
     SearchIndex::new(all)
 });

@@ -1,33 +1,31 @@
 //! Renders the guide that leads from a requirement to a design choice. Its text is in `interview::flow`.
 
 use leptos::prelude::*;
-use netsplit_interview::NEEDS;
+use netsplit_interview::{AnyQuestion, BusinessNeed, NEEDS};
 
-use super::use_interview;
+use super::LIST_ADDRESS;
 
-/// A guide from typical business needs to design choices, each with a button that plays a run to demonstrate it.
-#[component]
-pub(super) fn DecisionGuide() -> impl IntoView {
-    let interview = use_interview();
-    let needs = NEEDS.iter().map(|it| {
-        let see = move |_| {
-            if let Some((at, id)) = interview.questions.with_value(|all| it.run(all.iter().map(|it| &**it))) {
-                interview.open(Some(at));
-                interview.play_design(id);
-            }
-        };
+/// A guide from typical business needs to design choices, each with a link to a model design that makes this choice.
+pub(super) fn decision_guide(all: &[AnyQuestion]) -> AnyView {
+    let need = |it: &BusinessNeed| {
+        let question = all.iter().filter_map(|it| it.design.as_ref()).find(|question| question.id == it.question);
+        let address = question
+            .map(|it| format!("{LIST_ADDRESS}&question={}&part=design&design={}", it.id, it.encode(&it.model())));
         view! {
-            <details class="card flow">
+            <details class="card">
                 <summary>{it.need}</summary>
                 <p><b>"Risk: "</b> {it.risk}</p>
                 <p><b>"Choice: "</b> {it.choice} " " {it.stores}</p>
                 <p>{it.tell}</p>
-                <button type="button" class="link" on:click=see>"See it run"</button>
+                {address.map(|address| view! { <p><a href=address>"See a model design run"</a></p> })}
             </details>
         }
-    });
+    };
     view! {
-        <h2>"What does it need?"</h2>
-        {needs.collect_view()}
+        <section class="needs">
+            <h2>"What does it need?" <small>"From a business need to a design"</small></h2>
+            {NEEDS.iter().map(need).collect_view()}
+        </section>
     }
+    .into_any()
 }

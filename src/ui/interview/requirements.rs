@@ -1,37 +1,46 @@
-//! The interviewer's prompt, the clarifying questions that a candidate can ask, and the estimates that follow from the
-//! answers.
+//! The clarifying questions that a candidate can ask, and the estimates that follow from the answers.
 
 use leptos::prelude::*;
 use netsplit_interview::{ClarifyingQuestion, Estimate, format_number, number_in};
 
-use super::{storage, use_interview};
-use crate::ui::lessons::{blocks, line};
+use super::progress::use_progress;
+use super::storage;
+use crate::ui::lessons::line;
 
-/// The interview's first phase: the prompt, the clarifying questions to ask, and the estimates to make.
+/// The clarifying questions to ask, and the estimates to make, except for those that are asked `later`.
 #[component]
-pub(super) fn Requirements() -> impl IntoView {
-    let question = use_interview().question();
+pub(super) fn Requirements(later: Vec<usize>) -> impl IntoView {
+    let question = use_progress().question();
     let clarify =
         question.clarify.iter().cloned().enumerate().map(|(at, it)| view! { <ClarifyingQuestionButton at it /> });
-    let estimates = question.estimates.iter().cloned().enumerate().map(|(at, it)| view! { <EstimateField at it /> });
+    let now: Vec<usize> = (0..question.estimates.len()).filter(|at| !later.contains(at)).collect();
     view! {
-        <div class="prompt">{blocks(&question.prompt)}</div>
         <h2>"Ask before you design"</h2>
         <ul class="questions">{clarify.collect_view()}</ul>
-        {(!question.estimates.is_empty()).then(|| view! { <h2>"Estimate, from the answers"</h2> })}
-        {estimates.collect_view()}
+        {(!now.is_empty()).then(|| view! { <h2>"Estimate, from the answers"</h2> })}
+        {estimates(now)}
     }
+}
+
+/// The fields of the estimates with these indexes.
+pub(super) fn estimates(indexes: Vec<usize>) -> AnyView {
+    let question = use_progress().question();
+    indexes
+        .into_iter()
+        .map(|at| view! { <EstimateField at it=question.estimates[at].clone() /> })
+        .collect_view()
+        .into_any()
 }
 
 /// A button for clarifying question number `at`, which reveals the interviewer's answer when pressed.
 #[component]
 fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView {
-    let interview = use_interview();
-    let is_asked = Memo::new(move |_| interview.attempt.read().asked.contains(&at));
+    let progress = use_progress();
+    let is_asked = Memo::new(move |_| progress.attempt.read().asked.contains(&at));
     let ClarifyingQuestion { ask, answer, is_worth } = it;
     view! {
         <li>
-            <button type="button" class="answer" aria-pressed=move || is_asked.get().to_string() on:click=move |_| interview.update_attempt(|it| _ = it.asked.insert(at))>
+            <button type="button" class="answer" aria-pressed=move || is_asked.get().to_string() on:click=move |_| progress.update(|it| _ = it.asked.insert(at))>
                 <span>{line(&ask)}</span>
             </button>
             <div role="status">
@@ -47,9 +56,9 @@ fn ClarifyingQuestionButton(at: usize, it: ClarifyingQuestion) -> impl IntoView 
 /// figure.
 #[component]
 fn EstimateField(at: usize, it: Estimate) -> impl IntoView {
-    let interview = use_interview();
-    let (id, typed) = (format!("estimate-{at}"), storage::estimate(&interview.question().id, at));
-    let guess = Memo::new(move |_| interview.attempt.read().guesses.get(&at).cloned());
+    let progress = use_progress();
+    let (id, typed) = (format!("estimate-{at}"), storage::estimate(&progress.question().id, at));
+    let guess = Memo::new(move |_| progress.attempt.read().guesses.get(&at).cloned());
     // Earlier versions stored an estimate only once it was compared.
     let is_edited = RwSignal::new(false);
     let text =
@@ -58,7 +67,7 @@ fn EstimateField(at: usize, it: Estimate) -> impl IntoView {
         is_edited.set(true);
         typed.set(event_target_value(&event));
     };
-    let compare = move || interview.update_attempt(|attempt| _ = attempt.guesses.insert(at, untrack(text)));
+    let compare = move || progress.update(|attempt| _ = attempt.guesses.insert(at, untrack(text)));
     let ask = line(&it.ask);
     let told = move || {
         let verdict = match guess.get().map(|typed| (number_in(&typed), typed))? {

@@ -6,6 +6,7 @@
 
 use std::collections::BTreeMap;
 
+use netsplit_interview::design::{DesignAttempt, DesignQuestion, Part};
 use netsplit_interview::{Attempt, Interview, InterviewPhase};
 
 use crate::ui::storage::{self, StoredText};
@@ -14,6 +15,8 @@ use crate::ui::storage::{self, StoredText};
 const SCHEDULE_KEY: &str = "interviews";
 /// The local storage key, before the question's id, of the user's progress in an interview question.
 const ATTEMPT_KEY_PREFIX: &str = "attempt.interview.";
+/// The local storage key, before the question's id, of the user's design and follow-ups.
+const DESIGN_KEY_PREFIX: &str = "design.interview.";
 /// The local storage key, before the question's id, of the user's written answer to an interview question.
 const ANSWER_KEY_PREFIX: &str = "words.interview.";
 /// The local storage key, before the question's id and the estimate's index, of an estimate as it was last typed.
@@ -64,6 +67,11 @@ pub(super) fn answer(id: &str) -> StoredText {
     StoredText::new(format!("{ANSWER_KEY_PREFIX}{id}"))
 }
 
+/// What the candidate has written in the follow-up about a requirement.
+pub(super) fn explanation(id: &str, requirement: &str) -> StoredText {
+    StoredText::new(format!("{ANSWER_KEY_PREFIX}{id}.{requirement}"))
+}
+
 /// What the candidate has typed for estimate number `at`, whether or not they have compared it yet.
 pub(super) fn estimate(id: &str, at: usize) -> StoredText {
     StoredText::new(format!("{ESTIMATE_KEY_PREFIX}{id}.{at}"))
@@ -87,10 +95,43 @@ pub(super) fn follow_attempt(question: &Interview, reload: impl Fn() + Clone + '
     storage::follow(&attempt_key(question), reload);
 }
 
+fn design_key(id: &str) -> String {
+    format!("{DESIGN_KEY_PREFIX}{id}")
+}
+
+/// The design and follow-ups as they are stored now, or else what follows from an attempt at the question's earlier version.
+pub(super) fn load_design(question: &DesignQuestion) -> DesignAttempt {
+    let earlier = || storage::read(&format!("{ATTEMPT_KEY_PREFIX}{}", question.id)).unwrap_or_default();
+    match storage::read(&design_key(&question.id)) {
+        Some(text) => DesignAttempt::from_text(question, &text),
+        None => DesignAttempt::from_earlier(question, &earlier()),
+    }
+}
+
+pub(super) fn save_design(question: &DesignQuestion, attempt: &DesignAttempt) {
+    storage::write(&design_key(&question.id), &attempt.to_text(question));
+}
+
+/// Calls `reload` whenever another tab has changed the design for a question.
+pub(super) fn follow_design(id: &str, reload: impl Fn() + Clone + 'static) {
+    storage::follow(&design_key(id), reload);
+}
+
+/// Starts a completed question afresh if it is due again. Otherwise it saves what was carried over from the question's
+/// earlier version, because the next change to the attempt drops the picks that this comes from.
+pub(super) fn prepare_design(text: &Interview, question: &DesignQuestion) {
+    let attempt = load_design(question);
+    if attempt.part == Some(Part::TakeAway) && is_due(&text.id) == Some(true) {
+        clear_attempt(text);
+    } else if attempt != DesignAttempt::new(question) {
+        save_design(question, &attempt);
+    }
+}
+
 /// Deletes the progress in a question, but not its written answer.
 pub(super) fn clear_attempt(question: &Interview) {
     let (attempt, estimates) = (attempt_key(question), format!("{ESTIMATE_KEY_PREFIX}{}.", question.id));
-    storage::delete(|name| name == attempt || name.starts_with(&estimates));
+    storage::delete(|name| name == attempt || name == design_key(&question.id) || name.starts_with(&estimates));
 }
 
 /// Starts a completed question afresh if it is due again.

@@ -5,7 +5,7 @@ use netsplit_view::load::{Drawing, Phrase, Shape};
 
 /// Its texts are read out as the picture's description. It is sized in pixels: with percentages, a change anywhere on the page
 /// makes the browser lay out all its texts again.
-pub(super) fn picture(drawing: Memo<Drawing>, [width, height]: [RwSignal<f64>; 2]) -> impl IntoView {
+pub(crate) fn picture(drawing: Memo<Drawing>, [width, height]: [RwSignal<f64>; 2]) -> impl IntoView {
     let description = Memo::new(move |_| {
         drawing.read().texts().filter(|text| text.contains(' ')).reduce(|all, text| all + ". " + &text)
     });

@@ -4,7 +4,7 @@
 use leptos::html::Input;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_interview::search_document;
+use netsplit_interview::AnyQuestion;
 use netsplit_session::lesson::Topic;
 use netsplit_view::search::{Document, Kind, SearchIndex, documents};
 
@@ -84,7 +84,7 @@ async fn fetch_index() -> Result<SearchIndex, String> {
     let systems = catalogue::fetch_systems().await.map_err(|error| error.to_string())?;
     let systems: Vec<_> = systems.into_iter().map(|it| it.system).collect();
     let mut all = documents(&lessons, &systems, &scenarios);
-    all.extend(interview::fetch().await?.iter().map(search_document));
+    all.extend(interview::fetch().await?.iter().map(AnyQuestion::search_document));
     let under_load = source::fetch_all().await.unwrap_or_default();
     all.extend(
         under_load

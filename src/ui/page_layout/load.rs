@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_interview::Interview;
 use netsplit_session::lesson::editions::earlier_edition;
 use netsplit_session::lesson::{Lesson, Remedy, Scenario};
 use netsplit_session::session::link::{self, LinkError};
@@ -23,7 +22,7 @@ use crate::ui::run_state::{ComparisonRun, RunState};
 use crate::ui::stage::fetch_coast;
 use crate::ui::time_slice::TimeSlice;
 use crate::ui::url_parameters::Query;
-use crate::ui::{catalogue, interview, prefs, saved_cluster, story};
+use crate::ui::{catalogue, prefs, saved_cluster, story};
 
 /// The scenario that has no story and plays at once, since it is there to be tried out.
 const SANDBOX_SCENARIO: &str = "own-cluster";
@@ -40,8 +39,8 @@ pub(crate) enum LoadState {
     Scenario,
     /// A lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
-    /// The interview questions, and the one to begin with.
-    Interview(Arc<Vec<Interview>>, Option<usize>),
+    /// An interview question in format 1 or 2, which the page around this one has fetched.
+    Interview,
     /// The lesson could not be loaded, and why.
     NoLesson(String),
     /// The URL names a scenario or database that doesn't exist, and which.
@@ -120,7 +119,9 @@ async fn load(
         return Ok(LoadState::Lesson(lesson, step, linked));
     }
     if query.is_interview() && !query.is_scene {
-        return load_interview(run_state, query).await;
+        // Some questions use the map, and nothing may be fetched later.
+        fetch_coast(run_state);
+        return Ok(LoadState::Interview);
     }
     if let Some(record) = record {
         let run = replay_record(run_state, record).await?;
@@ -250,18 +251,6 @@ async fn find_event(session: &mut Session) -> Option<StorySchedule> {
         }
     }
     search.open_story(session)
-}
-
-/// Loads the interview questions and finds the one that the URL names.
-async fn load_interview(run_state: RunState, query: &Query) -> Result<LoadState, String> {
-    let questions = interview::fetch().await?;
-    // Some questions use the map, and nothing may be fetched later.
-    fetch_coast(run_state);
-    let first = questions.iter().position(|question| Some(&question.id) == query.question.as_ref());
-    if let (Some(id), None) = (&query.question, first) {
-        run_state.notice.set(Some(format!("There is no interview question “{id}”. The list has them all.")));
-    }
-    Ok(LoadState::Interview(questions, first))
 }
 
 /// Fetches the scenario that the URL names, or else the home run's.

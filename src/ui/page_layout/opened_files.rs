@@ -48,7 +48,7 @@ impl SavedRuns {
             LinkError::Damaged => "the run in it is damaged or truncated. Save or copy all of it again".to_owned(),
             error => error.to_string(),
         })?;
-        if matches!(self.0.get_untracked(), LoadState::Lesson(..) | LoadState::Interview(..)) {
+        if matches!(self.0.get_untracked(), LoadState::Lesson(..) | LoadState::Interview) {
             // Lessons have runs of their own. The browser's Back key returns to the step.
             let address = format!("{}#{}", page_url(), link::encode_whole(&record));
             return window().location().set_href(&address).map_err(|_| "this browser stays in the lesson".to_owned());

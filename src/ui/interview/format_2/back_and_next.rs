@@ -6,6 +6,7 @@ use netsplit_interview::{InterviewPhase, RunId};
 
 use super::use_interview;
 use crate::ui::icon::Icon;
+use crate::ui::interview::LIST_ADDRESS;
 use crate::ui::misclick_guard::MisclickGuard;
 
 /// What pressing Next does.
@@ -57,7 +58,7 @@ pub(super) fn BackAndNext() -> impl IntoView {
             interview.skip_to_end();
         }
         NextAction::GoTo(part, task) => interview.go_to(part, task),
-        NextAction::List => interview.open(None),
+        NextAction::List => drop(window().location().set_href(LIST_ADDRESS)),
     };
     let says = move || match next.get() {
         NextAction::Nothing | NextAction::Run(_) => "Run it".to_owned(),

@@ -2,10 +2,8 @@
 
 use leptos::prelude::*;
 use netsplit_sim::protocol::{OnPartition, Otherwise};
-use netsplit_view::databases::examples_of_class;
 
 use super::use_interview;
-use crate::ui::url_parameters::Query;
 
 /// The PACELC class of the current design, with its two letters explained.
 #[component]
@@ -23,10 +21,8 @@ pub(super) fn ResultingClass() -> impl IntoView {
             Otherwise::Wait => ("C", "Consistent otherwise: a read sees every acknowledged write."),
             Otherwise::BeFast => ("L", "Low latency otherwise: a read may be stale."),
         };
-        let alike = examples_of_class(&interview.known_systems.read(), class, Query::read().system.as_deref())
-            .map(|it| format!(" {it}."));
         let lines = [when_cut, otherwise].map(|(letter, means)| view! { <p><b>{letter}</b> <span>{means}</span></p> });
-        let name = format!("PACELC, which adds “Else” to CAP, calls that {class}.{}", alike.unwrap_or_default());
+        let name = format!("PACELC, which adds “Else” to CAP, calls that {class}.");
         Some(view! { <div class="follows">{lines} <p class="quiet">{name}</p></div> })
     }
 }

@@ -2,9 +2,10 @@
 //! candidate can edit each price.
 
 use leptos::prelude::*;
-use netsplit_interview::{BusinessMetric, Price, format_number, number_in};
+use netsplit_interview::{BusinessMetric, Price, format_number};
 
 use super::use_interview;
+use crate::ui::interview::prices::price_field;
 
 /// Formats cents as dollars, such as "$0.50" or "$1,200". From $100 up, it rounds to whole dollars.
 pub(super) fn dollars(cents: u64) -> String {
@@ -12,16 +13,6 @@ pub(super) fn dollars(cents: u64) -> String {
         1..10_000 if !cents.is_multiple_of(100) => format!("${}.{:02}", cents / 100, cents % 100),
         _ => format!("${}", format_number(cents as f64 / 100.0)),
     }
-}
-
-/// A price as its input field shows it.
-fn price_text(cents: u64) -> String {
-    format!("{}.{:02}", cents / 100, cents % 100).trim_end_matches(".00").to_owned()
-}
-
-/// The price in an input field, in cents.
-fn cents_in(typed: &str) -> Option<u64> {
-    number_in(typed).filter(|_| !typed.contains('-')).map(|dollars| (dollars * 100.0 + 0.5) as u64)
 }
 
 /// The label for one occurrence of an outcome, shown beside its price field.
@@ -48,32 +39,12 @@ pub(super) fn Prices() -> impl IntoView {
         let it = &question.tasks[task];
         let row = |Price { of, source, .. }: Price| {
             let cents = Memo::new(move |_| interview.attempt.read().price(&interview.question(), task, of));
-            let text = RwSignal::new(price_text(cents.get_untracked()));
-            // Another tab may change the price. What is being typed here stays as it is.
-            Effect::new(move |_| {
-                let cents = cents.get();
-                if cents_in(&text.read_untracked()) != Some(cents) {
-                    text.set(price_text(cents));
-                }
+            let source = Signal::derive(move || match interview.attempt.read().prices.contains_key(&(task, of)) {
+                true => "Your own figure.".to_owned(),
+                false => source.clone().unwrap_or_else(|| "An assumption.".to_owned()),
             });
-            let set = move |event| {
-                text.set(event_target_value(&event));
-                if let Some(cents) = cents_in(&text.get_untracked()) {
-                    interview.update_attempt(|attempt| _ = attempt.prices.insert((task, of), cents));
-                }
-            };
-            let is_number = move || cents_in(&text.read()).is_some();
-            let source = move || match (is_number(), interview.attempt.read().prices.contains_key(&(task, of))) {
-                (false, _) => "A price is a number, from 0 up. The last one still counts.".to_owned(),
-                (true, true) => "Your own figure.".to_owned(),
-                (true, false) => source.clone().unwrap_or_else(|| "An assumption.".to_owned()),
-            };
-            view! {
-                <label class="price">
-                    <span>{outcome_label(of)} ", in $" <small class="quiet">{source}</small></span>
-                    <input type="text" inputmode="decimal" prop:value=text on:input=set />
-                </label>
-            }
+            let set = move |cents| interview.update_attempt(|attempt| _ = attempt.prices.insert((task, of), cents));
+            price_field(outcome_label(of).to_owned(), source, cents, set)
         };
         let rows = it.prices.iter().cloned().map(row).collect_view();
         (!it.prices.is_empty()).then(|| view! { <div class="prices"><h2>"What each failure costs"</h2> {rows}</div> })

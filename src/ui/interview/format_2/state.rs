@@ -1,35 +1,24 @@
-//! The state of the interview page and every change to it: the current question, the progress in it, and the run on the
-//! stage.
+//! The state of the panel and every change to it: the progress in the question, and the run on the stage.
 
 use std::sync::Arc;
 
 use leptos::html::H2;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use netsplit_interview::{Attempt, CountedRun, Interview, InterviewPhase, RunId};
-use netsplit_session::lesson::{MeasuredSystem, Tool};
+use netsplit_session::lesson::Tool;
 use netsplit_session::session::Session;
-use wasm_bindgen::JsValue;
-use web_sys::History;
 
-use super::storage;
 use crate::ui::canvas_colours::matches_media;
-use crate::ui::catalogue;
+use crate::ui::interview::progress::Progress;
+use crate::ui::interview::storage;
 use crate::ui::lessons::scroll_text_to_top;
 use crate::ui::run_state::RunState;
-use crate::ui::url_parameters::Query;
 
 /// The state of the interview page. It holds only handles, so it is `Copy`.
 #[derive(Clone, Copy)]
 pub(super) struct InterviewState {
     pub(super) run_state: RunState,
-    pub(super) questions: StoredValue<Vec<Arc<Interview>>>,
-    /// Well-known databases, used to name those in the same PACELC class as the design.
-    pub(super) known_systems: RwSignal<Vec<MeasuredSystem>>,
-    /// The index of the open question; `None` while the list is shown.
-    pub(super) current_question: RwSignal<Option<usize>>,
-    /// The index of the question that `attempt` belongs to. It is kept while the list is shown.
-    last_question: StoredValue<usize>,
+    progress: Progress,
     /// The candidate's choices, grades and position in the question.
     pub(super) attempt: RwSignal<Attempt>,
     /// The run on the stage.
@@ -48,25 +37,17 @@ pub(super) fn use_interview() -> InterviewState {
 }
 
 impl InterviewState {
-    /// Creates the state, starts fetching the well-known databases, and marks each run as watched once it has played to
-    /// its end.
-    pub(super) fn new(run_state: RunState, questions: Arc<Vec<Interview>>) -> Self {
+    /// Opens the question where the candidate left off, and marks each run as watched once it has played to its end.
+    pub(super) fn new(run_state: RunState, progress: Progress) -> Self {
         let interview = Self {
             run_state,
-            questions: StoredValue::new(Arc::unwrap_or_clone(questions).into_iter().map(Arc::new).collect()),
-            known_systems: RwSignal::new(Vec::new()),
-            current_question: RwSignal::new(None),
-            last_question: StoredValue::new(0),
-            attempt: RwSignal::new(Attempt::default()),
+            progress,
+            attempt: progress.attempt,
             shown_run: RwSignal::new(None),
             is_run_unfinished: RwSignal::new(false),
             results_cache: StoredValue::new(Vec::new()),
             heading: NodeRef::new(),
         };
-        // Fetch them now, because the page may be offline later.
-        spawn_local(async move {
-            interview.known_systems.try_set(catalogue::fetch_systems().await.unwrap_or_default());
-        });
         Effect::new(move |_| {
             let now = run_state.status.get().time;
             let has_ended = |id: &RunId| {
@@ -80,12 +61,14 @@ impl InterviewState {
                 }
             }
         });
+        let (part, task) = interview.attempt.with_untracked(|attempt| (attempt.part, attempt.task));
+        interview.select_task(if interview.parts().contains(&part) { part } else { interview.parts()[0] }, Some(task));
+        interview.follow_other_tabs();
         interview
     }
 
-    /// The open interview question or, while the list is shown, the one that was open last.
     pub(super) fn question(self) -> Arc<Interview> {
-        self.questions.with_value(|all| all[self.last_question.get_value()].clone())
+        self.progress.question()
     }
 
     /// The interview phase that is open, read without subscribing to changes.
@@ -104,67 +87,19 @@ impl InterviewState {
         InterviewPhase::ALL.into_iter().filter(has).collect()
     }
 
-    /// The stored attempt, which may include another tab's work, at the part and task that are open in this tab.
-    fn stored_attempt(self) -> Attempt {
-        let (part, task) = self.attempt.with_untracked(|attempt| (attempt.part, attempt.task));
-        Attempt { part, task, ..storage::load_attempt(&self.question()) }
-    }
-
-    /// Changes the attempt and saves it for the next visit.
     pub(super) fn update_attempt(self, change: impl FnOnce(&mut Attempt)) {
-        let mut attempt = self.stored_attempt();
-        change(&mut attempt);
-        storage::save_attempt(&self.question(), &attempt);
-        self.attempt.set(attempt);
+        self.progress.update(change);
     }
 
     /// Takes up what other tabs do in the open question, and shows the design that results.
-    pub(super) fn follow_other_tabs(self) {
+    fn follow_other_tabs(self) {
         storage::follow_attempt(&self.question(), move || {
             let before = untrack(|| self.designed_run());
-            self.attempt.set(self.stored_attempt());
+            self.progress.reload();
             if untrack(|| self.designed_run()) != before {
                 self.show_design();
             }
         });
-    }
-
-    /// Opens a question where the candidate left off, or the list if `at` is `None`.
-    pub(super) fn open(self, at: Option<usize>) {
-        self.show(at, true);
-    }
-
-    /// Follows the browser's Back and Forward between the list and the questions.
-    pub(super) fn follow_history(self) {
-        let listener = window_event_listener(leptos::ev::popstate, move |_| {
-            let id = Query::read().question;
-            self.show(self.questions.with_value(|all| all.iter().position(|it| Some(&it.id) == id.as_ref())), false);
-        });
-        on_cleanup(move || listener.remove());
-    }
-
-    /// Shows a question or the list, and puts it into the URL: as a new entry in the browser's history if `is_new`.
-    pub(super) fn show(self, at: Option<usize>, is_new: bool) {
-        self.clear_stage();
-        self.current_question.set(at);
-        let (mut name, mut title) = (String::new(), "Interview".to_owned());
-        if let Some(at) = at {
-            self.last_question.set_value(at);
-            let question = self.question();
-            (name, title) = (format!("&question={}", question.id), question.title.clone());
-            self.results_cache.set_value(Vec::new());
-            storage::clear_attempt_if_due(&question);
-            self.attempt.set(storage::load_attempt(&question));
-            let (part, task) = self.attempt.with_untracked(|attempt| (attempt.part, attempt.task));
-            self.select_task(if self.parts().contains(&part) { part } else { self.parts()[0] }, Some(task));
-        }
-        document().set_title(&format!("{title} – Netsplit"));
-        let own = Query::read().system.map(|word| format!("&system={}", js_sys::encode_uri_component(&word)));
-        let address = format!("?page=interview{name}{}", own.unwrap_or_default());
-        if let Ok(history) = window().history() {
-            let record = if is_new { History::push_state_with_url } else { History::replace_state_with_url };
-            let _ = record(&history, &JsValue::NULL, "", Some(&address));
-        }
     }
 
     /// Goes to an interview phase, and to its first operation or follow-up.

@@ -1,0 +1,35 @@
+//! Questions in which the candidate builds a design. A *design* has an option for each of the question's *choices*. A
+//! *trial* is a load with some faults, and a *requirement* limits the harm in one trial. Follow-ups, the review and every
+//! picture are derived from the runs of a design in those trials.
+
+mod attempt;
+mod chart;
+mod choices;
+pub(crate) mod coverage;
+mod earlier;
+mod interviewer;
+mod matrix;
+mod narration;
+pub mod outcome;
+mod proof;
+mod question;
+mod review;
+mod run;
+pub mod stage;
+mod strip;
+mod words;
+
+pub use attempt::{DesignAttempt, Part};
+pub use chart::left_margin;
+pub use choices::Design;
+pub use interviewer::{Answered, FollowUp};
+pub use matrix::{MatrixCell, MatrixRow};
+pub use proof::DesignProof;
+pub use question::{
+    Changes, Choice, DESIGN_FORMAT, DesignOption, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing,
+    Requirement, Setup, Slot, Trial, Whiteboard,
+};
+pub use review::{Review, ReviewRow};
+pub use run::{LOADS, Pending, Run, RunKey, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
+pub use strip::{Strip, Ticket};
+pub use words::Words;

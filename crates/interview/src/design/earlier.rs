@@ -1,0 +1,62 @@
+//! Carries over what a candidate saved while the built-in questions had format 2. Their texts, estimates and rubrics have
+//! kept their positions, so only the part, the picks and the prices need translating.
+
+use netsplit_load::application::Harm;
+
+use super::{DesignAttempt, DesignQuestion, Part};
+
+/// For each alternative of format 2: its question, the index of its decision, its id, its text, and the options that
+/// stand for it now.
+const ALTERNATIVES: &str = include_str!("earlier.tsv");
+
+/// The harms that each metric of format 2 has become.
+const METRICS: [(&str, &[Harm]); 7] = [
+    ("twice", &[Harm::Oversold, Harm::Duplicated]),
+    ("away", &[Harm::Unsold]),
+    ("unclear", &[Harm::Errors, Harm::Unavailable]),
+    ("slow", &[Harm::Slow]),
+    ("stale", &[Harm::Stale]),
+    ("lost", &[Harm::Lost]),
+    ("stuck", &[Harm::Stuck]),
+];
+
+impl DesignAttempt {
+    /// Translates the saved text of an [`Attempt`](crate::Attempt).
+    #[must_use]
+    pub fn from_earlier(question: &DesignQuestion, text: &str) -> Self {
+        let mut attempt = Self::new(question);
+        for line in text.lines() {
+            attempt.apply_earlier_line(question, line);
+        }
+        attempt
+    }
+
+    fn apply_earlier_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
+        let mut parts = line.splitn(3, '|');
+        match (parts.next()?, parts.next()?, parts.next()?) {
+            ("part", index, _) => self.part = Some(Part::ALL.get(index.parse::<usize>().ok()?)?.1),
+            ("pick", decision, id) => {
+                let start = format!("{}\t{decision}\t{id}\t", question.id);
+                let row = ALTERNATIVES.lines().find_map(|row| row.strip_prefix(&start))?;
+                let (label, options) = row.split_once('\t').unwrap_or((row, ""));
+                self.earlier_choices.push(label.to_owned());
+                question.decode(&mut self.design, options);
+            }
+            ("price", _, price) => {
+                let (metric, cents) = price.split_once('=')?;
+                let harms = METRICS.iter().find(|(word, _)| *word == metric)?.1;
+                match harms
+                    .iter()
+                    .find(|harm| self.price(question, **harm).is_some() && !self.prices.contains_key(harm))
+                {
+                    Some(harm) => _ = self.prices.insert(*harm, cents.parse().ok()?),
+                    None => self
+                        .earlier_choices
+                        .push(format!("Your price for “{metric}”: {} cents", cents.parse::<u64>().ok()?)),
+                }
+            }
+            _ => {}
+        }
+        Some(())
+    }
+}

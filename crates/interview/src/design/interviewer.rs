@@ -1,0 +1,89 @@
+//! Chooses the next follow-up from what the design does in its trials.
+//!
+//! The interviewer raises the first requirement that the design misses, and finds the choice to blame by running the
+//! design with that choice changed. A design that misses none is probed with the hardest requirements instead.
+
+use super::{Design, DesignQuestion, Pending, Runs};
+
+/// How many follow-ups even a flawless design gets.
+const FOLLOW_UPS_MIN: usize = 3;
+
+/// A follow-up that is behind the candidate.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Answered {
+    pub requirement: usize,
+    pub was_skipped: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct FollowUp {
+    pub requirement: usize,
+    /// The choice that prompted it, whose options are the possible answers.
+    pub choice: usize,
+    /// Its number, from 1, and how many there are if each answer fixes only its own requirement.
+    pub number: usize,
+    pub total: usize,
+}
+
+impl DesignQuestion {
+    /// `None` if the interviewer has nothing more to ask.
+    pub fn next_follow_up(
+        &self,
+        design: &Design,
+        history: &[Answered],
+        runs: Runs<'_>,
+    ) -> Result<Option<FollowUp>, Pending> {
+        let all = 0..self.requirements.len();
+        // Asking for every run before giving up lets the page simulate them all in one go.
+        let verdicts: Vec<_> = all.clone().map(|at| self.meets(design, at, runs)).collect();
+        let verdicts: Vec<bool> = verdicts.into_iter().collect::<Result<_, _>>()?;
+        let is_skipped = |at: usize| history.contains(&Answered { requirement: at, was_skipped: true });
+        let missed: Vec<usize> = all.clone().filter(|at| !verdicts[*at] && !is_skipped(*at)).collect();
+        let is_new = |at: &usize| history.iter().all(|it| it.requirement != *at);
+        let probes = all.rev().filter(|at| verdicts[*at]).filter(is_new);
+        let probes = probes.take(FOLLOW_UPS_MIN.saturating_sub(history.len() + missed.len()));
+        let coming: Vec<usize> = missed.iter().copied().chain(probes).collect();
+        let Some(&requirement) = coming.first() else { return Ok(None) };
+        let choice = match missed.is_empty() {
+            true => self.nearest_open(design, self.requirements[requirement].choice),
+            false => self.blame(design, requirement, runs)?,
+        };
+        Ok(Some(FollowUp { requirement, choice, number: history.len() + 1, total: history.len() + coming.len() }))
+    }
+
+    /// A choice or, if the design doesn't offer it, the one that it depends on.
+    fn nearest_open(&self, design: &Design, choice: usize) -> usize {
+        let is_unmet =
+            |(other, any): &&(usize, Vec<u8>)| !any.contains(&design.0[*other]) || !self.is_open(design, *other);
+        self.choices[choice].when.iter().find(is_unmet).map_or(choice, |(other, _)| self.nearest_open(design, *other))
+    }
+
+    /// The choice that makes a design miss a requirement. Best is one that is enough to fix it, then one that is enough
+    /// to break the model design, and then the one whose change helps most.
+    fn blame(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<usize, Pending> {
+        let (it, model) = (&self.requirements[requirement], self.model());
+        let main = self.nearest_open(design, it.choice);
+        let mut suspects: Vec<usize> = self.differences(design, &model, it.trial).collect();
+        netsplit_sim::base::sort_by_key(&mut suspects, |at| *at != main);
+        let harm = |design: &Design| Ok(it.harm_in(self.run_for(design, requirement, runs)?.harms()));
+        let mut improved = Vec::new();
+        for &at in &suspects {
+            match harm(&design.with(at, model.0[at]))? {
+                left if left <= it.at_most => return Ok(at),
+                left => improved.push((left, at != main, at)),
+            }
+        }
+        for &at in &suspects {
+            if harm(&model.with(at, design.0[at]))? > it.at_most {
+                return Ok(at);
+            }
+        }
+        Ok(improved.into_iter().min().map_or(main, |(.., at)| at))
+    }
+
+    /// "Asked because you chose a conditional write."
+    #[must_use]
+    pub fn reason(&self, design: &Design, follow_up: FollowUp) -> String {
+        format!("Asked because you chose {}.", self.option(design, follow_up.choice).phrase)
+    }
+}

@@ -1,0 +1,99 @@
+//! The headline above a running design, and what its faults are called.
+
+use netsplit_load::application::{Fault, Harm, QueueKind, Report, Workload};
+use netsplit_sim::base::SimDuration;
+
+use super::words::{capital, counted, whole};
+use super::{Run, USUAL_LOAD};
+
+/// How long a fault stays in the headline.
+const FAULT_IN_HEADLINE: SimDuration = SimDuration::from_millis(1_500);
+/// From this many waiting jobs, the queue is the story.
+const LONG_QUEUE: u32 = 100;
+
+impl Run {
+    /// A fault's name on the timeline, and its headline.
+    pub(super) fn describe_fault(&self, fault: Fault) -> (&'static str, String) {
+        let (app, words) = (self.app(), self.words());
+        let (name, headline) = match fault {
+            Fault::LoseReplies(1) => ("Lost reply", "The reply to the next write gets lost."),
+            Fault::LoseReplies(_) => ("Lost replies", "The replies to the next writes get lost."),
+            Fault::Lag(_) => ("Lag", "Replication falls behind."),
+            Fault::KillLeader if app.has_leaders() => ("Leader dies", "The leader dies."),
+            Fault::KillLeader | Fault::KillLeaderAfterClaim => ("Node dies", "A node dies."),
+            Fault::Partition(site) => {
+                return ("Partition", format!("A partition cuts off {}.", app.sites[usize::from(site)].name));
+            }
+            Fault::SplitShard => return ("Partition", format!("{} loses its quorum.", words.shard_name(0))),
+            Fault::Heal => ("Healed", "The network is whole again."),
+            Fault::LoseMessages(_) => ("Message loss", "The network starts losing messages."),
+            Fault::KillQueue if !app.load.work_queue => ("No queue", "There’s no queue to fail in this design."),
+            Fault::KillQueue if app.settings.queue == QueueKind::Memory => {
+                ("Server dies", "A web server dies with its queue.")
+            }
+            Fault::KillQueue => ("Broker dies", "The topic’s leader dies."),
+            Fault::KillSweeper => ("Jobs stop", "All background jobs stop."),
+            Fault::BatchJob(_) => ("Batch job", "A batch job floods the replicas."),
+            Fault::CrashCoordinator => ("Crash", "The coordinator crashes."),
+            Fault::RestartCoordinator => ("Restart", "The coordinator is back."),
+            Fault::Backfill(_) => ("Backfill", "The backfill reads the old database."),
+            Fault::Outage => ("Outage", "The new store can’t be reached."),
+            Fault::Cutover => ("Cutover", "The cutover begins."),
+        };
+        (name, headline.to_owned())
+    }
+
+    pub(super) fn headline_at(&self, index: usize) -> String {
+        let (frame, now, words) = (&self.report.frames[index], Report::time_of(index), self.words());
+        let missed = self.requirements().map(|(_, it)| self.verdict(it, frame)).find(|(is_met, _)| !is_met);
+        let missed = missed.map(|(_, sentence)| format!("{sentence}."));
+        if index + 1 == self.report.frames.len() {
+            let mut goals = self.requirements().map(|(_, it)| it.goal.clone());
+            return missed
+                .or(goals.next().filter(|_| goals.next().is_none()))
+                .unwrap_or("Your design holds up in this run.".to_owned());
+        }
+        let recent = self.app().faults.iter().rev().find(|(at, _)| *at < now && now <= *at + FAULT_IN_HEADLINE);
+        let (backlog, arrived) = (self.report.samples[index].gauges.backlog, frame.sum(|it| it.arrived));
+        let is_rush = now.0 <= self.settings().rush.0;
+        match (recent, missed) {
+            (Some((_, fault)), _) => self.describe_fault(*fault).1,
+            _ if backlog >= LONG_QUEUE && is_rush && frame.harms[Harm::Errors] == 0 => {
+                format!("The queue absorbs the rush: {} wait.", counted(backlog, &words.user))
+            }
+            (_, Some(missed)) => missed,
+            _ if backlog >= LONG_QUEUE => format!("{} are still in the queue.", counted(backlog, &words.user)),
+            _ if self.settings().users == 0 => {
+                format!("{} so far.", counted(frame.sum(|it| it.readers), &words.reader))
+            }
+            _ => {
+                let served = frame.sum(|it| it.served);
+                match self.settings().workload {
+                    Workload::Claim => {
+                        format!("{} so far, for {}.", counted(served, &words.claim), counted(arrived, &words.user))
+                    }
+                    Workload::Count => format!("{} accepted so far.", capital(&counted(served, &words.record))),
+                    Workload::Transfer => format!("{} completed so far.", counted(served, "transfer")),
+                }
+            }
+        }
+    }
+
+    /// The line under the headline: the scale of the first trial, or what happens in another.
+    #[must_use]
+    pub fn detail(&self) -> String {
+        let (settings, words, scale) = (self.settings(), self.words(), self.question.setup.scale);
+        if self.key.trial > 0 || !self.trial().faults.is_empty() {
+            return self.trial().about.clone();
+        }
+        let scale = if scale > 1 { format!(" at 1:{} scale,", whole(scale)) } else { String::new() };
+        let others = match settings.workload {
+            _ if settings.readers > settings.users => format!(" and {}", counted(settings.readers, &words.reader)),
+            Workload::Claim | Workload::Transfer => format!(" and {}", counted(self.app().records(), &words.record)),
+            Workload::Count => String::new(),
+        };
+        let hint =
+            if self.key.load == USUAL_LOAD { "Select a slot to change it." } else { "The review uses the usual load." };
+        format!("Your design{scale} with {}{others}. {hint}", counted(settings.users, &words.user))
+    }
+}

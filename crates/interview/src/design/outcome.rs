@@ -1,0 +1,313 @@
+//! The outcome of a run, with the harm as its main picture. After a change, the run before it stands beside it.
+
+mod card;
+mod causes;
+mod steps;
+mod subject;
+
+use std::sync::Arc;
+
+use netsplit_load::application::{Harm, Report, Workload};
+use netsplit_sim::base::SimTime;
+use netsplit_view::load::drawing::{Drawing, circle, line};
+
+use super::chart::{left_margin, plot};
+use super::words::{capital, lower, times, whole};
+use super::{Requirement, Run};
+pub use card::{Bar, Body, Claimant, OutcomeCard};
+pub use steps::Step;
+use subject::Subject;
+
+/// One run, and what about it is shown.
+#[derive(Clone, Debug, PartialEq)]
+struct Side {
+    run: Arc<Run>,
+    requirement: usize,
+    is_met: bool,
+    harm: Harm,
+    subject: Subject,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Comparison {
+    before: Option<Side>,
+    after: Side,
+}
+
+impl Side {
+    fn requirement(&self) -> &Requirement {
+        &self.run.question.requirements[self.requirement]
+    }
+
+    /// The harm that a run shows, if the requirement is missed.
+    fn of_miss(run: &Arc<Run>, requirement: usize) -> Option<Self> {
+        let it = &run.question.requirements[requirement];
+        let harm = it.worst_in(run.harms()).filter(|_| !it.is_met_by(run.harms()))?;
+        Some(Self { run: run.clone(), requirement, is_met: false, harm, subject: Subject::of_harm(run, harm) })
+    }
+
+    /// A run that meets the requirement, seen from where the `other` run misses it.
+    fn of_success(run: &Arc<Run>, requirement: usize, other: Option<&Self>) -> Self {
+        let it = &run.question.requirements[requirement];
+        let (harm, subject) = match (it.worst_in(run.harms()), other) {
+            (Some(allowed), _) => (allowed, Subject::Everyone),
+            (None, Some(other)) => (other.harm, other.subject.counterpart(run)),
+            (None, None) => (it.harms[0], Subject::of_success(run, it.harms[0])),
+        };
+        Self { run: run.clone(), requirement, is_met: true, harm, subject }
+    }
+
+    /// What went wrong, as a sentence.
+    fn complaint(&self) -> String {
+        let (run, words) = (&self.run, self.run.words());
+        match self.subject {
+            Subject::Everyone => format!("{}.", run.sentence(self.harm, run.report.last())),
+            Subject::User(user) => {
+                format!("Alice was charged {}.", times(subject::records_of(run, user, run.report.end()).len() as u32))
+            }
+            Subject::Record(record) => {
+                let name = format!("{} {}", capital(&words.record), record + 1);
+                match self.harm {
+                    Harm::Stuck => format!("{name} is stuck."),
+                    Harm::Lost => format!("The {} of {} was lost.", words.claim, lower(&name)),
+                    Harm::Stale => format!("{name} was {}, but shown as “{}”.", words.claimed, words.free),
+                    _ => format!("{name} was {} {}.", words.claimed, times(run.report.last().claims[record as usize])),
+                }
+            }
+        }
+    }
+
+    /// What follows the other side's complaint.
+    fn relief(&self, before: &Self) -> String {
+        let (run, words) = (&self.run, self.run.words());
+        let is_once = |record: u32| run.report.last().claims[record as usize] == 1;
+        match (before.subject, self.subject) {
+            (Subject::Everyone, _) if self.harm == before.harm => {
+                format!("Now it’s {}.", self.figure(run.report.frames.len() - 1).0)
+            }
+            (Subject::User(_), Subject::User(_)) => "Now she’s charged once.".to_owned(),
+            (Subject::Record(_), Subject::Record(record))
+                if is_once(record) && !matches!(self.harm, Harm::Lost | Harm::Stale) =>
+            {
+                format!("Now it’s {} once.", words.claimed)
+            }
+            _ if self.requirement().harm_in(run.harms()) > 0 => "Now it’s within the limit.".to_owned(),
+            _ => "Not any more.".to_owned(),
+        }
+    }
+
+    /// The harm's sentence at a frame, divided into its number and the rest.
+    fn figure(&self, index: usize) -> (String, String) {
+        let sentence = self.run.sentence(self.harm, &self.run.report.frames[index]);
+        sentence.split_once(' ').map(|(number, rest)| (number.to_owned(), rest.to_owned())).unwrap_or_default()
+    }
+
+    /// The harm over time. For one that is only counted at the end, the figure that leads to it.
+    fn series(&self) -> (&'static str, Vec<u32>) {
+        let (frames, workload) = (self.run.report.frames.iter(), self.run.settings().workload);
+        match (self.harm, workload) {
+            (Harm::Waiting, _) => {
+                ("Requests without a final answer", frames.map(|it| it.sum(|site| site.waiting())).collect())
+            }
+            (Harm::Unsold, _) => {
+                ("Requests turned away so far", frames.map(|it| it.sum(|site| site.rejected + site.errors)).collect())
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Count) => {
+                let gap = frames.map(|it| it.total.abs_diff(it.sum(|site| site.served).into()) as u32);
+                ("Gap between what was accepted and what the store has", gap.collect())
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) => (
+                "Dollars by which the books are off",
+                frames.map(|it| it.total.unsigned_abs().div_ceil(100) as u32).collect(),
+            ),
+            (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
+        }
+    }
+}
+
+impl Comparison {
+    /// Without a `requirement`, it is about the first one that either run misses.
+    #[must_use]
+    pub fn new(before: Option<Arc<Run>>, after: Arc<Run>, requirement: Option<usize>) -> Self {
+        let before = before.filter(|before| *before != after);
+        let is_missed = |it: &Requirement| before.iter().chain([&after]).any(|run| !it.is_met_by(run.harms()));
+        let own = after.requirements().find(|(_, it)| is_missed(it)).or(after.requirements().next());
+        let requirement = requirement.or(own.map(|(at, _)| at)).expect("every trial has a requirement");
+        let misses = [before.as_ref(), Some(&after)].map(|run| Side::of_miss(run?, requirement));
+        let side = |run: &Arc<Run>, at: usize| {
+            misses[at].clone().unwrap_or_else(|| Side::of_success(run, requirement, misses[1 - at].as_ref()))
+        };
+        Self { before: before.as_ref().map(|run| side(run, 0)), after: side(&after, 1) }
+    }
+
+    fn sides(&self) -> impl Iterator<Item = (&'static str, &Side)> {
+        let name = if self.before.is_some() { "After" } else { "Result" };
+        self.before.iter().map(|side| ("Before", side)).chain([(name, &self.after)])
+    }
+
+    #[must_use]
+    pub fn headline(&self) -> String {
+        let after = &self.after;
+        let now = || match after.subject {
+            Subject::User(_) => format!("Now {}", after.complaint()),
+            _ => format!("Now {}", lower(&after.complaint())),
+        };
+        match &self.before {
+            Some(before) if after.is_met && !before.is_met => {
+                format!("{} {}", before.complaint(), after.relief(before))
+            }
+            _ if after.is_met => after.requirement().goal.clone(),
+            Some(before) if before.is_met || before.harm != after.harm => now(),
+            Some(before)
+                if (before.subject, after.subject) == (Subject::Everyone, Subject::Everyone)
+                    && before.complaint() != after.complaint() =>
+            {
+                format!("{} {}", before.complaint(), after.relief(before))
+            }
+            _ => after.complaint(),
+        }
+    }
+
+    /// The choices that differ between the two designs.
+    fn changed(&self) -> Vec<usize> {
+        let (question, key) = (&self.after.run.question, &self.after.run.key);
+        self.before
+            .iter()
+            .flat_map(|before| question.differences(&key.design, &before.run.key.design, key.trial))
+            .collect()
+    }
+
+    #[must_use]
+    pub fn detail(&self) -> String {
+        let change = match self.changed()[..] {
+            [] => return self.after.run.trial().about.clone(),
+            [only] => format!("only {}", self.after.run.question.choices[only].subject),
+            ref several => format!("{} choices", several.len()),
+        };
+        format!("Two runs with the same load and seed. You changed {change}.")
+    }
+
+    /// The cards at a point of the playback, from 0 to 1. `width` is that of a card.
+    #[must_use]
+    pub fn cards(&self, progress: f64, width: f64) -> Vec<OutcomeCard> {
+        let changed = self.changed();
+        let card = |(name, side): (&'static str, &Side)| {
+            let label = |at: &usize| {
+                let (choice, option) =
+                    (&side.run.question.choices[*at], side.run.question.option(&side.run.key.design, *at));
+                if choice.counts.is_some() { option.phrase.clone() } else { option.label.clone() }
+            };
+            let mut labels: Vec<String> = changed.iter().take(2).map(label).collect();
+            labels.extend((changed.len() > 2).then(|| "…".to_owned()));
+            let subtitle = if changed.is_empty() { side.run.trial().name.clone() } else { labels.join(" · ") };
+            side.card(name, subtitle, self.time_of(side, progress), width)
+        };
+        self.sides().map(card).collect()
+    }
+
+    /// The most steps that a side has; `None` if the timeline is a chart.
+    fn step_count(&self) -> Option<usize> {
+        self.sides()
+            .map(|(_, side)| Some(side.steps().len()).filter(|_| side.subject != Subject::Everyone))
+            .try_fold(0, |most, count| Some(count?.max(most)))
+    }
+
+    fn steps_shown(&self, progress: f64) -> Option<usize> {
+        self.step_count().map(|count| (progress * (count + 1) as f64) as usize)
+    }
+
+    fn time_of(&self, side: &Side, progress: f64) -> SimTime {
+        match self.steps_shown(progress) {
+            _ if progress >= 1.0 => side.run.report.end(),
+            Some(shown) => side.steps().iter().take(shown).next_back().map_or(SimTime::ZERO, |step| step.at),
+            None => Report::time_of(side.run.index_at(progress)),
+        }
+    }
+
+    /// What the timeline shows.
+    #[must_use]
+    pub fn timeline_caption(&self) -> String {
+        let name = |side: &Side| match side.subject {
+            Subject::Record(record) => format!("{} {}", side.run.words().record, record + 1),
+            _ => "Alice".to_owned(),
+        };
+        match (self.step_count(), &self.before) {
+            (None, _) => self.after.series().0.to_owned(),
+            (_, Some(before)) if name(before) != name(&self.after) => {
+                format!("What happened to {} before, and to {} after", name(before), name(&self.after))
+            }
+            _ => format!("What happened to {}, in order", name(&self.after)),
+        }
+    }
+
+    /// For each side, its name and the steps that have happened. Empty if the timeline is a chart.
+    #[must_use]
+    pub fn lanes(&self, progress: f64) -> Vec<(&'static str, Vec<Step>)> {
+        let Some(shown) = self.steps_shown(progress) else { return Vec::new() };
+        let lane = |(name, side): (&'static str, &Side)| {
+            let steps =
+                side.steps().into_iter().enumerate().map(|(at, step)| Step { has_happened: at < shown, ..step });
+            (name, steps.collect())
+        };
+        self.sides().map(lane).collect()
+    }
+
+    /// The harm of each side over time, on one scale.
+    #[must_use]
+    pub fn chart(&self, progress: f64, width: f64, height: f64) -> Drawing {
+        let (mut drawing, left) = (Drawing::default(), left_margin(width).max(52.0));
+        let lanes: Vec<(&str, &Side, Vec<u32>)> =
+            self.sides().map(|(name, side)| (name, side, side.series().1)).collect();
+        let most = lanes.iter().flat_map(|lane| &lane.2).copied().max().unwrap_or(0).max(1);
+        let (pitch, right) = ((height - 4.0) / lanes.len() as f64, width - 56.0);
+        let mut x = left;
+        for (at, (name, side, values)) in lanes.iter().enumerate() {
+            let (index, bottom) = (side.run.index_at(progress), pitch * (at + 1) as f64 - 2.0);
+            x = plot(&mut drawing, values, index, [left, right, bottom - pitch + 8.0, bottom], most.into()).0;
+            drawing.text("label", (0.0, bottom), *name);
+            drawing.text("label end", (width, bottom), whole(values[index]));
+        }
+        drawing.path("playhead", line(&[(x, 2.0), (x, height - 2.0)]) + &circle((x, height / 2.0), 5.0));
+        drawing
+    }
+
+    /// How long the timeline takes to play, in seconds.
+    #[must_use]
+    pub fn screen_seconds(&self) -> f64 {
+        self.step_count().map_or(6.0, |count| (count + 1) as f64 * 0.8)
+    }
+
+    /// The ways in which the headline and the picture of the last run disagree with its counts.
+    pub(super) fn contradictions(&self) -> Vec<String> {
+        let side = &self.after;
+        let (run, frame) = (&side.run, side.run.report.last());
+        let card = side.card("", String::new(), run.report.end(), 428.0);
+        let (count, claims) = (frame.harms[side.harm], frame.claims.iter().sum::<u32>());
+        let pictured = match &card.body {
+            Body::Claimants { shown, more } => shown.iter().filter(|it| it.is_claim).count() as u32 + more,
+            _ => 0,
+        };
+        let picture_holds = match (side.subject, side.harm, side.is_met) {
+            (Subject::Everyone, Harm::Oversold, _) => {
+                [count, frame.oversold.len() as u32].iter().any(|it| card.figure.trim_start_matches('$') == whole(*it))
+            }
+            (Subject::Everyone, ..) => card.figure.trim_start_matches('$') == whole(count),
+            (Subject::Record(record), ..) if pictured != frame.claims[record as usize] => false,
+            (_, Harm::Oversold | Harm::Duplicated, is_met) => (pictured <= 1) == is_met,
+            _ => true,
+        };
+        let checks = [
+            (picture_holds, "its picture shows another number"),
+            (side.is_met || count > 0, "that harm didn't happen"),
+            (!side.is_met || count <= side.requirement().at_most, "the harm is above the limit"),
+            (frame.sum(|it| it.arrived) == run.settings().users, "some users never arrived"),
+            (
+                claims == run.report.events.iter().filter(|it| it.is_claim()).count() as u32,
+                "the records and the timeline disagree",
+            ),
+            (!card.cause.is_empty(), "nothing explains it"),
+        ];
+        let broken = checks.into_iter().filter(|(holds, _)| !holds);
+        broken.map(|(_, what)| format!("the headline is “{}”, but {what}", self.headline())).collect()
+    }
+}

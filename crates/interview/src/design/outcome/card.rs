@@ -1,0 +1,365 @@
+//! The card of one run's outcome: a large ticket with the harm on it, what caused it, and the totals.
+
+use netsplit_load::application::{Frame, Harm, RecordEventKind, SiteCounts, Workload};
+use netsplit_session::lesson::region;
+use netsplit_sim::base::SimTime;
+use netsplit_view::load::drawing::{Drawing, Phrase, circle};
+use netsplit_view::load::units::duration;
+use netsplit_view::mechanisms::Tone;
+
+use super::Side;
+use super::subject::{NAMES, Subject, records_of};
+use crate::design::Strip;
+use crate::design::stage::{Picture, cells};
+use crate::design::words::{capital, counted, dollars, plural, times, whole};
+
+const CLAIMANTS_MAX: usize = 4;
+/// What the card's padding and the ticket's stub take of its width.
+const BESIDE_BODY: f64 = 190.0;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Claimant {
+    /// The index of a user's name and colour; `None` for a record.
+    pub user: Option<usize>,
+    pub name: String,
+    pub note: String,
+    /// Whether it stands for a charge.
+    pub(super) is_claim: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Bar {
+    pub label: String,
+    /// From 0 to 1.
+    pub share: f64,
+    pub text: String,
+    pub is_bad: bool,
+}
+
+/// What is on the ticket beside its stub.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Body {
+    Claimants {
+        shown: Vec<Claimant>,
+        more: u32,
+    },
+    /// With the position of a limit, if there is one.
+    Bars(Vec<Bar>, Option<f64>),
+    Picture(Picture),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct OutcomeCard {
+    pub title: &'static str,
+    pub subtitle: String,
+    pub is_met: bool,
+    pub verdict: String,
+    /// The three lines of the stub.
+    pub label: String,
+    pub figure: String,
+    pub caption: String,
+    pub body: Body,
+    /// The users that the remark is about, as indexes of their names. Remark and cause are empty until the end.
+    pub about: Vec<usize>,
+    pub remark: Phrase,
+    pub cause: String,
+    pub totals: Phrase,
+    pub aside: String,
+    pub strip: Strip,
+}
+
+impl Claimant {
+    /// The name that goes with an index.
+    #[must_use]
+    pub fn name_of(user: usize) -> &'static str {
+        NAMES[user]
+    }
+}
+
+impl Side {
+    pub(super) fn card(&self, title: &'static str, subtitle: String, time: SimTime, width: f64) -> OutcomeCard {
+        let (run, words, requirement) = (&self.run, self.run.words(), self.requirement());
+        let (index, is_over) = (run.report.index_at(time), time >= run.report.end());
+        let frame = &run.report.frames[index];
+        let ((label, figure, caption), body, marked) = match self.subject {
+            Subject::Record(record) => {
+                let (caption, body) = self.record(record, time);
+                ((capital(&words.record), (record + 1).to_string(), caption), body, Some(record))
+            }
+            Subject::User(user) => {
+                let records = records_of(run, user, time);
+                let claimant = |record: &u32| Claimant {
+                    user: None,
+                    name: format!("{} {}", capital(&words.record), record + 1),
+                    note: words.receipt.clone(),
+                    is_claim: true,
+                };
+                let caption = if records.is_empty() {
+                    "not charged".to_owned()
+                } else {
+                    format!("charged {}", times(records.len() as u32))
+                };
+                (
+                    (capital(&words.user), NAMES[0].to_owned(), caption),
+                    claimants(records.iter().map(claimant)),
+                    records.first().copied(),
+                )
+            }
+            Subject::Everyone => {
+                let (figure, caption) = self.figure(index);
+                ((String::new(), figure, caption), self.everyone(index, width - BESIDE_BODY), None)
+            }
+        };
+        let (about, remark) = if is_over { self.remark() } else { (Vec::new(), "".into()) };
+        let (totals, aside) = self.totals(frame);
+        OutcomeCard {
+            title,
+            subtitle,
+            is_met: self.is_met,
+            verdict: if self.is_met { requirement.met.clone() } else { requirement.missed.clone() },
+            label,
+            figure,
+            caption,
+            body,
+            about,
+            remark,
+            cause: if is_over { self.cause() } else { String::new() },
+            totals,
+            aside,
+            strip: run.strip(index, marked),
+        }
+    }
+
+    /// A record's caption and claimants.
+    fn record(&self, record: u32, time: SimTime) -> (String, Body) {
+        let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
+        let so_far = || self.subject.events(run).filter(|it| it.at <= time);
+        let claimant = |user: u32, note: &str, is_claim: bool| {
+            let at = cast.iter().position(|it| *it == user).unwrap_or(NAMES.len() - 1);
+            Claimant { user: Some(at), name: NAMES[at].to_owned(), note: note.to_owned(), is_claim }
+        };
+        let mut all: Vec<Claimant> =
+            so_far().filter(|it| it.is_claim()).map(|it| claimant(it.user, &words.receipt, true)).collect();
+        let (count, is_over) = (all.len() as u32, time >= run.report.end());
+        let caption = match (self.harm, count) {
+            (Harm::Stuck, _) if is_over && !self.is_met => {
+                let holder =
+                    so_far().filter(|it| matches!(it.kind, RecordEventKind::Held | RecordEventKind::ReplyLost)).last();
+                let user = run.report.owners[record as usize].or(holder.map(|it| it.user));
+                let has_left = so_far().any(|it| Some(it.user) == user && it.kind == RecordEventKind::Abandoned);
+                all.extend(
+                    user.map(|user| claimant(user, if has_left { "walked away" } else { "wasn’t told" }, false)),
+                );
+                "stuck".to_owned()
+            }
+            (Harm::Lost, _) if is_over && !self.is_met => format!("{}, then lost", words.claimed),
+            (Harm::Stale, _) if is_over && !self.is_met => format!("shown as “{}”", words.free),
+            (_, 0) => format!("not {}", words.claimed),
+            _ => format!("{} {}", words.claimed, times(count)),
+        };
+        (caption, claimants(all.into_iter()))
+    }
+
+    fn everyone(&self, index: usize, width: f64) -> Body {
+        let (run, app) = (&self.run, self.run.app());
+        let (frame, sample) = (&run.report.frames[index], &run.report.samples[index]);
+        let site_name = |at: usize| {
+            app.sites[at]
+                .users_in
+                .as_deref()
+                .and_then(region)
+                .map_or(app.sites[at].name.clone(), |it| it.name.to_owned())
+        };
+        let (harmed, among): (fn(&SiteCounts) -> u32, fn(&SiteCounts) -> u32) = match self.harm {
+            Harm::Unavailable => (|it| it.failed_reads, |it| it.readers),
+            Harm::Stale => (|it| it.stale_reads, |it| it.readers),
+            Harm::Lost => (|it| it.dropped, |it| it.arrived),
+            Harm::Waiting => (SiteCounts::waiting, |it| it.arrived),
+            Harm::Unsold => (|it| it.rejected + it.errors, |it| it.arrived),
+            _ => (|it| it.errors, |it| it.arrived),
+        };
+        let pair = |bars: [(&str, i64, String); 2]| {
+            let most = bars.iter().map(|bar| bar.1).max().unwrap_or(0).max(1) as f64;
+            let bar = |(at, (label, value, text)): (usize, (&str, i64, String))| Bar {
+                label: label.to_owned(),
+                share: value as f64 / most,
+                text,
+                is_bad: at == 1 && !self.is_met,
+            };
+            Body::Bars(bars.into_iter().enumerate().map(bar).collect(), None)
+        };
+        let served = frame.sum(|it| it.served);
+        match (self.harm, app.settings.workload) {
+            (Harm::Slow, _) => {
+                let target = app.settings.target.0 as f64;
+                let most = run
+                    .report
+                    .last()
+                    .sites
+                    .iter()
+                    .map(|it| it.longest_wait.0 as f64)
+                    .fold(target * 1.25, f64::max)
+                    .max(1.0);
+                let bar = |(at, site): (usize, &SiteCounts)| {
+                    let wait = site.longest_wait.0 as f64;
+                    let label = if app.sites.len() > 1 { site_name(at) } else { "Longest wait".to_owned() };
+                    Bar { label, share: wait / most, text: duration(wait / 1e6), is_bad: wait > target }
+                };
+                Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Count) => {
+                pair([("Accepted", served.into(), whole(served)), ("Counted", frame.total, whole(frame.total as u32))])
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
+                pair([("Should be", 0, dollars(0)), ("Net change", frame.total.abs(), dollars(frame.total))])
+            }
+            (Harm::Oversold, _) => {
+                let records = app.records();
+                pair([("There are", records.into(), whole(records)), ("Given out", served.into(), whole(served))])
+            }
+            (Harm::Errors, _) if app.shards() > 1 && app.settings.workload == Workload::Count => {
+                Body::Picture(cells(sample, width.min(420.0)))
+            }
+            (Harm::Errors | Harm::Unavailable | Harm::Stale | Harm::Unsold, _) if app.sites.len() > 1 => {
+                let bar = |(at, site): (usize, &SiteCounts)| {
+                    let (count, all) = (harmed(site), among(site));
+                    let text = format!("{} of {}", whole(count), whole(all));
+                    Bar {
+                        label: site_name(at),
+                        share: f64::from(count) / f64::from(all.max(1)),
+                        text,
+                        is_bad: !self.is_met,
+                    }
+                };
+                Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), None)
+            }
+            _ => Body::Picture(dots(
+                frame.harms[self.harm].max(frame.sum(harmed) * u32::from(self.harm == Harm::Waiting)),
+                run.report.last().sum(among),
+                width,
+            )),
+        }
+    }
+
+    /// A line about the people on the ticket.
+    fn remark(&self) -> (Vec<usize>, Phrase) {
+        let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
+        let Subject::Record(record) = self.subject else { return (Vec::new(), self.summary().into()) };
+        let index_of = |user: u32| cast.iter().position(|it| *it == user);
+        let owner = run.report.owners[record as usize];
+        if self.harm == Harm::Oversold && !self.is_met {
+            let wrote_last = self.subject.events(run).filter(|it| it.is_claim()).last().map(|it| it.user) == owner;
+            let (about, name) =
+                owner.and_then(index_of).map_or((Vec::new(), "one of them"), |at| (vec![at], NAMES[at]));
+            let after = if wrote_last && !about.is_empty() { ", who wrote last." } else { "." };
+            let kept = Phrase::new("The store records only ", name, after, Tone::Plain);
+            return (about, if owner.is_some() { kept } else { "The store records none of them.".into() });
+        }
+        let mut losers: Vec<u32> = self
+            .subject
+            .events(run)
+            .filter(|it| it.kind == RecordEventKind::Rejected && Some(it.user) != owner)
+            .map(|it| it.user)
+            .collect();
+        losers.dedup();
+        if losers.is_empty() || !self.is_met {
+            return (Vec::new(), self.summary().into());
+        }
+        let about: Vec<usize> = losers.iter().filter_map(|user| index_of(*user)).take(3).collect();
+        let mut others: Vec<u32> = (0..)
+            .zip(&run.report.owners)
+            .filter(|(_, it)| it.is_some_and(|it| losers.contains(&it)))
+            .map(|(at, _)| at + 1)
+            .collect();
+        netsplit_sim::base::sort(&mut others);
+        let then = match others[..] {
+            _ if others.len() != losers.len() => String::new(),
+            [only] => format!(", then got {} {only}", words.record),
+            [first, .., last] if (last - first) as usize + 1 == others.len() => {
+                format!(
+                    ", then got {} {first} {} {last}",
+                    plural(&words.record, 2),
+                    if others.len() == 2 { "and" } else { "to" }
+                )
+            }
+            _ => format!(", then got other {}", plural(&words.record, 2)),
+        };
+        let more = match losers.len() - about.len() {
+            0 => String::new(),
+            count => format!("and {} more ", whole(count as u32)),
+        };
+        (about, format!("{more}{} rejected{then}.", if losers.len() == 1 { "was" } else { "were" }).into())
+    }
+
+    /// How the users fared, in one sentence.
+    fn summary(&self) -> String {
+        let (frame, words) = (self.run.report.last(), self.run.words());
+        if matches!(self.harm, Harm::Unavailable | Harm::Stale) && self.subject == Subject::Everyone
+            || self.run.settings().users == 0
+        {
+            let (readers, failed) = (frame.sum(|it| it.readers), frame.sum(|it| it.failed_reads));
+            return format!(
+                "{} of {} got a response.",
+                whole(readers.saturating_sub(failed)),
+                counted(readers, &words.reader)
+            );
+        }
+        let answered = frame.sum(|it| it.served + it.rejected);
+        format!("{} of {} got a final answer.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
+    }
+
+    fn totals(&self, frame: &Frame) -> (Phrase, String) {
+        let (app, words) = (self.run.app(), self.run.words());
+        let (served, tone) = (frame.sum(|it| it.served), |is_bad: bool| if is_bad { Tone::Bad } else { Tone::Ok });
+        match app.settings.workload {
+            Workload::Claim => {
+                let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated];
+                let claims = counted(frame.claims.iter().sum::<u32>() + frame.overdrawn, &words.claim);
+                let aside = if refunds == 0 {
+                    format!("No {}", plural(&words.refund, 2))
+                } else {
+                    counted(refunds, &words.refund)
+                };
+                (
+                    Phrase::new(
+                        &format!("{}, ", counted(app.records(), &words.record)),
+                        &claims,
+                        "",
+                        tone(refunds > 0),
+                    ),
+                    aside,
+                )
+            }
+            Workload::Count | Workload::Transfer => {
+                let noun = if app.settings.workload == Workload::Count { &words.record } else { "transfer" };
+                let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
+                let aside = if errors == 0 { "No errors".to_owned() } else { counted(errors, "error") };
+                (
+                    Phrase::new(&format!("{all}, "), &format!("{} acknowledged", whole(served)), "", tone(errors > 0)),
+                    aside,
+                )
+            }
+        }
+    }
+}
+
+fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
+    let mut shown: Vec<Claimant> = all.collect();
+    let more = shown.len().saturating_sub(CLAIMANTS_MAX) as u32;
+    shown.truncate(CLAIMANTS_MAX);
+    Body::Claimants { shown, more }
+}
+
+/// A hundred dots for everyone, of which the harmed come first. Even one harmed user gets a dot.
+fn dots(harmed: u32, all: u32, width: f64) -> Picture {
+    let bad = (u64::from(harmed) * 100).div_ceil(all.max(1).into()).min(100) as u32;
+    let (columns, widest) = if width >= 400.0 { (20, 22.0) } else { (10, 14.0) };
+    let pitch = (width / f64::from(columns)).min(widest);
+    let dot = |at: u32| {
+        circle((pitch * (f64::from(at % columns) + 0.5), pitch * (f64::from(at / columns) + 0.5)), pitch * 0.36)
+    };
+    let mut drawing = Drawing::default();
+    drawing.path("mark-failing", (0..bad).map(dot).collect());
+    drawing.path("expired", (bad..100).map(dot).collect());
+    Picture { drawing, size: (pitch * f64::from(columns), pitch * f64::from(100 / columns)) }
+}

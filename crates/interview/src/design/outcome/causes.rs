@@ -1,0 +1,445 @@
+//! Why a harm happened, or didn't. Each explanation is chosen by what the run recorded, not by what the design is called.
+
+use netsplit_load::application::{
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, RecordEventKind, Regions, Workload,
+};
+use netsplit_load::settings::Writes;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::SimDuration;
+use netsplit_view::load::units::{duration, percent};
+
+use super::Side;
+use super::subject::Subject;
+use crate::design::words::{counted, plural, whole};
+
+fn length(it: SimDuration) -> String {
+    duration(it.0 as f64 / 1e6)
+}
+
+/// A small number as a word.
+fn spelled(count: usize) -> String {
+    ["no", "one", "two", "three", "four", "five"]
+        .get(count)
+        .map_or_else(|| whole(count as u32), |word| (*word).to_owned())
+}
+
+impl Side {
+    pub(super) fn cause(&self) -> String {
+        match (self.is_met, self.harm, self.subject) {
+            (true, ..) => self.success(),
+            (_, Harm::Oversold | Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
+            (_, Harm::Oversold, _) => self.overdraft(),
+            (_, Harm::Duplicated, _) => self.repeated(),
+            (_, Harm::Lost, _) => self.loss(),
+            (_, Harm::Stuck, _) => self.stuck(),
+            (_, Harm::Stale, _) => self.staleness(),
+            (_, Harm::Errors | Harm::Unavailable, _) => self.errors(),
+            (_, Harm::Slow, _) => self.slowness(),
+            (_, Harm::Waiting, _) => self.backlog(),
+            (_, Harm::Unsold, _) if self.run.app().is_escrow() && self.run.harms()[Harm::Errors] == 0 => {
+                format!(
+                    "A region ran out of its own {} and turned requests down, although others had some left.",
+                    self.records()
+                )
+            }
+            (_, Harm::Unsold, _) if self.run.harms()[Harm::Errors] > 0 => self.errors(),
+            (_, Harm::Unsold, _) => {
+                format!("These {} were free in the end, but no request got to them in time.", self.records())
+            }
+            (_, Harm::RejectedLate, _) if self.run.settings().claim == ClaimMethod::Hold => {
+                "Their holds were gone by the time their payments came through.".to_owned()
+            }
+            (_, Harm::RejectedLate, _) => "Nothing was reserved while they paid, so others got there first.".to_owned(),
+        }
+    }
+
+    fn records(&self) -> String {
+        plural(&self.run.words().record, 2)
+    }
+
+    fn has_event(&self, kind: RecordEventKind) -> bool {
+        self.subject.events(&self.run).any(|it| it.kind == kind)
+    }
+
+    fn has_fault(&self, is_meant: fn(&Fault) -> bool) -> bool {
+        self.run.app().faults.iter().any(|(_, fault)| is_meant(fault))
+    }
+
+    fn partitioned_site(&self) -> Option<&str> {
+        let app = self.run.app();
+        app.faults.iter().find_map(|(_, it)| {
+            if let Fault::Partition(site) = it { Some(app.sites[usize::from(*site)].name.as_str()) } else { None }
+        })
+    }
+
+    fn total(&self, of: fn(&netsplit_load::Counts) -> u32) -> u32 {
+        self.run.report.samples.iter().map(|sample| of(&sample.counts)).sum()
+    }
+
+    fn longest_wait(&self) -> String {
+        length(self.run.report.last().sites.iter().map(|it| it.longest_wait).max().unwrap_or_default())
+    }
+
+    /// The most requests that one shard got within a second.
+    fn peak(&self) -> u32 {
+        let samples = &self.run.report.samples;
+        let of_shard = |shard: usize| {
+            samples.windows(10).map(move |second| second.iter().map(|it| it.shards[shard].counts.requests).sum())
+        };
+        (0..samples[0].shards.len()).flat_map(of_shard).max().unwrap_or(0)
+    }
+
+    /// Explains a node's queue, if it has grown to a good part of `patience`.
+    fn overload(&self, patience: SimDuration) -> Option<String> {
+        let load = &self.run.app().load;
+        let capacity = (1_000_000 * u64::from(load.threads) / load.service_time.0) as u32;
+        let wait = u64::from(self.run.node_queues().into_iter().max()?) * load.service_time.0 / u64::from(load.threads);
+        let retries = match self.total(|it| it.retries) {
+            0 => String::new(),
+            count => format!(" Retries added {} in all.", counted(count, "request")),
+        };
+        let store = if self.run.app().shards() > 1 {
+            format!("one {}", self.run.words().shard)
+        } else {
+            "the store".to_owned()
+        };
+        (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {
+            format!("A node serves about {} requests a second, but {store} got up to {}, so its queue kept growing.{retries}", whole(capacity), whole(self.peak()))
+        })
+    }
+
+    fn claimed_again(&self) -> String {
+        let (app, free) = (self.run.app(), &self.run.words().free);
+        let claims = self.subject.events(&self.run).filter_map(|it| match it.kind {
+            RecordEventKind::Claimed { shard, node, is_late } => Some((it.at, shard, node, is_late)),
+            _ => None,
+        });
+        let claims: Vec<_> = claims.collect();
+        let (first_at, first_shard, first_node, _) = claims[0];
+        let mut reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree);
+        let actors =
+            if app.load.work_queue && claims.len() <= app.load.workers as usize { "workers" } else { "requests" };
+        let text = match app.settings.claim {
+            ClaimMethod::Unchecked => {
+                "Nothing checks whether it has been done before, so every delivery is carried out."
+            }
+            _ if claims.iter().any(|it| it.3) && !app.settings.checks_hold => {
+                "A hold expired while its payment was pending. The final write didn’t check that the hold was still there."
+            }
+            _ if claims.iter().any(|it| it.1 != first_shard) && app.is_migration() => {
+                "The old database and the new store each accepted a write before hearing of the other’s."
+            }
+            _ if claims.iter().any(|it| it.1 != first_shard) => {
+                "The silent region’s lease was reassigned, but that region had used what it last reported as unused."
+            }
+            _ if self.has_event(RecordEventKind::Overwritten) || self.has_event(RecordEventKind::CopyFailed) => {
+                "The first write never made it into the new store, so the duplicate looked new."
+            }
+            _ if claims.iter().any(|it| it.2 != first_node) && !app.has_leaders() => {
+                "Each site checked only its own replica, which the other’s write hadn’t reached yet."
+            }
+            _ if claims.iter().any(|it| it.2 != first_node) && app.acknowledges_early() => {
+                return format!(
+                    "The old leader acknowledged a write before any replica had it, so the new leader still saw “{free}”."
+                );
+            }
+            ClaimMethod::ReadThenWrite if reads.all(|it| it.at <= first_at) => {
+                let all = if claims.len() == 2 { "Both".to_owned() } else { format!("All {}", spelled(claims.len())) };
+                let any = if claims.len() == 2 { "either" } else { "any" };
+                return format!(
+                    "{all} {actors} read “{free}” before {any} of them wrote, so each write overwrote the one before it."
+                );
+            }
+            ClaimMethod::ReadThenWrite => {
+                return format!(
+                    "A request read “{free}” from a node that didn’t have the first write yet, and wrote without checking again."
+                );
+            }
+            _ if !app.has_leaders() => {
+                "The condition is checked only on the local replica, where another site’s write had replaced the first."
+            }
+            _ => "",
+        };
+        text.to_owned()
+    }
+
+    fn overdraft(&self) -> String {
+        let (frame, words) = (self.run.report.last(), self.run.words());
+        let who = self.partitioned_site().unwrap_or("A site");
+        format!(
+            "{who} couldn’t tell whether any {} were left, and let {} through on trust.",
+            self.records(),
+            counted(frame.overdrawn, &words.claim)
+        )
+    }
+
+    fn repeated(&self) -> String {
+        match self.run.settings().workload {
+            Workload::Claim => format!(
+                "A write committed, but its reply didn’t arrive in time. The retry found the {} taken, couldn’t tell by whom, and claimed another.",
+                self.run.words().record
+            ),
+            Workload::Count => {
+                "A write committed, but its reply didn’t arrive, so it was sent again. An increment isn’t idempotent."
+                    .to_owned()
+            }
+            Workload::Transfer => {
+                "A credit committed, but its reply didn’t arrive. The retry was posted as a new credit.".to_owned()
+            }
+        }
+    }
+
+    fn loss(&self) -> String {
+        let (app, settings) = (self.run.app(), self.run.settings());
+        let merges = matches!(&app.system, System::Leaderless(it) if it.conflicts.is_crdt())
+            && settings.counting == Counting::Increment;
+        let text = match (settings.workload, self.subject) {
+            (Workload::Claim, Subject::Everyone) if settings.queue == QueueKind::Memory => {
+                "Their entries were acknowledged, but existed only in the memory of the web server that died."
+            }
+            (Workload::Claim, Subject::Everyone) => {
+                "The topic’s leader acknowledged these entries before any other broker had them."
+            }
+            _ if self.has_event(RecordEventKind::Overwritten) => {
+                "The backfill read the row before it changed, and later wrote that stale copy over the change."
+            }
+            _ if self.has_event(RecordEventKind::CopyFailed) => {
+                "The write to the old database succeeded and the one to the new store failed. Nothing ever retried it."
+            }
+            (Workload::Claim, _) if app.is_migration() => {
+                "The new store took over, but this write had been lost on its way there."
+            }
+            (Workload::Claim, _) if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
+                "Two sites wrote the same record, and last write wins kept only one version."
+            }
+            (Workload::Claim, _) if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
+            (Workload::Claim, _) if app.acknowledges_early() => {
+                "The write was acknowledged while only one node had it, and that node was replaced."
+            }
+            (Workload::Claim, _) => "",
+            (Workload::Count, _) if settings.counting == Counting::ReadThenWrite => {
+                "Concurrent requests read the same count, and each wrote that count plus one."
+            }
+            (Workload::Count, _) if !app.has_leaders() && !merges && settings.counting == Counting::Increment => {
+                "Each site added to its own replica, and last write wins kept only one site’s version."
+            }
+            (Workload::Count, _) if !settings.batch.is_zero() && app.load.retries == 0 => {
+                "A batch whose write failed was dropped, not sent again."
+            }
+            (Workload::Count, _) => "They were accepted, but hadn’t reached this replica when the run ended.",
+            (Workload::Transfer, _) if !settings.compensation => {
+                "A debit committed but its credit didn’t, and nothing undid or finished the transfer."
+            }
+            (Workload::Transfer, _) => "After its restart, the coordinator repeated debits that had already committed.",
+        };
+        text.to_owned()
+    }
+
+    fn stuck(&self) -> String {
+        let text = match self.run.settings().hold_expiry {
+            HoldExpiry::Never if self.has_event(RecordEventKind::Abandoned) => {
+                "Its holder left without paying, and nothing ever ends a hold."
+            }
+            _ if self.has_event(RecordEventKind::Abandoned) => {
+                "Its holder left without paying, and the job that frees expired holds had stopped."
+            }
+            _ if self.has_event(RecordEventKind::Failed) => {
+                "The write committed, but its reply didn’t arrive in time, so its owner was shown an error."
+            }
+            _ => {
+                "The write committed, but its reply didn’t arrive. The retry took the user’s own write for someone else’s."
+            }
+        };
+        text.to_owned()
+    }
+
+    fn staleness(&self) -> String {
+        let (settings, lag) =
+            (self.run.settings(), self.run.report.frames.iter().map(|it| it.lag).max().unwrap_or_default());
+        match (self.subject, self.partitioned_site()) {
+            (Subject::Record(_), _) => {
+                format!(
+                    "The page reloaded after {}, before the write had reached the replica that served it.",
+                    length(settings.reload_after)
+                )
+            }
+            (_, Some(site)) => {
+                format!("Each side read its own replicas, and no write could cross the partition around {site}.")
+            }
+            _ if lag > settings.freshness => {
+                format!("The replicas fell up to {} behind, and kept serving reads.", length(lag))
+            }
+            _ if self.total(|it| it.cache_hits) > 0 => "The cache served its copy until it expired.".to_owned(),
+            _ => "The replica that they read from hadn’t got the write yet.".to_owned(),
+        }
+    }
+
+    fn errors(&self) -> String {
+        let (app, words, elections) = (self.run.app(), self.run.words(), self.total(|it| it.elections));
+        if let Some(overload) = self.overload(app.load.timeout) {
+            return overload;
+        }
+        if let Some(site) = self.partitioned_site() {
+            let need = if app.settings.regions == Regions::Spread {
+                "a quorum, or a leader that has one"
+            } else {
+                "the site that has the data"
+            };
+            return format!("During the partition around {site}, these requests couldn’t reach {need}.");
+        }
+        let text = match app.load.writes {
+            Writes::TwoPhaseCommit if self.total(|it| it.blocked_reads) > 0 => {
+                "A participant that has voted yes can’t decide alone, so its account stayed locked until the coordinator was back."
+            }
+            _ if self.has_fault(|it| *it == Fault::SplitShard) => {
+                let share = percent(1.0 / f64::from(app.shards()));
+                return format!(
+                    "One {} lost its quorum, and it serves {share} of the {}.",
+                    words.shard,
+                    plural(&words.user, 2)
+                );
+            }
+            _ if self.has_fault(|it| *it == Fault::CrashCoordinator) => {
+                "No transfer can start while the coordinator is down."
+            }
+            _ if self.has_fault(|it| *it == Fault::KillLeader) && elections == 0 => {
+                "The leader died, and no node replaced it within the run."
+            }
+            _ if self.has_fault(|it| *it == Fault::KillLeader) => {
+                "Requests failed until another node had taken over as leader."
+            }
+            _ if elections > 0 => {
+                let leaders = counted(elections, "new leader");
+                return format!(
+                    "Followers took lost heartbeats for a dead leader, and elected at least {leaders}. Each election interrupts writes."
+                );
+            }
+            _ if self.has_fault(|it| matches!(it, Fault::BatchJob(_))) => {
+                "Each write waited for the lagging replicas, until it timed out."
+            }
+            _ if self.has_fault(|it| matches!(it, Fault::LoseReplies(_))) => {
+                "The write’s reply was lost, and nothing retried it."
+            }
+            _ => "These requests timed out before the store had answered.",
+        };
+        text.to_owned()
+    }
+
+    fn slowness(&self) -> String {
+        let (app, target) = (self.run.app(), self.run.settings().target);
+        let reason = match self.overload(target) {
+            Some(overload) => return overload,
+            None if self.has_fault(|it| *it == Fault::KillLeader) => "They waited for the failover.",
+            None if app.settings.read_replicas > 0 => "They waited for a replica that lags.",
+            None if app.sites.iter().any(|site| site.region.is_some()) => {
+                "They had to reach another region, or wait for one."
+            }
+            None => "They waited for the store.",
+        };
+        format!("{reason} The longest took {}, and the target is {}.", self.longest_wait(), length(target))
+    }
+
+    fn backlog(&self) -> String {
+        let (app, words, frame) = (self.run.app(), self.run.words(), self.run.report.last());
+        let workers = counted(app.load.workers, "worker");
+        match frame.claims.iter().all(|claims| *claims > 0) {
+            _ if !app.load.work_queue => "Their requests were still under way when the run ended.".to_owned(),
+            true => format!(
+                "Every {} is gone, but {workers} still had to ask the store once for each {} in line.",
+                words.record, words.user
+            ),
+            false => {
+                format!("With {workers}, the last {} still wasn’t {} when the run ended.", words.record, words.claimed)
+            }
+        }
+    }
+
+    fn success(&self) -> String {
+        let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
+        let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
+        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
+        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
+        let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let text = match (self.harm, settings.workload) {
+            (harm, _) if self.run.harms()[harm] > 0 => {
+                return format!("That’s within the limit of {}.", whole(self.requirement().at_most));
+            }
+            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
+                "No write was acknowledged until a second node had it, so the new leader has every one."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
+                "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
+                "The retry wrote the same value again, which changed nothing."
+            }
+            (Harm::Duplicated | Harm::Lost, Workload::Claim) if app.is_migration() => {
+                "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
+            }
+            (Harm::Oversold, _) if app.is_escrow() => {
+                return format!(
+                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
+                    words.record
+                );
+            }
+            (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
+                "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
+            }
+            (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
+                let (free, writes) = (&words.free, spelled(rivals + 1));
+                return format!(
+                    "The store checks “{free}” and writes in one atomic step, so only the first of the {writes} writes succeeds."
+                );
+            }
+            (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
+                "One leader checks and writes each record in one atomic step."
+            }
+            (Harm::Oversold | Harm::Duplicated, Workload::Claim) => {
+                "No two requests raced for a record in this run. Nothing in the store prevents that."
+            }
+            (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
+                "The abandoned hold expired, and the record could be claimed again."
+            }
+            (Harm::Stuck, _) => "Every record that is taken has an owner who knows it.",
+            (Harm::Lost, Workload::Claim) if !app.load.work_queue && self.has_fault(|it| *it == Fault::KillQueue) => {
+                "There is no queue that could lose an entry."
+            }
+            (Harm::Lost, Workload::Claim) if app.load.work_queue && settings.queue == QueueKind::AllAck => {
+                "No entry was acknowledged until the other brokers had it. Producers resent the rest to the new leader."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Count) if settings.counting == Counting::RunningTotal => {
+                "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
+                "Every transfer either completed or was undone, so all changes sum to zero."
+            }
+            (Harm::Lost | Harm::Duplicated, _) => "The store holds exactly what was acknowledged.",
+            (Harm::Stale, _)
+                if settings.read_your_writes && !settings.reload_after.is_zero() && settings.readers == 0 =>
+            {
+                "A replica that lacked the user’s own write passed the read on to the leader."
+            }
+            (Harm::Stale, _) => "No read that got a response was staler than allowed.",
+            (Harm::Waiting, _) if self.total(|it| it.cache_hits) > 0 => {
+                return format!(
+                    "Once the {} were gone, the cache answered everyone else without asking the store.",
+                    self.records()
+                );
+            }
+            (Harm::Waiting, _) => "Every request had ended when the run did.",
+            (Harm::Unsold, _) => return format!("No request was turned down while a {} stayed free.", words.record),
+            (Harm::RejectedLate, _) if settings.claim == ClaimMethod::Hold => {
+                "Everyone who reached the payment had a hold."
+            }
+            (Harm::RejectedLate, _) => "No one was turned down after paying.",
+            (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => {
+                let (peak, wait) = (whole(self.peak()), self.longest_wait());
+                return format!(
+                    "No {} got more than {peak} requests a second. The longest wait for a first response was {wait}.",
+                    words.shard
+                );
+            }
+        };
+        text.to_owned()
+    }
+}

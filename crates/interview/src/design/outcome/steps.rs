@@ -1,0 +1,114 @@
+//! What happened to one record or one user, as a few steps in order.
+
+use netsplit_load::application::{Fault, Harm, RecordEvent, RecordEventKind};
+use netsplit_sim::base::SimTime;
+use netsplit_view::mechanisms::Tone;
+
+use super::Side;
+use super::subject::{NAMES, Subject};
+use crate::design::words::{capital, counted, whole};
+
+const STEPS_MAX: usize = 6;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub text: String,
+    pub tone: Tone,
+    pub has_happened: bool,
+    pub(super) at: SimTime,
+}
+
+impl Step {
+    fn new(at: SimTime, (text, tone): (String, Tone)) -> Self {
+        Self { text, tone, has_happened: true, at }
+    }
+}
+
+impl Side {
+    /// `is_repeat` says whether the same user's claim has been acknowledged before.
+    fn describe(&self, event: &RecordEvent, name: &str, is_repeat: bool) -> (String, Tone) {
+        let (words, report) = (self.run.words(), &self.run.report);
+        let is_kept = report.owners[event.record as usize] == Some(event.user);
+        let record = format!("{} {}", capital(&words.record), event.record + 1);
+        let of_user = matches!(self.subject, Subject::User(_));
+        match event.kind {
+            RecordEventKind::SawFree => (format!("{record}: “{}”", words.free), Tone::Plain),
+            RecordEventKind::Claimed { .. } if of_user => {
+                (format!("{record} ok"), if self.is_met { Tone::Ok } else { Tone::Bad })
+            }
+            RecordEventKind::Claimed { .. } if is_repeat => (format!("{name} ok again"), Tone::Bad),
+            RecordEventKind::Claimed { .. } if is_kept || self.is_met => (format!("{name} ok"), Tone::Ok),
+            RecordEventKind::Claimed { .. } => (format!("{name} ok, lost"), Tone::Bad),
+            RecordEventKind::Rejected if of_user => (format!("{record}: taken"), Tone::Wait),
+            RecordEventKind::Rejected if is_repeat => ("Duplicate rejected".to_owned(), Tone::Wait),
+            RecordEventKind::Rejected => (format!("{name} rejected"), Tone::Wait),
+            RecordEventKind::Held => (format!("{name} holds it"), Tone::Plain),
+            RecordEventKind::Abandoned => (format!("{name} leaves"), Tone::Wait),
+            RecordEventKind::Expired => ("Hold expires".to_owned(), Tone::Wait),
+            RecordEventKind::ReplyLost => ("Commit, no reply".to_owned(), Tone::Wait),
+            RecordEventKind::Failed => (format!("{name}: error"), Tone::Bad),
+            RecordEventKind::StaleRead => (format!("{name} sees “{}”", words.free), Tone::Bad),
+            RecordEventKind::Copied => ("Copied".to_owned(), Tone::Plain),
+            RecordEventKind::CopyFailed => ("Copy fails".to_owned(), Tone::Bad),
+            RecordEventKind::Overwritten => ("Backfill overwrites".to_owned(), Tone::Bad),
+        }
+    }
+
+    pub(super) fn steps(&self) -> Vec<Step> {
+        let (run, cast) = (&self.run, self.subject.cast(&self.run));
+        let (mut steps, mut claimed) = (Vec::<Step>::new(), Vec::new());
+        // Reads in a row are one step, and so are the rejections of users who have no name.
+        let mut run_of: Option<(RecordEventKind, u32)> = None;
+        for event in self.subject.events(run) {
+            let name = cast.iter().position(|user| *user == event.user).map(|at| NAMES[at]);
+            let is_merged = matches!(self.subject, Subject::Record(_))
+                && (event.kind == RecordEventKind::SawFree || name.is_none());
+            let count = run_of.filter(|(kind, _)| is_merged && *kind == event.kind).map_or(1, |(_, count)| count + 1);
+            run_of = is_merged.then_some((event.kind, count));
+            steps.truncate(steps.len() - usize::from(count > 1));
+            let description = match (event.kind, name) {
+                (RecordEventKind::SawFree, _) if is_merged => {
+                    (format!("{}: “{}”", counted(count, "read"), run.words().free), Tone::Plain)
+                }
+                (_, Some(name)) => self.describe(event, name, claimed.contains(&event.user)),
+                (_, None) => self.describe(event, &format!("{} more", whole(count)), false),
+            };
+            claimed.extend(event.is_claim().then_some(event.user));
+            steps.push(Step::new(event.at, description));
+        }
+        self.add_faults(&mut steps);
+        shorten(&mut steps);
+        steps
+    }
+
+    /// Inserts the faults that are part of the story.
+    fn add_faults(&self, steps: &mut Vec<Step>) {
+        let (Some(first), Some(last)) = (steps.first().map(|it| it.at), steps.last().map(|it| it.at)) else { return };
+        for &(at, fault) in &self.run.app().faults {
+            let is_within = first <= at && (at <= last || self.harm == Harm::Lost);
+            let matters = match fault {
+                Fault::Partition(_) | Fault::KillSweeper => at <= last,
+                Fault::KillLeader | Fault::Cutover => is_within,
+                _ => false,
+            };
+            if matters {
+                let step = Step::new(at, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
+                steps.insert(steps.partition_point(|it| it.at < at), step);
+            }
+        }
+    }
+}
+
+/// Leaves out reads and rejections, the latest first, and then sums up whatever still doesn't fit.
+fn shorten(steps: &mut Vec<Step>) {
+    let is_minor = |step: &Step| step.text.contains(": “") || step.text.ends_with(" rejected");
+    while steps.len() > STEPS_MAX
+        && let Some(at) = steps.iter().rposition(is_minor).filter(|at| *at > 0)
+    {
+        steps.remove(at);
+    }
+    if let Some(last) = steps.last().map(|it| it.at).filter(|_| steps.len() > STEPS_MAX) {
+        steps.truncate(STEPS_MAX - 1);
+        steps.push(Step::new(last, ("and more".to_owned(), Tone::Plain)));
+    }
+}

@@ -1,0 +1,116 @@
+//! Whose story shows a harm best: one record's, one user's, or everyone's.
+
+use netsplit_load::application::{Harm, Pick, RecordEvent, RecordEventKind, Workload};
+use netsplit_sim::base::SimTime;
+
+use crate::design::Run;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    Record(u32),
+    User(u32),
+    Everyone,
+}
+
+fn first_event(run: &Run, kind: RecordEventKind) -> Option<&RecordEvent> {
+    run.report.events.iter().find(|event| event.kind == kind)
+}
+
+/// The records that a user has been charged for by a time: those they were told of, and at the end all that are theirs.
+pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
+    let own = run.report.events.iter().filter(|it| it.user == user && it.at <= time);
+    let is_stored = |record: u32| run.report.owners[record as usize] == Some(user);
+    let charged = own.filter(|it| it.is_claim() || it.kind == RecordEventKind::ReplyLost && is_stored(it.record));
+    let stored = (0..run.app().records()).filter(|record| time >= run.report.end() && is_stored(*record));
+    let mut records = Vec::new();
+    for record in charged.map(|it| it.record).chain(stored) {
+        if !records.contains(&record) {
+            records.push(record);
+        }
+    }
+    records
+}
+
+impl Subject {
+    /// The worst case of a harm that has happened.
+    pub(super) fn of_harm(run: &Run, harm: Harm) -> Self {
+        let (report, frame) = (&run.report, run.report.last());
+        let most_claimed = |records: &mut dyn DoubleEndedIterator<Item = u32>| {
+            records.rev().max_by_key(|it| frame.claims[*it as usize])
+        };
+        let record = match harm {
+            _ if run.settings().workload != Workload::Claim => None,
+            Harm::Oversold => most_claimed(&mut frame.oversold.iter().copied()),
+            Harm::Duplicated if run.settings().pick == Pick::Own => {
+                most_claimed(&mut (0..run.app().records())).filter(|it| frame.claims[*it as usize] > 1)
+            }
+            // A question with a sentence of its own may charge someone other than the user.
+            Harm::Duplicated if run.words().sentences.iter().any(|(it, _)| *it == harm) => None,
+            Harm::Duplicated => {
+                let mut owners = first_event(run, RecordEventKind::ReplyLost)
+                    .map(|it| it.user)
+                    .into_iter()
+                    .chain(report.owners.iter().flatten().copied());
+                return owners
+                    .find(|user| records_of(run, *user, report.end()).len() > 1)
+                    .map_or(Self::Everyone, Self::User);
+            }
+            Harm::Stuck => frame.stuck.first().copied(),
+            Harm::Lost if frame.sum(|it| it.dropped) == 0 => report.lost_records.first().copied(),
+            Harm::Stale => first_event(run, RecordEventKind::StaleRead).map(|it| it.record),
+            _ => None,
+        };
+        record.map_or(Self::Everyone, Self::Record)
+    }
+
+    /// The case in which a harm came closest to happening.
+    pub(super) fn of_success(run: &Run, harm: Harm) -> Self {
+        let is_about_records = matches!(harm, Harm::Oversold | Harm::Duplicated | Harm::Stuck);
+        if run.settings().workload != Workload::Claim || !is_about_records {
+            return Self::Everyone;
+        }
+        if let Some(lost) = first_event(run, RecordEventKind::ReplyLost).filter(|_| harm == Harm::Duplicated) {
+            let has_own_sentence = run.words().sentences.iter().any(|(it, _)| *it == harm);
+            return if has_own_sentence { Self::Record(lost.record) } else { Self::User(lost.user) };
+        }
+        let mut trouble = vec![0_u32; run.app().records() as usize];
+        for event in run.report.events.iter().filter(|it| it.kind != RecordEventKind::SawFree) {
+            trouble[event.record as usize] += if event.kind == RecordEventKind::Expired { 3 } else { 1 };
+        }
+        let claimed = (0..run.app().records()).rev().filter(|it| run.report.last().claims[*it as usize] == 1);
+        claimed.max_by_key(|it| trouble[*it as usize]).map_or(Self::Everyone, Self::Record)
+    }
+
+    /// The same subject in a run without the harm. Users are named separately in each run.
+    pub(super) fn counterpart(self, run: &Run) -> Self {
+        match self {
+            Self::User(_) => {
+                let event =
+                    first_event(run, RecordEventKind::ReplyLost).or(run.report.events.iter().find(|it| it.is_claim()));
+                event.map_or(Self::Everyone, |it| Self::User(it.user))
+            }
+            same => same,
+        }
+    }
+
+    pub(super) fn events(self, run: &Run) -> impl Iterator<Item = &RecordEvent> {
+        run.report.events.iter().filter(move |it| self == Self::Record(it.record) || self == Self::User(it.user))
+    }
+
+    /// The users in its story, in the order in which they are named.
+    pub(super) fn cast(self, run: &Run) -> Vec<u32> {
+        let has_role = |it: &&RecordEvent| {
+            !matches!(it.kind, RecordEventKind::SawFree | RecordEventKind::Rejected | RecordEventKind::Failed)
+        };
+        let others = self.events(run).filter(|it| it.kind != RecordEventKind::SawFree);
+        let mut users = Vec::new();
+        for user in self.events(run).filter(has_role).chain(others).map(|it| it.user) {
+            if users.len() < NAMES.len() && !users.contains(&user) {
+                users.push(user);
+            }
+        }
+        users
+    }
+}
+
+pub(super) const NAMES: [&str; 8] = ["Alice", "Bob", "Carol", "Dan", "Erin", "Frank", "Grace", "Hugo"];

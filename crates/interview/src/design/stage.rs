@@ -1,0 +1,218 @@
+//! The request path at one moment of a run: a card for each slot, and what has become of the records so far.
+
+mod cells;
+mod clients;
+mod nodes;
+mod queue;
+mod store;
+
+use netsplit_load::application::{Counting, Frame, Harm, Workload};
+use netsplit_load::settings::Writes;
+use netsplit_load::{Counts, Sample};
+use netsplit_view::load::drawing::{Drawing, Phrase, circle};
+use netsplit_view::load::units::{duration, percent};
+use netsplit_view::mechanisms::Tone;
+
+use super::words::{capital, counted, dollars, plural, whole};
+use super::{Requirement, Run, Slot, Strip};
+pub(super) use cells::cells;
+pub use store::{Store, Tile};
+
+/// Below this width, the path runs downwards.
+const NARROW: f64 = 760.0;
+/// What the sheet's padding, and the shortest wire between two cards, take of its width.
+const PADDING: f64 = 24.0;
+const WIRE: f64 = 27.0;
+/// The last wire is longer, because it has a label.
+const LAST_WIRE: f64 = 44.0;
+
+/// A drawing with its size in pixels.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Picture {
+    pub drawing: Drawing,
+    pub size: (f64, f64),
+}
+
+/// A slot of the path. Empty texts are left out.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Card {
+    pub slot: Slot,
+    pub width: f64,
+    /// Whether requests just pass through it.
+    pub is_empty: bool,
+    pub is_down: bool,
+    /// What the design has in it.
+    pub subtitle: String,
+    /// Two lines in its top right corner.
+    pub corner: [String; 2],
+    pub picture: Option<Picture>,
+    pub figure: String,
+    pub notes: Vec<Phrase>,
+}
+
+impl Card {
+    fn new(slot: Slot, width: f64, subtitle: String) -> Self {
+        let (corner, figure, notes) = Default::default();
+        Self { slot, width, is_empty: false, is_down: false, subtitle, corner, picture: None, figure, notes }
+    }
+
+    fn empty(slot: Slot) -> Self {
+        Self { is_empty: true, ..Self::new(slot, 84.0, String::new()) }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stage {
+    pub headline: String,
+    pub is_narrow: bool,
+    /// In the order of the path, up to the store.
+    pub cards: Vec<Card>,
+    /// The requests that reach the store each second.
+    pub flow: String,
+    pub store: Store,
+    pub caption: Phrase,
+    pub strip: Strip,
+    /// For each requirement of the trial that can be judged yet, whether it is met, and in what words.
+    pub verdicts: Vec<(bool, String)>,
+}
+
+/// One moment of a run, and the room that it has.
+#[derive(Clone, Copy)]
+struct Moment<'r> {
+    run: &'r Run,
+    index: usize,
+    frame: &'r Frame,
+    sample: &'r Sample,
+    is_narrow: bool,
+    /// The width inside a card of a narrow stage.
+    inner_width: f64,
+}
+
+impl Moment<'_> {
+    /// The mean of the last second, per second.
+    fn rate(&self, of: impl Fn(&Sample) -> u32) -> u32 {
+        let recent = &self.run.report.samples[self.index.saturating_sub(9)..=self.index];
+        recent.iter().map(|sample| of(sample)).sum::<u32>() * 10 / recent.len() as u32
+    }
+
+    fn so_far(&self, of: fn(&Counts) -> u32) -> u32 {
+        self.run.report.samples[..=self.index].iter().map(|sample| of(&sample.counts)).sum()
+    }
+
+    fn is_offered(&self, slot: Slot) -> bool {
+        self.labels(slot).next().is_some()
+    }
+
+    /// The options in a slot that aren't numbers.
+    fn labels(&self, slot: Slot) -> impl Iterator<Item = &str> {
+        let (question, key) = (&self.run.question, &self.run.key);
+        let named = question.in_slot(&key.design, key.trial, slot).filter(|at| question.choices[*at].counts.is_none());
+        named.map(|at| question.option(&key.design, at).label.as_str())
+    }
+
+    fn first_label(&self, slot: Slot) -> String {
+        self.labels(slot).next().unwrap_or_default().to_owned()
+    }
+
+    fn router(&self) -> Option<Card> {
+        let mut card = Card::new(Slot::Router, 132.0, self.first_label(Slot::Router));
+        card.notes
+            .push(format!("Sends each {} to their own {}.", self.run.words().user, self.run.words().shard).into());
+        self.is_offered(Slot::Router).then_some(card)
+    }
+
+    fn cache(&self) -> Option<Card> {
+        let ttl = self.run.app().load.cache_ttl;
+        if ttl.is_zero() {
+            return self.is_offered(Slot::Cache).then(|| Card::empty(Slot::Cache));
+        }
+        let (hits, misses) = (self.so_far(|it| it.cache_hits), self.so_far(|it| it.cache_misses));
+        let mut card = Card::new(Slot::Cache, 96.0, format!("TTL {}", duration(ttl.0 as f64 / 1e6)));
+        card.figure = percent(f64::from(hits) / f64::from((hits + misses).max(1)));
+        card.notes.push("hit rate".into());
+        Some(card)
+    }
+
+    fn coordinator(&self) -> Option<Card> {
+        let (settings, gauges) = (self.run.settings(), self.sample.gauges);
+        if settings.workload != Workload::Transfer {
+            return None;
+        }
+        let mut card = Card::new(Slot::Coordinator, 200.0, self.first_label(Slot::Coordinator));
+        let phases = match self.run.app().load.writes {
+            Writes::TwoPhaseCommit => ["preparing", "decided"],
+            _ => ["to debit", "to credit"],
+        };
+        let (unfinished, width) =
+            (gauges.transfers.iter().sum::<u32>(), if self.is_narrow { self.inner_width } else { 168.0 });
+        let mut drawing = Drawing::default();
+        for (row, (count, phase)) in gauges.transfers.into_iter().zip(phases).enumerate() {
+            let y = 14.0 + 36.0 * row as f64;
+            let dot = |at: u32| circle((4.0 + 12.0 * f64::from(at), y + 12.0), 4.0);
+            drawing.text("mute", (0.0, y), format!("{} {phase}", whole(count)));
+            let class = if gauges.is_coordinator_down { "mark-failing" } else { "mark-line" };
+            drawing.path(class, (0..count.min((width / 12.0) as u32)).map(dot).collect());
+        }
+        card.picture = Some(Picture { drawing, size: (width, 70.0) });
+        card.is_down = gauges.is_coordinator_down;
+        card.notes.push(match card.is_down {
+            true if settings.compensation => {
+                Phrase::new("", "Crashed:", &format!(" {} in its log", whole(unfinished)), Tone::Bad)
+            }
+            true => Phrase::new("", "Crashed,", " with no log", Tone::Bad),
+            false => Phrase::new("", &whole(self.rate(|it| it.counts.commits)), " commits a second", Tone::Plain),
+        });
+        Some(card)
+    }
+
+    fn caption(&self) -> Phrase {
+        let (words, frame) = (self.run.words(), self.frame);
+        let (records, served) = (capital(&plural(&words.record, 2)), frame.sum(|it| it.served));
+        let rest = match self.run.settings().workload {
+            Workload::Claim => format!("one dot per {}", words.claim),
+            Workload::Count if self.run.settings().counting == Counting::Row => {
+                format!("{} accepted, {} failed", whole(served), whole(frame.sum(|it| it.errors)))
+            }
+            Workload::Count => format!("{} accepted, {} in the store", whole(served), whole(frame.total as u32)),
+            Workload::Transfer => format!("{}, net change {}", counted(served, "transfer"), dollars(frame.total)),
+        };
+        Phrase::new("", &records, &format!(" · {rest}"), Tone::Plain)
+    }
+}
+
+impl Run {
+    #[must_use]
+    pub fn stage(&self, index: usize, width: f64) -> Stage {
+        let (frame, sample, is_narrow) = (&self.report.frames[index], &*self.report.samples[index], width < NARROW);
+        let moment = Moment { run: self, index, frame, sample, is_narrow, inner_width: width - 46.0 };
+        let mut cards: Vec<Card> = [Some(moment.clients()), moment.router(), moment.cache(), moment.coordinator()]
+            .into_iter()
+            .flatten()
+            .collect();
+        let room =
+            |cards: &[Card]| width - PADDING - LAST_WIRE + WIRE - cards.iter().map(|it| it.width + WIRE).sum::<f64>();
+        cards.extend(moment.queue(room(&cards) - WIRE - store::NARROWEST));
+        let is_over = index + 1 == self.report.frames.len();
+        // What only the audit at the end can find mustn't look fine before that.
+        let is_claim = self.settings().workload == Workload::Claim;
+        let is_audited = |harm: &Harm| harm.is_final() || *harm == Harm::Lost || *harm == Harm::Duplicated && !is_claim;
+        let is_open = |it: &Requirement| it.harms.iter().any(is_audited) && it.is_met_by(&frame.harms);
+        let judged = self.requirements().filter(|(_, it)| is_over || !is_open(it));
+        let mut verdicts: Vec<(bool, String)> = judged.map(|(_, it)| self.verdict(it, frame)).collect();
+        netsplit_sim::base::sort_by_key(&mut verdicts, |(is_met, _)| !is_met);
+        verdicts.dedup();
+        Stage {
+            headline: self.headline_at(index),
+            is_narrow,
+            flow: format!(
+                "{}/s",
+                store::short(moment.rate(|it| it.shards.iter().map(|shard| shard.counts.requests).sum()).into())
+            ),
+            store: moment.store(room(&cards)),
+            cards,
+            caption: moment.caption(),
+            strip: self.strip(index, None),
+            verdicts,
+        }
+    }
+}

@@ -1,0 +1,76 @@
+//! The card of the clients: dots that darken as the users of each site arrive.
+
+use netsplit_load::application::{Report, SiteCounts};
+use netsplit_session::lesson::region;
+use netsplit_view::load::drawing::{Drawing, Phrase, Point, circle};
+use netsplit_view::mechanisms::Tone;
+
+use super::{Card, Moment, Picture};
+use crate::design::Slot;
+use crate::design::words::whole;
+
+const PITCH: f64 = 11.2;
+
+fn everyone(site: &SiteCounts) -> u32 {
+    site.arrived + site.readers
+}
+
+/// Draws `count` dots for a site's users: first those who have got an error, then the others who have arrived.
+fn dots(drawing: &mut Drawing, now: &SiteCounts, all: u32, count: u32, place: impl Fn(u32) -> Point) {
+    let share = |users: u32| (u64::from(users) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;
+    let arrived = share(everyone(now));
+    let failed = share(now.errors + now.failed_reads + now.dropped).min(arrived);
+    for (class, range) in [("mark-failing", 0..failed), ("mark-calm", failed..arrived), ("mark-old", arrived..count)] {
+        drawing.path(class, range.map(|at| circle(place(at), 3.8)).collect());
+    }
+}
+
+impl Moment<'_> {
+    pub(super) fn clients(&self) -> Card {
+        let (app, last) = (self.run.app(), self.run.report.last());
+        let (arrived, all) = (self.frame.sum(everyone), last.sum(everyone));
+        let is_rush = Report::time_of(self.index).0 <= app.settings.rush.0;
+        let mean = (u64::from(all) * 1_000_000).div_ceil(app.settings.rush.0) as u32;
+        let rate = format!("{}/s", whole(if is_rush { mean } else { 0 }));
+        let progress = format!("{} of {}", whole(arrived), whole(all));
+        let mut card = Card::new(Slot::Clients, 132.0, if self.is_narrow { rate.clone() } else { progress });
+        let mut drawing = Drawing::default();
+        let size = match (app.sites.len(), self.is_narrow) {
+            (1, false) => {
+                let place = |at: u32| (4.0 + PITCH * f64::from(at % 10), 5.0 + PITCH * f64::from(at / 10));
+                dots(&mut drawing, &self.frame.sites[0], all, 80, place);
+                (109.0, 88.0)
+            }
+            (1, true) => {
+                let columns = (((self.inner_width - 100.0) / PITCH) as u32).clamp(1, 20);
+                let place = |at: u32| (4.0 + PITCH * f64::from(at / 3), 4.0 + PITCH * f64::from(at % 3));
+                dots(&mut drawing, &self.frame.sites[0], all, 3 * columns, place);
+                (PITCH * f64::from(columns) - 3.0, 31.0)
+            }
+            _ => self.sites(&mut drawing),
+        };
+        card.picture = Some(Picture { drawing, size });
+        card.notes.extend((!self.is_narrow).then(|| Phrase::new("", &rate, " arriving", Tone::Plain)));
+        card
+    }
+
+    /// A row of dots for each site, named after the place of its users. Returns the size of the picture.
+    fn sites(&self, drawing: &mut Drawing) -> (f64, f64) {
+        let (app, last) = (self.run.app(), self.run.report.last());
+        let (pitch, width) = if self.is_narrow { (16.0, (self.inner_width - 80.0).min(250.0)) } else { (46.0, 109.0) };
+        for (at, site) in app.sites.iter().enumerate() {
+            let (top, is_cut_off) = (pitch * at as f64, self.frame.partitioned_site == Some(at as u8));
+            let name = site.users_in.as_deref().and_then(region).map_or(site.name.as_str(), |it| it.name);
+            let label = Phrase::new(name, if is_cut_off { " ✕" } else { "" }, "", Tone::Bad);
+            drawing.text("mute", (0.0, top + 12.0), label);
+            let columns = if self.is_narrow { ((width - 88.0) / PITCH).max(1.0) as u32 } else { 10 };
+            let place = |dot: u32| match self.is_narrow {
+                true => (92.0 + PITCH * f64::from(dot), top + 8.0),
+                false => (4.0 + PITCH * f64::from(dot % 10), top + 23.0 + PITCH * f64::from(dot / 10)),
+            };
+            let count = if self.is_narrow { columns } else { 2 * columns };
+            dots(drawing, &self.frame.sites[at], everyone(&last.sites[at]), count, place);
+        }
+        (width, pitch * app.sites.len() as f64)
+    }
+}

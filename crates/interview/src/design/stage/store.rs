@@ -1,0 +1,184 @@
+//! The card of the store: a tile for each shard, with its nodes and its state.
+
+use netsplit_load::application::{MigrationPhase, Regions, Workload};
+use netsplit_load::{Setting, ShardSample};
+use netsplit_view::load::drawing::Phrase;
+use netsplit_view::load::units::duration;
+use netsplit_view::mechanisms::Tone;
+
+use super::nodes::{self, Size};
+use super::{Moment, Picture, cells};
+use crate::design::Slot;
+use crate::design::words::{counted, lower, plural, whole};
+
+pub(super) const NARROWEST: f64 = 218.0;
+const WIDEST: f64 = 470.0;
+/// With more shards, each gets only a small tile.
+const TILES_MAX: usize = 4;
+/// From this many waiting requests, a shard's queue is its news.
+const BACKED_UP: u32 = 20;
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Tile {
+    pub picture: Picture,
+    pub name: String,
+    pub state: Phrase,
+    /// Whether the name and state stand beside the picture, not below it.
+    pub is_row: bool,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct Store {
+    pub width: f64,
+    /// The option of its first choice.
+    pub subtitle: String,
+    /// What the numbers on the nodes are, if there is room to say so.
+    pub corner: String,
+    pub tiles: Vec<Tile>,
+    pub columns: usize,
+    /// In a migration, what goes on between the two databases.
+    pub migration: Option<Phrase>,
+    /// The choice of the number of shards, if it can go up.
+    pub more_shards: Option<usize>,
+}
+
+/// A number in at most four characters.
+pub(super) fn short(number: i64) -> String {
+    match number {
+        ..1_000 => number.to_string(),
+        1_000..9_950 => format!("{:.1}k", number as f64 / 1e3),
+        _ => format!("{}k", (number + 500) / 1_000),
+    }
+}
+
+impl Moment<'_> {
+    pub(super) fn store(&self, room: f64) -> Store {
+        let (app, question, key) = (self.run.app(), &self.run.question, &self.run.key);
+        let (count, width) = (self.sample.shards.len(), room.clamp(NARROWEST, WIDEST));
+        let inner = if self.is_narrow { self.inner_width + 8.0 } else { width - 22.0 };
+        let choices: Vec<usize> = question.in_slot(&key.design, key.trial, Slot::Store).collect();
+        let can_grow = |at: &usize| usize::from(key.design.0[*at]) + 1 < question.choices[*at].options.len();
+        let more_shards = choices.iter().copied().find(|at| question.choices[*at].counts == Some(Setting::Shards));
+        let more_shards = more_shards.filter(can_grow).filter(|_| !self.is_narrow);
+        let is_named =
+            app.is_migration() || app.settings.regions == Regions::PerSite || !self.run.words().shard_names.is_empty();
+        let size = match (count, self.is_narrow) {
+            (1, _) if inner >= 280.0 || app.sites.len() > 1 => Size::Large(inner),
+            (_, true) if is_named => Size::Row,
+            (_, true) => Size::Small,
+            (..=2, _) if !app.is_migration() => Size::Medium,
+            (..=3, _) if more_shards.is_none() && inner >= 250.0 => Size::Small,
+            _ => Size::Row,
+        };
+        let tiles = match count {
+            ..=TILES_MAX => (0..count).map(|shard| self.tile(shard, size)).collect(),
+            _ => {
+                let failing = self.sample.shards.iter().filter(|shard| is_torn(shard)).count() as u32;
+                let state = Phrase::new(
+                    "",
+                    &format!("{} without a quorum", whole(failing)),
+                    "",
+                    if failing > 0 { Tone::Bad } else { Tone::Ok },
+                );
+                let name = counted(count as u32, &self.run.words().shard);
+                vec![Tile { picture: cells(self.sample, inner - 16.0), name, state, is_row: false }]
+            }
+        };
+        let first =
+            choices.first().map(|at| (&question.choices[*at].label, lower(&question.option(&key.design, *at).label)));
+        Store {
+            width,
+            subtitle: first.map_or(
+                String::new(),
+                |(label, option)| if self.is_narrow { option } else { format!("{label}: {option}") },
+            ),
+            corner: match app.settings.workload {
+                _ if width < 380.0 || count > TILES_MAX || self.frame.values[0].iter().all(Option::is_none) => {
+                    String::new()
+                }
+                Workload::Claim => format!("Nodes show {} left", plural(&self.run.words().record, 2)),
+                _ => "Nodes show their counts".to_owned(),
+            },
+            columns: if size == Size::Small && self.is_narrow && tiles.len() > 1 && inner >= 320.0 { 2 } else { 1 },
+            tiles,
+            migration: app.is_migration().then(|| self.migration()),
+            more_shards,
+        }
+    }
+
+    fn migration(&self) -> Phrase {
+        let behind = match self.frame.relay_backlog {
+            0 => String::new(),
+            count => format!(", {} on the way", counted(count, "change")),
+        };
+        Phrase::new("", "Migration", &format!(" · {}{behind}", lower(&self.first_label(Slot::Migration))), Tone::Plain)
+    }
+
+    fn tile(&self, at: usize, size: Size) -> Tile {
+        let (app, words, shard) = (self.run.app(), self.run.words(), &self.sample.shards[at]);
+        let (sites, replicas) = (app.node_sites(at as u32), app.settings.read_replicas as usize);
+        let label = |slot: usize| match app.settings.regions {
+            _ if slot + replicas >= sites.len() => "Read replica".to_owned(),
+            Regions::Spread if app.sites.len() > 1 => app.sites[usize::from(sites[slot])].name.clone(),
+            _ => format!("n{}", slot + 1),
+        };
+        let name = match app.settings.regions {
+            _ if app.is_migration() => ["Old database", "New store"][at].to_owned(),
+            Regions::PerSite => app.sites[at].name.clone(),
+            Regions::Home if app.sites.len() > 1 && app.shards() == 1 => app.sites[0].name.clone(),
+            _ if app.shards() == 1 && !self.is_offered(Slot::Router) && app.sites.len() > 1 => "One cluster".to_owned(),
+            _ => words.shard_name(at),
+        };
+        let values: Vec<Option<String>> = self.frame.values[at].iter().map(|value| value.map(short)).collect();
+        let picture = nodes::draw(shard, &values, size, label);
+        Tile { picture, name, state: self.state(at, size), is_row: matches!(size, Size::Small | Size::Row) }
+    }
+
+    /// The one thing to know about a shard now.
+    fn state(&self, at: usize, size: Size) -> Phrase {
+        let (app, words, shard) = (self.run.app(), self.run.words(), &self.sample.shards[at]);
+        let queued = shard.nodes.iter().map(|node| node.queued).max().unwrap_or(0);
+        let has_leaders = app.system_of(at as u32).roles().contains(&netsplit_sim::protocol::Role::Leader);
+        let is_own_site_cut = app.settings.regions == Regions::PerSite && self.frame.partitioned_site == Some(at as u8);
+        let value = shard
+            .leader
+            .map_or(self.frame.values[at].iter().flatten().next().copied(), |it| self.frame.values[at][it.slot()]);
+        let is_brief = size == Size::Small && self.is_narrow;
+        let usual = match (app.settings.workload, value) {
+            _ if app.is_migration() => match (self.frame.phase, at) {
+                (MigrationPhase::Paused, _) => "writes paused",
+                (MigrationPhase::Both, _) | (MigrationPhase::Old, 0) | (MigrationPhase::New, 1) => "takes the writes",
+                (MigrationPhase::Old, _) => "follows",
+                (MigrationPhase::New, _) => "retired",
+            }
+            .to_owned(),
+            (Workload::Claim, Some(left)) if is_brief || size == Size::Row => format!("{left} left"),
+            (Workload::Claim, Some(left)) => format!("{} left", counted(left as u32, &words.record)),
+            (Workload::Count, Some(count)) => counted(count as u32, &words.record),
+            (Workload::Transfer, _) => format!("{} locked", counted(shard.locks, &words.record)),
+            _ => "healthy".to_owned(),
+        };
+        let alert = |text: &str, tone: Tone| Phrase::new("", text, "", tone);
+        match () {
+            () if shard.nodes.iter().all(|node| node.role.is_none()) => alert("down", Tone::Bad),
+            () if is_torn(shard) => alert("partitioned", Tone::Bad),
+            () if is_own_site_cut => Phrase::new(&format!("{usual}, "), "cut off", "", Tone::Bad),
+            () if self.frame.partitioned_site.is_none() && shard.nodes.iter().all(|node| node.cut_links & 1 == 1) => {
+                alert("unreachable", Tone::Bad)
+            }
+            () if has_leaders && shard.leader.is_none() => alert("no leader", Tone::Bad),
+            () if queued >= BACKED_UP => alert(&format!("{} queued", whole(queued)), Tone::Wait),
+            () if !self.frame.lag.is_zero() => {
+                format!("replicas {} behind", duration(self.frame.lag.0 as f64 / 1e6)).into()
+            }
+            () => usual.into(),
+        }
+    }
+}
+
+/// Whether a link between two nodes that are up is cut.
+pub(super) fn is_torn(shard: &ShardSample) -> bool {
+    let up = shard.nodes.iter().enumerate().filter(|(_, node)| node.role.is_some());
+    let bits: u16 = up.clone().map(|(slot, _)| 2 << slot).sum();
+    up.into_iter().any(|(_, node)| node.cut_links & bits != 0)
+}

@@ -1,0 +1,140 @@
+//! A question's own words for its users and records, and the sentences that are made from them.
+
+use netsplit_load::application::Harm;
+use netsplit_view::numbers::format_number;
+use serde::{Deserialize, Serialize};
+
+/// Nouns are singular, and take an "s" in the plural.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Words {
+    pub user: String,
+    pub reader: String,
+    pub record: String,
+    /// A claim, as a noun and as a participle, and a record that has none.
+    pub claim: String,
+    pub claimed: String,
+    pub free: String,
+    /// What a user whose claim was acknowledged has done or got.
+    pub receipt: String,
+    /// What an extra claim leads to.
+    pub refund: String,
+    pub shard: String,
+    /// The names of the first shards, if they aren't just numbered.
+    pub shard_names: Vec<String>,
+    /// Templates that replace the usual sentences.
+    pub sentences: Vec<(Harm, String)>,
+}
+
+impl Default for Words {
+    fn default() -> Self {
+        Self {
+            user: "buyer".to_owned(),
+            reader: "visitor".to_owned(),
+            record: "ticket".to_owned(),
+            claim: "sale".to_owned(),
+            claimed: "sold".to_owned(),
+            free: "free".to_owned(),
+            receipt: "paid".to_owned(),
+            refund: "refund".to_owned(),
+            shard: "shard".to_owned(),
+            shard_names: Vec::new(),
+            sentences: Vec::new(),
+        }
+    }
+}
+
+fn usual_sentence(harm: Harm) -> &'static str {
+    match harm {
+        Harm::Oversold => "{records} {record} {is|are} oversold",
+        Harm::Duplicated => "{n} {charge is a duplicate|charges are duplicates}",
+        Harm::Lost => "{n} acknowledged {request was|requests were} lost",
+        Harm::Stuck => "{n} {record} {is|are} stuck",
+        Harm::Stale => "{n} {read was|reads were} stale",
+        Harm::Errors => "{n} {user} got an error",
+        Harm::Unavailable => "{n} {reader} got an error",
+        Harm::Slow => "{n} {request was|requests were} too slow",
+        Harm::Waiting => "{n} {user} {is|are} still waiting",
+        Harm::Unsold => "{n} {record} went unsold",
+        Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
+    }
+}
+
+impl Words {
+    pub(super) fn sentence(&self, harm: Harm, count: u32, records: u32) -> String {
+        let own = self.sentences.iter().rev().find(|(it, _)| *it == harm).map(|(_, template)| template.as_str());
+        self.fill(own.unwrap_or(usual_sentence(harm)), count, records).unwrap_or_default()
+    }
+
+    /// Fills in a template. A noun, or a pair such as `{is|are}`, agrees with the number before it.
+    ///
+    /// # Errors
+    /// When the template has an unknown placeholder, or doesn't begin with its number.
+    pub fn fill(&self, template: &str, count: u32, records: u32) -> Result<String, String> {
+        if !["{n} ", "${n} ", "{records} "].iter().any(|start| template.starts_with(start)) {
+            return Err("the sentence must begin with `{n}`, `${n}` or `{records}`".to_owned());
+        }
+        let mut pieces = template.split('{');
+        let (mut text, mut number) = (pieces.next().unwrap_or_default().to_owned(), count);
+        for piece in pieces {
+            let (name, rest) = piece.split_once('}').ok_or("a `{` is never closed")?;
+            text += &match (name, name.split_once('|')) {
+                (_, Some((one, many))) => if number == 1 { one } else { many }.to_owned(),
+                ("n" | "records", _) => {
+                    number = if name == "n" { count } else { records };
+                    whole(number)
+                }
+                ("user", _) => plural(&self.user, number),
+                ("reader", _) => plural(&self.reader, number),
+                ("record", _) => plural(&self.record, number),
+                _ => return Err(format!("there is no placeholder `{{{name}}}`")),
+            };
+            text += rest;
+        }
+        Ok(text)
+    }
+
+    pub(super) fn shard_name(&self, shard: usize) -> String {
+        self.shard_names.get(shard).cloned().unwrap_or_else(|| format!("{} {}", capital(&self.shard), shard + 1))
+    }
+}
+
+pub(super) fn whole(number: u32) -> String {
+    format_number(number.into())
+}
+
+pub(super) fn plural(noun: &str, count: u32) -> String {
+    format!("{noun}{}", if count == 1 { "" } else { "s" })
+}
+
+/// "1 buyer", "2,000 buyers".
+pub(super) fn counted(count: u32, noun: &str) -> String {
+    format!("{} {}", whole(count), plural(noun, count))
+}
+
+/// "once", "twice", "4 times".
+pub(super) fn times(count: u32) -> String {
+    match count {
+        1 => "once".to_owned(),
+        2 => "twice".to_owned(),
+        _ => format!("{} times", whole(count)),
+    }
+}
+
+pub(super) fn capital(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
+}
+
+/// Lower-cases the first letter, unless the first word is an abbreviation.
+pub(super) fn lower(text: &str) -> String {
+    let mut letters = text.chars();
+    let is_abbreviation = text.chars().nth(1).is_some_and(|second| second.is_uppercase());
+    let first = letters.next().map(|first| if is_abbreviation { first } else { first.to_ascii_lowercase() });
+    first.into_iter().chain(letters).collect()
+}
+
+/// Whole dollars, with a proper minus sign.
+pub(super) fn dollars(cents: i64) -> String {
+    format!("{}${}", if cents < 0 { "−" } else { "" }, format_number(cents.unsigned_abs().div_ceil(100) as f64))
+}

@@ -1,0 +1,250 @@
+//! Question files of format 3: the texts of format 2, with choices, trials and requirements instead of operations.
+
+mod choice;
+mod setup;
+mod trial;
+
+use netsplit_format::document::check_id;
+use netsplit_format::help;
+use netsplit_format::keys::{Form, TableDef};
+use netsplit_format::kinds::{Flag, Integer, Keywords, List, MapOf, Text};
+use netsplit_format::lesson::text::Prose;
+use netsplit_load::application::Harm;
+
+use super::shared::{CARD, NAME, reject_duplicate_cards};
+use super::task::{ID, IDS};
+use super::{POINT, figures};
+use crate::design::{DESIGN_FORMAT, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing, Whiteboard};
+use crate::{AnyQuestion, Interview, Passage, Scenarios};
+
+const LEVEL: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
+const HARM: Keywords<Harm> = Keywords { what: "a harm", words: &Harm::ALL };
+
+pub(super) const QUESTION: TableDef<AnyQuestion> =
+    TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
+
+/// The index of the item with an id, or a message that names the nearest one.
+fn index_of<'i>(what: &str, id: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Result<usize, String> {
+    ids.clone().position(|other| other == id).ok_or_else(|| {
+        let hint = help(id, ids).map_or(String::new(), |hint| format!(": {hint}"));
+        format!("there is no {what} `{id}`{hint}")
+    })
+}
+
+/// Reports the first entry of a list whose id can't stand in an address, or is taken.
+fn check_ids<'i>(form: &mut Form<'_, '_>, list: &str, ids: impl Iterator<Item = &'i str>) {
+    let ids: Vec<&str> = ids.collect();
+    for (at, id) in ids.iter().enumerate() {
+        if !id.bytes().all(|letter| matches!(letter, b'a'..=b'z' | b'0'..=b'9' | b'-')) {
+            form.problem_of_entry(
+                list,
+                at,
+                Some("id"),
+                "an id has only lower-case letters, digits and hyphens".to_owned(),
+            );
+        } else if ids[..at].contains(id) {
+            form.problem_of_entry(list, at, Some("id"), format!("another {list} already has the id `{id}`"));
+        }
+    }
+}
+
+/// Resolves each entry of a list. A problem comes with the key that it is about.
+fn resolve<A, B>(
+    form: &mut Form<'_, '_>,
+    list: &str,
+    entries: Vec<A>,
+    mut each: impl FnMut(usize, A, &[B]) -> Result<B, (&'static str, String)>,
+) -> Option<Vec<B>> {
+    let mut resolved = Vec::new();
+    for (at, entry) in entries.into_iter().enumerate() {
+        let it =
+            each(at, entry, &resolved).map_err(|(key, problem)| form.problem_of_entry(list, at, Some(key), problem));
+        resolved.push(it.ok()?);
+    }
+    Some(resolved)
+}
+
+fn listing(form: &mut Form<'_, '_>) -> Option<Listing> {
+    let summary = form.required("summary", Text { min: 1, max: 100 }, "The question in a sentence, for its card.");
+    let level = form.required("level", LEVEL, "Who is usually asked it.");
+    let minutes = form.required("minutes", Integer { min: 1, max: 120 }, "How long it takes.");
+    let topics = form.optional("topics", List { of: Text { min: 1, max: 24 }, min: 0, max: 3 }, "What it is about.");
+    let group = form.with_default(
+        "group",
+        Keywords { what: "a group", words: &Group::ALL },
+        "Its section of the list.",
+        Group::Other,
+    );
+    let order = form.with_default("order", Integer { min: 0, max: 1_000 }, "Its place in that section.", 100);
+    Some(Listing {
+        summary: summary?,
+        level: level?,
+        minutes: minutes?,
+        topics: topics.unwrap_or_default(),
+        group,
+        order,
+    })
+}
+
+fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
+    let _ = form.required("format", Integer { min: DESIGN_FORMAT, max: DESIGN_FORMAT }, "The version of the format.");
+    let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews`, this is also the file name.";
+    let id = form.required("id", Text { min: 1, max: 60 }, doc);
+    if let Some(id) = &id {
+        check_id(form, id, "toml");
+    }
+    let title = form.required("title", NAME, "Its display name.");
+    let listing = listing(form);
+    let is_exercise = form.with_default("exercise", Flag, "Whether it has only a design and its review.", false);
+    let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
+    let (clarify, estimates) = figures::requirements(form);
+    let later =
+        form.optional("later_estimates", IDS, "The estimates that would give the design away. The review asks them.");
+    let words =
+        form.optional("words", setup::WORDS, "What the page calls users, records and harms.").unwrap_or_default();
+    let setup = form.required("setup", setup::SETUP, "What all runs have in common.");
+    let choices = form.required("choice", List { of: choice::CHOICE, min: 1, max: 12 }, "What the candidate decides.");
+    let trials = form.required(
+        "trial",
+        List { of: trial::TRIAL, min: 1, max: 10 },
+        "The loads and faults. The candidate designs in the first.",
+    );
+    let doc = "What a design must achieve, in the order in which the interviewer raises it.";
+    let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
+    let prices = form
+        .optional("price", List { of: PRICE, min: 0, max: Harm::ALL.len() }, "What harms cost.")
+        .unwrap_or_default();
+    let points = form
+        .optional("point", List { of: POINT, min: 1, max: 14 }, "What candidates grade themselves on.")
+        .unwrap_or_default();
+    let whiteboard = form.optional("whiteboard", WHITEBOARD, "The sketch of the model answer.");
+    let answer =
+        form.required("answer", List { of: PASSAGE, min: 1, max: 20 }, "The model answer, passage by passage.");
+    let cards = form.optional("card", List { of: CARD, min: 1, max: 12 }, "Flashcards.").unwrap_or_default();
+    reject_duplicate_cards(form, &cards);
+    if !is_exercise
+        && form.table().is_some_and(|table| !table.contains_key("point") || !table.contains_key("whiteboard"))
+    {
+        form.report_missing("a question needs a `[[point]]` and a `[whiteboard]`, or `exercise = true`");
+    }
+    let trials = trial::resolve_trials(form, trials?, &words);
+    let choices = choice::resolve_choices(form, choices?, &trials)?;
+    let requirements = trial::resolve_requirements(form, requirements?, &trials, &choices, is_exercise)?;
+    let later = later.iter().flatten().map(|id| index_of("estimate", id, estimates.iter().map(|it| it.id.as_str())));
+    let later_estimates =
+        later.collect::<Result<_, _>>().map_err(|problem| form.problem("later_estimates", problem)).ok()?;
+    let (id, listing, setup, evidence) = (id?, listing?, setup?, Vec::new());
+    let mut design = DesignQuestion {
+        id: id.clone(),
+        listing,
+        setup,
+        choices,
+        trials,
+        requirements,
+        prices,
+        whiteboard,
+        evidence,
+        later_estimates,
+    };
+    let answer = resolve(form, "answer", answer?, |at, (passage, claim): WrittenPassage, _| {
+        design.evidence.extend(claim.map(|claim| evidence_of(&design, at, claim)).transpose()?);
+        Ok(passage)
+    })?;
+    let (decisions, tasks, scenarios) = (Vec::new(), Vec::new(), Scenarios::default());
+    let text = Interview {
+        id,
+        title: title?,
+        is_exercise,
+        prompt: prompt?,
+        clarify,
+        estimates,
+        decisions,
+        tasks,
+        points,
+        answer,
+        cards,
+        scenarios,
+    };
+    Some(AnyQuestion { text, design: Some(design) })
+}
+
+/// A requirement's id, whether it is met, and the options that differ from the model design.
+type Claim = (String, bool, Vec<(String, String)>);
+type WrittenPassage = (Passage, Option<Claim>);
+
+fn evidence_of(
+    question: &DesignQuestion,
+    passage: usize,
+    (id, is_met, with): Claim,
+) -> Result<Evidence, (&'static str, String)> {
+    let key = if is_met { "meets" } else { "misses" };
+    let requirement =
+        index_of("requirement", &id, question.requirements.iter().map(|it| it.id.as_str())).map_err(|it| (key, it))?;
+    let mut design = question.model();
+    for (choice, option) in with {
+        let (choice, options) = choice::find(&question.choices, &choice, &[option]).map_err(|it| ("with", it))?;
+        design.0[choice] = options[0];
+    }
+    Ok(Evidence { passage, design, requirement, is_met })
+}
+
+const PASSAGE: TableDef<WrittenPassage> = TableDef {
+    name: "passage of the answer",
+    heading: "[[answer]]",
+    doc: "A part of the model answer, with the run that shows what it claims.",
+    form: |form| {
+        let heading = form.optional("heading", NAME, "A heading above it.");
+        let say = form.required("say", Prose { words: 160 }, "The text of the passage.");
+        let meets = form.optional("meets", ID, "A requirement that the design of this passage meets.");
+        let misses =
+            form.optional("misses", ID, "One that it misses. A passage that calls an option harmful needs this.");
+        let options = MapOf { key: "a choice", of: ID, max: 12, key_max: 30 };
+        let with = form.optional("with", options, "The options in which that design differs from the model design.");
+        if meets.is_some() == misses.is_some() && (meets.is_some() || with.is_some()) {
+            form.report_missing("a claim needs either `meets` or `misses`");
+        }
+        let claim = meets.map(|id| (id, true)).or(misses.map(|id| (id, false)));
+        let passage = Passage { heading, say: say?, run: None, counts: Vec::new() };
+        Some((passage, claim.map(|(id, is_met)| (id, is_met, with.unwrap_or_default()))))
+    },
+};
+
+const PRICE: TableDef<HarmPrice> = TableDef {
+    name: "price of a harm",
+    heading: "[[price]]",
+    doc: "What one case of a harm costs. The review multiplies it by the scale, and the candidate can change it.",
+    form: |form| {
+        let harm = form.required("harm", HARM, "The harm.");
+        let label = form.required("label", NAME, "One case of it, in the question's words.");
+        let cents = form.required("cents", Integer { min: 0, max: 1_000_000_000_u64 }, "Its cost.");
+        Some(HarmPrice { harm: harm?, label: label?, cents: cents? })
+    },
+};
+
+const PATH: TableDef<(String, Vec<(String, String)>)> = TableDef {
+    name: "path on the whiteboard",
+    heading: "a path",
+    doc: "A row of boxes with arrows between them.",
+    form: |form| {
+        let name = form.required("name", NAME, "What takes this path.");
+        let boxes = form.required("boxes", List { of: NAME, min: 2, max: 5 }, "Each box, as `\"Name: a note\"`.");
+        let divide = |text: &String| {
+            text.split_once(": ")
+                .map_or((text.clone(), String::new()), |(name, note)| (name.to_owned(), note.to_owned()))
+        };
+        Some((name?, boxes?.iter().map(divide).collect()))
+    },
+};
+
+const WHITEBOARD: TableDef<Whiteboard> = TableDef {
+    name: "whiteboard",
+    heading: "[whiteboard]",
+    doc: "The model design as a candidate would sketch it.",
+    form: |form| {
+        const LINES: List<Text> = List { of: Text { min: 1, max: 120 }, min: 1, max: 6 };
+        let paths = form.required("paths", List { of: PATH, min: 1, max: 4 }, "The diagram.");
+        let api = form.required("api", LINES, "The API, a line for each call.");
+        let data = form.required("data", LINES, "The data model, a line for each table.");
+        Some(Whiteboard { paths: paths?, api: api?, data: data? })
+    },
+};

@@ -1,0 +1,105 @@
+//! What all runs of a question have in common, its words, and the changes that options and trials make.
+
+use netsplit_format::keys::{Form, TableDef};
+use netsplit_format::kinds::{DurationKind, Integer, List, Text};
+use netsplit_format::load::application::{APP_CHANGES, SITE, ShardSystem};
+use netsplit_load::application::{Harm, Site};
+use netsplit_sim::base::SimTime;
+
+use crate::design::{Changes, Setup, Words};
+use crate::file::shared::NAME;
+
+pub(super) fn changes(form: &mut Form<'_, '_>) -> Changes {
+    let doc = "Settings of the shards and of what is in front of them. `rate`, `keys` and `placement` have no effect.";
+    Changes {
+        load: form.optional("load", netsplit_format::load::Changes, doc).unwrap_or_default(),
+        app: form.optional("app", APP_CHANGES, "Settings of the application.").unwrap_or_default(),
+        system: form.optional("system", ShardSystem, "What every shard runs. It replaces the earlier one."),
+    }
+}
+
+pub(super) const SETUP: TableDef<Setup> = TableDef {
+    name: "setup",
+    heading: "[setup]",
+    doc: "A run starts from this. The design's options then change it in their order, and the trial changes it last.",
+    form: |form| {
+        let seed = form.with_default("seed", Integer { min: 0, max: u32::MAX }, "The seed of every run.", 1);
+        let until = form.required("until", DurationKind::ANY, "When a run ends: a multiple of 100 ms, up to a minute.");
+        let scale = form.with_default(
+            "scale",
+            Integer { min: 1, max: 1_000_000 },
+            "How many real users a simulated one stands for.",
+            1,
+        );
+        let sites = form.optional(
+            "sites",
+            List { of: SITE, min: 1, max: 3 },
+            "Where the users are. Without it, all are at one site.",
+        );
+        let old_system =
+            form.optional("old_system", ShardSystem, "What the old database of a migration runs, if not `system`.");
+        let mut changes = changes(form);
+        if form.table()?.get("system").is_none() {
+            form.report_missing("[setup] needs the key `system`");
+        }
+        let (sites, system) = (sites.unwrap_or_else(|| vec![Site::default()]), changes.system.take()?);
+        Some(Setup { seed, until: SimTime(until?.0), scale, sites, system, old_system, changes })
+    },
+};
+
+type Noun = fn(&mut Words) -> &mut String;
+
+/// Some words, to replace the usual ones or the question's.
+#[derive(Clone, Default)]
+pub(super) struct WrittenWords {
+    nouns: Vec<(Noun, String)>,
+    shard_names: Option<Vec<String>>,
+    sentences: Vec<(Harm, String)>,
+}
+
+impl WrittenWords {
+    pub(super) fn apply_to(&self, mut words: Words) -> Words {
+        self.nouns.iter().for_each(|(noun, text)| noun(&mut words).clone_from(text));
+        words.shard_names = self.shard_names.clone().unwrap_or(words.shard_names);
+        words.sentences.extend(self.sentences.iter().cloned());
+        words
+    }
+}
+
+const NOUNS: [(&str, Noun, &str); 9] = [
+    ("user", |it| &mut it.user, "Someone who writes."),
+    ("reader", |it| &mut it.reader, "Someone who only reads."),
+    ("record", |it| &mut it.record, "What is claimed or counted, or an account."),
+    ("claim", |it| &mut it.claim, "A claim."),
+    ("claimed", |it| &mut it.claimed, "What a record is once it has been claimed."),
+    ("free", |it| &mut it.free, "What it is before."),
+    ("receipt", |it| &mut it.receipt, "What stands under the name of a user who has claimed it."),
+    ("refund", |it| &mut it.refund, "What an extra claim leads to."),
+    ("shard", |it| &mut it.shard, "A shard."),
+];
+
+pub(super) const WORDS: TableDef<WrittenWords> = TableDef {
+    name: "words of a question",
+    heading: "`words`",
+    doc: "Nouns are singular, and take an \"s\" in the plural. A harm's key replaces its sentence, which must begin with \
+          `{n}`, `${n}` or `{records}`. `{user}`, `{reader}`, `{record}` and a pair such as `{is|are}` agree with that number.",
+    form: |form| {
+        let (mut usual, word) = (Words::default(), Text { min: 1, max: 20 });
+        let mut nouns = Vec::new();
+        for (key, noun, doc) in NOUNS {
+            let text = form.with_default(key, word, doc, noun(&mut usual).clone());
+            nouns.extend(form.table().and_then(|table| table.get(key)).map(|_| (noun, text)));
+        }
+        let shard_names =
+            form.optional("shard_names", List { of: word, min: 0, max: 4 }, "Names for the first shards.");
+        let mut sentences = Vec::new();
+        for (key, harm, doc) in Harm::ALL {
+            let Some(template) = form.optional(key, NAME, doc) else { continue };
+            match usual.fill(&template, 1, 1) {
+                Ok(_) => sentences.push((harm, template)),
+                Err(problem) => form.problem(key, problem),
+            }
+        }
+        Some(WrittenWords { nouns, shard_names, sentences })
+    },
+};

@@ -1,0 +1,218 @@
+//! Questions in which the candidate builds a design: the interviewer, the review, the pictures, and what is saved.
+//! Compiling the built-in questions proves them, which `tests/compiled.rs` at the top level does.
+
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use netsplit_interview::design::outcome::{Body, Comparison};
+use netsplit_interview::design::{
+    Answered, Design, DesignAttempt, DesignQuestion, Level, Part, Pending, Run, RunKey, SCREEN_SECONDS_MAX, USUAL_LOAD,
+};
+use netsplit_interview::{Attempt, InterviewPhase, NEEDS};
+use netsplit_load::application::Harm;
+
+use super::{built_in, second_format};
+
+/// A question, and the runs of it so far.
+struct Tried {
+    question: Arc<DesignQuestion>,
+    known: RefCell<BTreeMap<RunKey, Arc<Run>>>,
+}
+
+fn all() -> Vec<Tried> {
+    let tried = |question| Tried { question: Arc::new(question), known: RefCell::default() };
+    built_in().into_iter().map(|it| tried(it.design.expect("every built-in question has format 3"))).collect()
+}
+
+fn named(id: &str) -> Tried {
+    all().into_iter().find(|it| it.question.id == id).expect("it is built in")
+}
+
+impl Tried {
+    fn run(&self, key: &RunKey) -> Arc<Run> {
+        let simulate = || Arc::new(Run::new(&self.question, key.clone()).expect("it can run"));
+        self.known.borrow_mut().entry(key.clone()).or_insert_with(simulate).clone()
+    }
+
+    fn runs(&self) -> impl Fn(&RunKey) -> Result<Arc<Run>, Pending> {
+        |key| Ok(self.run(key))
+    }
+
+    fn changed(&self, mut design: Design, text: &str) -> Design {
+        assert_eq!(self.question.decode(&mut design, text), [""; 0]);
+        design
+    }
+
+    /// The id of the next follow-up's requirement, and why it is asked.
+    fn follow_up(&self, design: &Design, history: &[Answered]) -> Option<(&str, String)> {
+        let it = self.question.next_follow_up(design, history, &self.runs()).expect("no run is pending")?;
+        Some((&self.question.requirements[it.requirement].id, self.question.reason(design, it)))
+    }
+}
+
+#[test]
+fn the_interviewer_attacks_the_weakest_point_and_names_the_choice() {
+    let it = named("flash-sale");
+    let asked = |text: &str| it.follow_up(&it.changed(it.question.start(), text), &[]).expect("there is one");
+    let because = |id, phrase: &str| (id, format!("Asked because you chose {phrase}."));
+    assert_eq!(asked("queue.kafka"), because("once", "to read, then write"));
+    assert_eq!(asked("claim.conditional"), because("up", "to have no queue"));
+    assert_eq!(asked("queue.kafka_claim.conditional"), because("reply", "to retry at once after a timeout"));
+    let in_memory = it.changed(it.question.model(), "queue.memory");
+    assert_eq!(
+        it.follow_up(&in_memory, &[]),
+        Some(because("broker", "a queue in memory")),
+        "not the acknowledgement that it doesn't have"
+    );
+}
+
+#[test]
+fn a_skipped_follow_up_stays_away_and_a_flawless_design_gets_three() {
+    let it = named("console-launch");
+    let skipped = [Answered { requirement: 0, was_skipped: true }];
+    assert_eq!(it.follow_up(&it.question.start(), &[]).map(|it| it.0), Some("once"));
+    assert_ne!(it.follow_up(&it.question.start(), &skipped).map(|it| it.0), Some("once"));
+    let mut history = Vec::new();
+    while let Some(next) =
+        it.question.next_follow_up(&it.question.model(), &history, &it.runs()).expect("no run is pending")
+    {
+        history.push(Answered { requirement: next.requirement, was_skipped: false });
+    }
+    assert_eq!(history.iter().map(|it| it.requirement).collect::<Vec<_>>(), [5, 4, 3], "the hardest first");
+}
+
+#[test]
+fn the_level_follows_from_the_runs_alone() {
+    let it = named("concert-seats");
+    let review = |text: &str| {
+        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
+        let needs = review.next.map(|(level, needs)| {
+            (level, needs.into_iter().map(|at| it.question.requirements[at].id.clone()).collect::<Vec<_>>().join(" "))
+        });
+        (review.level, needs)
+    };
+    assert_eq!(review(""), (Some(Level::Staff), None));
+    assert_eq!(review("confirm.trust"), (Some(Level::Senior), Some((Level::Staff, "late".to_owned()))));
+    assert_eq!(
+        review("store.async_expiry.never"),
+        (Some(Level::Mid), Some((Level::Senior, "abandon failover".to_owned())))
+    );
+    assert_eq!(review("claim.read").0, None);
+}
+
+#[test]
+fn before_and_after_show_the_same_ticket() {
+    let it = named("flash-sale");
+    let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));
+    let outcome = Comparison::new(Some(run("queue.kafka")), run("queue.kafka_claim.conditional"), None);
+    assert_eq!(outcome.headline(), "Ticket 1 was sold 4 times. Now it’s sold once.");
+    assert!(outcome.detail().ends_with("You changed only how a worker claims a ticket."));
+    let buyers = |progress: f64| {
+        let count = |body: Body| if let Body::Claimants { shown, .. } = body { shown.len() } else { usize::MAX };
+        outcome.cards(progress, 428.0).into_iter().map(|card| count(card.body)).collect::<Vec<_>>()
+    };
+    assert_eq!((buyers(0.0), buyers(1.0)), (vec![0, 0], vec![4, 1]));
+}
+
+#[test]
+fn a_verdict_that_needs_the_audit_waits_for_it() {
+    let it = named("view-counter");
+    let run = it.run(&it.question.key(&it.changed(it.question.model(), "count.batch"), 0, USUAL_LOAD));
+    let verdicts = |progress: f64| run.stage(run.index_at(progress), 872.0).verdicts;
+    assert_eq!(verdicts(0.5), [(true, "Keeps up".to_owned())]);
+    assert_eq!(verdicts(1.0)[1], (false, "3,000 views were lost".to_owned()));
+}
+
+#[test]
+fn every_moment_of_the_first_and_the_model_design_can_be_drawn_in_time() {
+    for it in all() {
+        for trial in 0..it.question.trials.len() {
+            let [before, after] = [it.question.start(), it.question.model()]
+                .map(|design| it.run(&it.question.key(&design, trial, USUAL_LOAD)));
+            let outcome = Comparison::new(Some(before.clone()), after.clone(), None);
+            assert!(after.screen_seconds().max(outcome.screen_seconds()) <= SCREEN_SECONDS_MAX);
+            for (progress, width) in
+                (0..=10).flat_map(|tenths| [296.0, 872.0].map(|width| (f64::from(tenths) / 10.0, width)))
+            {
+                let stages = [&before, &after].map(|run| {
+                    (run.stage(run.index_at(progress), width), run.chart(run.index_at(progress), width, 124.0))
+                });
+                let drawn = format!(
+                    "{stages:?} {:?} {:?}",
+                    outcome.cards(progress, width),
+                    outcome.chart(progress, width, 80.0)
+                );
+                assert!(
+                    !["NaN", "inf,", "--"].iter().any(|bad| drawn.contains(bad)),
+                    "{}, trial {trial}, {progress}, {width}",
+                    it.question.id
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn the_matrix_has_twelve_cells_and_recommends_one_that_works_in_each_row() {
+    let it = named("decision-matrix");
+    assert_eq!(all().iter().filter(|it| it.question.is_matrix()).count(), 1);
+    let rows = it.question.matrix(&it.question.start(), &it.runs()).expect("no run is pending");
+    let met: Vec<Vec<bool>> = rows.iter().map(|row| row.cells.iter().map(|cell| cell.is_met).collect()).collect();
+    assert_eq!(met, [[true, true, false], [false, false, true], [false, true, false], [true, false, false]]);
+    assert!(rows.iter().all(|row| row.cells.iter().filter(|cell| cell.is_recommended && cell.is_met).count() == 1));
+}
+
+#[test]
+fn the_decision_guide_names_built_in_questions() {
+    let ids: BTreeSet<String> = all().iter().map(|it| it.question.id.clone()).collect();
+    assert!(NEEDS.iter().all(|need| ids.contains(need.question)));
+}
+
+#[test]
+fn a_design_attempt_round_trips_and_obsolete_entries_are_ignored() {
+    let question = named("flash-sale").question;
+    let attempt = DesignAttempt {
+        part: Some(Part::Answer),
+        design: question.model(),
+        history: vec![Answered { requirement: 2, was_skipped: true }, Answered { requirement: 0, was_skipped: false }],
+        is_reviewed: true,
+        rating: Some(Level::Senior),
+        prices: [(Harm::Oversold, 7)].into(),
+        earlier_choices: vec!["Which store? A | B".to_owned()],
+    };
+    let odd = "design||queue.gone_gone.1\npart|gone|\nfollow_up|gone|true\nprice|oversold|-1\n|||\nx";
+    assert_eq!(DesignAttempt::from_text(&question, &format!("{}\n{odd}", attempt.to_text(&question))), attempt);
+}
+
+#[test]
+fn what_was_saved_for_a_question_of_format_2_is_carried_over() {
+    let new = built_in();
+    for old in second_format::questions() {
+        let new = new.iter().find(|it| it.text.id == old.id).expect("no question is gone");
+        let (text, question) = (&new.text, new.design.as_ref().expect("it has format 3"));
+        let sizes = |it: &netsplit_interview::Interview| (it.clarify.len(), it.estimates.len(), it.points.len());
+        assert_eq!(sizes(text), sizes(&old), "{}: saved answers refer to these by position", old.id);
+        for (at, decision) in old.decisions.iter().enumerate() {
+            for (pick, alternative) in decision.alternatives.iter().enumerate() {
+                let saved = Attempt { part: InterviewPhase::Model, picks: [(at, pick)].into(), ..Attempt::default() };
+                let carried = DesignAttempt::from_earlier(question, &saved.to_text(&old));
+                assert_eq!(
+                    (carried.part, carried.earlier_choices.len()),
+                    (Some(Part::Answer), 1),
+                    "{}: {}",
+                    old.id,
+                    alternative.id
+                );
+            }
+        }
+    }
+    for row in include_str!("../src/design/earlier.tsv").lines().map(|row| row.split('\t').collect::<Vec<_>>()) {
+        let question = new.iter().flat_map(|it| &it.design).find(|it| it.id == row[0]).expect("it is built in");
+        assert_eq!(question.decode(&mut question.start(), row.get(4).unwrap_or(&"")), [""; 0], "{row:?}");
+    }
+    let it = named("concert-seats");
+    let carried = DesignAttempt::from_earlier(&it.question, "part|1|\npick|0|strong\npick|1|cas\nprice|0|twice=7000");
+    assert_eq!(carried.design, it.changed(it.question.start(), "store.quorum_claim.conditional"));
+    assert_eq!(carried.price(&it.question, Harm::Oversold), Some(7_000));
+}

@@ -1,0 +1,149 @@
+//! The interviewer's follow-ups. The candidate answers one by changing a choice and running the design again.
+
+use leptos::prelude::*;
+use netsplit_interview::design::{Answered, DesignOption, FollowUp, Part, Pending};
+
+use super::choices::radio;
+use super::panel::{footer, titled};
+use super::pieces::{button, interviewer};
+use super::state::{State, View};
+use crate::ui::details::focus;
+use crate::ui::interview::progress::text_field;
+use crate::ui::interview::storage;
+
+/// A follow-up whose answer is being run, and whether the design met its requirement before.
+#[derive(Clone, Copy, PartialEq)]
+struct Running {
+    follow_up: FollowUp,
+    was_met: bool,
+}
+
+#[derive(Clone, Copy)]
+struct FollowUps {
+    state: State,
+    running: RwSignal<Option<Running>>,
+    /// The interviewer's reaction to the last answer.
+    reaction: RwSignal<&'static str>,
+}
+
+pub(super) fn panel(state: State) -> AnyView {
+    let it = FollowUps { state, running: RwSignal::new(None), reaction: RwSignal::new("") };
+    let current = Memo::new(move |_| match it.running.get() {
+        Some(running) => Ok(Some(running.follow_up)),
+        None => {
+            state.question().next_follow_up(&state.design(), &state.saved.read().history, &|key| state.runner.get(key))
+        }
+    });
+    Effect::new(move |_| it.judge_answer());
+    let content = move || match current.get() {
+        Ok(Some(follow_up)) => it.question(follow_up),
+        Ok(None) => {
+            it.pause("No more follow-ups", "That’s all I wanted to ask. Let’s see how your design did overall.")
+        }
+        Err(Pending) => it.pause("One moment", "Let me look at how your design holds up …"),
+    };
+    content.into_any()
+}
+
+impl FollowUps {
+    fn meets(self, requirement: usize) -> Result<bool, Pending> {
+        self.state.question().meets(&self.state.design(), requirement, &|key| self.state.runner.get(key))
+    }
+
+    /// Once the outcome is shown, moves on if the requirement is met, and otherwise asks again.
+    fn judge_answer(self) {
+        let Some(Running { follow_up: FollowUp { requirement, .. }, was_met }) = self.running.get() else { return };
+        match (self.state.view.get(), self.meets(requirement)) {
+            (View::Stage { then: Some(_) }, _) | (_, Err(Pending)) => return,
+            (View::Stage { then: None }, _) => self.reaction.set(""),
+            (_, Ok(false)) => {
+                self.reaction.set(if was_met { "That change breaks it. " } else { "That doesn’t solve it yet. " })
+            }
+            (_, Ok(true)) => {
+                self.reaction.set(if was_met { "That holds. Moving on. " } else { "That fixes it. Moving on. " });
+                self.state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: false }));
+            }
+        }
+        self.running.set(None);
+        request_animation_frame(|| focus("panel-title"));
+    }
+
+    fn pause(self, title: &'static str, words: &'static str) -> AnyView {
+        let state = self.state;
+        view! {
+            <div><section>{titled(title.to_owned(), String::new().into())} {interviewer(view! { <p>{self.reaction.get_untracked()} {words}</p> }.into_any())}</section></div>
+            {footer(().into_any(), button("Next: Review", "go", move || state.go_to(Part::Review)))}
+        }
+        .into_any()
+    }
+
+    fn question(self, follow_up: FollowUp) -> AnyView {
+        let (state, question, FollowUp { requirement, choice, number, total }) =
+            (self.state, self.state.question(), follow_up);
+        let (it, design) = (&question.requirements[requirement], Memo::new(move |_| state.design()));
+        // While the answer runs, the options stay as they were when it was given.
+        let asked = Memo::new(move |last| {
+            if self.running.read().is_some() { last.cloned().unwrap_or_else(|| design.get()) } else { design.get() }
+        });
+        let picked = RwSignal::new(None::<u8>);
+        let options = move || {
+            let (question, own) = (state.question(), asked.read().0[choice]);
+            picked.set(None);
+            let all = (0..).zip(&question.choices[choice].options);
+            let row = |(to, it): (u8, &DesignOption)| {
+                let (label, means) = if to == own {
+                    ("Leave it as it is".to_owned(), format!("{}. {}", it.label, it.means))
+                } else {
+                    (it.label.clone(), it.means.clone())
+                };
+                let is_on = Signal::derive(move || picked.get() == Some(to));
+                radio(
+                    it.id.clone(),
+                    label,
+                    Signal::derive(move || if is_on.get() { means.clone() } else { String::new() }),
+                    is_on,
+                    move || picked.set(Some(to)),
+                )
+            };
+            all.clone().filter(|(to, _)| *to == own).chain(all.filter(|(to, _)| *to != own)).map(row).collect_view()
+        };
+        let run = move || {
+            if self.running.get_untracked().is_some() {
+                return state.show_outcome(Some(requirement));
+            }
+            let (design, was_met) = (design.get_untracked(), untrack(|| self.meets(requirement)) == Ok(true));
+            self.running.set(Some(Running { follow_up, was_met }));
+            state.adopt(picked.get_untracked().map_or(design.clone(), |to| design.with(choice, to)));
+            state.is_raised.set(false);
+            state.test(requirement);
+        };
+        let skip = move || {
+            self.running.set(None);
+            self.reaction.set("");
+            state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: true }));
+        };
+        let runs = question.trials[it.trial].button.clone();
+        let label =
+            Signal::derive(
+                move || if self.running.read().is_some() { "Skip to the outcome".to_owned() } else { runs.clone() },
+            );
+        let words = view! { <p><i>{self.reaction}</i> {it.situation.clone()}</p> <b>{it.ask.clone()}</b> };
+        view! {
+            <div>
+                <section>
+                    {titled(it.title.clone(), format!("Follow-up {number} of {total}").into())}
+                    <small>{move || state.question().reason(&asked.read(), follow_up)}</small>
+                    {interviewer(words.into_any())}
+                </section>
+                <section class="own-words">
+                    <h2 id="change">"Change your design" <small>{question.choices[choice].label.clone()}</small></h2>
+                    <fieldset class="radios" aria-labelledby="change" disabled=move || self.running.read().is_some()>{options}</fieldset>
+                    <h2><label for="explanation">"Explain your choice"</label></h2>
+                    {text_field("explanation", storage::explanation(&question.id, &it.id), "Type or dictate it as you would say it.")}
+                </section>
+            </div>
+            {footer(button("Skip", "go quiet", skip), button(label, "go", run))}
+        }
+        .into_any()
+    }
+}

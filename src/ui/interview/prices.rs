@@ -1,0 +1,50 @@
+//! The field in which the candidate says what one case of a harm costs.
+
+use leptos::prelude::*;
+use netsplit_interview::number_in;
+
+/// A price as its input field shows it.
+fn price_text(cents: u64) -> String {
+    format!("{}.{:02}", cents / 100, cents % 100).trim_end_matches(".00").to_owned()
+}
+
+/// The price in an input field, in cents.
+fn cents_in(typed: &str) -> Option<u64> {
+    number_in(typed).filter(|_| !typed.contains('-')).map(|dollars| (dollars * 100.0 + 0.5) as u64)
+}
+
+/// `source` says where the price comes from. `set` is called with each valid price that is typed.
+pub(super) fn price_field(
+    label: String,
+    source: Signal<String>,
+    cents: Memo<u64>,
+    set: impl Fn(u64) + 'static,
+) -> AnyView {
+    let text = RwSignal::new(price_text(cents.get_untracked()));
+    // Another tab may change the price. What is being typed here stays as it is.
+    Effect::new(move |_| {
+        let cents = cents.get();
+        if cents_in(&text.read_untracked()) != Some(cents) {
+            text.set(price_text(cents));
+        }
+    });
+    let edit = move |event| {
+        text.set(event_target_value(&event));
+        cents_in(&text.get_untracked()).into_iter().for_each(&set);
+    };
+    let is_invalid = move || cents_in(&text.read()).is_none();
+    let note = move || {
+        if is_invalid() {
+            "A price is a number, from 0 up. The last one still counts.".to_owned()
+        } else {
+            source.get()
+        }
+    };
+    view! {
+        <label class="price">
+            <span>{label} ", in $" <small class="quiet">{note}</small></span>
+            <input type="text" inputmode="decimal" aria-invalid=move || is_invalid().to_string() prop:value=text on:input=edit />
+        </label>
+    }
+    .into_any()
+}
