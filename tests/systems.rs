@@ -6,7 +6,6 @@ use std::task::{Context, Poll, Waker};
 
 use netsplit::lesson::format::known::tables;
 use netsplit::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
-use netsplit::protocol::{Class, OnPartition, Otherwise};
 use netsplit::session::pacelc::measure_pacelc;
 use netsplit::session::under_cut::measure_partition;
 use netsplit::view::databases::{find_by_name, remedy};

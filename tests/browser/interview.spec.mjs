@@ -34,7 +34,7 @@ test("the stage draws the queue, and a change puts both outcomes side by side", 
   await expect(headline(page)).toHaveText("Ticket 1 was sold 4 times. Now it’s sold once.");
   await expect(page.locator(".result").first().locator(".claimants b")).toHaveText(["Alice", "Bob", "Carol", "Dan"]);
   await expect(page.locator(".result").last().locator(".claimants b")).toHaveText(["Alice"]);
-  await expect(page.locator(".design-panel")).toContainText("Asked because you chose to retry at once after a timeout.");
+  await expect(page.locator(".design-panel")).toContainText("Asked because your design is still set to retry at once after a timeout.");
   await choose(page, "wait");
   await goOn(page);
   await expect(page.locator(".says")).toContainText("That doesn’t solve it yet.", { timeout: 60_000 });
@@ -193,6 +193,10 @@ for (const [width, height, colorScheme] of [[1280, 720, "light"], [390, 844, "da
     for (const shown of [page.locator(".request-path"), headline(page)]) await expect(shown).toBeInViewport({ ratio: 0.95 });
     for (const name of ["design", "follow-ups", "review", "model answer", "take away"]) {
       await look(name);
+      if (name === "follow-ups" && width === 390) {
+        await page.getByRole("button", { name: "Answer", exact: true }).click();
+        await expect(page.locator(".radio").last()).toBeInViewport();
+      }
       if (name === "follow-ups") await part(page, "Review");
       else if (name !== "take away") await goOn(page);
     }

@@ -55,14 +55,17 @@ impl Tried {
 fn the_interviewer_attacks_the_weakest_point_and_names_the_choice() {
     let it = named("flash-sale");
     let asked = |text: &str| it.follow_up(&it.changed(it.question.start(), text), &[]).expect("there is one");
-    let because = |id, phrase: &str| (id, format!("Asked because you chose {phrase}."));
-    assert_eq!(asked("queue.kafka"), because("once", "to read, then write"));
-    assert_eq!(asked("claim.conditional"), because("up", "to have no queue"));
-    assert_eq!(asked("queue.kafka_claim.conditional"), because("reply", "to retry at once after a timeout"));
+    let because = |id, phrase: &str| (id, format!("Asked because {phrase}."));
+    assert_eq!(asked("queue.kafka"), because("once", "your design is still set to read, then write"));
+    assert_eq!(asked("claim.conditional"), because("up", "your design is still set to have no queue"));
+    assert_eq!(
+        asked("queue.kafka_claim.conditional"),
+        because("reply", "your design is still set to retry at once after a timeout")
+    );
     let in_memory = it.changed(it.question.model(), "queue.memory");
     assert_eq!(
         it.follow_up(&in_memory, &[]),
-        Some(because("broker", "a queue in memory")),
+        Some(because("broker", "you chose a queue in memory")),
         "not the acknowledgement that it doesn't have"
     );
 }
@@ -97,6 +100,11 @@ fn the_level_follows_from_the_runs_alone() {
     assert_eq!(
         review("store.async_expiry.never"),
         (Some(Level::Mid), Some((Level::Senior, "abandon failover".to_owned())))
+    );
+    assert_eq!(
+        review("store.async_queue.none").0,
+        Some(Level::Mid),
+        "a sale is lost even if someone else gets the seat"
     );
     assert_eq!(review("claim.read").0, None);
 }

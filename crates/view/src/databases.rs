@@ -5,7 +5,6 @@ mod rows;
 pub use rows::{Cell, Row, class_source};
 
 use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario};
-use netsplit_sim::protocol::Class;
 
 use crate::describe::format_duration;
 use crate::settings::with_system;

@@ -81,9 +81,17 @@ impl DesignQuestion {
         Ok(improved.into_iter().min().map_or(main, |(.., at)| at))
     }
 
-    /// "Asked because you chose a conditional write."
+    /// "Asked because you chose a conditional write." The candidate isn't blamed for an option that they started with.
     #[must_use]
     pub fn reason(&self, design: &Design, follow_up: FollowUp) -> String {
-        format!("Asked because you chose {}.", self.option(design, follow_up.choice).phrase)
+        let phrase = &self.option(design, follow_up.choice).phrase;
+        let lead = match design.0[follow_up.choice] == self.choices[follow_up.choice].start {
+            false => "you chose",
+            true if ["to ", "not to ", "never to "].iter().any(|start| phrase.starts_with(start)) => {
+                "your design is still set"
+            }
+            true => "your design still has",
+        };
+        format!("Asked because {lead} {phrase}.")
     }
 }

@@ -4,6 +4,7 @@ mod card;
 mod causes;
 mod steps;
 mod subject;
+mod successes;
 
 use std::sync::Arc;
 

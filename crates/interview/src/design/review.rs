@@ -38,6 +38,8 @@ impl DesignQuestion {
                 && extra as usize > frame.oversold.len();
             let result =
                 if is_understated { format!("{} too many", counted(extra, &run.words().claim)) } else { result };
+            let is_lucky = is_met && run.depends_on_luck(it.harms[0]);
+            let result = if is_lucky { format!("{result}, by luck") } else { result };
             let harms = it.harms.iter().filter(|_| !is_met).map(|harm| (*harm, run.harms()[*harm])).collect();
             Ok(ReviewRow { requirement, is_met, result, harms })
         };

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use netsplit_load::Settings;
-use netsplit_load::application::{AppSettings, Application, ApplicationRun, Frame, Harm, Harms, Report};
+use netsplit_load::application::{
+    AppSettings, Application, ApplicationRun, ClaimMethod, Fault, Frame, Harm, Harms, Report, Workload,
+};
 use netsplit_sim::base::SimTime;
 
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
@@ -122,6 +124,16 @@ impl Run {
 
     pub(super) fn settings(&self) -> &AppSettings {
         &self.report.application.settings
+    }
+
+    /// Whether a run without this harm was just lucky, because nothing stops two concurrent claims of a record from both
+    /// succeeding. A trial with a lost reply is about retries instead.
+    pub(super) fn depends_on_luck(&self, harm: Harm) -> bool {
+        let (app, settings) = (self.app(), self.settings());
+        let is_atomic = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold) && app.has_leaders();
+        let is_about_retries = app.faults.iter().any(|(_, fault)| matches!(fault, Fault::LoseReplies(_)));
+        let is_about_races = settings.workload == Workload::Claim && matches!(harm, Harm::Oversold | Harm::Duplicated);
+        is_about_races && !is_atomic && !is_about_retries
     }
 
     /// The requirements that are judged in its trial, with their indexes.

@@ -4,7 +4,7 @@ use netsplit_load::application::Harm;
 use netsplit_view::numbers::format_number;
 use serde::{Deserialize, Serialize};
 
-/// Nouns are singular, and take an "s" in the plural.
+/// Nouns are singular, and take "s" or "es" in the plural.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Words {
@@ -104,7 +104,14 @@ pub(super) fn whole(number: u32) -> String {
 }
 
 pub(super) fn plural(noun: &str, count: u32) -> String {
-    format!("{noun}{}", if count == 1 { "" } else { "s" })
+    format!(
+        "{noun}{}",
+        match count {
+            1 => "",
+            _ if ["s", "x", "ch", "sh"].iter().any(|end| noun.ends_with(end)) => "es",
+            _ => "s",
+        }
+    )
 }
 
 /// "1 buyer", "2,000 buyers".

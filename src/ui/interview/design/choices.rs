@@ -47,9 +47,14 @@ pub(super) fn slot_section(state: State) -> AnyView {
     };
     let step = state.parts().iter().filter(|part| part.tab() == **part).count();
     let place = format!("Design, step {} of {step}", if state.is_exercise() { 1 } else { 2 });
+    // The first choice has no label of its own.
+    let about = move || {
+        let label = open.read().first().map(|at| state.question().choices[*at].label.clone());
+        label.filter(|it| it != slot.get().meaning()).unwrap_or("Selected slot".to_owned())
+    };
     view! {
         <section class="slot-choices">
-            <div class="titled"><h2>{move || slot.get().meaning()}</h2> <small>"Selected slot"</small> <small>{place}</small></div>
+            <div class="titled"><h2>{move || slot.get().meaning()}</h2> <small>{about}</small> <small>{place}</small></div>
             <For each=move || open.get() key=|at| *at children=control />
             {move || (slot.get() == Slot::Clients).then(|| load(state))}
             <label class="choice-row fault-row" hidden={state.question().trials.len() < 2}>"Run" {trial_select(state)}</label>

@@ -6,8 +6,7 @@ use netsplit_interview::design::{Answered, DesignOption, FollowUp, Part, Pending
 use super::choices::radio;
 use super::panel::{footer, titled};
 use super::pieces::{button, interviewer};
-use super::state::{State, View};
-use crate::ui::details::focus;
+use super::state::{State, View, begin_at};
 use crate::ui::interview::progress::text_field;
 use crate::ui::interview::storage;
 
@@ -65,13 +64,13 @@ impl FollowUps {
             }
         }
         self.running.set(None);
-        request_animation_frame(|| focus("panel-title"));
+        begin_at("panel-title");
     }
 
     fn pause(self, title: &'static str, words: &'static str) -> AnyView {
         let state = self.state;
         view! {
-            <div><section>{titled(title.to_owned(), String::new().into())} {interviewer(view! { <p>{self.reaction.get_untracked()} {words}</p> }.into_any())}</section></div>
+            <div><section>{titled(title.to_owned(), String::new().into())} {interviewer(view! { <p>{self.reaction.get_untracked().trim_end_matches("Moving on. ")} {words}</p> }.into_any())}</section></div>
             {footer(().into_any(), button("Next: Review", "go", move || state.go_to(Part::Review)))}
         }
         .into_any()
@@ -127,6 +126,11 @@ impl FollowUps {
             Signal::derive(
                 move || if self.running.read().is_some() { "Skip to the outcome".to_owned() } else { runs.clone() },
             );
+        // A lowered sheet has no room for the options, so it offers to raise itself instead of running the design.
+        let answer = move || {
+            self.running.read().is_none().then(|| button("Answer", "go to-answer", move || state.is_raised.set(true)))
+        };
+        let side = view! { {button("Skip", "go quiet", skip)} {answer} };
         let words = view! { <p><i>{self.reaction}</i> {it.situation.clone()}</p> <b>{it.ask.clone()}</b> };
         view! {
             <div>
@@ -142,7 +146,7 @@ impl FollowUps {
                     {text_field("explanation", storage::explanation(&question.id, &it.id), "Type or dictate it as you would say it.")}
                 </section>
             </div>
-            {footer(button("Skip", "go quiet", skip), button(label, "go", run))}
+            {footer(side.into_any(), button(label, "go", run))}
         }
         .into_any()
     }

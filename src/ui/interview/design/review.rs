@@ -44,6 +44,9 @@ pub(super) fn column(state: State) -> AnyView {
         false => Some(view! { <ul class="proved">{review.get()?.rows.into_iter().map(|row| row_view(state, row)).collect_view()}</ul> }.into_any()),
     }
     };
+    let has_costs = Memo::new(move |_| {
+        !state.question().prices.is_empty() && review.read().as_ref().is_some_and(|it| it.next.is_some())
+    });
     let rest = match state.is_exercise() {
         true => view! { <h2>"What it shows"</h2> {answer::passages(state)} {answer::whiteboard(state)} }.into_any(),
         false => view! {
@@ -63,7 +66,7 @@ pub(super) fn column(state: State) -> AnyView {
     let body = view! {
         <h2>"What the runs proved" <small>"Each is one simulation of this design, at the usual load."</small></h2>
         {proved}
-        {(!question.prices.is_empty()).then(|| prices(state))}
+        {move || has_costs.get().then(|| prices(state))}
         {(!earlier.is_empty()).then(|| view! { <details><summary>"What you chose in the earlier version of this question"</summary> <ul>{earlier}</ul></details> })}
         {rest}
     };

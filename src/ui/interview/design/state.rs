@@ -46,6 +46,21 @@ pub(super) struct State {
     pub(super) is_raised: RwSignal<bool>,
 }
 
+/// The next view reuses the elements of the last one, which would stay scrolled.
+fn scroll_to_top() {
+    for selector in [".replay-main", ".text-sheet", ".design-panel > div"] {
+        document().query_selector(selector).into_iter().flatten().for_each(|element| element.set_scroll_top(0));
+    }
+}
+
+/// Shows the next view from its top, with the focus on the heading that has this id.
+pub(super) fn begin_at(heading: &'static str) {
+    request_animation_frame(move || {
+        scroll_to_top();
+        focus(heading);
+    });
+}
+
 impl State {
     /// Opens what the address says, or else where the candidate left off.
     pub(super) fn new(progress: Progress, question: Arc<DesignQuestion>) -> Self {
@@ -158,7 +173,7 @@ impl State {
         if self.part.get_untracked() != part {
             self.part.set(part);
             self.write_address(true);
-            request_animation_frame(|| focus("headline"));
+            begin_at("headline");
         }
         self.is_raised.set(false);
         if self.borrowed.read_untracked().is_none() {
@@ -186,6 +201,7 @@ impl State {
     pub(super) fn show_outcome(self, requirement: Option<usize>) {
         self.view.set(View::Outcome { requirement });
         self.player.seek(1.0);
+        request_animation_frame(scroll_to_top);
     }
 
     pub(super) fn set_trial(self, trial: usize) {

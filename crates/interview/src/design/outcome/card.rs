@@ -1,6 +1,7 @@
 //! The card of one run's outcome: a large ticket with the harm on it, what caused it, and the totals.
 
 use netsplit_load::application::{Frame, Harm, RecordEventKind, SiteCounts, Workload};
+use netsplit_load::settings::Writes;
 use netsplit_session::lesson::region;
 use netsplit_sim::base::SimTime;
 use netsplit_view::load::drawing::{Drawing, Phrase, circle};
@@ -12,6 +13,8 @@ use super::subject::{NAMES, Subject, records_of};
 use crate::design::Strip;
 use crate::design::stage::{Picture, cells};
 use crate::design::words::{capital, counted, dollars, plural, times, whole};
+
+type SiteCount = fn(&SiteCounts) -> u32;
 
 const CLAIMANTS_MAX: usize = 4;
 /// What the card's padding and the ticket's stub take of its width.
@@ -170,7 +173,7 @@ impl Side {
                 .and_then(region)
                 .map_or(app.sites[at].name.clone(), |it| it.name.to_owned())
         };
-        let (harmed, among): (fn(&SiteCounts) -> u32, fn(&SiteCounts) -> u32) = match self.harm {
+        let (harmed, among): (SiteCount, SiteCount) = match self.harm {
             Harm::Unavailable => (|it| it.failed_reads, |it| it.readers),
             Harm::Stale => (|it| it.stale_reads, |it| it.readers),
             Harm::Lost => (|it| it.dropped, |it| it.arrived),
@@ -202,8 +205,13 @@ impl Side {
                     .max(1.0);
                 let bar = |(at, site): (usize, &SiteCounts)| {
                     let wait = site.longest_wait.0 as f64;
-                    let label = if app.sites.len() > 1 { site_name(at) } else { "Longest wait".to_owned() };
-                    Bar { label, share: wait / most, text: duration(wait / 1e6), is_bad: wait > target }
+                    let label = if app.sites.len() > 1 { site_name(at) } else { "Wait".to_owned() };
+                    Bar {
+                        label,
+                        share: wait / most,
+                        text: format!("up to {}", duration(wait / 1e6)),
+                        is_bad: wait > target && !self.is_met,
+                    }
                 };
                 Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
             }
@@ -251,7 +259,12 @@ impl Side {
             let wrote_last = self.subject.events(run).filter(|it| it.is_claim()).last().map(|it| it.user) == owner;
             let (about, name) =
                 owner.and_then(index_of).map_or((Vec::new(), "one of them"), |at| (vec![at], NAMES[at]));
-            let after = if wrote_last && !about.is_empty() { ", who wrote last." } else { "." };
+            let was_told = self.subject.events(run).any(|it| it.is_claim() && Some(it.user) == owner);
+            let after = match about.is_empty() {
+                false if wrote_last => ", who wrote last.",
+                false if !was_told => ", whose write timed out but still committed.",
+                _ => ".",
+            };
             let kept = Phrase::new("The store records only ", name, after, Tone::Plain);
             return (about, if owner.is_some() { kept } else { "The store records none of them.".into() });
         }
@@ -315,10 +328,10 @@ impl Side {
             Workload::Claim => {
                 let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated];
                 let claims = counted(frame.claims.iter().sum::<u32>() + frame.overdrawn, &words.claim);
-                let aside = if refunds == 0 {
-                    format!("No {}", plural(&words.refund, 2))
-                } else {
-                    counted(refunds, &words.refund)
+                let aside = match (refunds, frame.harms[Harm::Stuck]) {
+                    (0, 0) => format!("No {}", plural(&words.refund, 2)),
+                    (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
+                    _ => counted(refunds, &words.refund),
                 };
                 (
                     Phrase::new(
@@ -333,7 +346,14 @@ impl Side {
             Workload::Count | Workload::Transfer => {
                 let noun = if app.settings.workload == Workload::Count { &words.record } else { "transfer" };
                 let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
-                let aside = if errors == 0 { "No errors".to_owned() } else { counted(errors, "error") };
+                let aside = match (errors, frame.sum(|it| it.rejected)) {
+                    (0, 0) => "No errors".to_owned(),
+                    (0, rejected) if app.load.writes == Writes::TwoPhaseCommit => {
+                        format!("{} declined or locked out", whole(rejected))
+                    }
+                    (0, rejected) => format!("{} declined", whole(rejected)),
+                    _ => counted(errors, "error"),
+                };
                 (
                     Phrase::new(&format!("{all}, "), &format!("{} acknowledged", whole(served)), "", tone(errors > 0)),
                     aside,

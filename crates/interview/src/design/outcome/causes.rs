@@ -1,4 +1,4 @@
-//! Why a harm happened, or didn't. Each explanation is chosen by what the run recorded, not by what the design is called.
+//! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
     ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, RecordEventKind, Regions, Workload,
@@ -17,7 +17,7 @@ fn length(it: SimDuration) -> String {
 }
 
 /// A small number as a word.
-fn spelled(count: usize) -> String {
+pub(super) fn spelled(count: usize) -> String {
     ["no", "one", "two", "three", "four", "five"]
         .get(count)
         .map_or_else(|| whole(count as u32), |word| (*word).to_owned())
@@ -53,30 +53,30 @@ impl Side {
         }
     }
 
-    fn records(&self) -> String {
+    pub(super) fn records(&self) -> String {
         plural(&self.run.words().record, 2)
     }
 
-    fn has_event(&self, kind: RecordEventKind) -> bool {
+    pub(super) fn has_event(&self, kind: RecordEventKind) -> bool {
         self.subject.events(&self.run).any(|it| it.kind == kind)
     }
 
-    fn has_fault(&self, is_meant: fn(&Fault) -> bool) -> bool {
+    pub(super) fn has_fault(&self, is_meant: fn(&Fault) -> bool) -> bool {
         self.run.app().faults.iter().any(|(_, fault)| is_meant(fault))
     }
 
-    fn partitioned_site(&self) -> Option<&str> {
+    pub(super) fn partitioned_site(&self) -> Option<&str> {
         let app = self.run.app();
         app.faults.iter().find_map(|(_, it)| {
             if let Fault::Partition(site) = it { Some(app.sites[usize::from(*site)].name.as_str()) } else { None }
         })
     }
 
-    fn total(&self, of: fn(&netsplit_load::Counts) -> u32) -> u32 {
+    pub(super) fn total(&self, of: fn(&netsplit_load::Counts) -> u32) -> u32 {
         self.run.report.samples.iter().map(|sample| of(&sample.counts)).sum()
     }
 
-    fn longest_wait(&self) -> String {
+    pub(super) fn longest_wait(&self) -> String {
         length(self.run.report.last().sites.iter().map(|it| it.longest_wait).max().unwrap_or_default())
     }
 
@@ -216,7 +216,7 @@ impl Side {
             (Workload::Claim, _) if app.acknowledges_early() => {
                 "The write was acknowledged while only one node had it, and that node was replaced."
             }
-            (Workload::Claim, _) => "",
+            (Workload::Claim, _) => "Another user’s write replaced it, without checking what the record held.",
             (Workload::Count, _) if settings.counting == Counting::ReadThenWrite => {
                 "Concurrent requests read the same count, and each wrote that count plus one."
             }
@@ -352,94 +352,5 @@ impl Side {
                 format!("With {workers}, the last {} still wasn’t {} when the run ended.", words.record, words.claimed)
             }
         }
-    }
-
-    fn success(&self) -> String {
-        let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
-        let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
-        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
-        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
-        let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
-        let text = match (self.harm, settings.workload) {
-            (harm, _) if self.run.harms()[harm] > 0 => {
-                return format!("That’s within the limit of {}.", whole(self.requirement().at_most));
-            }
-            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
-                "No write was acknowledged until a second node had it, so the new leader has every one."
-            }
-            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
-                "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
-            }
-            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
-                "The retry wrote the same value again, which changed nothing."
-            }
-            (Harm::Duplicated | Harm::Lost, Workload::Claim) if app.is_migration() => {
-                "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
-            }
-            (Harm::Oversold, _) if app.is_escrow() => {
-                return format!(
-                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
-                    words.record
-                );
-            }
-            (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
-                "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
-            }
-            (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
-                let (free, writes) = (&words.free, spelled(rivals + 1));
-                return format!(
-                    "The store checks “{free}” and writes in one atomic step, so only the first of the {writes} writes succeeds."
-                );
-            }
-            (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
-                "One leader checks and writes each record in one atomic step."
-            }
-            (Harm::Oversold | Harm::Duplicated, Workload::Claim) => {
-                "No two requests raced for a record in this run. Nothing in the store prevents that."
-            }
-            (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
-                "The abandoned hold expired, and the record could be claimed again."
-            }
-            (Harm::Stuck, _) => "Every record that is taken has an owner who knows it.",
-            (Harm::Lost, Workload::Claim) if !app.load.work_queue && self.has_fault(|it| *it == Fault::KillQueue) => {
-                "There is no queue that could lose an entry."
-            }
-            (Harm::Lost, Workload::Claim) if app.load.work_queue && settings.queue == QueueKind::AllAck => {
-                "No entry was acknowledged until the other brokers had it. Producers resent the rest to the new leader."
-            }
-            (Harm::Lost | Harm::Duplicated, Workload::Count) if settings.counting == Counting::RunningTotal => {
-                "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
-            }
-            (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
-                "Every transfer either completed or was undone, so all changes sum to zero."
-            }
-            (Harm::Lost | Harm::Duplicated, _) => "The store holds exactly what was acknowledged.",
-            (Harm::Stale, _)
-                if settings.read_your_writes && !settings.reload_after.is_zero() && settings.readers == 0 =>
-            {
-                "A replica that lacked the user’s own write passed the read on to the leader."
-            }
-            (Harm::Stale, _) => "No read that got a response was staler than allowed.",
-            (Harm::Waiting, _) if self.total(|it| it.cache_hits) > 0 => {
-                return format!(
-                    "Once the {} were gone, the cache answered everyone else without asking the store.",
-                    self.records()
-                );
-            }
-            (Harm::Waiting, _) => "Every request had ended when the run did.",
-            (Harm::Unsold, _) => return format!("No request was turned down while a {} stayed free.", words.record),
-            (Harm::RejectedLate, _) if settings.claim == ClaimMethod::Hold => {
-                "Everyone who reached the payment had a hold."
-            }
-            (Harm::RejectedLate, _) => "No one was turned down after paying.",
-            (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => {
-                let (peak, wait) = (whole(self.peak()), self.longest_wait());
-                return format!(
-                    "No {} got more than {peak} requests a second. The longest wait for a first response was {wait}.",
-                    words.shard
-                );
-            }
-        };
-        text.to_owned()
     }
 }

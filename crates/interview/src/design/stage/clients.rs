@@ -33,7 +33,10 @@ impl Moment<'_> {
         let mean = (u64::from(all) * 1_000_000).div_ceil(app.settings.rush.0) as u32;
         let rate = format!("{}/s", whole(if is_rush { mean } else { 0 }));
         let progress = format!("{} of {}", whole(arrived), whole(all));
-        let mut card = Card::new(Slot::Clients, 132.0, if self.is_narrow { rate.clone() } else { progress });
+        // A narrow page has no line under its headline, where the scale is stated otherwise.
+        let scale = Some(self.run.question.setup.scale).filter(|it| *it > 1).map(|it| format!(", 1:{}", whole(it)));
+        let subtitle = if self.is_narrow { rate.clone() + &scale.unwrap_or_default() } else { progress };
+        let mut card = Card::new(Slot::Clients, 132.0, subtitle);
         let mut drawing = Drawing::default();
         let size = match (app.sites.len(), self.is_narrow) {
             (1, false) => {
@@ -57,7 +60,7 @@ impl Moment<'_> {
     /// A row of dots for each site, named after the place of its users. Returns the size of the picture.
     fn sites(&self, drawing: &mut Drawing) -> (f64, f64) {
         let (app, last) = (self.run.app(), self.run.report.last());
-        let (pitch, width) = if self.is_narrow { (16.0, (self.inner_width - 80.0).min(250.0)) } else { (46.0, 109.0) };
+        let (pitch, width) = if self.is_narrow { (16.0, (self.inner_width - 100.0).min(250.0)) } else { (46.0, 109.0) };
         for (at, site) in app.sites.iter().enumerate() {
             let (top, is_cut_off) = (pitch * at as f64, self.frame.partitioned_site == Some(at as u8));
             let name = site.users_in.as_deref().and_then(region).map_or(site.name.as_str(), |it| it.name);

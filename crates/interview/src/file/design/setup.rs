@@ -81,7 +81,7 @@ const NOUNS: [(&str, Noun, &str); 9] = [
 pub(super) const WORDS: TableDef<WrittenWords> = TableDef {
     name: "words of a question",
     heading: "`words`",
-    doc: "Nouns are singular, and take an \"s\" in the plural. A harm's key replaces its sentence, which must begin with \
+    doc: "Nouns are singular, and take \"s\" or \"es\" in the plural. A harm's key replaces its sentence, which must begin with \
           `{n}`, `${n}` or `{records}`. `{user}`, `{reader}`, `{record}` and a pair such as `{is|are}` agree with that number.",
     form: |form| {
         let (mut usual, word) = (Words::default(), Text { min: 1, max: 20 });

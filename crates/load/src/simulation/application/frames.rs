@@ -183,12 +183,15 @@ impl Simulation {
             is_free(record)
                 && elsewhere.filter_map(|shard| self.stored(shard, *record)).all(|entry| self.is_free(entry))
         };
-        // A failover can also turn a claim back into the hold that came before it.
-        let is_held = |record: &u32| matches!(entries[*record as usize], Some(Entry::Held { .. }));
+        // A failover can also turn a claim back into a hold, and then someone else can take the record.
+        let is_replaced = |record: &u32| match entries[*record as usize] {
+            Some(Entry::Claimed { user }) => !stock.claimants[*record as usize].contains(&user),
+            entry => matches!(entry, Some(Entry::Held { .. })),
+        };
         let (claimed, unclaimed): (Vec<u32>, Vec<u32>) =
             (0..stock.len()).partition(|record| frame.claims[*record as usize] > 0);
         let lost: Vec<u32> =
-            claimed.into_iter().filter(|record| is_free_everywhere(record) || is_held(record)).collect();
+            claimed.into_iter().filter(|record| is_free_everywhere(record) || is_replaced(record)).collect();
         let unsold: Vec<u32> = unclaimed.into_iter().filter(is_free_everywhere).collect();
         let left = self.app.events.iter().filter(|it| it.kind == RecordEventKind::Abandoned).count() as u32;
         let turned_away = frame.sum(|it| it.rejected + it.errors).saturating_sub(left);

@@ -1,0 +1,130 @@
+//! Why a harm didn't happen.
+
+use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Workload};
+
+use super::Side;
+use super::causes::spelled;
+use crate::design::words::{counted, whole};
+
+impl Side {
+    pub(super) fn success(&self) -> String {
+        let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
+        let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
+        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
+        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
+        let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let text = match (self.harm, settings.workload) {
+            (harm, _) if self.run.harms()[harm] > 0 => {
+                return format!("The requirement tolerates up to {} of these.", whole(self.requirement().at_most));
+            }
+            (harm, _) if self.run.depends_on_luck(harm) => {
+                "No two claims of one record overlapped in this run. That was luck: nothing in the design prevents it."
+            }
+            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
+                "No write was acknowledged until a second node had it, so the new leader has every one."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
+                "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
+                "The retry wrote the same value again, which changed nothing."
+            }
+            (Harm::Duplicated | Harm::Lost, Workload::Claim) if app.is_migration() => {
+                "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
+            }
+            (Harm::Oversold, _) if app.is_escrow() => {
+                return format!(
+                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
+                    words.record
+                );
+            }
+            (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
+                "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
+            }
+            (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
+                let (free, writes) = (&words.free, spelled(rivals + 1));
+                return format!(
+                    "The store checks “{free}” and writes in one atomic step, so only the first of the {writes} writes succeeds."
+                );
+            }
+            (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
+                "One leader checks and writes each record in one atomic step."
+            }
+            (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
+                "The abandoned hold expired, and the record could be claimed again."
+            }
+            (Harm::Stuck, _) => "Every record that is taken has an owner who knows it.",
+            (Harm::Lost, Workload::Claim) if !app.load.work_queue && self.has_fault(|it| *it == Fault::KillQueue) => {
+                "There is no queue that could lose an entry."
+            }
+            (Harm::Lost, Workload::Claim) if app.load.work_queue && settings.queue == QueueKind::AllAck => {
+                "No entry was acknowledged until the other brokers had it. Producers resent the rest to the new leader."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Count) if settings.counting == Counting::RunningTotal => {
+                "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
+                "Every transfer either completed or was undone, so all changes sum to zero."
+            }
+            (Harm::Lost | Harm::Duplicated, _) => "The store holds exactly what was acknowledged.",
+            (Harm::Stale, _)
+                if settings.read_your_writes
+                    && !settings.reload_after.is_zero()
+                    && !self.has_fault(|it| matches!(it, Fault::BatchJob(_))) =>
+            {
+                "A replica that lacked the user’s own write passed the read on to the leader."
+            }
+            (Harm::Stale, _) => "No read that got a response was staler than allowed.",
+            (Harm::Waiting, _) if self.total(|it| it.cache_hits) > 0 => {
+                return format!(
+                    "Once the {} were gone, the cache answered everyone else without asking the store.",
+                    self.records()
+                );
+            }
+            (Harm::Waiting, _) => "Every request had ended when the run did.",
+            (Harm::Unsold, _) => return format!("No request was turned down while a {} stayed free.", words.record),
+            (Harm::RejectedLate, _) if settings.claim == ClaimMethod::Hold => {
+                "Everyone who reached the payment had a hold."
+            }
+            (Harm::RejectedLate, _) => "No one was turned down after paying.",
+            (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => return self.why_served(),
+        };
+        text.to_owned()
+    }
+
+    /// Why everyone got a response in time.
+    fn why_served(&self) -> String {
+        let (app, words, overdrawn) = (self.run.app(), self.run.words(), self.run.report.last().overdrawn);
+        let (hits, is_lossy) =
+            (self.total(|it| it.cache_hits), self.has_fault(|it| matches!(it, Fault::LoseMessages(_))));
+        let reason = match self.partitioned_site() {
+            Some(site) if overdrawn > 0 => {
+                format!("{site} couldn’t check, and let {} through on trust.", counted(overdrawn, &words.claim))
+            }
+            Some(_) => "Each side of the partition served these requests by itself.".to_owned(),
+            None if !app.has_leaders() && app.settings.batch.is_zero() => {
+                "Each site used its own replica, without waiting for another.".to_owned()
+            }
+            None if is_lossy && self.total(|it| it.elections) == 0 => {
+                "Lost heartbeats no longer unseated the leader, so no election interrupted writes.".to_owned()
+            }
+            None if self.has_fault(|it| *it == Fault::KillLeader) => {
+                "Requests waited until a new leader had taken over.".to_owned()
+            }
+            None if self.has_fault(|it| *it == Fault::CrashCoordinator) => {
+                "No account stayed locked while the coordinator was down.".to_owned()
+            }
+            None if app.is_escrow() => "Each region responded from its own store.".to_owned(),
+            None if !app.settings.batch.is_zero() => {
+                format!("Each site wrote once per batch, not once per {}.", words.record)
+            }
+            None if app.load.work_queue => format!(
+                "The queue let at most {} at a time through to the store.",
+                counted(app.load.workers, "request")
+            ),
+            None if hits > 0 => format!("The cache answered {}, which the store never saw.", counted(hits, "request")),
+            None => "No node’s queue grew long enough to matter.".to_owned(),
+        };
+        format!("{reason} The longest wait for a first response was {}.", self.longest_wait())
+    }
+}
