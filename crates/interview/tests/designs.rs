@@ -110,6 +110,21 @@ fn the_level_follows_from_the_runs_alone() {
 }
 
 #[test]
+fn a_race_that_a_run_merely_missed_earns_no_level() {
+    let first_row = |id: &str, text: &str| {
+        let it = named(id);
+        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
+        (review.level, review.rows[0].result.clone())
+    };
+    assert_eq!(first_row("console-launch", "store.multi"), (None, "Not oversold, but only by luck".to_owned()));
+    assert_eq!(
+        first_row("billing-migration", "store.multi"),
+        (Some(Level::Mid), "Charged once".to_owned()),
+        "the old database decides"
+    );
+}
+
+#[test]
 fn before_and_after_show_the_same_ticket() {
     let it = named("flash-sale");
     let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));

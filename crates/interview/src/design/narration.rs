@@ -88,7 +88,9 @@ impl Run {
         }
         let scale = if scale > 1 { format!(" at 1:{} scale,", whole(scale)) } else { String::new() };
         let others = match settings.workload {
-            _ if settings.readers > settings.users => format!(" and {}", counted(settings.readers, &words.reader)),
+            workload if settings.readers > settings.users || workload == Workload::Transfer && settings.readers > 0 => {
+                format!(" and {}", counted(settings.readers, &words.reader))
+            }
             Workload::Claim | Workload::Transfer => format!(" and {}", counted(self.app().records(), &words.record)),
             Workload::Count => String::new(),
         };

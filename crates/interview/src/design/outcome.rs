@@ -52,7 +52,7 @@ impl Side {
         let it = &run.question.requirements[requirement];
         let (harm, subject) = match (it.worst_in(run.harms()), other) {
             (Some(allowed), _) => (allowed, Subject::Everyone),
-            (None, Some(other)) => (other.harm, other.subject.counterpart(run)),
+            (None, Some(other)) => (other.harm, other.subject.counterpart(run, other.harm)),
             (None, None) => (it.harms[0], Subject::of_success(run, it.harms[0])),
         };
         Self { run: run.clone(), requirement, is_met: true, harm, subject }

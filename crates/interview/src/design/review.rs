@@ -8,6 +8,7 @@ use super::{Design, DesignQuestion, Level, Pending, Runs};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
     pub requirement: usize,
+    /// A run that merely missed a race which the design allows proves nothing, and doesn't count.
     pub is_met: bool,
     /// What the run showed.
     pub result: String,
@@ -39,9 +40,9 @@ impl DesignQuestion {
             let result =
                 if is_understated { format!("{} too many", counted(extra, &run.words().claim)) } else { result };
             let is_lucky = is_met && run.depends_on_luck(it.harms[0]);
-            let result = if is_lucky { format!("{result}, by luck") } else { result };
+            let result = if is_lucky { format!("{result}, but only by luck") } else { result };
             let harms = it.harms.iter().filter(|_| !is_met).map(|harm| (*harm, run.harms()[*harm])).collect();
-            Ok(ReviewRow { requirement, is_met, result, harms })
+            Ok(ReviewRow { requirement, is_met: is_met && !is_lucky, result, harms })
         };
         let rows: Vec<_> = (0..self.requirements.len()).map(row).collect();
         let rows: Vec<ReviewRow> = rows.into_iter().collect::<Result<_, _>>()?;

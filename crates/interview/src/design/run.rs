@@ -7,6 +7,7 @@ use netsplit_load::application::{
     AppSettings, Application, ApplicationRun, ClaimMethod, Fault, Frame, Harm, Harms, Report, Workload,
 };
 use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::Role;
 
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
 
@@ -130,7 +131,10 @@ impl Run {
     /// succeeding. A trial with a lost reply is about retries instead.
     pub(super) fn depends_on_luck(&self, harm: Harm) -> bool {
         let (app, settings) = (self.app(), self.settings());
-        let is_atomic = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold) && app.has_leaders();
+        // Without a cutover, the old database of a migration decides every claim.
+        let is_old = app.faults.iter().all(|(_, fault)| *fault != Fault::Cutover);
+        let has_leader = app.system_of(u32::from(!is_old)).roles().contains(&Role::Leader);
+        let is_atomic = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold) && has_leader;
         let is_about_retries = app.faults.iter().any(|(_, fault)| matches!(fault, Fault::LoseReplies(_)));
         let is_about_races = settings.workload == Workload::Claim && matches!(harm, Harm::Oversold | Harm::Duplicated);
         is_about_races && !is_atomic && !is_about_retries

@@ -1,5 +1,7 @@
 //! The interviewer's follow-ups. The candidate answers one by changing a choice and running the design again.
 
+use std::cmp::Ordering;
+
 use leptos::prelude::*;
 use netsplit_interview::design::{Answered, DesignOption, FollowUp, Part, Pending};
 
@@ -23,10 +25,17 @@ struct FollowUps {
     running: RwSignal<Option<Running>>,
     /// The interviewer's reaction to the last answer.
     reaction: RwSignal<&'static str>,
+    /// How many follow-ups there were to be when the last one was solved.
+    total_when_solved: RwSignal<Option<usize>>,
 }
 
 pub(super) fn panel(state: State) -> AnyView {
-    let it = FollowUps { state, running: RwSignal::new(None), reaction: RwSignal::new("") };
+    let it = FollowUps {
+        state,
+        running: RwSignal::new(None),
+        reaction: RwSignal::new(""),
+        total_when_solved: RwSignal::new(None),
+    };
     let current = Memo::new(move |_| match it.running.get() {
         Some(running) => Ok(Some(running.follow_up)),
         None => {
@@ -37,9 +46,9 @@ pub(super) fn panel(state: State) -> AnyView {
     let content = move || match current.get() {
         Ok(Some(follow_up)) => it.question(follow_up),
         Ok(None) => {
-            it.pause("No more follow-ups", "That’s all I wanted to ask. Let’s see how your design did overall.")
+            it.pause("No more follow-ups", "That’s all I wanted to ask. Let’s see how your design did overall.", true)
         }
-        Err(Pending) => it.pause("One moment", "Let me look at how your design holds up …"),
+        Err(Pending) => it.pause("One moment", "Let me look at how your design holds up …", false),
     };
     content.into_any()
 }
@@ -51,7 +60,9 @@ impl FollowUps {
 
     /// Once the outcome is shown, moves on if the requirement is met, and otherwise asks again.
     fn judge_answer(self) {
-        let Some(Running { follow_up: FollowUp { requirement, .. }, was_met }) = self.running.get() else { return };
+        let Some(Running { follow_up: FollowUp { requirement, total, .. }, was_met }) = self.running.get() else {
+            return;
+        };
         match (self.state.view.get(), self.meets(requirement)) {
             (View::Stage { then: Some(_) }, _) | (_, Err(Pending)) => return,
             (View::Stage { then: None }, _) => self.reaction.set(""),
@@ -59,7 +70,8 @@ impl FollowUps {
                 self.reaction.set(if was_met { "That change breaks it. " } else { "That doesn’t solve it yet. " })
             }
             (_, Ok(true)) => {
-                self.reaction.set(if was_met { "That holds. Moving on. " } else { "That fixes it. Moving on. " });
+                self.reaction.set(if was_met { "That holds. " } else { "That fixes it. " });
+                self.total_when_solved.set(Some(total));
                 self.state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: false }));
             }
         }
@@ -67,11 +79,15 @@ impl FollowUps {
         begin_at("panel-title");
     }
 
-    fn pause(self, title: &'static str, words: &'static str) -> AnyView {
+    fn pause(self, title: &'static str, words: &'static str, is_over: bool) -> AnyView {
         let state = self.state;
+        let next = match is_over {
+            true => button("Next: Review", "go", move || state.go_to(Part::Review)),
+            false => view! { <button type="button" class="go" aria-disabled="true">"One moment …"</button> }.into_any(),
+        };
         view! {
-            <div><section>{titled(title.to_owned(), String::new().into())} {interviewer(view! { <p>{self.reaction.get_untracked().trim_end_matches("Moving on. ")} {words}</p> }.into_any())}</section></div>
-            {footer(().into_any(), button("Next: Review", "go", move || state.go_to(Part::Review)))}
+            <div><section>{titled(title.to_owned(), String::new().into())} {interviewer(view! { <p>{self.reaction.get_untracked()} {words}</p> }.into_any())}</section></div>
+            {footer(().into_any(), next)}
         }
         .into_any()
     }
@@ -112,13 +128,15 @@ impl FollowUps {
             }
             let (design, was_met) = (design.get_untracked(), untrack(|| self.meets(requirement)) == Ok(true));
             self.running.set(Some(Running { follow_up, was_met }));
+            self.reaction.set("");
+            self.total_when_solved.set(None);
             state.adopt(picked.get_untracked().map_or(design.clone(), |to| design.with(choice, to)));
             state.is_raised.set(false);
             state.test(requirement);
         };
         let skip = move || {
-            self.running.set(None);
             self.reaction.set("");
+            self.total_when_solved.set(None);
             state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: true }));
         };
         let runs = question.trials[it.trial].button.clone();
@@ -127,11 +145,20 @@ impl FollowUps {
                 move || if self.running.read().is_some() { "Skip to the outcome".to_owned() } else { runs.clone() },
             );
         // A lowered sheet has no room for the options, so it offers to raise itself instead of running the design.
-        let answer = move || {
-            self.running.read().is_none().then(|| button("Answer", "go to-answer", move || state.is_raised.set(true)))
+        let raise = move || state.is_raised.set(true);
+        let side = move || {
+            self.running
+                .read()
+                .is_none()
+                .then(|| view! { {button("Skip", "go quiet", skip)} {button("Answer", "go to-answer", raise)} })
         };
-        let side = view! { {button("Skip", "go quiet", skip)} {answer} };
-        let words = view! { <p><i>{self.reaction}</i> {it.situation.clone()}</p> <b>{it.ask.clone()}</b> };
+        // An answer can change what else the design misses, and with it the number of follow-ups.
+        let transition = move || match self.total_when_solved.get()?.cmp(&total) {
+            Ordering::Greater => Some("It also settles something that I was going to ask. "),
+            Ordering::Less => Some("But it gives me more to ask about. "),
+            Ordering::Equal => Some("Moving on. "),
+        };
+        let words = view! { <p><i>{self.reaction} {transition}</i> {it.situation.clone()}</p> <b>{it.ask.clone()}</b> };
         view! {
             <div>
                 <section>

@@ -16,6 +16,8 @@ use crate::ui::storage::warning;
 use crate::ui::time_slice::now;
 
 const MINUTE_MS: f64 = 60_000.0;
+/// How many choices fit into the panel below the prompt.
+const BESIDE_PROMPT_MAX: usize = 2;
 
 pub(super) fn panel(state: State) -> AnyView {
     let (tab, is_raised, clock) = (Memo::new(move |_| state.part.get().tab()), state.is_raised, clock(state));
@@ -97,6 +99,15 @@ fn design(state: State, clock: Signal<String>) -> AnyView {
         (true, Some(at)) => state.set_trial(at),
         (true, None) => state.go_to(Part::Review),
     };
+    // The prompt is folded where it would push a choice out of sight.
+    let has_room = Memo::new(move |_| {
+        let (question, design) = (state.question(), state.design());
+        let choices = question
+            .in_slot(&design, state.trial.get(), state.slot())
+            .filter(|at| question.choices[*at].counts.is_none());
+        let count = choices.count() + usize::from(state.borrowed.read().is_some());
+        count <= BESIDE_PROMPT_MAX || shows_notes.get() || state.is_raised.get()
+    });
     let notes_label = Signal::derive(move || if shows_notes.get() { "The choices" } else { "Your notes" }.to_owned());
     let raise_label =
         Signal::derive(move || if state.is_raised.get() { "The stage" } else { "The question" }.to_owned());
@@ -106,7 +117,10 @@ fn design(state: State, clock: Signal<String>) -> AnyView {
     };
     view! {
         <div>
-            <section class="brief" tabindex="0" role="group" aria-labelledby="panel-title">{titled(state.progress.question().title.clone(), clock)} {prompt(state)}</section>
+            <section class="brief">
+                {titled(state.progress.question().title.clone(), clock)}
+                <details prop:open=has_room><summary hidden=has_room>"The question"</summary> {prompt(state)}</details>
+            </section>
             {move || if shows_notes.get() { notes(state) } else { slot_section(state) }}
             <p class="not-saved" role="status">{move || warning().filter(|_| !shows_notes.get())}</p>
         </div>

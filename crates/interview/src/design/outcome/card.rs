@@ -318,7 +318,12 @@ impl Side {
             );
         }
         let answered = frame.sum(|it| it.served + it.rejected);
-        format!("{} of {} got a final answer.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
+        let which = if self.run.settings().duplicates > 0 { " to their first request" } else { "" };
+        format!(
+            "{} of {} got a final answer{which}.",
+            whole(answered),
+            counted(frame.sum(|it| it.arrived), &words.user)
+        )
     }
 
     fn totals(&self, frame: &Frame) -> (Phrase, String) {

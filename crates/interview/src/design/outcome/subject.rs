@@ -82,13 +82,14 @@ impl Subject {
     }
 
     /// The same subject in a run without the harm. Users are named separately in each run.
-    pub(super) fn counterpart(self, run: &Run) -> Self {
+    pub(super) fn counterpart(self, run: &Run, harm: Harm) -> Self {
         match self {
             Self::User(_) => {
                 let event =
                     first_event(run, RecordEventKind::ReplyLost).or(run.report.events.iter().find(|it| it.is_claim()));
                 event.map_or(Self::Everyone, |it| Self::User(it.user))
             }
+            Self::Record(record) if run.report.last().claims[record as usize] == 0 => Self::of_success(run, harm),
             same => same,
         }
     }

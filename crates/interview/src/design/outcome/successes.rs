@@ -42,9 +42,12 @@ impl Side {
                 "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
             }
             (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
-                let (free, writes) = (&words.free, spelled(rivals + 1));
+                let reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree).count();
+                let first =
+                    if reads == rivals + 1 { format!("of the {} writes", spelled(reads)) } else { "write".to_owned() };
                 return format!(
-                    "The store checks “{free}” and writes in one atomic step, so only the first of the {writes} writes succeeds."
+                    "The store checks “{}” and writes in one atomic step, so only the first {first} succeeds.",
+                    words.free
                 );
             }
             (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
@@ -62,6 +65,9 @@ impl Side {
             }
             (Harm::Lost | Harm::Duplicated, Workload::Count) if settings.counting == Counting::RunningTotal => {
                 "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) if self.run.harms()[Harm::Errors] > 0 => {
+                "Some clients got an error, but every transfer that had begun was completed or undone in the end."
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
                 "Every transfer either completed or was undone, so all changes sum to zero."

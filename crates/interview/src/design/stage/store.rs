@@ -1,6 +1,6 @@
 //! The card of the store: a tile for each shard, with its nodes and its state.
 
-use netsplit_load::application::{MigrationPhase, Regions, Workload};
+use netsplit_load::application::{MigrationPhase, Pick, Regions, Workload};
 use netsplit_load::{Setting, ShardSample};
 use netsplit_view::load::drawing::Phrase;
 use netsplit_view::load::units::duration;
@@ -95,6 +95,9 @@ impl Moment<'_> {
             corner: match app.settings.workload {
                 _ if width < 380.0 || count > TILES_MAX || self.frame.values[0].iter().all(Option::is_none) => {
                     String::new()
+                }
+                Workload::Claim if app.settings.pick == Pick::Own => {
+                    format!("Nodes show {} not yet {}", plural(&self.run.words().record, 2), self.run.words().claimed)
                 }
                 Workload::Claim => format!("Nodes show {} left", plural(&self.run.words().record, 2)),
                 _ => "Nodes show their counts".to_owned(),

@@ -61,7 +61,10 @@ impl Simulation {
         if !self.is_stored_anywhere(shard, record, hold) || is_swept && self.app.faults.is_sweeper_dead {
             return;
         }
-        self.app.events.push(RecordEvent { at: self.now, record, user, kind: RecordEventKind::Expired });
+        // A replica that lags may still have a hold that has been confirmed.
+        if !matches!(self.stored(shard, record), Some(Entry::Claimed { .. })) {
+            self.app.events.push(RecordEvent { at: self.now, record, user, kind: RecordEventKind::Expired });
+        }
         if is_swept {
             self.ask(Purpose::Sweep { record }, site, self.location(shard, record), Entry::Free.replacing(hold));
         } else {
