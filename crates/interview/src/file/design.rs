@@ -86,13 +86,26 @@ fn listing(form: &mut Form<'_, '_>) -> Option<Listing> {
     })
 }
 
-fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
+fn format_and_id(form: &mut Form<'_, '_>) -> Option<String> {
     let _ = form.required("format", Integer { min: DESIGN_FORMAT, max: DESIGN_FORMAT }, "The version of the format.");
     let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews`, this is also the file name.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
         check_id(form, id, "toml");
     }
+    id
+}
+
+fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
+    if !is_exercise
+        && form.table().is_some_and(|table| !table.contains_key("point") || !table.contains_key("whiteboard"))
+    {
+        form.report_missing("a question needs a `[[point]]` and a `[whiteboard]`, or `exercise = true`");
+    }
+}
+
+fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
+    let id = format_and_id(form);
     let title = form.required("title", NAME, "Its display name.");
     let listing = listing(form);
     let is_exercise = form.with_default("exercise", Flag, "Whether it has only a design and its review.", false);
@@ -104,11 +117,8 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         form.optional("words", setup::WORDS, "What the page calls users, records and harms.").unwrap_or_default();
     let setup = form.required("setup", setup::SETUP, "What all runs have in common.");
     let choices = form.required("choice", List { of: choice::CHOICE, min: 1, max: 12 }, "What the candidate decides.");
-    let trials = form.required(
-        "trial",
-        List { of: trial::TRIAL, min: 1, max: 10 },
-        "The loads and faults. The candidate designs in the first.",
-    );
+    let doc = "The loads and faults. The candidate designs in the first.";
+    let trials = form.required("trial", List { of: trial::TRIAL, min: 1, max: 10 }, doc);
     let doc = "What a design must achieve, in the order in which the interviewer raises it.";
     let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
     let prices = form
@@ -122,11 +132,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         form.required("answer", List { of: PASSAGE, min: 1, max: 20 }, "The model answer, passage by passage.");
     let cards = form.optional("card", List { of: CARD, min: 1, max: 12 }, "Flashcards.").unwrap_or_default();
     reject_duplicate_cards(form, &cards);
-    if !is_exercise
-        && form.table().is_some_and(|table| !table.contains_key("point") || !table.contains_key("whiteboard"))
-    {
-        form.report_missing("a question needs a `[[point]]` and a `[whiteboard]`, or `exercise = true`");
-    }
+    require_review_texts(form, is_exercise);
     let trials = trial::resolve_trials(form, trials?, &words);
     let choices = choice::resolve_choices(form, choices?, &trials)?;
     let requirements = trial::resolve_requirements(form, requirements?, &trials, &choices, is_exercise)?;

@@ -92,6 +92,29 @@ impl FollowUps {
         .into_any()
     }
 
+    /// The options of a choice, beginning with the design's `own`, and with none picked.
+    fn options(self, choice: usize, own: u8, picked: RwSignal<Option<u8>>) -> Vec<AnyView> {
+        let question = self.state.question();
+        picked.set(None);
+        let all = (0..).zip(&question.choices[choice].options);
+        let row = |(to, it): (u8, &DesignOption)| {
+            let (label, means) = if to == own {
+                ("Leave it as it is".to_owned(), format!("{}. {}", it.label, it.means))
+            } else {
+                (it.label.clone(), it.means.clone())
+            };
+            let is_on = Signal::derive(move || picked.get() == Some(to));
+            radio(
+                it.id.clone(),
+                label,
+                Signal::derive(move || if is_on.get() { means.clone() } else { String::new() }),
+                is_on,
+                move || picked.set(Some(to)),
+            )
+        };
+        all.clone().filter(|(to, _)| *to == own).chain(all.filter(|(to, _)| *to != own)).map(row).collect()
+    }
+
     fn question(self, follow_up: FollowUp) -> AnyView {
         let (state, question, FollowUp { requirement, choice, number, total }) =
             (self.state, self.state.question(), follow_up);
@@ -101,27 +124,7 @@ impl FollowUps {
             if self.running.read().is_some() { last.cloned().unwrap_or_else(|| design.get()) } else { design.get() }
         });
         let picked = RwSignal::new(None::<u8>);
-        let options = move || {
-            let (question, own) = (state.question(), asked.read().0[choice]);
-            picked.set(None);
-            let all = (0..).zip(&question.choices[choice].options);
-            let row = |(to, it): (u8, &DesignOption)| {
-                let (label, means) = if to == own {
-                    ("Leave it as it is".to_owned(), format!("{}. {}", it.label, it.means))
-                } else {
-                    (it.label.clone(), it.means.clone())
-                };
-                let is_on = Signal::derive(move || picked.get() == Some(to));
-                radio(
-                    it.id.clone(),
-                    label,
-                    Signal::derive(move || if is_on.get() { means.clone() } else { String::new() }),
-                    is_on,
-                    move || picked.set(Some(to)),
-                )
-            };
-            all.clone().filter(|(to, _)| *to == own).chain(all.filter(|(to, _)| *to != own)).map(row).collect_view()
-        };
+        let options = move || self.options(choice, asked.read().0[choice], picked);
         let run = move || {
             if self.running.get_untracked().is_some() {
                 return state.show_outcome(Some(requirement));

@@ -166,13 +166,6 @@ impl Side {
     fn everyone(&self, index: usize, width: f64) -> Body {
         let (run, app) = (&self.run, self.run.app());
         let (frame, sample) = (&run.report.frames[index], &run.report.samples[index]);
-        let site_name = |at: usize| {
-            app.sites[at]
-                .users_in
-                .as_deref()
-                .and_then(region)
-                .map_or(app.sites[at].name.clone(), |it| it.name.to_owned())
-        };
         let (harmed, among): (SiteCount, SiteCount) = match self.harm {
             Harm::Unavailable => (|it| it.failed_reads, |it| it.readers),
             Harm::Stale => (|it| it.stale_reads, |it| it.readers),
@@ -193,28 +186,7 @@ impl Side {
         };
         let served = frame.sum(|it| it.served);
         match (self.harm, app.settings.workload) {
-            (Harm::Slow, _) => {
-                let target = app.settings.target.0 as f64;
-                let most = run
-                    .report
-                    .last()
-                    .sites
-                    .iter()
-                    .map(|it| it.longest_wait.0 as f64)
-                    .fold(target * 1.25, f64::max)
-                    .max(1.0);
-                let bar = |(at, site): (usize, &SiteCounts)| {
-                    let wait = site.longest_wait.0 as f64;
-                    let label = if app.sites.len() > 1 { site_name(at) } else { "Wait".to_owned() };
-                    Bar {
-                        label,
-                        share: wait / most,
-                        text: format!("up to {}", duration(wait / 1e6)),
-                        is_bad: wait > target && !self.is_met,
-                    }
-                };
-                Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
-            }
+            (Harm::Slow, _) => self.waits(frame),
             (Harm::Lost | Harm::Duplicated, Workload::Count) => {
                 pair([("Accepted", served.into(), whole(served)), ("Counted", frame.total, whole(frame.total as u32))])
             }
@@ -233,7 +205,7 @@ impl Side {
                     let (count, all) = (harmed(site), among(site));
                     let text = format!("{} of {}", whole(count), whole(all));
                     Bar {
-                        label: site_name(at),
+                        label: self.site_name(at),
                         share: f64::from(count) / f64::from(all.max(1)),
                         text,
                         is_bad: !self.is_met,
@@ -247,6 +219,31 @@ impl Side {
                 width,
             )),
         }
+    }
+
+    /// The place of a site's users.
+    fn site_name(&self, at: usize) -> String {
+        let site = &self.run.app().sites[at];
+        site.users_in.as_deref().and_then(region).map_or(site.name.clone(), |it| it.name.to_owned())
+    }
+
+    /// The longest wait at each site, against the target.
+    fn waits(&self, frame: &Frame) -> Body {
+        let (run, app) = (&self.run, self.run.app());
+        let target = app.settings.target.0 as f64;
+        let most =
+            run.report.last().sites.iter().map(|it| it.longest_wait.0 as f64).fold(target * 1.25, f64::max).max(1.0);
+        let bar = |(at, site): (usize, &SiteCounts)| {
+            let wait = site.longest_wait.0 as f64;
+            let label = if app.sites.len() > 1 { self.site_name(at) } else { "Wait".to_owned() };
+            Bar {
+                label,
+                share: wait / most,
+                text: format!("up to {}", duration(wait / 1e6)),
+                is_bad: wait > target && !self.is_met,
+            }
+        };
+        Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
     }
 
     /// A line about the people on the ticket.

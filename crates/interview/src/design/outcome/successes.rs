@@ -9,10 +9,6 @@ use crate::design::words::{counted, whole};
 impl Side {
     pub(super) fn success(&self) -> String {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
-        let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
-        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
-        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
-        let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let text = match (self.harm, settings.workload) {
             (harm, _) if self.run.harms()[harm] > 0 => {
                 return format!("The requirement tolerates up to {} of these.", whole(self.requirement().at_most));
@@ -20,39 +16,7 @@ impl Side {
             (harm, _) if self.run.depends_on_luck(harm) => {
                 "No two claims of one record overlapped in this run. That was luck: nothing in the design prevents it."
             }
-            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
-                "No write was acknowledged until a second node had it, so the new leader has every one."
-            }
-            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
-                "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
-            }
-            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
-                "The retry wrote the same value again, which changed nothing."
-            }
-            (Harm::Duplicated | Harm::Lost, Workload::Claim) if app.is_migration() => {
-                "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
-            }
-            (Harm::Oversold, _) if app.is_escrow() => {
-                return format!(
-                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
-                    words.record
-                );
-            }
-            (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
-                "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
-            }
-            (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
-                let reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree).count();
-                let first =
-                    if reads == rivals + 1 { format!("of the {} writes", spelled(reads)) } else { "write".to_owned() };
-                return format!(
-                    "The store checks “{}” and writes in one atomic step, so only the first {first} succeeds.",
-                    words.free
-                );
-            }
-            (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
-                "One leader checks and writes each record in one atomic step."
-            }
+            _ if let Some(reason) = self.why_claimed_once() => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
                 "The abandoned hold expired, and the record could be claimed again."
             }
@@ -96,6 +60,52 @@ impl Side {
             (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => return self.why_served(),
         };
         text.to_owned()
+    }
+
+    /// The mechanism that kept claims from being repeated or lost, if the harm is about that.
+    fn why_claimed_once(&self) -> Option<String> {
+        let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
+        let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
+        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
+        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
+        let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let text = match (self.harm, settings.workload) {
+            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
+                "No write was acknowledged until a second node had it, so the new leader has every one."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
+                "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
+            }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
+                "The retry wrote the same value again, which changed nothing."
+            }
+            (Harm::Duplicated | Harm::Lost, Workload::Claim) if app.is_migration() => {
+                "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
+            }
+            (Harm::Oversold, _) if app.is_escrow() => {
+                return Some(format!(
+                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
+                    words.record
+                ));
+            }
+            (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
+                "A confirmation succeeds only while the hold is still there, so a late one changes nothing."
+            }
+            (Harm::Oversold, _) if is_checked && app.has_leaders() && rivals > 0 => {
+                let reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree).count();
+                let first =
+                    if reads == rivals + 1 { format!("of the {} writes", spelled(reads)) } else { "write".to_owned() };
+                return Some(format!(
+                    "The store checks “{}” and writes in one atomic step, so only the first {first} succeeds.",
+                    words.free
+                ));
+            }
+            (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
+                "One leader checks and writes each record in one atomic step."
+            }
+            _ => return None,
+        };
+        Some(text.to_owned())
     }
 
     /// Why everyone got a response in time.
