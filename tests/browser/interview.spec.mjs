@@ -80,6 +80,11 @@ test("a shared design is shown, but replaces the saved one only when it is chang
   await other.goto(link);
   await expect(headline(other)).toHaveText(/paid starts were refused/, { timeout: 20_000 });
   await expect(other.locator(".borrowed")).toContainText("This isn’t your saved design.");
+  await part(other, "Follow-ups");
+  await goOn(other);
+  await expect(other.locator(".says")).toContainText("That doesn’t solve it yet.");
+  expect(await other.evaluate(() => localStorage.getItem("netsplit.v1.design.interview.credit-pool"))).toContain("place.replica");
+  await part(other, "Design");
   await other.getByRole("button", { name: "Back to mine" }).click();
   await expect(other.locator(".radio :checked")).toHaveValue("replica");
   await other.close();

@@ -133,7 +133,11 @@ impl FollowUps {
             self.running.set(Some(Running { follow_up, was_met }));
             self.reaction.set("");
             self.total_when_solved.set(None);
-            state.adopt(picked.get_untracked().map_or(design.clone(), |to| design.with(choice, to)));
+            // Running a design from a link as it is mustn't replace the saved one.
+            match picked.get_untracked().filter(|to| *to != design.0[choice]) {
+                Some(to) => state.adopt(design.with(choice, to)),
+                None => state.before.set(None),
+            }
             state.is_raised.set(false);
             state.test(requirement);
         };

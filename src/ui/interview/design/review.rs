@@ -76,13 +76,13 @@ pub(super) fn column(state: State) -> AnyView {
 fn row_view(state: State, row: ReviewRow) -> AnyView {
     let question = state.question();
     let (requirement, it) = (row.requirement, &question.requirements[row.requirement]);
-    let (result, is_met) = (verdict(row.is_met, row.result.clone()), row.is_met);
+    let result = verdict(row.is_met, row.result.clone());
     let cost = move || {
         let (question, saved) = (state.question(), state.saved.read());
         question.cost(&row, |harm| saved.price(&question, harm)).map(|cost| format!(" · about {cost} at full size"))
     };
     view! {
-        <li class:is-missed=!is_met>
+        <li>
             <p>{it.goal.clone()} <small>{format!("{} · {}", it.level.meaning(), question.trials[it.trial].name)} {cost}</small></p>
             {result}
             {button("See the run", "link", move || state.try_out(untrack(|| state.design()), Some(requirement)))}

@@ -36,7 +36,7 @@ impl Simulation {
         self.app.settings.migration == Migration::Relay
     }
 
-    /// The database that is the source of truth now; `None` if this is no migration.
+    /// The database that is the source of truth now; `None` outside a migration.
     pub(super) fn database_for_reads(&self) -> Option<u8> {
         let is_over = self.app.migration.phase == MigrationPhase::New;
         (self.app.settings.migration != Migration::None).then_some(if is_over { NEW } else { OLD })
@@ -48,7 +48,7 @@ impl Simulation {
         is_paused
     }
 
-    /// Where a claim goes; `None` if this is no migration.
+    /// Where a claim goes; `None` outside a migration.
     pub(super) fn choose_database(&mut self, visit: u32) -> Option<u8> {
         let mut database = self.database_for_reads()?;
         let progress = &mut self.app.migration;
