@@ -7,6 +7,7 @@ pub(crate) mod player;
 
 pub(crate) mod source;
 mod sweep;
+pub(crate) mod transport;
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -16,11 +17,11 @@ use netsplit_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
 
 use crate::ui::element_size::use_size;
 use crate::ui::header::Header;
-use crate::ui::icon::Icon;
 use crate::ui::url_parameters::Query;
 use drawing::picture;
 use player::Player;
 use source::Opened;
+use transport::Transport;
 
 /// Opens what the address asks for, as a run or as a sweep.
 #[component]
@@ -155,20 +156,16 @@ fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
         let tenths = event_target_value(&event).parse::<f64>().map_or(0, |it| (it * 10.0).round() as u64);
         player.seek(SimTime(tenths * 100_000));
     };
-    let is_playing = player.is_playing;
+    let transport = Transport {
+        can_undo: Signal::derive(move || player.can_undo()),
+        undo: Callback::new(move |()| player.undo()),
+        is_playing: player.is_playing,
+        toggle: Callback::new(move |()| player.toggle()),
+        speed: player.speed,
+    };
     view! {
         <div class="load-timeline" class:has-lanes=has_lanes>
-            <div class="replay-buttons">
-                <button type="button" aria-label="Undo" title="Undo the last change" aria-disabled=move || (!player.can_undo()).to_string() on:click=move |_| player.undo()>
-                    <Icon name="undo" />
-                </button>
-                <button type="button" class="replay-play" aria-label=move || if is_playing.get() { "Pause" } else { "Play" } on:click=move |_| player.toggle()>
-                    <Icon name=Signal::derive(move || if is_playing.get() { "pause" } else { "play" }) />
-                </button>
-                <button type="button" title="Speed" on:click=move |_| player.change_speed()>
-                    <span class="unseen">"Speed "</span>{move || format!("{}×", player.speed.get())}
-                </button>
-            </div>
+            {transport.buttons()}
             <div class="replay-plot" node_ref=element>
                 {picture(drawing, [width, height])}
                 <input

@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_load::lesson::SPEEDS;
 use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::load::{LoadRun, Moment, Topic};
@@ -212,10 +211,6 @@ impl Player {
             self.go_to(self.span.get_value().0);
         }
         self.is_playing.set(true);
-    }
-
-    pub(crate) fn change_speed(self) {
-        self.speed.update(|speed| *speed = SPEEDS.into_iter().find(|it| it > speed).unwrap_or(SPEEDS[0]));
     }
 
     pub(crate) fn update_address(self) {

@@ -3,10 +3,9 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
-use netsplit_load::lesson::SPEEDS;
 
 use super::state::State;
-use crate::ui::icon::Icon;
+use crate::ui::load::transport::Transport;
 use crate::ui::prefs::prefers_reduced_motion;
 use crate::ui::time_slice::now;
 
@@ -71,20 +70,18 @@ pub(super) fn timeline(
     plot: AnyView,
     margins: Signal<[f64; 2]>,
 ) -> AnyView {
-    let player @ Player { progress, is_playing, speed } = state.player;
+    let player @ Player { progress, .. } = state.player;
     player.advance_while_shown(seconds);
-    let faster = move |_| speed.update(|speed| *speed = SPEEDS.into_iter().find(|it| it > speed).unwrap_or(SPEEDS[0]));
+    let transport = Transport {
+        can_undo: Signal::derive(move || state.can_undo()),
+        undo: Callback::new(move |()| state.undo()),
+        is_playing: player.is_playing,
+        toggle: Callback::new(move |()| player.toggle()),
+        speed: player.speed,
+    };
     view! {
         <div class="load-timeline">
-            <div class="replay-buttons">
-                <button type="button" aria-label="Undo" title="Undo the last change" aria-disabled=move || (!state.can_undo()).to_string() on:click=move |_| state.undo()>
-                    <Icon name="undo" />
-                </button>
-                <button type="button" class="replay-play" aria-label=move || if is_playing.get() { "Pause" } else { "Play" } on:click=move |_| player.toggle()>
-                    <Icon name=Signal::derive(move || if is_playing.get() { "pause" } else { "play" }) />
-                </button>
-                <button type="button" title="Speed" on:click=faster><span class="unseen">"Speed "</span>{move || format!("{}×", speed.get())}</button>
-            </div>
+            {transport.buttons()}
             <div class="replay-plot" node_ref=element>
                 {plot}
                 <input
