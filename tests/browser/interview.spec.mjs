@@ -76,6 +76,9 @@ test("a shared design is shown, but replaces the saved one only when it is chang
   const link = await page.locator("#share-link").inputValue();
   await page.keyboard.press("Escape");
   await choose(page, "replica");
+  const savedDesign = (tab) => tab.evaluate(() => localStorage.getItem("netsplit.v1.design.interview.credit-pool"));
+  const saved = await savedDesign(page);
+  expect(saved).toContain("place.replica");
   const other = await context.newPage();
   await other.goto(link);
   await expect(headline(other)).toHaveText(/paid starts were refused/, { timeout: 20_000 });
@@ -83,7 +86,9 @@ test("a shared design is shown, but replaces the saved one only when it is chang
   await part(other, "Follow-ups");
   await goOn(other);
   await expect(other.locator(".says")).toContainText("That doesn’t solve it yet.");
-  expect(await other.evaluate(() => localStorage.getItem("netsplit.v1.design.interview.credit-pool"))).toContain("place.replica");
+  await other.getByRole("button", { name: "Skip", exact: true }).click();
+  await expect(other.locator(".design-panel")).toContainText("Follow-up 2 of");
+  expect(await savedDesign(other)).toBe(saved);
   await part(other, "Design");
   await other.getByRole("button", { name: "Back to mine" }).click();
   await expect(other.locator(".radio :checked")).toHaveValue("replica");
@@ -122,7 +127,7 @@ test("the review gives a level from the runs, prices the harm, and quotes nobody
   await page.getByText("The prices behind the costs").click();
   const price = page.getByRole("textbox", { name: /counted twice/ });
   await price.fill("3");
-  await expect(page.locator(".proved")).toContainText("about $300,000 at full size");
+  await expect(page.locator(".proved")).toContainText("about $300,000 for this run at full scale");
   await price.fill("abc");
   await expect(page.locator(".prices")).toContainText("A price is a number");
 });

@@ -17,6 +17,7 @@ mod review;
 mod run;
 pub mod stage;
 mod strip;
+mod verdict;
 mod words;
 
 pub use attempt::{DesignAttempt, Part};
@@ -32,4 +33,5 @@ pub use question::{
 pub use review::{Review, ReviewRow};
 pub use run::{LOADS, Pending, Run, RunKey, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
 pub use strip::{Strip, Ticket};
+pub use verdict::Verdict;
 pub use words::Words;

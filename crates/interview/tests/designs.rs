@@ -8,6 +8,7 @@ use std::sync::Arc;
 use netsplit_interview::design::outcome::{Body, Comparison};
 use netsplit_interview::design::{
     Answered, Design, DesignAttempt, DesignQuestion, Level, Part, Pending, Run, RunKey, SCREEN_SECONDS_MAX, USUAL_LOAD,
+    Verdict,
 };
 use netsplit_interview::{Attempt, InterviewPhase, NEEDS};
 use netsplit_load::application::Harm;
@@ -125,6 +126,81 @@ fn a_race_that_a_run_merely_missed_earns_no_level() {
 }
 
 #[test]
+fn a_lucky_run_is_called_lucky_and_followed_up() {
+    let it = named("console-launch");
+    let design = it.changed(it.question.model(), "store.multi");
+    let run = it.run(&it.question.key(&design, it.question.requirements[0].trial, USUAL_LOAD));
+    let verdicts = run.stage(run.index_at(1.0), 872.0).verdicts;
+    assert!(verdicts.contains(&(Verdict::Lucky, "Not oversold, but only by luck".to_owned())), "{verdicts:?}");
+    let outcome = Comparison::new(None, run, Some(0));
+    assert_eq!(outcome.headline(), "Not oversold, but only by luck.");
+    assert_eq!(outcome.cards(1.0, 428.0)[0].verdict, Verdict::Lucky);
+    let follow_up = it.question.next_follow_up(&design, &[], &it.runs()).expect("no run is pending").expect("it asks");
+    assert_eq!((follow_up.requirement, it.question.choices[follow_up.choice].id.as_str()), (0, "store"));
+}
+
+#[test]
+fn an_asynchronous_store_never_passes_a_failover() {
+    for (id, text) in [("global-stock", "place.primary_replication.async"), ("ad-bidding", "replication.async")] {
+        let it = named(id);
+        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
+        let row = review.rows.iter().find(|row| it.question.requirements[row.requirement].id == "failover");
+        assert_eq!(row.map(|row| row.verdict), Some(Verdict::Missed), "{id}");
+    }
+}
+
+#[test]
+fn the_standby_takes_over_and_not_a_read_replica() {
+    let it = named("billing-dashboard");
+    let run = it.run(&it.question.key(&it.question.model(), 3, USUAL_LOAD));
+    assert_eq!(run.trial().id, "failover");
+    let last = run.report.samples.last().expect("it has samples");
+    assert_eq!(last.shards[0].leader.map(|node| node.slot()), Some(1));
+}
+
+#[test]
+fn a_wait_within_a_region_is_not_blamed_on_distance() {
+    let it = named("ad-bidding");
+    let cause = |text: &str| {
+        let run = it.run(&it.question.key(&it.changed(it.question.start(), text), 2, USUAL_LOAD));
+        Comparison::new(None, run, None).cards(1.0, 428.0).remove(0).cause
+    };
+    assert!(cause("place.anywhere").starts_with("They stayed within their region"));
+    assert!(cause("place.quorum").starts_with("They had to reach another region"));
+}
+
+#[test]
+fn a_count_is_oversold_only_beyond_its_total() {
+    let it = named("global-stock");
+    let last = |trial: usize| it.run(&it.question.key(&it.question.start(), trial, USUAL_LOAD)).report.last().clone();
+    let (rush, partition) = (last(0), last(1));
+    assert_eq!(rush.harms[Harm::Oversold], rush.given_out() - 30);
+    assert_eq!((partition.given_out(), partition.harms[Harm::Oversold]), (27, 0));
+    assert!(partition.harms[Harm::Lost] > 0, "the two sides lose each other's updates");
+}
+
+#[test]
+fn a_failed_request_is_priced_once() {
+    let it = named("credit-pool");
+    let review = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
+    let row = &review.rows[3];
+    assert_eq!(
+        (row.result.as_str(), it.question.cost(row, |_| Some(2_000))),
+        ("14 starts failed", Some("$840".to_owned()))
+    );
+}
+
+#[test]
+fn a_single_worker_serializes_claims_without_luck() {
+    let it = named("flash-sale");
+    let design = it.changed(it.question.model(), "claim.read_workers.1");
+    let outcome = Comparison::new(None, it.run(&it.question.key(&design, 0, USUAL_LOAD)), Some(0));
+    let card = &outcome.cards(1.0, 428.0)[0];
+    assert_eq!(card.verdict, Verdict::Met);
+    assert!(card.cause.starts_with("A single worker handles one claim at a time"), "{}", card.cause);
+}
+
+#[test]
 fn before_and_after_show_the_same_ticket() {
     let it = named("flash-sale");
     let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));
@@ -143,8 +219,8 @@ fn a_verdict_that_needs_the_audit_waits_for_it() {
     let it = named("view-counter");
     let run = it.run(&it.question.key(&it.changed(it.question.model(), "count.batch"), 0, USUAL_LOAD));
     let verdicts = |progress: f64| run.stage(run.index_at(progress), 872.0).verdicts;
-    assert_eq!(verdicts(0.5), [(true, "Keeps up".to_owned())]);
-    assert_eq!(verdicts(1.0)[1], (false, "3,000 views were lost".to_owned()));
+    assert_eq!(verdicts(0.5), [(Verdict::Met, "Keeps up".to_owned())]);
+    assert_eq!(verdicts(1.0)[1], (Verdict::Missed, "3,000 views were lost".to_owned()));
 }
 
 #[test]

@@ -7,7 +7,7 @@ mod report;
 mod settings;
 mod validate;
 
-use netsplit_protocols::backup::node::ReadRouting;
+use netsplit_protocols::backup::node::{Failover, ReadRouting};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::{Break, FollowerReads};
 use netsplit_session::lesson::{System, region_links, round_trip};
@@ -87,6 +87,12 @@ impl Application {
         if self.settings.pick == Pick::Own { self.settings.users } else { self.settings.records }
     }
 
+    /// Whether the records are just the units of a count, so that only their total can be oversold.
+    #[must_use]
+    pub fn is_fungible(&self) -> bool {
+        self.settings.workload == Workload::Claim && self.settings.pick == Pick::Next
+    }
+
     /// Whether each site hands out only the records that it owns.
     #[must_use]
     pub fn is_escrow(&self) -> bool {
@@ -125,6 +131,16 @@ impl Application {
         }
     }
 
+    /// If there is a standby as well as read replicas, how long after the primary's death it is promoted. Read replicas
+    /// then never campaign, as with Patroni's `nofailover` tag.
+    pub(crate) fn standby_promoted_after(&self) -> Option<SimDuration> {
+        let System::Backup(config) = &self.system else { return None };
+        let has_standby = self.settings.read_replicas > 0 && self.load.nodes >= self.settings.read_replicas + 2;
+        // No node votes before its promise to the old primary has expired, and one that lags made that promise later.
+        let delay = config.promise_duration() + self.settings.replica_lag;
+        (has_standby && config.failover == Failover::Automatic).then_some(delay)
+    }
+
     /// The round trip between two sites, if both are in a region.
     #[must_use]
     pub fn round_trip(&self, one: usize, other: usize) -> Option<SimDuration> {
@@ -159,7 +175,12 @@ impl Application {
             System::Raft(it) => {
                 (it.follower_reads, it.break_it) = (FollowerReads::Local, it.break_it.with(Break::ServeReadsLocally));
             }
-            System::Backup(it) => it.reads = if is_strong { ReadRouting::Primary } else { ReadRouting::AnyCopy },
+            System::Backup(it) => {
+                it.reads = if is_strong { ReadRouting::Primary } else { ReadRouting::AnyCopy };
+                if self.standby_promoted_after().is_some() {
+                    it.failover = Failover::Manual;
+                }
+            }
             _ => {}
         }
         let node_sites = self.node_sites(shard);

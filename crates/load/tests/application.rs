@@ -12,7 +12,11 @@ use netsplit_sim::base::SimTime;
 
 use super::{ms, second};
 
-const SEEDS: u32 = 40;
+/// How many seeds each safe design gets.
+#[expect(clippy::disallowed_methods, reason = "a longer run is asked for from outside")]
+fn seeds() -> u32 {
+    std::env::var("NETSPLIT_APPLICATION_SEEDS").map_or(40, |it| it.parse().expect("it is a number of seeds"))
+}
 
 fn application(load: Settings, settings: AppSettings) -> Application {
     let site = |name: &str| Site { name: name.to_owned(), ..Site::default() };
@@ -37,7 +41,7 @@ fn run(application: Application) -> Report {
 
 /// A different mix of faults, at different times, for each seed.
 fn with_faults(application: &Application, seed: u32) -> Application {
-    let at = SimTime::ZERO + ms(100 + u64::from(seed) * 67);
+    let at = SimTime::ZERO + ms(100 + u64::from(seed % 41) * 67);
     let fault =
         [Fault::KillLeaderAfterClaim, Fault::Partition((seed % 3) as u8), Fault::LoseReplies(3), Fault::KillQueue]
             [seed as usize % 4];
@@ -49,7 +53,7 @@ fn with_faults(application: &Application, seed: u32) -> Application {
 }
 
 fn assert_harmless(application: &Application, harms: &[Harm]) {
-    for seed in 0..SEEDS {
+    for seed in 0..seeds() {
         let report = run(with_faults(application, seed));
         let frame = report.last();
         assert!(

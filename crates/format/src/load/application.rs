@@ -68,7 +68,12 @@ pub const FAULT: TableDef<(SimTime, Fault)> = TableDef {
         let mut choice = form.choice("a fault");
         let doc = "This many writes commit, but their replies are lost.";
         choice.case("lose_replies", Integer { min: 1, max: 1_000 }, doc, Fault::LoseReplies);
-        choice.case("lag", LENGTH, "Delays everything that the leaders send to other nodes.", Fault::Lag);
+        choice.case(
+            "lag",
+            LENGTH,
+            "Delays everything that the leaders send to other nodes, except read replicas.",
+            Fault::Lag,
+        );
         let doc = "Cuts off the site with this number, counted from 1.";
         choice.case("partition", Integer { min: 1, max: 3 }, doc, |site: u8| Fault::Partition(site - 1));
         let doc = "The links between nodes lose this share of their messages.";

@@ -1,7 +1,7 @@
 //! The timeline below a run: the figure that tells its story, over time, with its faults.
 
 use netsplit_load::SAMPLE_INTERVAL;
-use netsplit_load::application::{Report, Workload};
+use netsplit_load::application::{Frame, Report, Workload};
 use netsplit_view::load::drawing::{CHARACTER_WIDTH, Drawing, Point, circle, line};
 use netsplit_view::load::units::round_step;
 
@@ -63,12 +63,15 @@ impl Run {
                 let served = report.frames.iter().map(|it| it.sum(|site| site.readers - site.failed_reads)).collect();
                 return (format!("{} served", capital(&plural(&self.words().reader, 2))), served);
             }
-            workload => {
-                let noun = if workload == Workload::Claim { &self.words().claim } else { &self.words().record };
+            Workload::Claim => {
                 return (
-                    capital(&plural(noun, 2)),
-                    report.frames.iter().map(|it| it.sum(|site| site.served)).collect(),
+                    capital(&plural(&self.words().claim, 2)),
+                    report.frames.iter().map(Frame::given_out).collect(),
                 );
+            }
+            Workload::Count => {
+                let served = report.frames.iter().map(|it| it.sum(|site| site.served)).collect();
+                return (capital(&plural(&self.words().record, 2)), served);
             }
         };
         (name.to_owned(), values)

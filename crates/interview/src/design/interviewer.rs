@@ -65,16 +65,16 @@ impl DesignQuestion {
         let main = self.nearest_open(design, it.choice);
         let mut suspects: Vec<usize> = self.differences(design, &model, it.trial).collect();
         netsplit_sim::base::sort_by_key(&mut suspects, |at| *at != main);
-        let harm = |design: &Design| Ok(it.harm_in(self.run_for(design, requirement, runs)?.harms()));
         let mut improved = Vec::new();
         for &at in &suspects {
-            match harm(&design.with(at, model.0[at]))? {
-                left if left <= it.at_most => return Ok(at),
-                left => improved.push((left, at != main, at)),
+            let run = self.run_for(&design.with(at, model.0[at]), requirement, runs)?;
+            if run.verdict(it).is_met() {
+                return Ok(at);
             }
+            improved.push((it.harm_in(run.harms()), at != main, at));
         }
         for &at in &suspects {
-            if harm(&model.with(at, design.0[at]))? > it.at_most {
+            if !self.meets(&model.with(at, design.0[at]), requirement, runs)? {
                 return Ok(at);
             }
         }

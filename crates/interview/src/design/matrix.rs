@@ -28,8 +28,8 @@ impl DesignQuestion {
     pub fn matrix(&self, design: &Design, runs: Runs<'_>) -> Result<Vec<MatrixRow>, Pending> {
         let cell = |trial: usize, option: u8| {
             let run = runs(&self.key(&design.with(trial, option), trial, USUAL_LOAD))?;
-            let verdicts: Vec<(bool, String)> =
-                run.requirements().map(|(_, it)| run.verdict(it, run.report.last())).collect();
+            let results = run.requirements().map(|(_, it)| run.result(it, run.last_index()));
+            let verdicts: Vec<(bool, String)> = results.map(|(verdict, text)| (verdict.is_met(), text)).collect();
             let is_met = verdicts.iter().all(|(is_met, _)| *is_met);
             let texts: Vec<String> =
                 verdicts.into_iter().filter(|it| it.0 == is_met).map(|(_, text)| text + ".").collect();

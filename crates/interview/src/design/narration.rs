@@ -45,9 +45,9 @@ impl Run {
 
     pub(super) fn headline_at(&self, index: usize) -> String {
         let (frame, now, words) = (&self.report.frames[index], Report::time_of(index), self.words());
-        let missed = self.requirements().map(|(_, it)| self.verdict(it, frame)).find(|(is_met, _)| !is_met);
-        let missed = missed.map(|(_, sentence)| format!("{sentence}."));
-        if index + 1 == self.report.frames.len() {
+        let missed = self.requirements().map(|(_, it)| self.result(it, index)).filter(|(verdict, _)| !verdict.is_met());
+        let missed = missed.min_by_key(|(verdict, _)| *verdict).map(|(_, sentence)| format!("{sentence}."));
+        if index == self.last_index() {
             let mut goals = self.requirements().map(|(_, it)| it.goal.clone());
             return missed
                 .or(goals.next().filter(|_| goals.next().is_none()))
@@ -70,7 +70,11 @@ impl Run {
                 let served = frame.sum(|it| it.served);
                 match self.settings().workload {
                     Workload::Claim => {
-                        format!("{} so far, for {}.", counted(served, &words.claim), counted(arrived, &words.user))
+                        format!(
+                            "{} so far, for {}.",
+                            counted(frame.given_out(), &words.claim),
+                            counted(arrived, &words.user)
+                        )
                     }
                     Workload::Count => format!("{} accepted so far.", capital(&counted(served, &words.record))),
                     Workload::Transfer => format!("{} completed so far.", counted(served, "transfer")),

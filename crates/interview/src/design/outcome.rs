@@ -8,13 +8,13 @@ mod successes;
 
 use std::sync::Arc;
 
-use netsplit_load::application::{Harm, Report, Workload};
+use netsplit_load::application::{Frame, Harm, Report, Workload};
 use netsplit_sim::base::SimTime;
 use netsplit_view::load::drawing::{Drawing, circle, line};
 
 use super::chart::{left_margin, plot};
 use super::words::{capital, lower, times, whole};
-use super::{Requirement, Run};
+use super::{Requirement, Run, Verdict};
 pub use card::{Bar, Body, Claimant, OutcomeCard};
 pub use steps::Step;
 use subject::Subject;
@@ -24,7 +24,7 @@ use subject::Subject;
 struct Side {
     run: Arc<Run>,
     requirement: usize,
-    is_met: bool,
+    verdict: Verdict,
     harm: Harm,
     subject: Subject,
 }
@@ -40,11 +40,22 @@ impl Side {
         &self.run.question.requirements[self.requirement]
     }
 
+    /// Whether the harm stayed within its limit, if only by luck.
+    fn is_harmless(&self) -> bool {
+        self.verdict != Verdict::Missed
+    }
+
     /// The harm that a run shows, if the requirement is missed.
     fn of_miss(run: &Arc<Run>, requirement: usize) -> Option<Self> {
         let it = &run.question.requirements[requirement];
         let harm = it.worst_in(run.harms()).filter(|_| !it.is_met_by(run.harms()))?;
-        Some(Self { run: run.clone(), requirement, is_met: false, harm, subject: Subject::of_harm(run, harm) })
+        Some(Self {
+            run: run.clone(),
+            requirement,
+            verdict: Verdict::Missed,
+            harm,
+            subject: Subject::of_harm(run, harm),
+        })
     }
 
     /// A run that meets the requirement, seen from where the `other` run misses it.
@@ -55,7 +66,7 @@ impl Side {
             (None, Some(other)) => (other.harm, other.subject.counterpart(run, other.harm)),
             (None, None) => (it.harms[0], Subject::of_success(run, it.harms[0])),
         };
-        Self { run: run.clone(), requirement, is_met: true, harm, subject }
+        Self { run: run.clone(), requirement, verdict: run.verdict(it), harm, subject }
     }
 
     /// What went wrong, as a sentence.
@@ -84,7 +95,7 @@ impl Side {
         let is_once = |record: u32| run.report.last().claims[record as usize] == 1;
         match (before.subject, self.subject) {
             (Subject::Everyone, _) if self.harm == before.harm => {
-                format!("Now it’s {}.", self.figure(run.report.frames.len() - 1).0)
+                format!("Now it’s {}.", self.figure(run.last_index()).0)
             }
             (Subject::User(_), Subject::User(_)) => "Now she’s charged once.".to_owned(),
             (Subject::Record(_), Subject::Record(record))
@@ -121,6 +132,13 @@ impl Side {
                 "Dollars by which the books are off",
                 frames.map(|it| it.total.unsigned_abs().div_ceil(100) as u32).collect(),
             ),
+            (Harm::Lost, _) if self.run.app().is_fungible() => {
+                let repeats = |it: &Frame| it.claims.iter().map(|count| count.saturating_sub(1)).sum::<u32>();
+                (
+                    "Updates that the count is known to have lost",
+                    frames.map(|it| repeats(it).max(it.harms[Harm::Lost])).collect(),
+                )
+            }
             (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
         }
     }
@@ -131,7 +149,7 @@ impl Comparison {
     #[must_use]
     pub fn new(before: Option<Arc<Run>>, after: Arc<Run>, requirement: Option<usize>) -> Self {
         let before = before.filter(|before| *before != after);
-        let is_missed = |it: &Requirement| before.iter().chain([&after]).any(|run| !it.is_met_by(run.harms()));
+        let is_missed = |it: &Requirement| before.iter().chain([&after]).any(|run| !run.verdict(it).is_met());
         let own = after.requirements().find(|(_, it)| is_missed(it)).or(after.requirements().next());
         let requirement = requirement.or(own.map(|(at, _)| at)).expect("every trial has a requirement");
         let misses = [before.as_ref(), Some(&after)].map(|run| Side::of_miss(run?, requirement));
@@ -154,11 +172,12 @@ impl Comparison {
             _ => format!("Now {}", lower(&after.complaint())),
         };
         match &self.before {
-            Some(before) if after.is_met && !before.is_met => {
+            _ if after.verdict == Verdict::Lucky => format!("{}.", after.verdict.qualify(&after.requirement().met)),
+            Some(before) if after.is_harmless() && !before.is_harmless() => {
                 format!("{} {}", before.complaint(), after.relief(before))
             }
-            _ if after.is_met => after.requirement().goal.clone(),
-            Some(before) if before.is_met || before.harm != after.harm => now(),
+            _ if after.is_harmless() => after.requirement().goal.clone(),
+            Some(before) if before.is_harmless() || before.harm != after.harm => now(),
             Some(before)
                 if (before.subject, after.subject) == (Subject::Everyone, Subject::Everyone)
                     && before.complaint() != after.complaint() =>
@@ -288,19 +307,23 @@ impl Comparison {
             Body::Claimants { shown, more } => shown.iter().filter(|it| it.is_claim).count() as u32 + more,
             _ => 0,
         };
-        let picture_holds = match (side.subject, side.harm, side.is_met) {
+        let picture_holds = match (side.subject, side.harm, side.is_harmless()) {
+            (Subject::Everyone, Harm::Oversold, _) if run.app().is_fungible() => {
+                count == frame.given_out().saturating_sub(run.app().records())
+                    && card.figure.trim_start_matches('$') == whole(count)
+            }
             (Subject::Everyone, Harm::Oversold, _) => {
                 [count, frame.oversold.len() as u32].iter().any(|it| card.figure.trim_start_matches('$') == whole(*it))
             }
             (Subject::Everyone, ..) => card.figure.trim_start_matches('$') == whole(count),
             (Subject::Record(record), ..) if pictured != frame.claims[record as usize] => false,
-            (_, Harm::Oversold | Harm::Duplicated, is_met) => (pictured <= 1) == is_met,
+            (_, Harm::Oversold | Harm::Duplicated, is_harmless) => (pictured <= 1) == is_harmless,
             _ => true,
         };
         let checks = [
             (picture_holds, "its picture shows another number"),
-            (side.is_met || count > 0, "that harm didn't happen"),
-            (!side.is_met || count <= side.requirement().at_most, "the harm is above the limit"),
+            (side.is_harmless() || count > 0, "that harm didn't happen"),
+            (!side.is_harmless() || count <= side.requirement().at_most, "the harm is above the limit"),
             (frame.sum(|it| it.arrived) == run.settings().users, "some users never arrived"),
             (
                 claims == run.report.events.iter().filter(|it| it.is_claim()).count() as u32,

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::outcome::Comparison;
-use super::{Answered, Design, DesignQuestion, LOADS, Pending, Run, RunKey, Runs, USUAL_LOAD};
+use super::{Answered, Design, DesignQuestion, LOADS, Pending, Run, RunKey, Runs, USUAL_LOAD, Verdict};
 use crate::Proof;
 
 /// The result of proving a question of format 3.
@@ -79,7 +79,7 @@ impl DesignQuestion {
     fn check_claims(&self, runs: Runs<'_>, proof: &mut Proof) -> Result<(), Pending> {
         for (at, it) in self.requirements.iter().enumerate() {
             let run = self.run_for(&self.model(), at, runs)?;
-            if !it.is_met_by(run.harms()) {
+            if !run.verdict(it).is_met() {
                 proof.refute(
                     format!("requirement `{}`", it.id),
                     format!("the model design misses it: {}", counts(&run)),
@@ -87,7 +87,8 @@ impl DesignQuestion {
             }
         }
         for it in &self.evidence {
-            if self.meets(&it.design, it.requirement, runs)? != it.is_met {
+            let claimed = if it.is_met { Verdict::Met } else { Verdict::Missed };
+            if self.verdict(&it.design, it.requirement, runs)? != claimed {
                 let run = self.run_for(&it.design, it.requirement, runs)?;
                 proof.refute(
                     format!("answer {}", it.passage + 1),

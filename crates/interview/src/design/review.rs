@@ -2,18 +2,18 @@
 
 use netsplit_load::application::Harm;
 
-use super::words::{counted, dollars};
-use super::{Design, DesignQuestion, Level, Pending, Runs};
+use super::words::{counted, dollars, whole};
+use super::{Design, DesignQuestion, Level, Pending, Runs, Verdict};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
     pub requirement: usize,
-    /// A run that merely missed a race which the design allows proves nothing, and doesn't count.
-    pub is_met: bool,
+    pub verdict: Verdict,
     /// What the run showed.
     pub result: String,
-    /// How much there was of each of the requirement's harms, if it is missed.
-    pub harms: Vec<(Harm, u32)>,
+    /// The harm that the result states, and its count, if the requirement is missed. Its other harms may be the same
+    /// cases again, so they aren't priced.
+    pub harm: Option<(Harm, u32)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,25 +29,24 @@ impl DesignQuestion {
     pub fn review(&self, design: &Design, runs: Runs<'_>) -> Result<Review, Pending> {
         let row = |requirement: usize| {
             let (it, run) = (&self.requirements[requirement], self.run_for(design, requirement, runs)?);
-            let (is_met, verdict) = run.verdict(it, run.report.last());
-            // Within its limit, a harm is still worth stating.
-            let result = it.worst_in(run.harms()).map_or(verdict, |harm| run.sentence(harm, run.report.last()));
-            // One oversold record may stand for many claims, and it is the claims that cost money.
-            let (extra, frame) = (run.harms()[Harm::Oversold], run.report.last());
-            let is_understated = it.worst_in(run.harms()) == Some(Harm::Oversold)
-                && frame.overdrawn == 0
-                && extra as usize > frame.oversold.len();
-            let result =
-                if is_understated { format!("{} too many", counted(extra, &run.words().claim)) } else { result };
-            let is_lucky = is_met && run.depends_on_luck(it.harms[0]);
-            let result = if is_lucky { format!("{result}, but only by luck") } else { result };
-            let harms = it.harms.iter().filter(|_| !is_met).map(|harm| (*harm, run.harms()[*harm])).collect();
-            Ok(ReviewRow { requirement, is_met: is_met && !is_lucky, result, harms })
+            let ((verdict, summary), frame) = (run.result(it, run.last_index()), run.report.last());
+            let harm = it.worst_in(run.harms()).map(|harm| (harm, frame.harms[harm]));
+            let result = match harm {
+                Some((harm, _)) if verdict.is_met() => {
+                    format!("{}, within the limit of {}", run.sentence(harm, frame), whole(it.at_most))
+                }
+                // It is the claims that cost money, not the records.
+                Some((harm, count)) if verdict == Verdict::Missed && count > run.records_with(harm, frame) => {
+                    counted(count, &format!("duplicate {}", run.words().claim))
+                }
+                _ => summary,
+            };
+            Ok(ReviewRow { requirement, verdict, result, harm: harm.filter(|_| verdict == Verdict::Missed) })
         };
         let rows: Vec<_> = (0..self.requirements.len()).map(row).collect();
         let rows: Vec<ReviewRow> = rows.into_iter().collect::<Result<_, _>>()?;
         let level_of = |row: &ReviewRow| self.requirements[row.requirement].level;
-        let missed = || rows.iter().filter(|row| !row.is_met);
+        let missed = || rows.iter().filter(|row| !row.verdict.is_met());
         let next = missed().map(level_of).min();
         let level = rows.iter().map(level_of).filter(|level| next.is_none_or(|next| *level < next)).max();
         let needs = |next: Level| missed().filter(|row| level_of(row) == next).map(|row| row.requirement).collect();
@@ -57,10 +56,9 @@ impl DesignQuestion {
     /// What a row's harm would cost at the question's real size, if it has a price. `cents` gives each price.
     #[must_use]
     pub fn cost(&self, row: &ReviewRow, cents: impl Fn(Harm) -> Option<u64>) -> Option<String> {
-        let each = row.harms.iter().filter(|(_, count)| *count > 0).filter_map(|&(harm, count)| {
-            Some(cents(harm)?.saturating_mul(u64::from(count) * u64::from(self.setup.scale)))
-        });
-        each.reduce(u64::saturating_add).map(|sum| dollars(sum.min(i64::MAX as u64) as i64))
+        let (harm, count) = row.harm?;
+        let sum = cents(harm)?.saturating_mul(u64::from(count) * u64::from(self.setup.scale));
+        Some(dollars(sum.min(i64::MAX as u64) as i64))
     }
 }
 

@@ -3,11 +3,8 @@
 use std::sync::Arc;
 
 use netsplit_load::Settings;
-use netsplit_load::application::{
-    AppSettings, Application, ApplicationRun, ClaimMethod, Fault, Frame, Harm, Harms, Report, Workload,
-};
+use netsplit_load::application::{AppSettings, Application, ApplicationRun, Frame, Harm, Harms, Report};
 use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::Role;
 
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
 
@@ -89,10 +86,6 @@ impl DesignQuestion {
     pub fn run_for(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<Arc<Run>, Pending> {
         runs(&self.key(design, self.requirements[requirement].trial, USUAL_LOAD))
     }
-
-    pub fn meets(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<bool, Pending> {
-        Ok(self.requirements[requirement].is_met_by(self.run_for(design, requirement, runs)?.harms()))
-    }
 }
 
 impl Run {
@@ -127,19 +120,6 @@ impl Run {
         &self.report.application.settings
     }
 
-    /// Whether a run without this harm was just lucky, because nothing stops two concurrent claims of a record from both
-    /// succeeding. A trial with a lost reply is about retries instead.
-    pub(super) fn depends_on_luck(&self, harm: Harm) -> bool {
-        let (app, settings) = (self.app(), self.settings());
-        // Without a cutover, the old database of a migration decides every claim.
-        let is_old = app.faults.iter().all(|(_, fault)| *fault != Fault::Cutover);
-        let has_leader = app.system_of(u32::from(!is_old)).roles().contains(&Role::Leader);
-        let is_atomic = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold) && has_leader;
-        let is_about_retries = app.faults.iter().any(|(_, fault)| matches!(fault, Fault::LoseReplies(_)));
-        let is_about_races = settings.workload == Workload::Claim && matches!(harm, Harm::Oversold | Harm::Duplicated);
-        is_about_races && !is_atomic && !is_about_retries
-    }
-
     /// The requirements that are judged in its trial, with their indexes.
     pub fn requirements(&self) -> impl Iterator<Item = (usize, &Requirement)> {
         self.question.requirements.iter().enumerate().filter(|(_, it)| it.trial == self.key.trial)
@@ -151,6 +131,10 @@ impl Run {
         (self.report.end().0 as f64 / 1e6).clamp(SCREEN_SECONDS_MIN, SCREEN_SECONDS_MAX)
     }
 
+    pub(super) fn last_index(&self) -> usize {
+        self.report.frames.len() - 1
+    }
+
     /// The index of the frame at a point of the playback, from 0 to 1.
     #[must_use]
     pub fn index_at(&self, progress: f64) -> usize {
@@ -160,15 +144,12 @@ impl Run {
     /// How much of a harm there is, as a sentence without a full stop.
     pub(super) fn sentence(&self, harm: Harm, frame: &Frame) -> String {
         let count = frame.harms[harm];
-        let records = if frame.overdrawn == 0 && harm == Harm::Oversold { frame.oversold.len() as u32 } else { count };
-        self.words().sentence(harm, count, records)
+        self.words().sentence(harm, count, self.records_with(harm, frame))
     }
 
-    /// What the run shows about a requirement by a frame: its verdict, or the harm that breaks it.
-    pub(super) fn verdict(&self, requirement: &Requirement, frame: &Frame) -> (bool, String) {
-        match requirement.worst_in(&frame.harms).filter(|_| !requirement.is_met_by(&frame.harms)) {
-            Some(harm) => (false, self.sentence(harm, frame)),
-            None => (true, requirement.met.clone()),
-        }
+    /// How many records a harm's cases are spread over. One oversold record may stand for many claims.
+    pub(super) fn records_with(&self, harm: Harm, frame: &Frame) -> u32 {
+        let is_per_record = harm == Harm::Oversold && frame.overdrawn == 0 && !self.app().is_fungible();
+        if is_per_record { frame.oversold.len() as u32 } else { frame.harms[harm] }
     }
 }

@@ -13,6 +13,7 @@ use netsplit_view::load::drawing::{Drawing, Phrase, circle};
 use netsplit_view::load::units::{duration, percent};
 use netsplit_view::mechanisms::Tone;
 
+use super::Verdict;
 use super::words::{capital, counted, dollars, plural, whole};
 use super::{Requirement, Run, Slot, Strip};
 pub(super) use cells::cells;
@@ -73,7 +74,7 @@ pub struct Stage {
     pub caption: Phrase,
     pub strip: Strip,
     /// For each requirement of the trial that can be judged yet, whether it is met, and in what words.
-    pub verdicts: Vec<(bool, String)>,
+    pub verdicts: Vec<(Verdict, String)>,
 }
 
 /// One moment of a run, and the room that it has.
@@ -169,6 +170,9 @@ impl Moment<'_> {
         let (words, frame) = (self.run.words(), self.frame);
         let (records, served) = (capital(&plural(&words.record, 2)), frame.sum(|it| it.served));
         let rest = match self.run.settings().workload {
+            Workload::Claim if self.run.app().is_fungible() && !frame.oversold.is_empty() => {
+                "a second dot is a lost update".to_owned()
+            }
             Workload::Claim => format!("one dot per {}", words.claim),
             Workload::Count if self.run.settings().counting == Counting::Row => {
                 format!("{} accepted, {} failed", whole(served), whole(frame.sum(|it| it.errors)))
@@ -192,15 +196,17 @@ impl Run {
         let room =
             |cards: &[Card]| width - PADDING - LAST_WIRE + WIRE - cards.iter().map(|it| it.width + WIRE).sum::<f64>();
         cards.extend(moment.queue(room(&cards) - WIRE - store::NARROWEST));
-        let is_over = index + 1 == self.report.frames.len();
+        let is_over = index == self.last_index();
         // What only the audit at the end can find mustn't look fine before that.
         let is_claim = self.settings().workload == Workload::Claim;
         let is_audited = |harm: &Harm| harm.is_final() || *harm == Harm::Lost || *harm == Harm::Duplicated && !is_claim;
         let is_open = |it: &Requirement| it.harms.iter().any(is_audited) && it.is_met_by(&frame.harms);
         let judged = self.requirements().filter(|(_, it)| is_over || !is_open(it));
-        let mut verdicts: Vec<(bool, String)> = judged.map(|(_, it)| self.verdict(it, frame)).collect();
-        netsplit_sim::base::sort_by_key(&mut verdicts, |(is_met, _)| !is_met);
-        verdicts.dedup();
+        let mut verdicts: Vec<(Verdict, String)> = judged.map(|(_, it)| self.result(it, index)).collect();
+        netsplit_sim::base::sort_by_key(&mut verdicts, |(verdict, _)| std::cmp::Reverse(*verdict));
+        // Two requirements can be missed for the same reason.
+        let mut seen = std::collections::BTreeSet::new();
+        verdicts.retain(|it| seen.insert(it.clone()));
         Stage {
             headline: self.headline_at(index),
             is_narrow,

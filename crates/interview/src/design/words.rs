@@ -55,7 +55,7 @@ fn usual_sentence(harm: Harm) -> &'static str {
         Harm::Unavailable => "{n} {reader} got an error",
         Harm::Slow => "{n} {request was|requests were} too slow",
         Harm::Waiting => "{n} {user} {is|are} still waiting",
-        Harm::Unsold => "{n} {record} went unsold",
+        Harm::Unsold => "{n} possible {sale was|sales were} missed",
         Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
     }
 }

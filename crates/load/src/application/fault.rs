@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub enum Fault {
     /// The next this many writes commit, but their replies are lost.
     LoseReplies(u32),
-    /// Delays everything that the leaders send to other nodes.
+    /// Delays everything that the leaders send to other nodes, except read replicas.
     Lag(SimDuration),
     /// The first shard's leader, or its first node, is gone for good.
     KillLeader,

@@ -12,7 +12,7 @@ use crate::{Halt, SAMPLE_INTERVAL, Sample};
 words! {
     /// Something that costs the business.
     Harm {
-        Oversold = "oversold", "Claims that were acknowledged although another user had the record, or none was left.";
+        Oversold = "oversold", "Claims that were acknowledged although another user had the record, or none was left. With `pick = \"next\"`, the claims beyond the number of records.";
         Duplicated = "duplicated", "Extra charges to a user, extra counts, or dollars that transfers have created.";
         Lost = "lost", "Acknowledged queue entries, claims, counts or dollars that are gone.";
         Stuck = "stuck", "Records that are taken, although no user knows that they have them.";
@@ -121,6 +121,12 @@ impl Frame {
     #[must_use]
     pub fn sum(&self, of: fn(&SiteCounts) -> u32) -> u32 {
         self.sites.iter().map(of).sum()
+    }
+
+    /// All acknowledged claims, including duplicates and those without a record.
+    #[must_use]
+    pub fn given_out(&self) -> u32 {
+        self.claims.iter().sum::<u32>() + self.overdrawn
     }
 }
 

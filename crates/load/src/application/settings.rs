@@ -109,7 +109,7 @@ settings! {
         "When a user reads the record that they have just claimed. 0 means never.";
     ReadYourWrites read_your_writes: bool = false, Switch, "Read your writes",
         "Whether that read is passed to the leader if the replica lacks the user's write.";
-    ReadReplicas read_replicas: u32 = 0, Count(0, 8, ""), "Read replicas", "How many of the last nodes lag.";
+    ReadReplicas read_replicas: u32 = 0, Count(0, 8, ""), "Read replicas", "How many of the last nodes lag. If the primary also has a standby, only the standby takes over.";
     ReplicaLag replica_lag: SimDuration = ms(300), Duration(0, 10 * SECOND), "Replica lag", "Their usual lag.";
     Freshness freshness: SimDuration = ms(0), Duration(0, MINUTE), "Freshness target",
         "A reader counts as `stale` only after missing a claim that is older than this.";

@@ -60,6 +60,7 @@ pub(super) enum Event {
         entry: Entry,
     },
     OverlapEnds,
+    PromoteStandby,
 }
 
 /// A user's final answer.
@@ -87,6 +88,7 @@ pub(super) struct State {
     counters: Vec<counting::Counter>,
     migration: migration::Progress,
     faults: faults::Active,
+    standby_promoted_after: Option<SimDuration>,
     rejected_late: u32,
     events: Vec<RecordEvent>,
     frames: Vec<Frame>,
@@ -121,6 +123,7 @@ impl Simulation {
             sites: vec![SiteCounts::default(); sites],
             stock: stock::Stock::new(application),
             counters: vec![counting::Counter::default(); sites],
+            standby_promoted_after: application.standby_promoted_after(),
             ..State::default()
         };
         let layouts: Vec<Layout> = (0..application.shards()).map(|shard| application.layout(shard)).collect();
@@ -153,6 +156,7 @@ impl Simulation {
             Event::Relay { record, user } => self.copy_claim(record, user),
             Event::BackfillWrite { record, entry } => self.write_backfill(record, entry),
             Event::OverlapEnds => self.finish_cutover(),
+            Event::PromoteStandby => self.promote_standby(),
         }
     }
 

@@ -43,7 +43,7 @@ pub(super) fn take_away(state: State) -> AnyView {
     let open = (0..question.choices.len()).filter(|at| question.is_open(&saved.design, *at));
     let choices = open.map(|at| view! { <li>{format!("{}: {}", question.choices[at].label, question.option(&saved.design, at).label)}</li> });
     let row = move |it: ReviewRow| {
-        view! { <li>{format!("{} {} {}.", if it.is_met { "✓" } else { "✕" }, state.question().requirements[it.requirement].goal, it.result)}</li> }
+        view! { <li>{format!("{} {} {}.", if it.verdict.is_met() { "✓" } else { "✕" }, state.question().requirements[it.requirement].goal, it.result)}</li> }
     };
     let work = view! {
         <h3>"My design"</h3> <ul>{choices.collect_view()}</ul>

@@ -3,7 +3,7 @@
 use std::cmp::Ordering;
 
 use leptos::prelude::*;
-use netsplit_interview::design::{Answered, DesignOption, FollowUp, Part, Pending};
+use netsplit_interview::design::{Answered, DesignOption, FollowUp, Part, Pending, Verdict};
 
 use super::choices::radio;
 use super::panel::{footer, titled};
@@ -38,9 +38,7 @@ pub(super) fn panel(state: State) -> AnyView {
     };
     let current = Memo::new(move |_| match it.running.get() {
         Some(running) => Ok(Some(running.follow_up)),
-        None => {
-            state.question().next_follow_up(&state.design(), &state.saved.read().history, &|key| state.runner.get(key))
-        }
+        None => state.question().next_follow_up(&state.design(), &state.history(), &|key| state.runner.get(key)),
     });
     Effect::new(move |_| it.judge_answer());
     let content = move || match current.get() {
@@ -54,8 +52,8 @@ pub(super) fn panel(state: State) -> AnyView {
 }
 
 impl FollowUps {
-    fn meets(self, requirement: usize) -> Result<bool, Pending> {
-        self.state.question().meets(&self.state.design(), requirement, &|key| self.state.runner.get(key))
+    fn verdict(self, requirement: usize) -> Result<Verdict, Pending> {
+        self.state.question().verdict(&self.state.design(), requirement, &|key| self.state.runner.get(key))
     }
 
     /// Once the outcome is shown, moves on if the requirement is met, and otherwise asks again.
@@ -63,16 +61,17 @@ impl FollowUps {
         let Some(Running { follow_up: FollowUp { requirement, total, .. }, was_met }) = self.running.get() else {
             return;
         };
-        match (self.state.view.get(), self.meets(requirement)) {
+        match (self.state.view.get(), self.verdict(requirement)) {
             (View::Stage { then: Some(_) }, _) | (_, Err(Pending)) => return,
             (View::Stage { then: None }, _) => self.reaction.set(""),
-            (_, Ok(false)) => {
+            (_, Ok(Verdict::Lucky)) => self.reaction.set("That run was lucky: your design still allows the harm. "),
+            (_, Ok(Verdict::Missed)) => {
                 self.reaction.set(if was_met { "That change breaks it. " } else { "That doesn’t solve it yet. " })
             }
-            (_, Ok(true)) => {
+            (_, Ok(Verdict::Met)) => {
                 self.reaction.set(if was_met { "That holds. " } else { "That fixes it. " });
                 self.total_when_solved.set(Some(total));
-                self.state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: false }));
+                self.state.record(Answered { requirement, was_skipped: false });
             }
         }
         self.running.set(None);
@@ -129,7 +128,7 @@ impl FollowUps {
             if self.running.get_untracked().is_some() {
                 return state.show_outcome(Some(requirement));
             }
-            let (design, was_met) = (design.get_untracked(), untrack(|| self.meets(requirement)) == Ok(true));
+            let (design, was_met) = (design.get_untracked(), untrack(|| self.verdict(requirement)) == Ok(Verdict::Met));
             self.running.set(Some(Running { follow_up, was_met }));
             self.reaction.set("");
             self.total_when_solved.set(None);
@@ -144,7 +143,7 @@ impl FollowUps {
         let skip = move || {
             self.reaction.set("");
             self.total_when_solved.set(None);
-            state.save(|attempt| attempt.history.push(Answered { requirement, was_skipped: true }));
+            state.record(Answered { requirement, was_skipped: true });
         };
         let runs = question.trials[it.trial].button.clone();
         let label =

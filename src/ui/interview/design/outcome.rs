@@ -88,8 +88,8 @@ fn avatar(user: usize) -> AnyView {
 fn card(it: OutcomeCard) -> AnyView {
     let length = it.figure.chars().count().to_string();
     view! {
-        <article class=if it.is_met { "result tone-ok" } else { "result tone-bad" }>
-            <header><h2>{it.title}</h2> <span>{it.subtitle}</span> {verdict(it.is_met, it.verdict)}</header>
+        <article class=format!("result {}", it.verdict.tone().class())>
+            <header><h2>{it.title}</h2> <span>{it.subtitle}</span> {verdict(it.verdict, it.result)}</header>
             <div class="big-ticket">
                 <p><span>{it.label}</span> <strong style=("--length", length)>{it.figure}</strong> <b>{it.caption}</b></p>
                 {body(it.body)}

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_interview::design::stage::Picture;
-use netsplit_interview::design::{Strip, Ticket};
+use netsplit_interview::design::{Strip, Ticket, Verdict};
 use netsplit_view::load::Phrase;
 
 use super::state::State;
@@ -52,13 +52,9 @@ pub(super) fn picture(Picture { drawing, size }: Picture) -> AnyView {
         .into_any()
 }
 
-pub(super) fn verdict(is_met: bool, text: String) -> AnyView {
-    let (class, icon, word) = if is_met {
-        ("verdict-pill tone-ok", "check", "Met: ")
-    } else {
-        ("verdict-pill tone-bad", "cross", "Missed: ")
-    };
-    view! { <span class=class><Icon name=icon /><span class="unseen">{word}</span>{text}</span> }.into_any()
+pub(super) fn verdict(verdict: Verdict, text: String) -> AnyView {
+    let (icon, word) = if verdict.is_met() { ("check", "Met: ") } else { ("cross", "Missed: ") };
+    view! { <span class=format!("verdict-pill {}", verdict.tone().class())><Icon name=icon /><span class="unseen">{word}</span>{text}</span> }.into_any()
 }
 
 /// The counts beside it say the same in words, so screen readers skip it.

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_interview::design::{HarmPrice, MatrixCell, MatrixRow, Pending, Review, ReviewRow};
+use netsplit_view::numbers::format_number;
 
 use super::answer;
 use super::pieces::{button, text_column, verdict};
@@ -76,10 +77,12 @@ pub(super) fn column(state: State) -> AnyView {
 fn row_view(state: State, row: ReviewRow) -> AnyView {
     let question = state.question();
     let (requirement, it) = (row.requirement, &question.requirements[row.requirement]);
-    let result = verdict(row.is_met, row.result.clone());
+    let result = verdict(row.verdict, row.result.clone());
     let cost = move || {
         let (question, saved) = (state.question(), state.saved.read());
-        question.cost(&row, |harm| saved.price(&question, harm)).map(|cost| format!(" · about {cost} at full size"))
+        question
+            .cost(&row, |harm| saved.price(&question, harm))
+            .map(|cost| format!(" · about {cost} for this run at full scale"))
     };
     view! {
         <li>
@@ -102,7 +105,7 @@ fn prices(state: State) -> AnyView {
     view! {
         <details class="prices">
             <summary>"The prices behind the costs"</summary>
-            <p class="quiet">{format!("These are our assumptions, and you can change them. A cost is the count in the run, times its price, times the scale of {}.", question.setup.scale)}</p>
+            <p class="quiet">{format!("These are our assumptions, and you can change them. A cost is the count in the run, times its price, times the scale of {}.", format_number(question.setup.scale.into()))}</p>
             {question.prices.iter().cloned().map(field).collect_view()}
         </details>
     }

@@ -73,7 +73,7 @@ fn sheet_view(state: State, stage: Stage) -> AnyView {
     let cards = stage.cards.into_iter().enumerate().map(|(at, card)| {
         view! { {card_view(state, card, is_narrow)} {wire(if at + 1 == count { stage.flow.clone() } else { String::new() })} }
     });
-    let verdicts = stage.verdicts.into_iter().map(|(is_met, text)| verdict(is_met, text));
+    let verdicts = stage.verdicts.into_iter().map(|(it, text)| verdict(it, text));
     view! {
         <div class="slots" class:is-narrow=is_narrow>{cards.collect_view()} {store_view(state, stage.store)}</div>
         <div class="records">

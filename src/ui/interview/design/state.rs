@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_interview::design::{Design, DesignAttempt, DesignQuestion, Part, RunKey, Slot, USUAL_LOAD};
+use netsplit_interview::design::{Answered, Design, DesignAttempt, DesignQuestion, Part, RunKey, Slot, USUAL_LOAD};
 
 use super::address::Address;
 use super::player::Player;
@@ -33,6 +33,8 @@ pub(super) struct State {
     pub(super) saved: RwSignal<DesignAttempt>,
     /// A design from a link or from the model answer, which is shown instead of the saved one until it is changed.
     pub(super) borrowed: RwSignal<Option<Design>>,
+    /// The follow-ups answered on a borrowed design, which are saved only if that design is.
+    borrowed_history: RwSignal<Vec<Answered>>,
     /// The designs that Undo returns to, the latest last.
     earlier: RwSignal<Vec<Design>>,
     /// The design that an outcome is compared with.
@@ -70,6 +72,7 @@ impl State {
             runner: Runner::new(question),
             player: Player::new(),
             borrowed: RwSignal::new(None),
+            borrowed_history: RwSignal::default(),
             earlier: RwSignal::default(),
             before: RwSignal::new(None),
             part: RwSignal::new(Part::Design),
@@ -105,6 +108,28 @@ impl State {
     /// Tracked.
     pub(super) fn design(self) -> Design {
         self.borrowed.get().unwrap_or_else(|| self.saved.read().design.clone())
+    }
+
+    /// The follow-ups that are behind the candidate. Tracked.
+    pub(super) fn history(self) -> Vec<Answered> {
+        [self.saved.read().history.as_slice(), &self.borrowed_history.read()].concat()
+    }
+
+    pub(super) fn record(self, answered: Answered) {
+        if self.borrowed.read_untracked().is_some() {
+            self.borrowed_history.write().push(answered);
+        } else {
+            self.save(|attempt| attempt.history.push(answered));
+        }
+    }
+
+    /// Shows a design in place of the saved one, or with `None`, the saved one again.
+    fn borrow(self, design: Option<Design>) {
+        let design = design.filter(|design| *design != self.saved.read_untracked().design);
+        if design != self.borrowed.get_untracked() {
+            self.borrowed_history.set(Vec::new());
+        }
+        self.borrowed.set(design);
     }
 
     /// The run of a design in the trial and at the load that are on the stage. Tracked.
@@ -145,7 +170,7 @@ impl State {
                 unknown.join("”, “")
             )));
         }
-        self.borrowed.set(design.filter(|design| *design != saved.design));
+        self.borrow(design);
         self.part.set(part.or(saved.part).filter(|part| parts.contains(part)).unwrap_or(parts[0]));
         self.before.set(None);
         self.trial.set(trial);
@@ -219,7 +244,7 @@ impl State {
     /// Puts a design on the stage without saving it, and tests it for a `requirement` if one is given.
     pub(super) fn try_out(self, design: Design, requirement: Option<usize>) {
         self.enter(Part::Design);
-        self.borrowed.set(Some(design).filter(|design| *design != self.saved.read_untracked().design));
+        self.borrow(Some(design));
         self.before.set(None);
         match requirement {
             Some(requirement) => self.test(requirement),
@@ -228,7 +253,7 @@ impl State {
     }
 
     pub(super) fn return_to_own_design(self) {
-        self.borrowed.set(None);
+        self.borrow(None);
         self.before.set(None);
         self.play(None);
     }
@@ -239,8 +264,12 @@ impl State {
             (untrack(|| self.design()), self.saved.get_untracked().design, self.part.get_untracked());
         self.before.set(Some(shown));
         self.earlier.write().extend((own != design).then_some(own));
-        self.borrowed.set(None);
-        self.save(|attempt| (attempt.design, attempt.part) = (design, Some(part)));
+        let answered = self.borrowed_history.get_untracked();
+        self.borrow(None);
+        self.save(|attempt| {
+            (attempt.design, attempt.part) = (design, Some(part));
+            attempt.history.extend(answered);
+        });
     }
 
     pub(super) fn choose(self, choice: usize, option: u8) {

@@ -10,9 +10,9 @@ use netsplit_view::mechanisms::Tone;
 
 use super::Side;
 use super::subject::{NAMES, Subject, records_of};
-use crate::design::Strip;
 use crate::design::stage::{Picture, cells};
 use crate::design::words::{capital, counted, dollars, plural, times, whole};
+use crate::design::{Strip, Verdict};
 
 type SiteCount = fn(&SiteCounts) -> u32;
 
@@ -55,8 +55,9 @@ pub enum Body {
 pub struct OutcomeCard {
     pub title: &'static str,
     pub subtitle: String,
-    pub is_met: bool,
-    pub verdict: String,
+    pub verdict: Verdict,
+    /// The verdict in a few words.
+    pub result: String,
     /// The three lines of the stub.
     pub label: String,
     pub figure: String,
@@ -118,8 +119,12 @@ impl Side {
         OutcomeCard {
             title,
             subtitle,
-            is_met: self.is_met,
-            verdict: if self.is_met { requirement.met.clone() } else { requirement.missed.clone() },
+            verdict: self.verdict,
+            result: match self.verdict {
+                Verdict::Missed => requirement.missed.clone(),
+                Verdict::Lucky => "Only by luck".to_owned(),
+                Verdict::Met => requirement.met.clone(),
+            },
             label,
             figure,
             caption,
@@ -145,7 +150,7 @@ impl Side {
             so_far().filter(|it| it.is_claim()).map(|it| claimant(it.user, &words.receipt, true)).collect();
         let (count, is_over) = (all.len() as u32, time >= run.report.end());
         let caption = match (self.harm, count) {
-            (Harm::Stuck, _) if is_over && !self.is_met => {
+            (Harm::Stuck, _) if is_over && !self.is_harmless() => {
                 let holder =
                     so_far().filter(|it| matches!(it.kind, RecordEventKind::Held | RecordEventKind::ReplyLost)).last();
                 let user = run.report.owners[record as usize].or(holder.map(|it| it.user));
@@ -155,8 +160,8 @@ impl Side {
                 );
                 "stuck".to_owned()
             }
-            (Harm::Lost, _) if is_over && !self.is_met => format!("{}, then lost", words.claimed),
-            (Harm::Stale, _) if is_over && !self.is_met => format!("shown as “{}”", words.free),
+            (Harm::Lost, _) if is_over && !self.is_harmless() => format!("{}, then lost", words.claimed),
+            (Harm::Stale, _) if is_over && !self.is_harmless() => format!("shown as “{}”", words.free),
             (_, 0) => format!("not {}", words.claimed),
             _ => format!("{} {}", words.claimed, times(count)),
         };
@@ -180,7 +185,7 @@ impl Side {
                 label: label.to_owned(),
                 share: value as f64 / most,
                 text,
-                is_bad: at == 1 && !self.is_met,
+                is_bad: at == 1 && !self.is_harmless(),
             };
             Body::Bars(bars.into_iter().enumerate().map(bar).collect(), None)
         };
@@ -193,9 +198,13 @@ impl Side {
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
                 pair([("Should be", 0, dollars(0)), ("Net change", frame.total.abs(), dollars(frame.total))])
             }
+            (Harm::Lost, _) if app.is_fungible() => {
+                let (all, kept) = (frame.given_out(), frame.given_out().saturating_sub(frame.harms[Harm::Lost]));
+                pair([("Acknowledged", all.into(), whole(all)), ("Recorded", kept.into(), whole(kept))])
+            }
             (Harm::Oversold, _) => {
-                let records = app.records();
-                pair([("There are", records.into(), whole(records)), ("Given out", served.into(), whole(served))])
+                let (records, given) = (app.records(), frame.given_out());
+                pair([("There are", records.into(), whole(records)), ("Given out", given.into(), whole(given))])
             }
             (Harm::Errors, _) if app.shards() > 1 && app.settings.workload == Workload::Count => {
                 Body::Picture(cells(sample, width.min(420.0)))
@@ -208,7 +217,7 @@ impl Side {
                         label: self.site_name(at),
                         share: f64::from(count) / f64::from(all.max(1)),
                         text,
-                        is_bad: !self.is_met,
+                        is_bad: !self.is_harmless(),
                     }
                 };
                 Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), None)
@@ -240,7 +249,7 @@ impl Side {
                 label,
                 share: wait / most,
                 text: format!("up to {}", duration(wait / 1e6)),
-                is_bad: wait > target && !self.is_met,
+                is_bad: wait > target && !self.is_harmless(),
             }
         };
         Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
@@ -252,7 +261,7 @@ impl Side {
         let Subject::Record(record) = self.subject else { return (Vec::new(), self.summary().into()) };
         let index_of = |user: u32| cast.iter().position(|it| *it == user);
         let owner = run.report.owners[record as usize];
-        if self.harm == Harm::Oversold && !self.is_met {
+        if self.harm == Harm::Oversold && !self.is_harmless() {
             let wrote_last = self.subject.events(run).filter(|it| it.is_claim()).last().map(|it| it.user) == owner;
             let (about, name) =
                 owner.and_then(index_of).map_or((Vec::new(), "one of them"), |at| (vec![at], NAMES[at]));
@@ -272,7 +281,7 @@ impl Side {
             .map(|it| it.user)
             .collect();
         losers.dedup();
-        if losers.is_empty() || !self.is_met {
+        if losers.is_empty() || !self.is_harmless() {
             return (Vec::new(), self.summary().into());
         }
         let about: Vec<usize> = losers.iter().filter_map(|user| index_of(*user)).take(3).collect();
@@ -316,11 +325,7 @@ impl Side {
         }
         let answered = frame.sum(|it| it.served + it.rejected);
         let which = if self.run.settings().duplicates > 0 { " to their first request" } else { "" };
-        format!(
-            "{} of {} got a final answer{which}.",
-            whole(answered),
-            counted(frame.sum(|it| it.arrived), &words.user)
-        )
+        format!("{} of {} got a yes or a no{which}.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
     }
 
     fn totals(&self, frame: &Frame) -> (Phrase, String) {
@@ -329,10 +334,16 @@ impl Side {
         match app.settings.workload {
             Workload::Claim => {
                 let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated];
-                let claims = counted(frame.claims.iter().sum::<u32>() + frame.overdrawn, &words.claim);
+                let claims = counted(frame.given_out(), &words.claim);
+                let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
+                let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
                 let aside = match (refunds, frame.harms[Harm::Stuck]) {
                     (0, 0) => format!("No {}", plural(&words.refund, 2)),
+                    (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
                     (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
+                    _ if unclaimed > 0 && frame.given_out() > app.records() && !app.is_fungible() => {
+                        format!("{}, {} not {}", counted(refunds, &words.refund), whole(unclaimed), words.claimed)
+                    }
                     _ => counted(refunds, &words.refund),
                 };
                 (

@@ -1,7 +1,7 @@
 //! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
-    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, RecordEventKind, Regions, Workload,
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, ReadFrom, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
 use netsplit_session::lesson::System;
@@ -25,15 +25,16 @@ pub(super) fn spelled(count: usize) -> String {
 
 impl Side {
     pub(super) fn cause(&self) -> String {
-        match (self.is_met, self.harm, self.subject) {
+        match (self.is_harmless(), self.harm, self.subject) {
             (true, ..) => self.success(),
             (_, Harm::Oversold | Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
-            (_, Harm::Oversold, _) => self.overdraft(),
+            (_, Harm::Oversold, _) => self.beyond_the_limit(),
             (_, Harm::Duplicated, _) => self.repeated(),
             (_, Harm::Lost, _) => self.loss(),
             (_, Harm::Stuck, _) => self.stuck(),
             (_, Harm::Stale, _) => self.staleness(),
-            (_, Harm::Errors | Harm::Unavailable, _) => self.errors(),
+            (_, Harm::Errors, _) => self.errors() + &self.committed_anyway(),
+            (_, Harm::Unavailable, _) => self.errors(),
             (_, Harm::Slow, _) => self.slowness(),
             (_, Harm::Waiting, _) => self.backlog(),
             (_, Harm::Unsold, _) if self.run.app().is_escrow() && self.run.harms()[Harm::Errors] == 0 => {
@@ -117,6 +118,9 @@ impl Side {
         let claims: Vec<_> = claims.collect();
         let (first_at, first_shard, first_node, _) = claims[0];
         let mut reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree);
+        let reads_leader = app.has_leaders() && app.settings.read_from == ReadFrom::Leader;
+        let has_race =
+            app.settings.claim == ClaimMethod::ReadThenWrite && claims.windows(2).any(|it| it[0].2 == it[1].2);
         let actors =
             if app.load.work_queue && claims.len() <= app.load.workers as usize { "workers" } else { "requests" };
         let text = match app.settings.claim {
@@ -138,12 +142,17 @@ impl Side {
             _ if claims.iter().any(|it| it.2 != first_node) && !app.has_leaders() => {
                 "Each site checked only its own replica, which the other’s write hadn’t reached yet."
             }
+            _ if claims.iter().any(|it| it.2 != first_node) && app.acknowledges_early() && has_race => {
+                return format!(
+                    "Several {actors} read “{free}” before any of them wrote. On top of that, the failover lost what the old leader had acknowledged alone."
+                );
+            }
             _ if claims.iter().any(|it| it.2 != first_node) && app.acknowledges_early() => {
                 return format!(
                     "The old leader acknowledged a write before any replica had it, so the new leader still saw “{free}”."
                 );
             }
-            ClaimMethod::ReadThenWrite if reads.all(|it| it.at <= first_at) => {
+            ClaimMethod::ReadThenWrite if reads_leader || reads.all(|it| it.at <= first_at) => {
                 let all = if claims.len() == 2 { "Both".to_owned() } else { format!("All {}", spelled(claims.len())) };
                 let any = if claims.len() == 2 { "either" } else { "any" };
                 return format!(
@@ -163,6 +172,46 @@ impl Side {
         text.to_owned()
     }
 
+    /// Why more was given out than there is: units that were counted twice, an overdraft, or both.
+    fn beyond_the_limit(&self) -> String {
+        let overdraft = (self.run.report.last().overdrawn > 0).then(|| self.overdraft());
+        self.lost_updates().into_iter().chain(overdraft).collect::<Vec<_>>().join(" ")
+    }
+
+    /// Why a unit of a count was given out more than once, if one was.
+    fn lost_updates(&self) -> Option<String> {
+        let frame = self.run.report.last();
+        let record = frame.oversold.iter().copied().max_by_key(|it| frame.claims[*it as usize])?;
+        Some(match self.run.app().has_leaders() {
+            true => Self { subject: Subject::Record(record), ..self.clone() }.claimed_again(),
+            false => {
+                "Each site counted down its own replica, and last write wins discarded concurrent updates.".to_owned()
+            }
+        })
+    }
+
+    /// A sentence to append if some writes took effect although their users got an error.
+    pub(super) fn committed_anyway(&self) -> String {
+        let (frame, owners) = (self.run.report.last(), &self.run.report.owners);
+        let count = match self.run.settings().workload {
+            Workload::Claim => frame.stuck.iter().filter(|it| owners[**it as usize].is_some()).count() as u32,
+            Workload::Count => (frame.total - i64::from(frame.sum(|it| it.served))).max(0) as u32,
+            Workload::Transfer => 0,
+        };
+        let excess = if self.run.settings().workload == Workload::Count { frame.harms[Harm::Duplicated] } else { 0 };
+        match count {
+            0 => String::new(),
+            _ if excess > 0 => format!(
+                " Writes that timed out were applied, and then retried, so the count is {} too high.",
+                whole(excess)
+            ),
+            _ => format!(
+                " A timeout is an unknown outcome: the store has {} that it never acknowledged.",
+                counted(count, "write")
+            ),
+        }
+    }
+
     fn overdraft(&self) -> String {
         let (frame, words) = (self.run.report.last(), self.run.words());
         let who = self.partitioned_site().unwrap_or("A site");
@@ -175,6 +224,10 @@ impl Side {
 
     fn repeated(&self) -> String {
         match self.run.settings().workload {
+            Workload::Claim if self.run.app().is_fungible() => format!(
+                "A {} committed, but its reply didn’t arrive. Nothing identified the retry, so it was applied again.",
+                self.run.words().claim
+            ),
             Workload::Claim => format!(
                 "A write committed, but its reply didn’t arrive in time. The retry found the {} taken, couldn’t tell by whom, and claimed another.",
                 self.run.words().record
@@ -193,64 +246,74 @@ impl Side {
         let (app, settings) = (self.run.app(), self.run.settings());
         let merges = matches!(&app.system, System::Leaderless(it) if it.conflicts.is_crdt())
             && settings.counting == Counting::Increment;
-        let text = match (settings.workload, self.subject) {
-            (Workload::Claim, Subject::Everyone) if settings.queue == QueueKind::Memory => {
+        let repeats_credits = !settings.request_ids && self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let is_in_queue = self.run.report.last().sum(|it| it.dropped) > 0;
+        let text = match settings.workload {
+            _ if is_in_queue && settings.queue == QueueKind::Memory => {
                 "Their entries were acknowledged, but existed only in the memory of the web server that died."
             }
-            (Workload::Claim, Subject::Everyone) => {
-                "The topic’s leader acknowledged these entries before any other broker had them."
-            }
+            _ if is_in_queue => "The topic’s leader acknowledged these entries before any other broker had them.",
+            _ if let Some(cause) = self.lost_updates().filter(|_| app.is_fungible()) => return cause,
             _ if self.has_event(RecordEventKind::Overwritten) => {
                 "The backfill read the row before it changed, and later wrote that stale copy over the change."
             }
             _ if self.has_event(RecordEventKind::CopyFailed) => {
                 "The write to the old database succeeded and the one to the new store failed. Nothing ever retried it."
             }
-            (Workload::Claim, _) if app.is_migration() => {
+            Workload::Claim if app.is_migration() => {
                 "The new store took over, but this write had been lost on its way there."
             }
-            (Workload::Claim, _) if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
+            Workload::Claim if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
                 "Two sites wrote the same record, and last write wins kept only one version."
             }
-            (Workload::Claim, _) if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
-            (Workload::Claim, _) if app.acknowledges_early() => {
+            Workload::Claim if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
+            Workload::Claim if app.acknowledges_early() => {
                 "The write was acknowledged while only one node had it, and that node was replaced."
             }
-            (Workload::Claim, _) => "Another user’s write replaced it, without checking what the record held.",
-            (Workload::Count, _) if settings.counting == Counting::ReadThenWrite => {
+            Workload::Claim => "Another user’s write replaced it, without checking what the record held.",
+            Workload::Count if settings.counting == Counting::ReadThenWrite => {
                 "Concurrent requests read the same count, and each wrote that count plus one."
             }
-            (Workload::Count, _) if !app.has_leaders() && !merges && settings.counting == Counting::Increment => {
+            Workload::Count if !app.has_leaders() && !merges && settings.counting == Counting::Increment => {
                 "Each site added to its own replica, and last write wins kept only one site’s version."
             }
-            (Workload::Count, _) if !settings.batch.is_zero() && app.load.retries == 0 => {
+            Workload::Count if !settings.batch.is_zero() && app.load.retries == 0 => {
                 "A batch whose write failed was dropped, not sent again."
             }
-            (Workload::Count, _) => "They were accepted, but hadn’t reached this replica when the run ended.",
-            (Workload::Transfer, _) if !settings.compensation => {
+            Workload::Count => "They were accepted, but hadn’t reached this replica when the run ended.",
+            Workload::Transfer if !settings.compensation && repeats_credits => {
+                "A debit committed but its credit didn’t, and nothing undid it. Credits that were posted twice hide part of the loss."
+            }
+            Workload::Transfer if !settings.compensation => {
                 "A debit committed but its credit didn’t, and nothing undid or finished the transfer."
             }
-            (Workload::Transfer, _) => "After its restart, the coordinator repeated debits that had already committed.",
+            Workload::Transfer => "After its restart, the coordinator repeated debits that had already committed.",
         };
         text.to_owned()
     }
 
     fn stuck(&self) -> String {
-        let text = match self.run.settings().hold_expiry {
-            HoldExpiry::Never if self.has_event(RecordEventKind::Abandoned) => {
-                "Its holder left without paying, and nothing ever ends a hold."
-            }
-            _ if self.has_event(RecordEventKind::Abandoned) => {
-                "Its holder left without paying, and the job that frees expired holds had stopped."
-            }
-            _ if self.has_event(RecordEventKind::Failed) => {
-                "The write committed, but its reply didn’t arrive in time, so its owner was shown an error."
-            }
-            _ => {
-                "The write committed, but its reply didn’t arrive. The retry took the user’s own write for someone else’s."
-            }
+        let owner =
+            if let Subject::Record(record) = self.subject { self.run.report.owners[record as usize] } else { None };
+        if owner.is_some() {
+            let has_failed =
+                self.subject.events(&self.run).any(|it| Some(it.user) == owner && it.kind == RecordEventKind::Failed);
+            let text = match has_failed {
+                true => "The write committed, but its reply didn’t arrive in time, so its owner was shown an error.",
+                false => {
+                    "The write committed, but its reply didn’t arrive. The retry took the user’s own write for someone else’s."
+                }
+            };
+            return text.to_owned();
+        }
+        let holder = match self.has_event(RecordEventKind::Abandoned) {
+            true => "Its holder left without paying",
+            false => "Its hold was written, but the purchase was never confirmed",
         };
-        text.to_owned()
+        match self.run.settings().hold_expiry {
+            HoldExpiry::Never => format!("{holder}, and nothing ever ends a hold."),
+            _ => format!("{holder}, and the job that frees expired holds had stopped."),
+        }
     }
 
     fn staleness(&self) -> String {
@@ -280,10 +343,10 @@ impl Side {
             return overload;
         }
         if let Some(site) = self.partitioned_site() {
-            let need = if app.settings.regions == Regions::Spread {
-                "a quorum, or a leader that has one"
-            } else {
-                "the site that has the data"
+            let need = match (app.settings.regions, &app.system) {
+                (Regions::Spread, System::Backup(_)) => "a primary",
+                (Regions::Spread, _) => "a quorum, or a leader that has one",
+                _ => "the site that has the data",
             };
             return format!("During the partition around {site}, these requests couldn’t reach {need}.");
         }
@@ -331,12 +394,25 @@ impl Side {
             Some(overload) => return overload,
             None if self.has_fault(|it| *it == Fault::KillLeader) => "They waited for the failover.",
             None if app.settings.read_replicas > 0 => "They waited for a replica that lags.",
-            None if app.sites.iter().any(|site| site.region.is_some()) => {
-                "They had to reach another region, or wait for one."
-            }
+            None if self.has_crossed_regions() => "They had to reach another region, or wait for one.",
+            None if app.sites.len() > 1 => "They stayed within their region, but waited for its store.",
             None => "They waited for the store.",
         };
-        format!("{reason} The longest took {}, and the target is {}.", self.longest_wait(), length(target))
+        match (self.longest_wait(), length(target)) {
+            (longest, target) if longest == target => {
+                format!("{reason} The longest took just over the target of {target}.")
+            }
+            (longest, target) => format!("{reason} The longest took {longest}, and the target is {target}."),
+        }
+    }
+
+    /// Whether some wait was long enough to include a trip to another region.
+    fn has_crossed_regions(&self) -> bool {
+        let (app, counts) = (self.run.app(), &self.run.report.last().sites);
+        let has_crossed = |(from, to): (usize, usize)| {
+            from != to && app.round_trip(from, to).is_some_and(|trip| counts[from].longest_wait >= trip)
+        };
+        (0..counts.len()).flat_map(|from| (0..counts.len()).map(move |to| (from, to))).any(has_crossed)
     }
 
     fn backlog(&self) -> String {

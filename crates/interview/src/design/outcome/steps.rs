@@ -34,10 +34,10 @@ impl Side {
         match event.kind {
             RecordEventKind::SawFree => (format!("{record}: “{}”", words.free), Tone::Plain),
             RecordEventKind::Claimed { .. } if of_user => {
-                (format!("{record} ok"), if self.is_met { Tone::Ok } else { Tone::Bad })
+                (format!("{record} ok"), if self.is_harmless() { Tone::Ok } else { Tone::Bad })
             }
             RecordEventKind::Claimed { .. } if is_repeat => (format!("{name} ok again"), Tone::Bad),
-            RecordEventKind::Claimed { .. } if is_kept || self.is_met => (format!("{name} ok"), Tone::Ok),
+            RecordEventKind::Claimed { .. } if is_kept || self.is_harmless() => (format!("{name} ok"), Tone::Ok),
             RecordEventKind::Claimed { .. } => (format!("{name} ok, lost"), Tone::Bad),
             RecordEventKind::Rejected if of_user => (format!("{record}: taken"), Tone::Wait),
             RecordEventKind::Rejected if is_repeat => ("Duplicate rejected".to_owned(), Tone::Wait),

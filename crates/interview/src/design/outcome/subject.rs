@@ -40,6 +40,7 @@ impl Subject {
         };
         let record = match harm {
             _ if run.settings().workload != Workload::Claim => None,
+            Harm::Oversold | Harm::Lost if run.app().is_fungible() => None,
             Harm::Oversold => most_claimed(&mut frame.oversold.iter().copied()),
             Harm::Duplicated if run.settings().pick == Pick::Own => {
                 most_claimed(&mut (0..run.app().records())).filter(|it| frame.claims[*it as usize] > 1)
@@ -65,7 +66,8 @@ impl Subject {
 
     /// The case in which a harm came closest to happening.
     pub(super) fn of_success(run: &Run, harm: Harm) -> Self {
-        let is_about_records = matches!(harm, Harm::Oversold | Harm::Duplicated | Harm::Stuck);
+        let is_about_records =
+            matches!(harm, Harm::Duplicated | Harm::Stuck) || harm == Harm::Oversold && !run.app().is_fungible();
         if run.settings().workload != Workload::Claim || !is_about_records {
             return Self::Everyone;
         }

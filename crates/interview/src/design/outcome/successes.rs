@@ -1,20 +1,20 @@
 //! Why a harm didn't happen.
 
 use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Workload};
+use netsplit_session::lesson::System;
 
 use super::Side;
 use super::causes::spelled;
+use crate::design::verdict::Hazard;
 use crate::design::words::{counted, whole};
 
 impl Side {
     pub(super) fn success(&self) -> String {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let text = match (self.harm, settings.workload) {
+            _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.luck(hazard),
             (harm, _) if self.run.harms()[harm] > 0 => {
                 return format!("The requirement tolerates up to {} of these.", whole(self.requirement().at_most));
-            }
-            (harm, _) if self.run.depends_on_luck(harm) => {
-                "No two claims of one record overlapped in this run. That was luck: nothing in the design prevents it."
             }
             _ if let Some(reason) = self.why_claimed_once() => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
@@ -35,6 +35,9 @@ impl Side {
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
                 "Every transfer either completed or was undone, so all changes sum to zero."
+            }
+            (Harm::Lost, Workload::Count) if !self.committed_anyway().is_empty() => {
+                return format!("The count is no lower than what was acknowledged.{}", self.committed_anyway());
             }
             (Harm::Lost | Harm::Duplicated, _) => "The store holds exactly what was acknowledged.",
             (Harm::Stale, _)
@@ -62,16 +65,62 @@ impl Side {
         text.to_owned()
     }
 
+    fn luck(&self, hazard: Hazard) -> String {
+        let words = self.run.words();
+        let twice = format!("No {} was {} twice", words.record, words.claimed);
+        let (result, flaw) = match hazard {
+            Hazard::Race if !self.run.report.last().oversold.is_empty() => {
+                ("Too few updates were lost to break the limit", "nothing in the design bounds them")
+            }
+            Hazard::Race => (twice.as_str(), "nothing in the design stops two concurrent writes from both succeeding"),
+            Hazard::Cutover => (twice.as_str(), "the new store takes over without waiting until it has caught up"),
+            Hazard::Failover => ("No acknowledged write was lost", "the store acknowledges before it replicates"),
+            Hazard::Queue => ("No acknowledged entry was lost", "the queue acknowledges before it replicates"),
+            Hazard::LostReply => {
+                ("The lost reply stranded nothing", "its user can’t find out that the write committed")
+            }
+        };
+        format!("{result} in this run. That was luck: {flaw}.")
+    }
+
     /// The mechanism that kept claims from being repeated or lost, if the harm is about that.
     fn why_claimed_once(&self) -> Option<String> {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
         let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
-        let is_checked = matches!(settings.claim, ClaimMethod::Conditional | ClaimMethod::Hold);
+        let needs_every_node =
+            matches!(&app.system, System::Backup(it) if u32::from(it.wait_for_replica_count) + 1 >= app.load.nodes);
+        let is_failover_planned = self.run.trial().faults.iter().any(|(_, it)| *it == Fault::KillLeaderAfterClaim);
+        let is_checked = self.run.has_conditional_writes();
         let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let text = match (self.harm, settings.workload) {
+            (Harm::Lost, Workload::Claim) if has_failover && needs_every_node => {
+                "Nothing acknowledged was lost, but too few replicas are left to acknowledge a write, so later ones time out. A replica can show them before the primary does."
+            }
             (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
-                "No write was acknowledged until a second node had it, so the new leader has every one."
+                let outage = match self.run.harms()[Harm::Errors] {
+                    0 => String::new(),
+                    count => format!(
+                        " That doesn’t prevent errors, such as during the failover: {} got one.",
+                        counted(count, &words.user)
+                    ),
+                };
+                return Some(format!(
+                    "No write was acknowledged until a second node had it, so the new leader has every one.{outage}"
+                ));
+            }
+            (Harm::Oversold | Harm::Lost, Workload::Claim) if is_failover_planned => {
+                "No write was acknowledged in time to trigger the failover. This store acknowledges only what a second node has."
+            }
+            (Harm::Oversold | Harm::Duplicated, Workload::Claim)
+                if self.partitioned_site().is_some() && !app.is_escrow() && is_checked =>
+            {
+                "Only one side of the partition can write a given record, and it checks and writes in one atomic step."
+            }
+            (Harm::Duplicated, Workload::Claim)
+                if app.is_migration() && !self.has_fault(|it| *it == Fault::Cutover) =>
+            {
+                "The old database checks and writes each record in one atomic step, so it turns the duplicate down."
             }
             (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
                 "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
@@ -102,6 +151,9 @@ impl Side {
             }
             (Harm::Oversold | Harm::Duplicated, Workload::Claim) if is_checked && app.has_leaders() => {
                 "One leader checks and writes each record in one atomic step."
+            }
+            (Harm::Oversold, Workload::Claim) if self.run.has_single_worker() => {
+                "A single worker handles one claim at a time, so claims can’t overlap. With a second worker, they could."
             }
             _ => return None,
         };

@@ -2,6 +2,7 @@
 
 use netsplit_load::application::{MigrationPhase, Pick, Regions, Workload};
 use netsplit_load::{Setting, ShardSample};
+use netsplit_session::lesson::System;
 use netsplit_view::load::drawing::Phrase;
 use netsplit_view::load::units::duration;
 use netsplit_view::mechanisms::Tone;
@@ -121,6 +122,9 @@ impl Moment<'_> {
         let (app, words, shard) = (self.run.app(), self.run.words(), &self.sample.shards[at]);
         let (sites, replicas) = (app.node_sites(at as u32), app.settings.read_replicas as usize);
         let label = |slot: usize| match app.settings.regions {
+            _ if slot + replicas >= sites.len() && shard.leader.is_some_and(|it| it.slot() == slot) => {
+                "New primary".to_owned()
+            }
             _ if slot + replicas >= sites.len() => "Read replica".to_owned(),
             Regions::Spread if app.sites.len() > 1 => app.sites[usize::from(sites[slot])].name.clone(),
             _ => format!("n{}", slot + 1),
@@ -161,6 +165,9 @@ impl Moment<'_> {
             (Workload::Transfer, _) => format!("{} locked", counted(shard.locks, &words.record)),
             _ => "healthy".to_owned(),
         };
+        let up = shard.nodes.iter().filter(|node| node.role.is_some()).count();
+        let lacks_replicas =
+            matches!(app.system_of(at as u32), System::Backup(it) if usize::from(it.wait_for_replica_count) >= up);
         let alert = |text: &str, tone: Tone| Phrase::new("", text, "", tone);
         match () {
             () if shard.nodes.iter().all(|node| node.role.is_none()) => alert("down", Tone::Bad),
@@ -170,6 +177,7 @@ impl Moment<'_> {
                 alert("unreachable", Tone::Bad)
             }
             () if has_leaders && shard.leader.is_none() => alert("no leader", Tone::Bad),
+            () if lacks_replicas => alert("too few replicas to commit", Tone::Bad),
             () if queued >= BACKED_UP => alert(&format!("{} queued", whole(queued)), Tone::Wait),
             () if !self.frame.lag.is_zero() => {
                 format!("replicas {} behind", duration(self.frame.lag.0 as f64 / 1e6)).into()

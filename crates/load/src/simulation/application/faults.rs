@@ -1,8 +1,10 @@
 //! Injects an application's faults.
 
 use netsplit_sim::base::{Distribution, Endpoint, NodeId, SimDuration, SimTime, sort_by_key};
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 
+use super::Event;
 use super::migration::NEW;
 use super::store::Purpose;
 use crate::application::{Fault, RecordEventKind};
@@ -12,6 +14,8 @@ use crate::simulation::coordinator::Step;
 use crate::simulation::operations::Owner;
 use crate::simulation::shard::Shard;
 use crate::{Action, SAMPLE_INTERVAL, Target};
+
+const STANDBY: NodeId = NodeId(2);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Active {
@@ -41,15 +45,15 @@ impl Simulation {
         let sites = self.app.sites.len() as u8;
         match fault {
             Fault::LoseReplies(count) => self.app.faults.replies_to_lose += count,
-            Fault::Lag(delay) => self.command_shards(|_, shard| {
-                let leader = shard.leaders(shard.nodes).max().map_or(NodeId(1), |(_, node)| node);
-                patch_links(leader, shard.nodes.iter(), &delay_of(delay))
-            }),
+            Fault::Lag(delay) => self.delay_replication(delay),
             Fault::KillLeader => {
                 let node = self.shards[0].leaders(self.shards[0].nodes).max().map(|(_, node)| node);
                 // What it has sent but is still on the way is lost with it.
                 self.apply(Action::Isolate(Target { shard: 0, node }));
                 self.apply(Action::Crash(Target { shard: 0, node }));
+                if let Some(delay) = self.app.standby_promoted_after {
+                    self.after(delay, Event::PromoteStandby);
+                }
             }
             Fault::KillLeaderAfterClaim => self.app.faults.is_leader_doomed = true,
             Fault::Partition(site) => {
@@ -84,6 +88,24 @@ impl Simulation {
             }),
             Fault::Cutover => self.start_cutover(),
         }
+    }
+
+    pub(super) fn promote_standby(&mut self) {
+        let promote = Command::Order { node: Some(STANDBY), order: AdminCommand::Transfer { to: STANDBY } };
+        self.with_group(0, |group, now| {
+            if group.observe(STANDBY).is_some() {
+                group.apply(now, &promote);
+            }
+        });
+    }
+
+    /// Read replicas keep a lag of their own.
+    fn delay_replication(&mut self, delay: SimDuration) {
+        let read_replicas = self.app.settings.read_replicas as usize;
+        self.command_shards(|_, shard| {
+            let leader = shard.leaders(shard.nodes).max().map_or(NodeId(1), |(_, node)| node);
+            patch_links(leader, shard.nodes.iter().take(shard.nodes.len() - read_replicas), &delay_of(delay))
+        });
     }
 
     /// A shard has just acknowledged a claim.

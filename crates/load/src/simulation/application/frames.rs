@@ -9,7 +9,7 @@ use netsplit_sim::protocol::Key;
 use super::counting::number;
 use super::store::Entry;
 use crate::application::{
-    Application, Counting, Frame, Harm, HoldExpiry, RecordEventKind, Report, SiteCounts, Workload,
+    Application, Counting, Frame, Harm, HoldExpiry, Pick, RecordEventKind, Report, SiteCounts, Workload,
 };
 use crate::simulation::Simulation;
 use crate::simulation::shard::Shard;
@@ -137,7 +137,10 @@ impl Simulation {
         }
         frame.overdrawn = stock.overdrawn.iter().sum();
         let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
-        frame.harms[Harm::Oversold] = extra + frame.overdrawn.saturating_sub(unclaimed);
+        frame.harms[Harm::Oversold] = match self.app.settings.pick {
+            Pick::Next => frame.given_out().saturating_sub(stock.len()),
+            _ => extra + frame.overdrawn.saturating_sub(unclaimed),
+        };
         frame.harms[Harm::Duplicated] = duplicated;
         frame.harms[Harm::Stuck] = frame.stuck.len() as u32;
     }
@@ -195,8 +198,12 @@ impl Simulation {
         let unsold: Vec<u32> = unclaimed.into_iter().filter(is_free_everywhere).collect();
         let left = self.app.events.iter().filter(|it| it.kind == RecordEventKind::Abandoned).count() as u32;
         let turned_away = frame.sum(|it| it.rejected + it.errors).saturating_sub(left);
-        frame.harms[Harm::Lost] += lost.len() as u32;
-        frame.harms[Harm::Unsold] = turned_away.min((unsold.len() as u32).saturating_sub(frame.overdrawn));
+        // Where records are the units of a count, giving one out again means that a decrement was lost.
+        let repeats = frame.claims.iter().map(|count| count.saturating_sub(1)).sum::<u32>();
+        let lost_updates = if self.app.settings.pick == Pick::Next { repeats } else { 0 };
+        frame.harms[Harm::Lost] += lost.len() as u32 + lost_updates;
+        frame.harms[Harm::Unsold] =
+            turned_away.min((unsold.len() as u32).saturating_sub(frame.overdrawn + lost_updates));
         let owner = |entry: &Option<Entry>| if let Some(Entry::Claimed { user }) = entry { Some(*user) } else { None };
         (entries.iter().map(owner).collect(), lost)
     }

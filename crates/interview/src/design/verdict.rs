@@ -1,0 +1,125 @@
+//! Whether a run shows that a design meets a requirement.
+
+use netsplit_load::application::{ClaimMethod, Cutover, Fault, Harm, Pick, QueueKind, Workload};
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::Role;
+use netsplit_view::mechanisms::Tone;
+
+use super::{Design, DesignQuestion, Pending, Requirement, Run, Runs};
+
+/// Ordered from worst to best.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Verdict {
+    Missed,
+    /// No harm was done, although the design allows it. It doesn't count as met.
+    Lucky,
+    Met,
+}
+
+/// A flaw that does harm only when the timing is bad.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Hazard {
+    Race,
+    /// The store acknowledges a write before it is replicated, and its leader dies.
+    Failover,
+    /// The same for the work queue.
+    Queue,
+    /// A user whose reply is lost can't find out that the write committed.
+    LostReply,
+    /// The new store takes over before it has caught up.
+    Cutover,
+}
+
+impl Verdict {
+    #[must_use]
+    pub fn is_met(self) -> bool {
+        self == Self::Met
+    }
+
+    #[must_use]
+    pub fn tone(self) -> Tone {
+        match self {
+            Self::Missed => Tone::Bad,
+            Self::Lucky => Tone::Wait,
+            Self::Met => Tone::Ok,
+        }
+    }
+
+    /// Adds the caveat that a lucky result needs. `result` has no full stop.
+    pub(super) fn qualify(self, result: &str) -> String {
+        format!("{result}{}", if self == Self::Lucky { ", but only by luck" } else { "" })
+    }
+}
+
+impl DesignQuestion {
+    pub fn verdict(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<Verdict, Pending> {
+        Ok(self.run_for(design, requirement, runs)?.verdict(&self.requirements[requirement]))
+    }
+
+    pub fn meets(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<bool, Pending> {
+        self.verdict(design, requirement, runs).map(Verdict::is_met)
+    }
+}
+
+impl Run {
+    pub(super) fn verdict(&self, requirement: &Requirement) -> Verdict {
+        match requirement.is_met_by(self.harms()) {
+            false => Verdict::Missed,
+            true if self.hazard(requirement).is_some() => Verdict::Lucky,
+            true => Verdict::Met,
+        }
+    }
+
+    /// The verdict so far at a frame, with the harm that breaks the requirement or the words for meeting it.
+    pub(super) fn result(&self, requirement: &Requirement, index: usize) -> (Verdict, String) {
+        let frame = &self.report.frames[index];
+        if let Some(harm) = requirement.worst_in(&frame.harms).filter(|_| !requirement.is_met_by(&frame.harms)) {
+            return (Verdict::Missed, self.sentence(harm, frame));
+        }
+        // Luck is only known at the end, since the harm may still happen.
+        let verdict = if index == self.last_index() { self.verdict(requirement) } else { Verdict::Met };
+        (verdict, verdict.qualify(&requirement.met))
+    }
+
+    pub(super) fn has_single_worker(&self) -> bool {
+        self.app().load.work_queue && self.app().load.workers == 1
+    }
+
+    /// The flaw that could have broken a requirement in this run's trial, whether or not it did.
+    pub(super) fn hazard(&self, requirement: &Requirement) -> Option<Hazard> {
+        let (app, settings) = (self.app(), self.settings());
+        let limits = |harm: Harm| requirement.harms.contains(&harm);
+        let has_fault = |is_meant: fn(&Fault) -> bool| self.trial().faults.iter().any(|(_, fault)| is_meant(fault));
+        let kills_leader = has_fault(|it| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
+        let kills_queue = has_fault(|it| *it == Fault::KillQueue) && app.load.work_queue;
+        let loses_reply = has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let cuts_over = app.faults.iter().any(|(at, fault)| *fault == Fault::Cutover && *at > SimTime::ZERO);
+        // A trial with a lost reply is about retries, not races.
+        let is_about_races = (limits(Harm::Oversold) || limits(Harm::Duplicated)) && !loses_reply;
+        // An unconditional write can simply be repeated.
+        let can_retry = app.load.retries > 0 && (settings.request_ids || !self.has_conditional_writes());
+        let hazards = [
+            (Hazard::Failover, limits(Harm::Lost) && kills_leader && app.acknowledges_early()),
+            (Hazard::Queue, limits(Harm::Lost) && kills_queue && settings.queue != QueueKind::AllAck),
+            (Hazard::LostReply, limits(Harm::Stuck) && loses_reply && !can_retry),
+            (Hazard::Race, is_about_races && self.allows_race()),
+            (Hazard::Cutover, is_about_races && cuts_over && settings.cutover != Cutover::Drain),
+        ];
+        let mut present = hazards.into_iter().filter(|(_, is_present)| *is_present);
+        present.next().map(|(hazard, _)| hazard).filter(|_| settings.workload == Workload::Claim)
+    }
+
+    pub(super) fn has_conditional_writes(&self) -> bool {
+        matches!(self.settings().claim, ClaimMethod::Conditional | ClaimMethod::Hold)
+    }
+
+    /// Whether two claims of a record can overlap, and nothing stops both from succeeding.
+    fn allows_race(&self) -> bool {
+        let (app, settings) = (self.app(), self.settings());
+        // Without a cutover, the old database of a migration decides every claim.
+        let is_old = app.faults.iter().all(|(_, fault)| *fault != Fault::Cutover);
+        let has_leader = app.system_of(u32::from(!is_old)).roles().contains(&Role::Leader);
+        let is_contended = settings.pick != Pick::Own || settings.duplicates > 0;
+        is_contended && !(has_leader && (self.has_conditional_writes() || self.has_single_worker()))
+    }
+}
