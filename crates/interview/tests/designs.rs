@@ -170,6 +170,19 @@ fn a_wait_within_a_region_is_not_blamed_on_distance() {
 }
 
 #[test]
+fn a_confirmed_hold_never_expires() {
+    let it = named("concert-seats");
+    let failover = it.question.trials.iter().position(|trial| trial.id == "failover").expect("it has that trial");
+    let run = |text: &str| {
+        let text = format!("claim.hold_expiry.deadline_cache.map_{text}");
+        it.run(&it.question.key(&it.changed(it.question.start(), &text), failover, USUAL_LOAD))
+    };
+    let lanes = Comparison::new(Some(run("store.async")), run("store.quorum"), None).lanes(1.0);
+    let steps: Vec<&str> = lanes[1].1.iter().map(|step| step.text.as_str()).collect();
+    assert!(steps.ends_with(&["Alice ok", "Leader dies"]), "{steps:?}");
+}
+
+#[test]
 fn a_count_is_oversold_only_beyond_its_total() {
     let it = named("global-stock");
     let last = |trial: usize| it.run(&it.question.key(&it.question.start(), trial, USUAL_LOAD)).report.last().clone();

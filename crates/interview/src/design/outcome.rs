@@ -2,6 +2,7 @@
 
 mod card;
 mod causes;
+mod repeats;
 mod steps;
 mod subject;
 mod successes;
@@ -98,8 +99,8 @@ impl Side {
                 format!("Now it’s {}.", self.figure(run.last_index()).0)
             }
             (Subject::User(_), Subject::User(_)) => "Now she’s charged once.".to_owned(),
-            (Subject::Record(_), Subject::Record(record))
-                if is_once(record) && !matches!(self.harm, Harm::Lost | Harm::Stale) =>
+            (Subject::Record(earlier), Subject::Record(record))
+                if earlier == record && is_once(record) && !matches!(self.harm, Harm::Lost | Harm::Stale) =>
             {
                 format!("Now it’s {} once.", words.claimed)
             }

@@ -178,7 +178,10 @@ impl Moment<'_> {
                 format!("{} accepted, {} failed", whole(served), whole(frame.sum(|it| it.errors)))
             }
             Workload::Count => format!("{} accepted, {} in the store", whole(served), whole(frame.total as u32)),
-            Workload::Transfer => format!("{}, net change {}", counted(served, "transfer"), dollars(frame.total)),
+            Workload::Transfer => match self.sample.gauges.transfers.iter().sum::<u32>() {
+                0 => format!("{}, net change {}", counted(served, "transfer"), dollars(frame.total)),
+                open => format!("net change {}, with {} under way", dollars(frame.total), counted(open, "transfer")),
+            },
         };
         Phrase::new("", &records, &format!(" · {rest}"), Tone::Plain)
     }

@@ -285,16 +285,17 @@ impl Side {
             return (Vec::new(), self.summary().into());
         }
         let about: Vec<usize> = losers.iter().filter_map(|user| index_of(*user)).take(3).collect();
-        let mut others: Vec<u32> = (0..)
-            .zip(&run.report.owners)
-            .filter(|(_, it)| it.is_some_and(|it| losers.contains(&it)))
-            .map(|(at, _)| at + 1)
-            .collect();
+        let claims = run.report.events.iter().filter(|it| it.is_claim() && losers.contains(&it.user));
+        let mut others: Vec<u32> = claims.map(|it| it.record + 1).collect();
         netsplit_sim::base::sort(&mut others);
         let then = match others[..] {
-            _ if others.len() != losers.len() => String::new(),
+            [] => String::new(),
+            _ if others.len() < losers.len() => format!(", and {} of them got another", whole(others.len() as u32)),
+            _ if run.app().is_fungible() => " at first, then served".to_owned(),
             [only] => format!(", then got {} {only}", words.record),
-            [first, .., last] if (last - first) as usize + 1 == others.len() => {
+            [first, .., last]
+                if others.windows(2).all(|it| it[0] < it[1]) && (last - first) as usize + 1 == others.len() =>
+            {
                 format!(
                     ", then got {} {first} {} {last}",
                     plural(&words.record, 2),
@@ -333,7 +334,14 @@ impl Side {
         let (served, tone) = (frame.sum(|it| it.served), |is_bad: bool| if is_bad { Tone::Bad } else { Tone::Ok });
         match app.settings.workload {
             Workload::Claim => {
-                let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated];
+                // If a record went to someone who was never told, even its first claim has to be refunded.
+                let is_displaced = |record: &&u32| {
+                    frame.harms[Harm::Lost] > 0
+                        && !app.is_fungible()
+                        && self.run.report.owners[**record as usize].is_some()
+                };
+                let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
+                let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
                 let claims = counted(frame.given_out(), &words.claim);
                 let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
                 let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;

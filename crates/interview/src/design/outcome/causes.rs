@@ -1,7 +1,7 @@
 //! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
-    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, ReadFrom, RecordEventKind, Regions, Workload,
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
 use netsplit_session::lesson::System;
@@ -109,69 +109,6 @@ impl Side {
         })
     }
 
-    fn claimed_again(&self) -> String {
-        let (app, free) = (self.run.app(), &self.run.words().free);
-        let claims = self.subject.events(&self.run).filter_map(|it| match it.kind {
-            RecordEventKind::Claimed { shard, node, is_late } => Some((it.at, shard, node, is_late)),
-            _ => None,
-        });
-        let claims: Vec<_> = claims.collect();
-        let (first_at, first_shard, first_node, _) = claims[0];
-        let mut reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree);
-        let reads_leader = app.has_leaders() && app.settings.read_from == ReadFrom::Leader;
-        let has_race =
-            app.settings.claim == ClaimMethod::ReadThenWrite && claims.windows(2).any(|it| it[0].2 == it[1].2);
-        let actors =
-            if app.load.work_queue && claims.len() <= app.load.workers as usize { "workers" } else { "requests" };
-        let text = match app.settings.claim {
-            ClaimMethod::Unchecked => {
-                "Nothing checks whether it has been done before, so every delivery is carried out."
-            }
-            _ if claims.iter().any(|it| it.3) && !app.settings.checks_hold => {
-                "A hold expired while its payment was pending. The final write didn’t check that the hold was still there."
-            }
-            _ if claims.iter().any(|it| it.1 != first_shard) && app.is_migration() => {
-                "The old database and the new store each accepted a write before hearing of the other’s."
-            }
-            _ if claims.iter().any(|it| it.1 != first_shard) => {
-                "The silent region’s lease was reassigned, but that region had used what it last reported as unused."
-            }
-            _ if self.has_event(RecordEventKind::Overwritten) || self.has_event(RecordEventKind::CopyFailed) => {
-                "The first write never made it into the new store, so the duplicate looked new."
-            }
-            _ if claims.iter().any(|it| it.2 != first_node) && !app.has_leaders() => {
-                "Each site checked only its own replica, which the other’s write hadn’t reached yet."
-            }
-            _ if claims.iter().any(|it| it.2 != first_node) && app.acknowledges_early() && has_race => {
-                return format!(
-                    "Several {actors} read “{free}” before any of them wrote. On top of that, the failover lost what the old leader had acknowledged alone."
-                );
-            }
-            _ if claims.iter().any(|it| it.2 != first_node) && app.acknowledges_early() => {
-                return format!(
-                    "The old leader acknowledged a write before any replica had it, so the new leader still saw “{free}”."
-                );
-            }
-            ClaimMethod::ReadThenWrite if reads_leader || reads.all(|it| it.at <= first_at) => {
-                let all = if claims.len() == 2 { "Both".to_owned() } else { format!("All {}", spelled(claims.len())) };
-                let any = if claims.len() == 2 { "either" } else { "any" };
-                return format!(
-                    "{all} {actors} read “{free}” before {any} of them wrote, so each write overwrote the one before it."
-                );
-            }
-            ClaimMethod::ReadThenWrite => {
-                return format!(
-                    "A request read “{free}” from a node that didn’t have the first write yet, and wrote without checking again."
-                );
-            }
-            _ if !app.has_leaders() => {
-                "The condition is checked only on the local replica, where another site’s write had replaced the first."
-            }
-            _ => "",
-        };
-        text.to_owned()
-    }
-
     /// Why more was given out than there is: units that were counted twice, an overdraft, or both.
     fn beyond_the_limit(&self) -> String {
         let overdraft = (self.run.report.last().overdrawn > 0).then(|| self.overdraft());
@@ -232,6 +169,10 @@ impl Side {
                 "A write committed, but its reply didn’t arrive in time. The retry found the {} taken, couldn’t tell by whom, and claimed another.",
                 self.run.words().record
             ),
+            Workload::Count if self.run.harms()[Harm::Errors] > 0 => {
+                "Writes committed, but under overload many replies came too late, so they were sent again. An increment isn’t idempotent."
+                    .to_owned()
+            }
             Workload::Count => {
                 "A write committed, but its reply didn’t arrive, so it was sent again. An increment isn’t idempotent."
                     .to_owned()

@@ -93,7 +93,9 @@ impl Side {
             };
             if matters {
                 let step = Step::new(at, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
-                steps.insert(steps.partition_point(|it| it.at < at), step);
+                // A leader that dies right after an acknowledgement does so at the same instant.
+                let is_earlier = |it: &Step| it.at < at || it.at == at && fault == Fault::KillLeader;
+                steps.insert(steps.partition_point(is_earlier), step);
             }
         }
     }

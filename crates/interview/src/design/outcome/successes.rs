@@ -1,6 +1,7 @@
 //! Why a harm didn't happen.
 
 use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Workload};
+use netsplit_load::settings::Writes;
 use netsplit_session::lesson::System;
 
 use super::Side;
@@ -32,6 +33,9 @@ impl Side {
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) if self.run.harms()[Harm::Errors] > 0 => {
                 "Some clients got an error, but every transfer that had begun was completed or undone in the end."
+            }
+            (Harm::Lost | Harm::Duplicated, Workload::Transfer) if app.load.writes == Writes::TwoPhaseCommit => {
+                "Every transfer either committed or aborted, so all changes sum to zero. Here, one that finds an account locked aborts."
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) => {
                 "Every transfer either completed or was undone, so all changes sum to zero."

@@ -1,7 +1,7 @@
 //! Observes the application from outside: a frame with each sample, and an audit of the store at the end. It compares
 //! what users were told with what the nodes hold, and no user or node knows about it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
@@ -9,7 +9,7 @@ use netsplit_sim::protocol::Key;
 use super::counting::number;
 use super::store::Entry;
 use crate::application::{
-    Application, Counting, Frame, Harm, HoldExpiry, Pick, RecordEventKind, Report, SiteCounts, Workload,
+    Application, Counting, Frame, Harm, HoldExpiry, Pick, RecordEvent, RecordEventKind, Report, SiteCounts, Workload,
 };
 use crate::simulation::Simulation;
 use crate::simulation::shard::Shard;
@@ -20,6 +20,17 @@ fn authority(shard: &Shard) -> Option<NodeId> {
         true => shard.leaders(shard.nodes).max().map(|(_, node)| node),
         false => shard.nodes.iter().find(|node| shard.group.observe(*node).is_some()),
     }
+}
+
+/// During an election, the nodes may still show a hold that was confirmed. If that claim survived, the hold never expired.
+fn forget_confirmed_expiries(events: &mut Vec<RecordEvent>, owners: &[Option<u32>]) {
+    let mut confirmed = BTreeSet::new();
+    events.retain(|it| {
+        if it.is_claim() && owners[it.record as usize] == Some(it.user) {
+            confirmed.insert((it.record, it.user));
+        }
+        it.kind != RecordEventKind::Expired || !confirmed.contains(&(it.record, it.user))
+    });
 }
 
 impl Simulation {
@@ -165,7 +176,8 @@ impl Simulation {
             }
         }
         self.app.frames.push(frame);
-        let (frames, events) = (self.app.frames, self.app.events);
+        let (frames, mut events) = (self.app.frames, self.app.events);
+        forget_confirmed_expiries(&mut events, &owners);
         Report { application, samples: self.samples, frames, events, owners, lost_records, halted: self.halted }
     }
 
