@@ -17,7 +17,7 @@ impl Side {
             (harm, _) if self.run.harms()[harm] > 0 => {
                 return format!("The requirement tolerates up to {} of these.", whole(self.requirement().at_most));
             }
-            _ if let Some(reason) = self.why_claimed_once() => return reason,
+            _ if let Some(reason) = self.why_failover_is_safe().or_else(|| self.why_claimed_once()) => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
                 "The abandoned hold expired, and the record could be claimed again."
             }
@@ -87,35 +87,44 @@ impl Side {
         format!("{result} in this run. That was luck: {flaw}.")
     }
 
+    /// Why a failover lost nothing, if the trial has one and the harm is about that.
+    fn why_failover_is_safe(&self) -> Option<String> {
+        let app = self.run.app();
+        let is_planned =
+            self.run.trial().faults.iter().any(|(_, it)| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
+        let is_about_claims =
+            app.settings.workload == Workload::Claim && matches!(self.harm, Harm::Oversold | Harm::Lost);
+        if !is_planned || !is_about_claims || app.acknowledges_early() {
+            return None;
+        }
+        let needs_every_node =
+            matches!(&app.system, System::Backup(it) if u32::from(it.wait_for_replica_count) + 1 >= app.load.nodes);
+        let safe = "No write was acknowledged until a second node had it, so the new leader has every one.";
+        let text = match self.run.harms()[Harm::Errors] {
+            _ if !self.has_fault(|it| *it == Fault::KillLeader) => {
+                "No write was acknowledged in time to trigger the failover. This store acknowledges only what a second node has."
+            }
+            _ if needs_every_node => {
+                "Nothing acknowledged was lost, but too few replicas are left to acknowledge a write, so later ones time out. A replica can show them before the primary does."
+            }
+            0 => safe,
+            errors => {
+                let users = counted(errors, &self.run.words().user);
+                return Some(format!(
+                    "{safe} That doesn’t prevent errors, such as during the failover: {users} got one."
+                ));
+            }
+        };
+        Some(text.to_owned())
+    }
+
     /// The mechanism that kept claims from being repeated or lost, if the harm is about that.
     fn why_claimed_once(&self) -> Option<String> {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
-        let has_failover = self.has_fault(|it| *it == Fault::KillLeader);
-        let needs_every_node =
-            matches!(&app.system, System::Backup(it) if u32::from(it.wait_for_replica_count) + 1 >= app.load.nodes);
-        let is_failover_planned = self.run.trial().faults.iter().any(|(_, it)| *it == Fault::KillLeaderAfterClaim);
         let is_checked = self.run.has_conditional_writes();
         let lost_reply = self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let text = match (self.harm, settings.workload) {
-            (Harm::Lost, Workload::Claim) if has_failover && needs_every_node => {
-                "Nothing acknowledged was lost, but too few replicas are left to acknowledge a write, so later ones time out. A replica can show them before the primary does."
-            }
-            (Harm::Oversold | Harm::Lost, Workload::Claim) if has_failover && !app.acknowledges_early() => {
-                let outage = match self.run.harms()[Harm::Errors] {
-                    0 => String::new(),
-                    count => format!(
-                        " That doesn’t prevent errors, such as during the failover: {} got one.",
-                        counted(count, &words.user)
-                    ),
-                };
-                return Some(format!(
-                    "No write was acknowledged until a second node had it, so the new leader has every one.{outage}"
-                ));
-            }
-            (Harm::Oversold | Harm::Lost, Workload::Claim) if is_failover_planned => {
-                "No write was acknowledged in time to trigger the failover. This store acknowledges only what a second node has."
-            }
             (Harm::Oversold | Harm::Duplicated, Workload::Claim)
                 if self.partitioned_site().is_some() && !app.is_escrow() && is_checked =>
             {
