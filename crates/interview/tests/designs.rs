@@ -183,6 +183,18 @@ fn a_confirmed_hold_never_expires() {
 }
 
 #[test]
+fn a_failover_is_not_blamed_for_a_race() {
+    let it = named("console-launch");
+    let is_also_in_launch = |text: &str| {
+        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
+        assert_eq!(review.rows[3].verdict, Verdict::Missed);
+        review.rows[3].is_also_in_first_trial
+    };
+    assert!(is_also_in_launch("claim.cart"));
+    assert!(!is_also_in_launch("store.redis"));
+}
+
+#[test]
 fn a_count_is_oversold_only_beyond_its_total() {
     let it = named("global-stock");
     let last = |trial: usize| it.run(&it.question.key(&it.question.start(), trial, USUAL_LOAD)).report.last().clone();

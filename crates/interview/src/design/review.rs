@@ -3,7 +3,7 @@
 use netsplit_load::application::Harm;
 
 use super::words::{counted, dollars, whole};
-use super::{Design, DesignQuestion, Level, Pending, Runs, Verdict};
+use super::{Design, DesignQuestion, Level, Pending, Runs, USUAL_LOAD, Verdict};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
@@ -14,6 +14,8 @@ pub struct ReviewRow {
     /// The harm that the result states, and its count, if the requirement is missed. Its other harms may be the same
     /// cases again, so they aren't priced.
     pub harm: Option<(Harm, u32)>,
+    /// Whether that harm is also in the first trial, so that this trial's fault isn't its only cause.
+    pub is_also_in_first_trial: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -41,7 +43,11 @@ impl DesignQuestion {
                 }
                 _ => summary,
             };
-            Ok(ReviewRow { requirement, verdict, result, harm: harm.filter(|_| verdict == Verdict::Missed) })
+            let (harm, first) = (harm.filter(|_| verdict == Verdict::Missed), runs(&self.key(design, 0, USUAL_LOAD))?);
+            let is_comparable = it.trial > 0 && first.settings().workload == run.settings().workload;
+            let is_also_in_first_trial =
+                is_comparable && harm.is_some_and(|(harm, _)| first.harms()[harm] > it.at_most);
+            Ok(ReviewRow { requirement, verdict, result, harm, is_also_in_first_trial })
         };
         let rows: Vec<_> = (0..self.requirements.len()).map(row).collect();
         let rows: Vec<ReviewRow> = rows.into_iter().collect::<Result<_, _>>()?;

@@ -78,7 +78,9 @@ impl Run {
         }
         // Luck is only known at the end, since the harm may still happen.
         let verdict = if index == self.last_index() { self.verdict(requirement) } else { Verdict::Met };
-        (verdict, verdict.qualify(&requirement.met))
+        let kills_queue = self.app().faults.iter().any(|(_, fault)| *fault == Fault::KillQueue);
+        let is_moot = kills_queue && !self.app().load.work_queue && requirement.harms == [Harm::Lost];
+        (verdict, verdict.qualify(if is_moot { "No queue to lose" } else { &requirement.met }))
     }
 
     pub(super) fn has_single_worker(&self) -> bool {

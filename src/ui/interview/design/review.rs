@@ -78,6 +78,11 @@ fn row_view(state: State, row: ReviewRow) -> AnyView {
     let question = state.question();
     let (requirement, it) = (row.requirement, &question.requirements[row.requirement]);
     let result = verdict(row.verdict, row.result.clone());
+    let also = if row.is_also_in_first_trial {
+        format!(" · also happens in “{}”", question.trials[0].name)
+    } else {
+        String::new()
+    };
     let cost = move || {
         let (question, saved) = (state.question(), state.saved.read());
         question
@@ -86,7 +91,7 @@ fn row_view(state: State, row: ReviewRow) -> AnyView {
     };
     view! {
         <li>
-            <p>{it.goal.clone()} <small>{format!("{} · {}", it.level.meaning(), question.trials[it.trial].name)} {cost}</small></p>
+            <p>{it.goal.clone()} <small>{format!("{} · {}{also}", it.level.meaning(), question.trials[it.trial].name)} {cost}</small></p>
             {result}
             {button("See the run", "link", move || state.try_out(untrack(|| state.design()), Some(requirement)))}
         </li>

@@ -349,7 +349,7 @@ impl Side {
                     (0, 0) => format!("No {}", plural(&words.refund, 2)),
                     (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
                     (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
-                    _ if unclaimed > 0 && frame.given_out() > app.records() && !app.is_fungible() => {
+                    _ if unclaimed > 0 && frame.given_out() >= app.records() && !app.is_fungible() => {
                         format!("{}, {} not {}", counted(refunds, &words.refund), whole(unclaimed), words.claimed)
                     }
                     _ => counted(refunds, &words.refund),

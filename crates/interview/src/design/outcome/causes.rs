@@ -1,7 +1,7 @@
 //! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
-    ClaimMethod, Counting, Fault, Harm, HoldExpiry, QueueKind, RecordEventKind, Regions, Workload,
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
 use netsplit_session::lesson::System;
@@ -104,8 +104,13 @@ impl Side {
         } else {
             "the store".to_owned()
         };
+        let is_hot = self.run.app().shards() > 1
+            && self.run.settings().pick == Pick::Lowest
+            && self.run.settings().workload == Workload::Claim;
+        let hot =
+            if is_hot { format!(" Everyone wants the same {} first.", self.run.words().record) } else { String::new() };
         (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {
-            format!("A node serves about {} requests a second, but {store} got up to {}, so its queue kept growing.{retries}", whole(capacity), whole(self.peak()))
+            format!("A node serves about {} requests a second, but {store} got up to {}, so its queue kept growing.{hot}{retries}", whole(capacity), whole(self.peak()))
         })
     }
 
