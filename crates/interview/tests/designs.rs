@@ -195,6 +195,15 @@ fn a_failover_is_not_blamed_for_a_race() {
 }
 
 #[test]
+fn a_debit_that_was_applied_twice_counts_twice() {
+    let it = named("ad-bidding");
+    let run = it.run(&it.question.key(&it.changed(it.question.model(), "retry.now"), 3, USUAL_LOAD));
+    let card = Comparison::new(None, run, None).cards(1.0, 428.0).remove(0);
+    assert_eq!((card.figure.as_str(), card.totals.strong.as_str()), ("1", "25 debits"));
+    assert_eq!(card.strip.tickets.iter().map(|ticket| ticket.claims).sum::<u32>(), 25);
+}
+
+#[test]
 fn a_count_is_oversold_only_beyond_its_total() {
     let it = named("global-stock");
     let last = |trial: usize| it.run(&it.question.key(&it.question.start(), trial, USUAL_LOAD)).report.last().clone();

@@ -64,10 +64,7 @@ impl Run {
                 return (format!("{} served", capital(&plural(&self.words().reader, 2))), served);
             }
             Workload::Claim => {
-                return (
-                    capital(&plural(&self.words().claim, 2)),
-                    report.frames.iter().map(Frame::given_out).collect(),
-                );
+                return (capital(&plural(&self.words().claim, 2)), report.frames.iter().map(Frame::charged).collect());
             }
             Workload::Count => {
                 let served = report.frames.iter().map(|it| it.sum(|site| site.served)).collect();

@@ -72,7 +72,7 @@ impl Run {
                     Workload::Claim => {
                         format!(
                             "{} so far, for {}.",
-                            counted(frame.given_out(), &words.claim),
+                            counted(frame.charged(), &words.claim),
                             counted(arrived, &words.user)
                         )
                     }

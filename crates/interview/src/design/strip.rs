@@ -34,10 +34,11 @@ impl Run {
         let (frame, records): (&Frame, u32) = (&self.report.frames[index], self.app().records());
         let is_over = index + 1 == self.report.frames.len();
         let ticket = |record: u32| {
-            let claims = frame.claims[record as usize];
+            let is_duplicate = frame.untold_duplicates.contains(&record);
+            let claims = frame.claims[record as usize] + u32::from(is_duplicate);
             let is_lost = is_over && self.report.lost_records.contains(&record);
             let tone = match claims {
-                _ if claims > 1 || is_lost || frame.stuck.contains(&record) => Tone::Bad,
+                _ if claims > 1 || is_duplicate || is_lost || frame.stuck.contains(&record) => Tone::Bad,
                 1 => Tone::Ok,
                 _ if frame.held.contains(&record) => Tone::Wait,
                 _ => Tone::Plain,

@@ -99,6 +99,8 @@ pub struct Frame {
     pub oversold: Vec<u32>,
     pub stuck: Vec<u32>,
     pub held: Vec<u32>,
+    /// The records that users have on top of their first, although they weren't told.
+    pub untold_duplicates: Vec<u32>,
     /// The users who were served without a record.
     pub overdrawn: u32,
     /// For each shard and node, its free records or its count. `None` if it is down, or has neither.
@@ -127,6 +129,12 @@ impl Frame {
     #[must_use]
     pub fn given_out(&self) -> u32 {
         self.claims.iter().sum::<u32>() + self.overdrawn
+    }
+
+    /// The claims that users pay for, including duplicates that they know nothing of.
+    #[must_use]
+    pub fn charged(&self) -> u32 {
+        self.given_out() + self.untold_duplicates.len() as u32
     }
 }
 

@@ -342,7 +342,7 @@ impl Side {
                 };
                 let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
                 let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
-                let claims = counted(frame.given_out(), &words.claim);
+                let claims = counted(frame.charged(), &words.claim);
                 let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
                 let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
                 let aside = match (refunds, frame.harms[Harm::Stuck]) {
@@ -391,9 +391,10 @@ fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
     Body::Claimants { shown, more }
 }
 
-/// A hundred dots for everyone, of which the harmed come first. Even one harmed user gets a dot.
+/// A dot for each user, or a hundred for everyone. The harmed come first, and even one of them gets a dot.
 fn dots(harmed: u32, all: u32, width: f64) -> Picture {
-    let bad = (u64::from(harmed) * 100).div_ceil(all.max(1).into()).min(100) as u32;
+    let count = all.clamp(1, 100);
+    let bad = (u64::from(harmed) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;
     let (columns, widest) = if width >= 400.0 { (20, 22.0) } else { (10, 14.0) };
     let pitch = (width / f64::from(columns)).min(widest);
     let dot = |at: u32| {
@@ -401,6 +402,6 @@ fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     };
     let mut drawing = Drawing::default();
     drawing.path("mark-failing", (0..bad).map(dot).collect());
-    drawing.path("expired", (bad..100).map(dot).collect());
-    Picture { drawing, size: (pitch * f64::from(columns), pitch * f64::from(100 / columns)) }
+    drawing.path("expired", (bad..count).map(dot).collect());
+    Picture { drawing, size: (pitch * f64::from(columns), pitch * f64::from(count.div_ceil(columns))) }
 }

@@ -92,7 +92,7 @@ impl Side {
             }
             ClaimMethod::ReadThenWrite => {
                 return format!(
-                    "A request read “{free}” from a node that didn’t have the first write yet, and wrote without checking again."
+                    "Each request read “{free}”, and later wrote without checking again. A replica that lags widens that gap, but reading from the leader doesn’t close it."
                 );
             }
             _ if !has_leaders => {

@@ -138,10 +138,10 @@ impl Simulation {
                 _ => {}
             }
         }
-        let mut duplicated: u32 = stock.charges.iter().map(|count| count.saturating_sub(1)).sum();
+        let repeated: u32 = stock.charges.iter().map(|count| count.saturating_sub(1)).sum();
         for (user, records) in untold {
             let was_told = stock.charges[user as usize] > 0;
-            duplicated += records.len() as u32 - u32::from(!was_told);
+            frame.untold_duplicates.extend(&records[usize::from(!was_told)..]);
             if !was_told && self.has_left(user) {
                 frame.stuck.push(records[0]);
             }
@@ -152,7 +152,7 @@ impl Simulation {
             Pick::Next => frame.given_out().saturating_sub(stock.len()),
             _ => extra + frame.overdrawn.saturating_sub(unclaimed),
         };
-        frame.harms[Harm::Duplicated] = duplicated;
+        frame.harms[Harm::Duplicated] = repeated + frame.untold_duplicates.len() as u32;
         frame.harms[Harm::Stuck] = frame.stuck.len() as u32;
     }
 
