@@ -47,6 +47,8 @@ impl Side {
     fn claimed_again_in_one_shard(&self, claims: &[Claim]) -> String {
         let (app, free) = (self.run.app(), &self.run.words().free);
         let mut reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree);
+        // The reply to a distant read can arrive after the first acknowledgement.
+        let are_reads_first = reads.all(|it| it.at <= claims[0].at);
         let has_leaders = app.system_of(claims[0].shard.into()).roles().contains(&Role::Leader);
         let has_other_node = claims.iter().any(|it| it.node != claims[0].node);
         let reads_leader = has_leaders && app.settings.read_from == ReadFrom::Leader;
@@ -80,9 +82,9 @@ impl Side {
                     "The old leader acknowledged a write before any replica had it, so the new leader still saw “{free}”."
                 );
             }
-            ClaimMethod::ReadThenWrite if reads_leader || reads.all(|it| it.at <= claims[0].at) => {
+            ClaimMethod::ReadThenWrite if reads_leader || are_reads_first => {
                 let (all, any) = match claims.len() {
-                    _ if has_untold_writer => ("Several".to_owned(), "any"),
+                    _ if has_untold_writer || !are_reads_first => ("Several".to_owned(), "any"),
                     2 => ("Both".to_owned(), "either"),
                     count => (format!("All {}", spelled(count)), "any"),
                 };

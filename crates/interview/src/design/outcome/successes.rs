@@ -99,7 +99,7 @@ impl Side {
         }
         let needs_every_node =
             matches!(&app.system, System::Backup(it) if u32::from(it.wait_for_replica_count) + 1 >= app.load.nodes);
-        let safe = "No write was acknowledged until a second node had it, so the new leader has every one.";
+        let safe = "No write was acknowledged until a second node had it, and only an up-to-date node can take over.";
         let text = match self.run.harms()[Harm::Errors] {
             _ if !self.has_fault(|it| *it == Fault::KillLeader) => {
                 "No write was acknowledged in time to trigger the failover. This store acknowledges only what a second node has."

@@ -61,6 +61,7 @@ impl Moment<'_> {
     fn sites(&self, drawing: &mut Drawing) -> (f64, f64) {
         let (app, last) = (self.run.app(), self.run.report.last());
         let (pitch, width) = if self.is_narrow { (16.0, (self.inner_width - 100.0).min(250.0)) } else { (46.0, 109.0) };
+        let most = last.sites.iter().map(everyone).fold(1, u32::max);
         for (at, site) in app.sites.iter().enumerate() {
             let (top, is_cut_off) = (pitch * at as f64, self.frame.partitioned_site == Some(at as u8));
             let name = site.users_in.as_deref().and_then(region).map_or(site.name.as_str(), |it| it.name);
@@ -71,8 +72,9 @@ impl Moment<'_> {
                 true => (92.0 + PITCH * f64::from(dot), top + 8.0),
                 false => (4.0 + PITCH * f64::from(dot % 10), top + 23.0 + PITCH * f64::from(dot / 10)),
             };
-            let count = if self.is_narrow { columns } else { 2 * columns };
-            dots(drawing, &self.frame.sites[at], everyone(&last.sites[at]), count, place);
+            // The busiest site fills its rows, and a dot stands for as many users at the others.
+            let (room, users) = (if self.is_narrow { columns } else { 2 * columns }, everyone(&last.sites[at]));
+            dots(drawing, &self.frame.sites[at], users, (room * users).div_ceil(most), place);
         }
         (width, pitch * app.sites.len() as f64)
     }
