@@ -2,6 +2,7 @@
 
 mod card;
 mod causes;
+mod remarks;
 mod repeats;
 mod steps;
 mod subject;
@@ -9,7 +10,7 @@ mod successes;
 
 use std::sync::Arc;
 
-use netsplit_load::application::{Frame, Harm, Report, Workload};
+use netsplit_load::application::{Harm, Report, Workload};
 use netsplit_sim::base::SimTime;
 use netsplit_view::load::drawing::{Drawing, circle, line};
 
@@ -133,13 +134,10 @@ impl Side {
                 "Dollars by which the books are off",
                 frames.map(|it| it.total.unsigned_abs().div_ceil(100) as u32).collect(),
             ),
-            (Harm::Lost, _) if self.run.app().is_fungible() => {
-                let repeats = |it: &Frame| it.claims.iter().map(|count| count.saturating_sub(1)).sum::<u32>();
-                (
-                    "Updates that the count is known to have lost",
-                    frames.map(|it| repeats(it).max(it.harms[Harm::Lost])).collect(),
-                )
-            }
+            (Harm::Lost, _) if self.run.app().is_fungible() => (
+                "Updates that the count is known to have lost",
+                frames.map(|it| it.repeats().max(it.harms[Harm::Lost])).collect(),
+            ),
             (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
         }
     }

@@ -171,7 +171,7 @@ impl Moment<'_> {
         let (records, served) = (capital(&plural(&words.record, 2)), frame.sum(|it| it.served));
         let rest = match self.run.settings().workload {
             Workload::Claim if self.run.app().is_fungible() && !frame.oversold.is_empty() => {
-                "a second dot is a lost update".to_owned()
+                "two dots mean that it was given out twice".to_owned()
             }
             Workload::Claim => format!("one dot per {}", words.claim),
             Workload::Count if self.run.settings().counting == Counting::Row => {

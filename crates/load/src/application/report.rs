@@ -131,6 +131,12 @@ impl Frame {
         self.claims.iter().sum::<u32>() + self.overdrawn
     }
 
+    /// The acknowledged claims of records that had been claimed already.
+    #[must_use]
+    pub fn repeats(&self) -> u32 {
+        self.claims.iter().map(|count| count.saturating_sub(1)).sum()
+    }
+
     /// The claims that users pay for, including duplicates that they know nothing of.
     #[must_use]
     pub fn charged(&self) -> u32 {

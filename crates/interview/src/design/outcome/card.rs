@@ -1,17 +1,15 @@
 //! The card of one run's outcome: a large ticket with the harm on it, what caused it, and the totals.
 
 use netsplit_load::application::{Frame, Harm, RecordEventKind, SiteCounts, Workload};
-use netsplit_load::settings::Writes;
 use netsplit_session::lesson::region;
 use netsplit_sim::base::SimTime;
 use netsplit_view::load::drawing::{Drawing, Phrase, circle};
 use netsplit_view::load::units::duration;
-use netsplit_view::mechanisms::Tone;
 
 use super::Side;
 use super::subject::{NAMES, Subject, records_of};
 use crate::design::stage::{Picture, cells};
-use crate::design::words::{capital, counted, dollars, plural, times, whole};
+use crate::design::words::{capital, dollars, times, whole};
 use crate::design::{Strip, Verdict};
 
 type SiteCount = fn(&SiteCounts) -> u32;
@@ -253,134 +251,6 @@ impl Side {
             }
         };
         Body::Bars(frame.sites.iter().enumerate().map(bar).collect(), Some(target / most))
-    }
-
-    /// A line about the people on the ticket.
-    fn remark(&self) -> (Vec<usize>, Phrase) {
-        let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
-        let Subject::Record(record) = self.subject else { return (Vec::new(), self.summary().into()) };
-        let index_of = |user: u32| cast.iter().position(|it| *it == user);
-        let owner = run.report.owners[record as usize];
-        if self.harm == Harm::Oversold && !self.is_harmless() {
-            let wrote_last = self.subject.events(run).filter(|it| it.is_claim()).last().map(|it| it.user) == owner;
-            let (about, name) =
-                owner.and_then(index_of).map_or((Vec::new(), "one of them"), |at| (vec![at], NAMES[at]));
-            let was_told = self.subject.events(run).any(|it| it.is_claim() && Some(it.user) == owner);
-            let after = match about.is_empty() {
-                false if wrote_last => ", who wrote last.",
-                false if !was_told => ", whose write timed out but still committed.",
-                _ => ".",
-            };
-            let kept = Phrase::new("The store records only ", name, after, Tone::Plain);
-            return (about, if owner.is_some() { kept } else { "The store records none of them.".into() });
-        }
-        let mut losers: Vec<u32> = self
-            .subject
-            .events(run)
-            .filter(|it| it.kind == RecordEventKind::Rejected && Some(it.user) != owner)
-            .map(|it| it.user)
-            .collect();
-        losers.dedup();
-        if losers.is_empty() || !self.is_harmless() {
-            return (Vec::new(), self.summary().into());
-        }
-        let about: Vec<usize> = losers.iter().filter_map(|user| index_of(*user)).take(3).collect();
-        let claims = run.report.events.iter().filter(|it| it.is_claim() && losers.contains(&it.user));
-        let mut others: Vec<u32> = claims.map(|it| it.record + 1).collect();
-        netsplit_sim::base::sort(&mut others);
-        let then = match others[..] {
-            [] => String::new(),
-            _ if others.len() < losers.len() => format!(", and {} of them got another", whole(others.len() as u32)),
-            _ if run.app().is_fungible() => " at first, then served".to_owned(),
-            [only] => format!(", then got {} {only}", words.record),
-            [first, .., last]
-                if others.windows(2).all(|it| it[0] < it[1]) && (last - first) as usize + 1 == others.len() =>
-            {
-                format!(
-                    ", then got {} {first} {} {last}",
-                    plural(&words.record, 2),
-                    if others.len() == 2 { "and" } else { "to" }
-                )
-            }
-            _ => format!(", then got other {}", plural(&words.record, 2)),
-        };
-        let more = match losers.len() - about.len() {
-            0 => String::new(),
-            count => format!("and {} more ", whole(count as u32)),
-        };
-        (about, format!("{more}{} rejected{then}.", if losers.len() == 1 { "was" } else { "were" }).into())
-    }
-
-    /// How the users fared, in one sentence.
-    fn summary(&self) -> String {
-        let (frame, words) = (self.run.report.last(), self.run.words());
-        if matches!(self.harm, Harm::Unavailable | Harm::Stale) && self.subject == Subject::Everyone
-            || self.run.settings().users == 0
-        {
-            let (readers, failed) = (frame.sum(|it| it.readers), frame.sum(|it| it.failed_reads));
-            return format!(
-                "{} of {} got a response.",
-                whole(readers.saturating_sub(failed)),
-                counted(readers, &words.reader)
-            );
-        }
-        let answered = frame.sum(|it| it.served + it.rejected);
-        let which = if self.run.settings().duplicates > 0 { " to their first request" } else { "" };
-        format!("{} of {} got a yes or a no{which}.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
-    }
-
-    fn totals(&self, frame: &Frame) -> (Phrase, String) {
-        let (app, words) = (self.run.app(), self.run.words());
-        let (served, tone) = (frame.sum(|it| it.served), |is_bad: bool| if is_bad { Tone::Bad } else { Tone::Ok });
-        match app.settings.workload {
-            Workload::Claim => {
-                // If a record went to someone who was never told, even its first claim has to be refunded.
-                let is_displaced = |record: &&u32| {
-                    frame.harms[Harm::Lost] > 0
-                        && !app.is_fungible()
-                        && self.run.report.owners[**record as usize].is_some()
-                };
-                let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
-                let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
-                let claims = counted(frame.charged(), &words.claim);
-                let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
-                let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
-                let aside = match (refunds, frame.harms[Harm::Stuck]) {
-                    (0, 0) => format!("No {}", plural(&words.refund, 2)),
-                    (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
-                    (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
-                    _ if unclaimed > 0 && frame.given_out() >= app.records() && !app.is_fungible() => {
-                        format!("{}, {} not {}", counted(refunds, &words.refund), whole(unclaimed), words.claimed)
-                    }
-                    _ => counted(refunds, &words.refund),
-                };
-                (
-                    Phrase::new(
-                        &format!("{}, ", counted(app.records(), &words.record)),
-                        &claims,
-                        "",
-                        tone(refunds > 0),
-                    ),
-                    aside,
-                )
-            }
-            Workload::Count | Workload::Transfer => {
-                let noun = if app.settings.workload == Workload::Count { &words.record } else { "transfer" };
-                let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
-                let aside = match (errors, frame.sum(|it| it.rejected)) {
-                    (0, 0) => "No errors".to_owned(),
-                    (0, rejected) if app.load.writes == Writes::TwoPhaseCommit => {
-                        format!("{} declined or locked out", whole(rejected))
-                    }
-                    (0, rejected) => format!("{} declined", whole(rejected)),
-                    _ => counted(errors, "error"),
-                };
-                (
-                    Phrase::new(&format!("{all}, "), &format!("{} acknowledged", whole(served)), "", tone(errors > 0)),
-                    aside,
-                )
-            }
-        }
     }
 }
 

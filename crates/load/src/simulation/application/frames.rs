@@ -211,8 +211,7 @@ impl Simulation {
         let left = self.app.events.iter().filter(|it| it.kind == RecordEventKind::Abandoned).count() as u32;
         let turned_away = frame.sum(|it| it.rejected + it.errors).saturating_sub(left);
         // Where records are the units of a count, giving one out again means that a decrement was lost.
-        let repeats = frame.claims.iter().map(|count| count.saturating_sub(1)).sum::<u32>();
-        let lost_updates = if self.app.settings.pick == Pick::Next { repeats } else { 0 };
+        let lost_updates = if self.app.settings.pick == Pick::Next { frame.repeats() } else { 0 };
         frame.harms[Harm::Lost] += lost.len() as u32 + lost_updates;
         frame.harms[Harm::Unsold] =
             turned_away.min((unsold.len() as u32).saturating_sub(frame.overdrawn + lost_updates));
