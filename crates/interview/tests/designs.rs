@@ -12,6 +12,8 @@ use netsplit_interview::design::{
 };
 use netsplit_interview::{Attempt, InterviewPhase, NEEDS};
 use netsplit_load::application::Harm;
+use netsplit_view::load::drawing::Phrase;
+use netsplit_view::mechanisms::Tone;
 
 use super::{built_in, second_format};
 
@@ -232,6 +234,21 @@ fn a_single_worker_serializes_claims_without_luck() {
     let card = &outcome.cards(1.0, 428.0)[0];
     assert_eq!(card.verdict, Verdict::Met);
     assert!(card.cause.starts_with("A single worker handles one claim at a time"), "{}", card.cause);
+}
+
+#[test]
+fn a_tolerated_overdraft_is_explained_and_counted() {
+    let it = named("credit-pool");
+    let index = it.question.requirements.iter().position(|it| it.id == "broke").expect("it has this requirement");
+    let key = it.question.key(&it.question.model(), it.question.requirements[index].trial, USUAL_LOAD);
+    let card = &Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0)[0];
+    assert_eq!(card.verdict, Verdict::Met);
+    assert!(
+        card.cause.starts_with("5 credits were overspent, within the limit of 5. Tokyo couldn’t"),
+        "{}",
+        card.cause
+    );
+    assert_eq!(card.totals, Phrase::new("30 credits, ", "35 starts", " (5 unchecked)", Tone::Bad));
 }
 
 #[test]

@@ -25,32 +25,35 @@ pub(super) fn spelled(count: usize) -> String {
 
 impl Side {
     pub(super) fn cause(&self) -> String {
-        match (self.is_harmless(), self.harm, self.subject) {
-            (true, ..) => self.success(),
-            (_, Harm::Oversold | Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
-            (_, Harm::Oversold, _) => self.beyond_the_limit(),
-            (_, Harm::Duplicated, _) => self.repeated(),
-            (_, Harm::Lost, _) => self.loss(),
-            (_, Harm::Stuck, _) => self.stuck(),
-            (_, Harm::Stale, _) => self.staleness(),
-            (_, Harm::Errors, _) => self.errors() + &self.committed_anyway(),
-            (_, Harm::Unavailable, _) => self.errors(),
-            (_, Harm::Slow, _) => self.slowness(),
-            (_, Harm::Waiting, _) => self.backlog(),
-            (_, Harm::Unsold, _) if self.run.app().is_escrow() && self.run.harms()[Harm::Errors] == 0 => {
+        if self.is_harmless() { self.success() } else { self.cause_of_harm() }
+    }
+
+    pub(super) fn cause_of_harm(&self) -> String {
+        match (self.harm, self.subject) {
+            (Harm::Oversold | Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
+            (Harm::Oversold, _) => self.beyond_the_limit(),
+            (Harm::Duplicated, _) => self.repeated(),
+            (Harm::Lost, _) => self.loss(),
+            (Harm::Stuck, _) => self.stuck(),
+            (Harm::Stale, _) => self.staleness(),
+            (Harm::Errors, _) => self.errors() + &self.committed_anyway(),
+            (Harm::Unavailable, _) => self.errors(),
+            (Harm::Slow, _) => self.slowness(),
+            (Harm::Waiting, _) => self.backlog(),
+            (Harm::Unsold, _) if self.run.app().is_escrow() && self.run.harms()[Harm::Errors] == 0 => {
                 format!(
                     "A region ran out of its own {} and turned requests down, although others had some left.",
                     self.records()
                 )
             }
-            (_, Harm::Unsold, _) if self.run.harms()[Harm::Errors] > 0 => self.errors(),
-            (_, Harm::Unsold, _) => {
+            (Harm::Unsold, _) if self.run.harms()[Harm::Errors] > 0 => self.errors(),
+            (Harm::Unsold, _) => {
                 format!("These {} were free in the end, but no request got to them in time.", self.records())
             }
-            (_, Harm::RejectedLate, _) if self.run.settings().claim == ClaimMethod::Hold => {
+            (Harm::RejectedLate, _) if self.run.settings().claim == ClaimMethod::Hold => {
                 "Their holds were gone by the time their payments came through.".to_owned()
             }
-            (_, Harm::RejectedLate, _) => "Nothing was reserved while they paid, so others got there first.".to_owned(),
+            (Harm::RejectedLate, _) => "Nothing was reserved while they paid, so others got there first.".to_owned(),
         }
     }
 

@@ -109,11 +109,17 @@ impl Side {
                     }
                     _ => counted(refunds, &words.refund),
                 };
+                // A claim on an overdraft has no record, so the strip below has no dot for it.
+                let unchecked = if frame.overdrawn > 0 {
+                    format!(" ({} unchecked)", whole(frame.overdrawn))
+                } else {
+                    String::new()
+                };
                 (
                     Phrase::new(
                         &format!("{}, ", counted(app.records(), &words.record)),
                         &claims,
-                        "",
+                        &unchecked,
                         tone(refunds > 0),
                     ),
                     aside,

@@ -14,9 +14,7 @@ impl Side {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let text = match (self.harm, settings.workload) {
             _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.luck(hazard),
-            (harm, _) if self.run.harms()[harm] > 0 => {
-                return format!("The requirement tolerates up to {} of these.", whole(self.requirement().at_most));
-            }
+            (harm, _) if self.run.harms()[harm] > 0 => return self.within_the_limit(),
             _ if let Some(reason) = self.why_failover_is_safe().or_else(|| self.why_claimed_once()) => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
                 "The abandoned hold expired, and the record could be claimed again."
@@ -67,6 +65,12 @@ impl Side {
             (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => return self.why_served(),
         };
         text.to_owned()
+    }
+
+    /// A harm that the requirement tolerates still has a cause.
+    fn within_the_limit(&self) -> String {
+        let harm = self.run.sentence(self.harm, self.run.report.last());
+        format!("{harm}, within the limit of {}. {}", whole(self.requirement().at_most), self.cause_of_harm())
     }
 
     fn luck(&self, hazard: Hazard) -> String {
