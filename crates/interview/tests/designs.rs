@@ -252,6 +252,31 @@ fn a_tolerated_overdraft_is_explained_and_counted() {
 }
 
 #[test]
+fn a_cause_names_the_step_that_the_run_took() {
+    let cause = |id: &str, text: &str, requirement: &str| {
+        let it = named(id);
+        let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this one");
+        let key =
+            it.question.key(&it.changed(it.question.start(), text), it.question.requirements[index].trial, USUAL_LOAD);
+        Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0)[0].cause.clone()
+    };
+    for (id, design, requirement, expected) in [
+        (
+            "console-launch",
+            "claim.hold_store.redis_expiry.deadline",
+            "failover",
+            "had only the hold, which then expired",
+        ),
+        ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
+        ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
+        ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),
+    ] {
+        let cause = cause(id, design, requirement);
+        assert!(cause.contains(expected), "{id} with {design}: {cause}");
+    }
+}
+
+#[test]
 fn before_and_after_show_the_same_ticket() {
     let it = named("flash-sale");
     let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));

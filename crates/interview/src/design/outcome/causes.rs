@@ -25,7 +25,16 @@ pub(super) fn spelled(count: usize) -> String {
 
 impl Side {
     pub(super) fn cause(&self) -> String {
-        if self.is_harmless() { self.success() } else { self.cause_of_harm() }
+        if self.is_harmless() { self.success() + &self.stuck_meanwhile() } else { self.cause_of_harm() }
+    }
+
+    /// A sentence to append to a success if holds were left behind, which the strip shows in red.
+    fn stuck_meanwhile(&self) -> String {
+        let (frame, owners) = (self.run.report.last(), &self.run.report.owners);
+        match frame.stuck.iter().any(|it| owners[*it as usize].is_none()) {
+            true => format!(" A separate problem: {}.", self.run.sentence(Harm::Stuck, frame)),
+            false => String::new(),
+        }
     }
 
     pub(super) fn cause_of_harm(&self) -> String {
@@ -97,7 +106,10 @@ impl Side {
     fn overload(&self, patience: SimDuration) -> Option<String> {
         let load = &self.run.app().load;
         let capacity = (1_000_000 * u64::from(load.threads) / load.service_time.0) as u32;
-        let wait = u64::from(self.run.node_queues().into_iter().max()?) * load.service_time.0 / u64::from(load.threads);
+        let longest = self.run.node_queues().into_iter().max()?;
+        let wait = u64::from(longest) * load.service_time.0 / u64::from(load.threads);
+        let is_full = (1..=longest).contains(&load.queue_limit);
+        let result = if is_full { "its queue filled up and it rejected requests" } else { "a long queue built up" };
         let retries = match self.total(|it| it.retries) {
             0 => String::new(),
             count => format!(" Retries added {} in all.", counted(count, "request")),
@@ -113,7 +125,11 @@ impl Side {
         let hot =
             if is_hot { format!(" Everyone wants the same {} first.", self.run.words().record) } else { String::new() };
         (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {
-            format!("A node serves about {} requests a second, but {store} got up to {}, so its queue kept growing.{hot}{retries}", whole(capacity), whole(self.peak()))
+            format!(
+                "A node serves about {} requests a second, but {store} got up to {}, so {result}.{hot}{retries}",
+                whole(capacity),
+                whole(self.peak())
+            )
         })
     }
 

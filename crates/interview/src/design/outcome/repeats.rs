@@ -57,6 +57,16 @@ impl Side {
         let has_untold_writer = self.subject.events(&self.run).any(|it| {
             it.kind == RecordEventKind::Failed && self.run.report.owners[it.record as usize] == Some(it.user)
         });
+        // If only the confirmation was lost, the new leader has the hold, and doesn't see the record as free at first.
+        let has_claimed = |user: u32| self.subject.events(&self.run).any(|it| it.is_claim() && it.user == user);
+        let saw = match self
+            .subject
+            .events(&self.run)
+            .any(|it| it.kind == RecordEventKind::Expired && has_claimed(it.user))
+        {
+            true => "had only the hold, which then expired".to_owned(),
+            false => format!("still saw “{free}”"),
+        };
         let actors =
             if app.load.work_queue && claims.len() <= app.load.workers as usize { "workers" } else { "requests" };
         let text = match app.settings.claim {
@@ -74,12 +84,12 @@ impl Side {
             }
             _ if has_other_node && app.acknowledges_early() && self.partitioned_site().is_some() => {
                 return format!(
-                    "Split brain: the old leader kept acknowledging writes alone, while a new one across the partition still saw “{free}”."
+                    "Split brain: the old leader kept acknowledging writes alone, while a new one across the partition {saw}."
                 );
             }
             _ if has_other_node && app.acknowledges_early() => {
                 return format!(
-                    "The old leader acknowledged a write before any replica had it, so the new leader still saw “{free}”."
+                    "The old leader acknowledged a write before any replica had it, so the new leader {saw}."
                 );
             }
             ClaimMethod::ReadThenWrite if reads_leader || are_reads_first => {

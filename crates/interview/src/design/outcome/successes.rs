@@ -210,6 +210,10 @@ impl Side {
             None if hits > 0 => format!("The cache answered {}, which the store never saw.", counted(hits, "request")),
             None => "No node’s queue grew long enough to matter.".to_owned(),
         };
-        format!("{reason} The longest wait for a first response was {}.", self.longest_wait())
+        // A queue that acknowledges at once takes no simulated time, which isn't a latency worth quoting.
+        match self.run.report.last().sites.iter().all(|it| it.longest_wait.is_zero()) {
+            true => reason,
+            false => format!("{reason} The longest wait for a first response was {}.", self.longest_wait()),
+        }
     }
 }
