@@ -270,10 +270,26 @@ fn a_cause_names_the_step_that_the_run_took() {
         ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
         ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
         ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),
+        ("concert-seats", "claim.conditional_store.sync_cache.map", "failover", "from overload"),
     ] {
         let cause = cause(id, design, requirement);
         assert!(cause.contains(expected), "{id} with {design}: {cause}");
     }
+}
+
+#[test]
+fn a_percentile_is_drawn_as_a_share_of_the_requests() {
+    let it = named("room-booking");
+    let index = it.question.requirements.iter().position(|it| it.id == "search").expect("it has this requirement");
+    let worst_share = |text: &str| {
+        let key =
+            it.question.key(&it.changed(it.question.model(), text), it.question.requirements[index].trial, USUAL_LOAD);
+        let cards = Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0);
+        let Body::Bars(bars, None) = &cards[0].body else { panic!("{:?}", cards[0].body) };
+        bars.iter().map(|bar| bar.share).fold(0.0, f64::max)
+    };
+    assert!(worst_share("cache.none") > 0.5);
+    assert!(worst_share("cache.regional") < 0.1);
 }
 
 #[test]

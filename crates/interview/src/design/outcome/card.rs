@@ -172,6 +172,7 @@ impl Side {
         let (harmed, among): (SiteCount, SiteCount) = match self.harm {
             Harm::Unavailable => (|it| it.failed_reads, |it| it.readers),
             Harm::Stale => (|it| it.stale_reads, |it| it.readers),
+            Harm::Slow => (|it| it.slow, |it| it.arrived + it.readers),
             Harm::Lost => (|it| it.dropped, |it| it.arrived),
             Harm::Waiting => (SiteCounts::waiting, |it| it.arrived),
             Harm::Unsold => (|it| it.rejected + it.errors, |it| it.arrived),
@@ -189,7 +190,8 @@ impl Side {
         };
         let served = frame.sum(|it| it.served);
         match (self.harm, app.settings.workload) {
-            (Harm::Slow, _) => self.waits(frame),
+            // Where some slow requests are tolerated, their number decides, and the longest wait says nothing.
+            (Harm::Slow, _) if self.requirement().at_most == 0 => self.waits(frame),
             (Harm::Lost | Harm::Duplicated, Workload::Count) => {
                 pair([("Accepted", served.into(), whole(served)), ("Counted", frame.total, whole(frame.total as u32))])
             }
@@ -207,7 +209,7 @@ impl Side {
             (Harm::Errors, _) if app.shards() > 1 && app.settings.workload == Workload::Count => {
                 Body::Picture(cells(sample, width.min(420.0)))
             }
-            (Harm::Errors | Harm::Unavailable | Harm::Stale | Harm::Unsold, _) if app.sites.len() > 1 => {
+            (Harm::Errors | Harm::Unavailable | Harm::Stale | Harm::Unsold | Harm::Slow, _) if app.sites.len() > 1 => {
                 let bar = |(at, site): (usize, &SiteCounts)| {
                     let (count, all) = (harmed(site), among(site));
                     let text = format!("{} of {}", whole(count), whole(all));

@@ -103,7 +103,7 @@ impl Side {
     }
 
     /// Explains a node's queue, if it has grown to a good part of `patience`.
-    fn overload(&self, patience: SimDuration) -> Option<String> {
+    pub(super) fn overload(&self, patience: SimDuration) -> Option<String> {
         let load = &self.run.app().load;
         let capacity = (1_000_000 * u64::from(load.threads) / load.service_time.0) as u32;
         let longest = self.run.node_queues().into_iter().max()?;

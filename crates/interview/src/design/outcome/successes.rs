@@ -114,8 +114,9 @@ impl Side {
             0 => safe,
             errors => {
                 let users = counted(errors, &self.run.words().user);
+                let from = if self.overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
                 return Some(format!(
-                    "{safe} That doesn’t prevent errors, such as during the failover: {users} got one."
+                    "{safe} That doesn’t prevent errors, {from} during the failover: {users} got one."
                 ));
             }
         };
