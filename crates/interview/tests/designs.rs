@@ -312,7 +312,7 @@ fn a_verdict_that_needs_the_audit_waits_for_it() {
     let run = it.run(&it.question.key(&it.changed(it.question.model(), "count.batch"), 0, USUAL_LOAD));
     let verdicts = |progress: f64| run.stage(run.index_at(progress), 872.0).verdicts;
     assert_eq!(verdicts(0.5), [(Verdict::Met, "Keeps up".to_owned())]);
-    assert_eq!(verdicts(1.0)[1], (Verdict::Missed, "3,000 views were lost".to_owned()));
+    assert_eq!(verdicts(1.0)[1], (Verdict::Missed, "3,000 acknowledged views were lost".to_owned()));
 }
 
 #[test]

@@ -131,7 +131,7 @@ impl Side {
                 ("Gap between what was accepted and what the store has", gap.collect())
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) => (
-                "Dollars by which the books are off",
+                "Dollars in transit or unaccounted for",
                 frames.map(|it| it.total.unsigned_abs().div_ceil(100) as u32).collect(),
             ),
             (Harm::Lost, _) if self.run.app().is_fungible() => (

@@ -202,7 +202,7 @@ impl Side {
             }
             None if app.is_escrow() => "Each region responded from its own store.".to_owned(),
             None if !app.settings.batch.is_zero() => {
-                format!("Each site wrote once per batch, not once per {}.", words.record)
+                return format!("Each site wrote once per batch, so no {} waited for the store.", words.user);
             }
             None if app.load.work_queue => format!(
                 "The queue let at most {} at a time through to the store.",
