@@ -78,7 +78,7 @@ fn a_mistake_in_a_design_question_is_named() {
         ("when = { store = [\"quorum\"] }", "when = { stroe = [\"quorum\"] }", "stroe"),
         ("counting = \"increment\"", "countnig = \"increment\"", "countnig"),
         ("region = \"frankfurt\"", "region = \"atlantis\"", "atlantis"),
-        ("lost = \"{n} {record}", "lost = \"{n} {thing}", "there is no placeholder `{thing}`"),
+        ("acknowledged {record}", "acknowledged {thing}", "there is no placeholder `{thing}`"),
         ("\"running_total\", batch = \"1s\"", "\"running_total\"", "running totals need a `batch`"),
         ("model = \"total\"", "model = \"batch\"", "the model design misses it"),
         ("misses = \"exact\"", "meets = \"exact\"", "the run shows something else: lost ="),
