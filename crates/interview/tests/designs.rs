@@ -5,21 +5,19 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use netsplit_interview::design::outcome::{Body, Comparison};
+use netsplit_interview::design::outcome::Comparison;
 use netsplit_interview::design::{
     Answered, Design, DesignAttempt, DesignQuestion, Level, Part, Pending, Run, RunKey, SCREEN_SECONDS_MAX, USUAL_LOAD,
     Verdict,
 };
 use netsplit_interview::{Attempt, InterviewPhase, NEEDS};
 use netsplit_load::application::Harm;
-use netsplit_view::load::drawing::Phrase;
-use netsplit_view::mechanisms::Tone;
 
 use super::{built_in, second_format};
 
 /// A question, and the runs of it so far.
-struct Tried {
-    question: Arc<DesignQuestion>,
+pub(super) struct Tried {
+    pub(super) question: Arc<DesignQuestion>,
     known: RefCell<BTreeMap<RunKey, Arc<Run>>>,
 }
 
@@ -28,12 +26,12 @@ fn all() -> Vec<Tried> {
     built_in().into_iter().map(|it| tried(it.design.expect("every built-in question has format 3"))).collect()
 }
 
-fn named(id: &str) -> Tried {
+pub(super) fn named(id: &str) -> Tried {
     all().into_iter().find(|it| it.question.id == id).expect("it is built in")
 }
 
 impl Tried {
-    fn run(&self, key: &RunKey) -> Arc<Run> {
+    pub(super) fn run(&self, key: &RunKey) -> Arc<Run> {
         let simulate = || Arc::new(Run::new(&self.question, key.clone()).expect("it can run"));
         self.known.borrow_mut().entry(key.clone()).or_insert_with(simulate).clone()
     }
@@ -42,7 +40,7 @@ impl Tried {
         |key| Ok(self.run(key))
     }
 
-    fn changed(&self, mut design: Design, text: &str) -> Design {
+    pub(super) fn changed(&self, mut design: Design, text: &str) -> Design {
         assert_eq!(self.question.decode(&mut design, text), [""; 0]);
         design
     }
@@ -161,17 +159,6 @@ fn the_standby_takes_over_and_not_a_read_replica() {
 }
 
 #[test]
-fn a_wait_within_a_region_is_not_blamed_on_distance() {
-    let it = named("ad-bidding");
-    let cause = |text: &str| {
-        let run = it.run(&it.question.key(&it.changed(it.question.start(), text), 2, USUAL_LOAD));
-        Comparison::new(None, run, None).cards(1.0, 428.0).remove(0).cause
-    };
-    assert!(cause("place.anywhere").starts_with("They stayed within their region"));
-    assert!(cause("place.quorum").starts_with("They had to reach another region"));
-}
-
-#[test]
 fn a_confirmed_hold_never_expires() {
     let it = named("concert-seats");
     let failover = it.question.trials.iter().position(|trial| trial.id == "failover").expect("it has that trial");
@@ -224,86 +211,6 @@ fn a_failed_request_is_priced_once() {
         (row.result.as_str(), it.question.cost(row, |_| Some(2_000))),
         ("14 starts failed", Some("$840".to_owned()))
     );
-}
-
-#[test]
-fn a_single_worker_serializes_claims_without_luck() {
-    let it = named("flash-sale");
-    let design = it.changed(it.question.model(), "claim.read_workers.1");
-    let outcome = Comparison::new(None, it.run(&it.question.key(&design, 0, USUAL_LOAD)), Some(0));
-    let card = &outcome.cards(1.0, 428.0)[0];
-    assert_eq!(card.verdict, Verdict::Met);
-    assert!(card.cause.starts_with("A single worker handles one claim at a time"), "{}", card.cause);
-}
-
-#[test]
-fn a_tolerated_overdraft_is_explained_and_counted() {
-    let it = named("credit-pool");
-    let index = it.question.requirements.iter().position(|it| it.id == "broke").expect("it has this requirement");
-    let key = it.question.key(&it.question.model(), it.question.requirements[index].trial, USUAL_LOAD);
-    let card = &Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0)[0];
-    assert_eq!(card.verdict, Verdict::Met);
-    assert!(
-        card.cause.starts_with("5 credits were overspent, within the limit of 5. Tokyo couldn’t"),
-        "{}",
-        card.cause
-    );
-    assert_eq!(card.totals, Phrase::new("30 credits, ", "35 starts", " (5 unchecked)", Tone::Bad));
-}
-
-#[test]
-fn a_cause_names_the_step_that_the_run_took() {
-    let cause = |id: &str, text: &str, requirement: &str| {
-        let it = named(id);
-        let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this one");
-        let key =
-            it.question.key(&it.changed(it.question.start(), text), it.question.requirements[index].trial, USUAL_LOAD);
-        Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0)[0].cause.clone()
-    };
-    for (id, design, requirement, expected) in [
-        (
-            "console-launch",
-            "claim.hold_store.redis_expiry.deadline",
-            "failover",
-            "had only the hold, which then expired",
-        ),
-        ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
-        ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
-        ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),
-        ("concert-seats", "claim.conditional_store.sync_cache.map", "failover", "from overload"),
-    ] {
-        let cause = cause(id, design, requirement);
-        assert!(cause.contains(expected), "{id} with {design}: {cause}");
-    }
-}
-
-#[test]
-fn a_percentile_is_drawn_as_a_share_of_the_requests() {
-    let it = named("room-booking");
-    let index = it.question.requirements.iter().position(|it| it.id == "search").expect("it has this requirement");
-    let worst_share = |text: &str| {
-        let key =
-            it.question.key(&it.changed(it.question.model(), text), it.question.requirements[index].trial, USUAL_LOAD);
-        let cards = Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0);
-        let Body::Bars(bars, None) = &cards[0].body else { panic!("{:?}", cards[0].body) };
-        bars.iter().map(|bar| bar.share).fold(0.0, f64::max)
-    };
-    assert!(worst_share("cache.none") > 0.5);
-    assert!(worst_share("cache.regional") < 0.1);
-}
-
-#[test]
-fn before_and_after_show_the_same_ticket() {
-    let it = named("flash-sale");
-    let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));
-    let outcome = Comparison::new(Some(run("queue.kafka")), run("queue.kafka_claim.conditional"), None);
-    assert_eq!(outcome.headline(), "Ticket 1 was sold 4 times. Now it’s sold once.");
-    assert!(outcome.detail().ends_with("You changed only how a worker claims a ticket."));
-    let buyers = |progress: f64| {
-        let count = |body: Body| if let Body::Claimants { shown, .. } = body { shown.len() } else { usize::MAX };
-        outcome.cards(progress, 428.0).into_iter().map(|card| count(card.body)).collect::<Vec<_>>()
-    };
-    assert_eq!((buyers(0.0), buyers(1.0)), (vec![0, 0], vec![4, 1]));
 }
 
 #[test]

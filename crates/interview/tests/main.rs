@@ -3,6 +3,7 @@
 mod designs;
 mod first_format;
 mod mistakes;
+mod outcomes;
 mod second_format;
 
 use std::collections::BTreeSet;

@@ -1,0 +1,95 @@
+//! What the card of a run's outcome shows, and the cause that it names.
+
+use netsplit_interview::design::outcome::{Body, Comparison, OutcomeCard};
+use netsplit_interview::design::{Design, USUAL_LOAD, Verdict};
+use netsplit_view::load::drawing::Phrase;
+use netsplit_view::mechanisms::Tone;
+
+use super::designs::{Tried, named};
+
+/// The card at the end of the run that tests a requirement.
+fn card(it: &Tried, design: &Design, requirement: &str) -> OutcomeCard {
+    let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this requirement");
+    let key = it.question.key(design, it.question.requirements[index].trial, USUAL_LOAD);
+    Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0).remove(0)
+}
+
+#[test]
+fn a_wait_within_a_region_is_not_blamed_on_distance() {
+    let it = named("ad-bidding");
+    let cause = |text: &str| {
+        let run = it.run(&it.question.key(&it.changed(it.question.start(), text), 2, USUAL_LOAD));
+        Comparison::new(None, run, None).cards(1.0, 428.0).remove(0).cause
+    };
+    assert!(cause("place.anywhere").starts_with("They stayed within their region"));
+    assert!(cause("place.quorum").starts_with("They had to reach another region"));
+}
+
+#[test]
+fn a_single_worker_serializes_claims_without_luck() {
+    let it = named("flash-sale");
+    let design = it.changed(it.question.model(), "claim.read_workers.1");
+    let outcome = Comparison::new(None, it.run(&it.question.key(&design, 0, USUAL_LOAD)), Some(0));
+    let card = &outcome.cards(1.0, 428.0)[0];
+    assert_eq!(card.verdict, Verdict::Met);
+    assert!(card.cause.starts_with("A single worker handles one claim at a time"), "{}", card.cause);
+}
+
+#[test]
+fn a_tolerated_overdraft_is_explained_and_counted() {
+    let it = named("credit-pool");
+    let card = card(&it, &it.question.model(), "broke");
+    assert_eq!(card.verdict, Verdict::Met);
+    assert!(
+        card.cause.starts_with("5 credits were overspent, within the limit of 5. Tokyo couldn’t"),
+        "{}",
+        card.cause
+    );
+    assert_eq!(card.totals, Phrase::new("30 credits, ", "35 starts", " (5 unchecked)", Tone::Bad));
+}
+
+#[test]
+fn a_cause_names_the_step_that_the_run_took() {
+    for (id, design, requirement, expected) in [
+        (
+            "console-launch",
+            "claim.hold_store.redis_expiry.deadline",
+            "failover",
+            "had only the hold, which then expired",
+        ),
+        ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
+        ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
+        ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),
+        ("concert-seats", "claim.conditional_store.sync_cache.map", "failover", "from overload"),
+    ] {
+        let it = named(id);
+        let cause = card(&it, &it.changed(it.question.start(), design), requirement).cause;
+        assert!(cause.contains(expected), "{id} with {design}: {cause}");
+    }
+}
+
+#[test]
+fn a_percentile_is_drawn_as_a_share_of_the_requests() {
+    let it = named("room-booking");
+    let worst_share = |text: &str| {
+        let body = card(&it, &it.changed(it.question.model(), text), "search").body;
+        let Body::Bars(bars, None) = &body else { panic!("{body:?}") };
+        bars.iter().map(|bar| bar.share).fold(0.0, f64::max)
+    };
+    assert!(worst_share("cache.none") > 0.5);
+    assert!(worst_share("cache.regional") < 0.1);
+}
+
+#[test]
+fn before_and_after_show_the_same_ticket() {
+    let it = named("flash-sale");
+    let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));
+    let outcome = Comparison::new(Some(run("queue.kafka")), run("queue.kafka_claim.conditional"), None);
+    assert_eq!(outcome.headline(), "Ticket 1 was sold 4 times. Now it’s sold once.");
+    assert!(outcome.detail().ends_with("You changed only how a worker claims a ticket."));
+    let buyers = |progress: f64| {
+        let count = |body: Body| if let Body::Claimants { shown, .. } = body { shown.len() } else { usize::MAX };
+        outcome.cards(progress, 428.0).into_iter().map(|card| count(card.body)).collect::<Vec<_>>()
+    };
+    assert_eq!((buyers(0.0), buyers(1.0)), (vec![0, 0], vec![4, 1]));
+}
