@@ -11,14 +11,27 @@ use crate::ui::interview::rubric::model_answer;
 use crate::ui::interview::summary;
 
 pub(super) fn column(state: State) -> AnyView {
-    let load = button("Load this design", "go", move || state.try_out(state.question().model(), None));
     let headline = Signal::stored("A model answer.".to_owned());
     let detail =
         Signal::stored("Redraw it from memory, then explain it aloud. Its design meets every requirement.".to_owned());
-    text_column(headline, detail, load, view! { {whiteboard(state)} {passages(state)} }.into_any())
+    text_column(headline, detail, load_button(state), view! { {whiteboard(state)} {passages(state)} }.into_any())
 }
 
-pub(super) fn passages(state: State) -> AnyView {
+/// An exercise ends with its review, so its model answer is a section of that.
+pub(super) fn section(state: State) -> AnyView {
+    view! {
+        <div class="answer-head"><h2>"A model answer"</h2> {load_button(state)}</div>
+        {whiteboard(state)}
+        {passages(state)}
+    }
+    .into_any()
+}
+
+fn load_button(state: State) -> AnyView {
+    button("Load this design", "go", move || state.try_out(state.question().model(), None))
+}
+
+fn passages(state: State) -> AnyView {
     let question = state.question();
     model_answer(&state.progress.question(), |at| {
         let it = question.evidence.iter().find(|it| it.passage == at)?.clone();
@@ -26,7 +39,7 @@ pub(super) fn passages(state: State) -> AnyView {
     })
 }
 
-pub(super) fn whiteboard(state: State) -> Option<AnyView> {
+fn whiteboard(state: State) -> Option<AnyView> {
     let Whiteboard { paths, api, data } = state.question().whiteboard.clone()?;
     let path = |(name, boxes): (String, Vec<(String, String)>)| {
         let boxes = boxes.into_iter().map(|(name, note)| view! { <li><b>{name}</b> " " {note}</li> });

@@ -49,7 +49,7 @@ pub(super) fn column(state: State) -> AnyView {
         !state.question().prices.is_empty() && review.read().as_ref().is_some_and(|it| it.next.is_some())
     });
     let rest = match state.is_exercise() {
-        true => view! { <h2>"What it shows"</h2> {answer::passages(state)} {answer::whiteboard(state)} }.into_any(),
+        true => answer::section(state),
         false => view! {
             {(!question.later_estimates.is_empty()).then(|| view! { <h2>"Estimate, now that you have a design"</h2> {estimates(question.later_estimates.clone())} })}
             <h2>"What you said" <small>"Graded by you. It doesn’t count towards the level."</small></h2>
