@@ -178,6 +178,29 @@ test("the decision matrix ends in a matrix", async ({ page }) => {
   await expect(page.locator(".matrix .is-recommended")).toHaveText([/Never paid twice/, /Every like counts/, /The page stays up/, /Nothing leaks/]);
 });
 
+for (const { id } of all.filter((it) => it.is_exercise)) {
+  test(`the model answer of ${id} has a whiteboard, and loads as a design`, async ({ page }) => {
+    await open(page, id, "&part=review");
+    await expect(headline(page)).toHaveText(/^Your design misses/);
+    await expect(page.locator(".whiteboard")).toContainText(/API.+Data model/s);
+    await page.getByRole("button", { name: "Load this design" }).click();
+    await expect(page.locator(".borrowed")).toContainText("This is the model design.");
+    await part(page, "Review");
+    await expect(headline(page)).toHaveText("Your design meets every requirement.");
+  });
+}
+
+test("on a phone, the sheet names the question, and a linked design's notice doesn't make it taller", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, "flash-sale", "&part=design&design=queue.kafka");
+  await expect(page.locator(".borrowed")).toBeVisible();
+  const withNotice = await page.locator(".design-panel").boundingBox();
+  await choose(page, "memory");
+  await expect(page.getByText("Flash sale of tickets · Design, step 2 of 4")).toBeVisible();
+  const without = await page.locator(".design-panel").boundingBox();
+  expect(withNotice.height).toBeLessThanOrEqual(without.height);
+});
+
 test("the list has a filter, and an address that is wrong is explained", async ({ page }) => {
   await page.goto("./?page=interview&question=no-such");
   await expect(page.getByRole("alert")).toContainText("There is no interview question “no-such”");

@@ -50,7 +50,10 @@ fn whose_design(state: State) -> Option<AnyView> {
         "This isn’t your saved design."
     };
     let back = button("Back to mine", "link", move || state.return_to_own_design());
-    Some(view! { <p class="borrowed" role="status">{text} " Changing it makes it yours. " {back}</p> }.into_any())
+    Some(
+        view! { <p class="borrowed" role="status">{text} " " <span>"Changing it makes it yours. "</span> {back}</p> }
+            .into_any(),
+    )
 }
 
 /// "12 of 35 min", counted from when the question was opened.
