@@ -203,6 +203,26 @@ fn a_count_is_oversold_only_beyond_its_total() {
 }
 
 #[test]
+fn the_review_of_an_exercise_counts_the_missed_requirements() {
+    let it = named("decision-matrix");
+    let headline = |design: Design| it.question.review(&design, &it.runs()).expect("no run is pending").headline();
+    assert_eq!(headline(it.question.start()), "Your design misses 3 requirements.");
+    assert_eq!(headline(it.changed(it.question.model(), "privacy.local")), "Your design misses a requirement.");
+    assert_eq!(headline(it.question.model()), "Your design meets every requirement.");
+}
+
+#[test]
+fn always_picking_the_last_option_misses_a_requirement() {
+    // In an exercise about a number, such as that of cells, the options are in ascending order.
+    for it in all().into_iter().filter(|it| it.question.choices.len() > 1) {
+        let pick = |design: Design, at: usize| design.with(at, it.question.choices[at].options.len() as u8 - 1);
+        let design = (0..it.question.choices.len()).fold(it.question.start(), pick);
+        let review = it.question.review(&design, &it.runs()).expect("no run is pending");
+        assert!(review.next.is_some(), "{}", it.question.id);
+    }
+}
+
+#[test]
 fn a_failed_request_is_priced_once() {
     let it = named("credit-pool");
     let review = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
@@ -229,7 +249,7 @@ fn every_moment_of_the_first_and_the_model_design_can_be_drawn_in_time() {
             let [before, after] = [it.question.start(), it.question.model()]
                 .map(|design| it.run(&it.question.key(&design, trial, USUAL_LOAD)));
             let outcome = Comparison::new(Some(before.clone()), after.clone(), None);
-            assert!(after.screen_seconds().max(outcome.screen_seconds()) <= SCREEN_SECONDS_MAX);
+            assert!(outcome.screen_seconds() <= SCREEN_SECONDS_MAX);
             for (progress, width) in
                 (0..=10).flat_map(|tenths| [296.0, 872.0].map(|width| (f64::from(tenths) / 10.0, width)))
             {

@@ -74,7 +74,12 @@ impl Review {
         match (self.level, &self.next) {
             (Some(Level::Entry), None) => "Your design meets every requirement.".to_owned(),
             (Some(level), _) => format!("Your design holds up at {}.", level.phrase()),
-            (None, Some((Level::Entry, _)) | None) => "Your design misses a requirement.".to_owned(),
+            (None, Some((Level::Entry, _)) | None) => {
+                match self.rows.iter().filter(|row| !row.verdict.is_met()).count() {
+                    1 => "Your design misses a requirement.".to_owned(),
+                    count => format!("Your design misses {count} requirements."),
+                }
+            }
             (None, Some((next, _))) => format!("Your design isn’t at {} yet.", next.phrase()),
         }
     }
