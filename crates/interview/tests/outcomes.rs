@@ -93,3 +93,35 @@ fn before_and_after_show_the_same_ticket() {
     };
     assert_eq!((buyers(0.0), buyers(1.0)), (vec![0, 0], vec![4, 1]));
 }
+
+#[test]
+fn a_chart_of_two_different_harms_is_not_named_after_one() {
+    let it = named("global-stock");
+    let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 1, USUAL_LOAD));
+    let caption = |before| Comparison::new(before, run("place.anywhere"), None).timeline_caption();
+    assert_eq!(caption(None), "Updates that the count is known to have lost");
+    assert_eq!(caption(Some(run("place.quorum"))), "How each run’s harm builds up. The two harms differ.");
+}
+
+#[test]
+fn the_owner_of_a_stuck_ticket_is_named_before_those_who_only_got_an_error() {
+    let it = named("flash-sale");
+    let design = it.changed(it.question.start(), "claim.conditional_retry.id");
+    let trial = it.question.trials.iter().position(|it| it.id == "reply").expect("it has that trial");
+    let run = it.run(&it.question.key(&design, trial, USUAL_LOAD));
+    let outcome = Comparison::new(None, run, None);
+    let steps = outcome.lanes(1.0).remove(0).1;
+    assert!(steps.iter().any(|step| step.text == "Alice: error"), "{steps:?}");
+    let card = outcome.cards(1.0, 428.0).remove(0);
+    let Body::Claimants { shown, .. } = card.body else { panic!("a ticket shows its claimants") };
+    assert_eq!((shown[0].name.as_str(), shown[0].note.as_str()), ("Alice", "wasn’t told"));
+    assert!(card.cause.contains("the store was overloaded"), "{}", card.cause);
+}
+
+#[test]
+fn seats_that_are_red_without_a_sale_are_explained() {
+    let it = named("concert-seats");
+    let run = it.run(&it.question.key(&it.question.start(), 0, USUAL_LOAD));
+    let card = Comparison::new(None, run, None).cards(1.0, 428.0).remove(0);
+    assert!(card.cause.contains("20 seats went to fans who were never told"), "{}", card.cause);
+}

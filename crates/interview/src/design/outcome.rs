@@ -106,6 +106,12 @@ impl Side {
                 format!("Now it’s {} once.", words.claimed)
             }
             _ if self.requirement().harm_in(run.harms()) > 0 => "Now it’s within the limit.".to_owned(),
+            // Nobody got that record this time, so the card shows another one.
+            (Subject::Record(earlier), Subject::Record(record))
+                if earlier != record && matches!(before.harm, Harm::Oversold | Harm::Duplicated) =>
+            {
+                format!("Now no {} is {} twice.", words.record, words.claimed)
+            }
             _ => "Not any more.".to_owned(),
         }
     }
@@ -251,6 +257,9 @@ impl Comparison {
             _ => "Alice".to_owned(),
         };
         match (self.step_count(), &self.before) {
+            (None, Some(before)) if before.harm != self.after.harm => {
+                "How each run’s harm builds up. The two harms differ.".to_owned()
+            }
             (None, _) => self.after.series().0.to_owned(),
             (_, Some(before)) if name(before) != name(&self.after) => {
                 format!("What happened to {} before, and to {} after", name(before), name(&self.after))

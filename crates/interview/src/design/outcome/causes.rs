@@ -37,9 +37,28 @@ impl Side {
         }
     }
 
+    /// A sentence to append if the strip is red for another reason too: records whose owners were never told.
+    fn taken_unawares(&self) -> String {
+        let (report, words) = (&self.run.report, self.run.words());
+        let was_told = |record: u32, user: u32| {
+            report.events.iter().any(|it| it.is_claim() && (it.record, it.user) == (record, user))
+        };
+        let untold = (0..).zip(&report.owners).filter(|(record, owner)| owner.is_some_and(|it| !was_told(*record, it)));
+        match untold.count() as u32 {
+            0 | 1 => String::new(),
+            count => format!(
+                " In all, {} went to {} who were never told, so any {} of those is void.",
+                counted(count, &words.record),
+                plural(&words.user, 2),
+                words.claim
+            ),
+        }
+    }
+
     pub(super) fn cause_of_harm(&self) -> String {
         match (self.harm, self.subject) {
-            (Harm::Oversold | Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
+            (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
+            (Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
             (Harm::Oversold, _) => self.beyond_the_limit(),
             (Harm::Duplicated, _) => self.repeated(),
             (Harm::Lost, _) => self.loss(),
@@ -264,6 +283,9 @@ impl Side {
             let has_failed =
                 self.subject.events(&self.run).any(|it| Some(it.user) == owner && it.kind == RecordEventKind::Failed);
             let text = match has_failed {
+                true if self.overload(self.run.app().load.timeout).is_some() => {
+                    "The write committed, but the store was overloaded and no reply arrived in time, so its owner was shown an error."
+                }
                 true => "The write committed, but its reply didn’t arrive in time, so its owner was shown an error.",
                 false => {
                     "The write committed, but its reply didn’t arrive. The retry took the user’s own write for someone else’s."

@@ -106,8 +106,10 @@ impl Subject {
             !matches!(it.kind, RecordEventKind::SawFree | RecordEventKind::Rejected | RecordEventKind::Failed)
         };
         let others = self.events(run).filter(|it| it.kind != RecordEventKind::SawFree);
+        // A record's owner may have got nothing but an error, like hundreds of others.
+        let owner = if let Self::Record(record) = self { run.report.owners[record as usize] } else { None };
         let mut users = Vec::new();
-        for user in self.events(run).filter(has_role).chain(others).map(|it| it.user) {
+        for user in self.events(run).filter(has_role).map(|it| it.user).chain(owner).chain(others.map(|it| it.user)) {
             if users.len() < NAMES.len() && !users.contains(&user) {
                 users.push(user);
             }
