@@ -201,6 +201,20 @@ test("on a phone, the sheet names the question, and a linked design's notice doe
   expect(withNotice.height).toBeLessThanOrEqual(without.height);
 });
 
+test("on a phone, a warm-up says what is going on, and the sheet makes way for the outcome", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, "decision-matrix");
+  await expect(page.getByText("each side is asked to pay out the same 20 invoices")).toBeInViewport();
+  await page.getByRole("button", { name: "The question" }).click();
+  await expect(page.locator(".says")).toBeInViewport();
+  await choose(page, "leader");
+  await goOn(page);
+  await expect(headline(page)).toHaveText("Invoice 1 was paid twice. Now no invoice is paid twice.");
+  await expect(page.locator(".says")).toBeHidden();
+  await goOn(page);
+  await expect(page.getByText("Decision matrix · Likes, 2 of 4")).toBeVisible();
+});
+
 test("the list has a filter, and an address that is wrong is explained", async ({ page }) => {
   await page.goto("./?page=interview&question=no-such");
   await expect(page.getByRole("alert")).toContainText("There is no interview question “no-such”");

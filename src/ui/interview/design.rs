@@ -46,7 +46,7 @@ pub(super) fn page(text: Arc<Interview>, question: Arc<DesignQuestion>) -> AnyVi
         (Part::TakeAway, _) => answer::take_away(state),
     };
     view! {
-        <div class="replay under-load designing">
+        <div class="replay under-load designing" class:is-exercise=state.is_exercise()>
             <Header />
             {error_bar(state.runner.error)}
             <main class="replay-frame" aria-busy=move || state.runner.is_working.get().to_string()>{column} {panel::panel(state)}</main>

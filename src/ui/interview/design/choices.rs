@@ -47,7 +47,14 @@ pub(super) fn slot_section(state: State) -> AnyView {
     };
     let step = state.parts().iter().filter(|part| part.tab() == **part).count();
     let title = state.progress.question().title.clone();
-    let place = format!("{title} · Design, step {} of {step}", if state.is_exercise() { 1 } else { 2 });
+    let place = move || {
+        let (question, trial) = (state.question(), state.trial.get());
+        if question.is_matrix() {
+            format!("{title} · {}, {} of {}", question.trials[trial].name, trial + 1, question.trials.len())
+        } else {
+            format!("{title} · Design, step {} of {step}", if state.is_exercise() { 1 } else { 2 })
+        }
+    };
     // The first choice has no label of its own.
     let about = move || {
         let label = open.read().first().map(|at| state.question().choices[*at].label.clone());

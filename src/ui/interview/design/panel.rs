@@ -96,11 +96,15 @@ fn design(state: State, clock: Signal<String>) -> AnyView {
         (true, Some(at)) => format!("Next: {}", state.question().trials[at].name),
         (true, None) => "Next: Review".to_owned(),
     });
-    let next = move || match untrack(|| (is_over(), next_trial())) {
+    let go_on = move || match untrack(|| (is_over(), next_trial())) {
         _ if !is_exercise => state.go_to(Part::FollowUps),
         (false, _) => state.show_outcome(None),
         (true, Some(at)) => state.set_trial(at),
         (true, None) => state.go_to(Part::Review),
+    };
+    let next = move || {
+        state.is_raised.set(false);
+        go_on();
     };
     // The prompt is folded where it would push a choice out of sight.
     let has_room = Memo::new(move |_| {
