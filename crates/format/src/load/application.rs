@@ -89,7 +89,11 @@ pub const FAULT: TableDef<(SimTime, Fault)> = TableDef {
                 Fault::KillLeaderAfterClaim,
                 "The same, right after it has acknowledged its next claim.",
             ),
-            ("split_shard", Fault::SplitShard, "Leaves the routers with only one node of the first shard."),
+            (
+                "split_shard",
+                Fault::SplitShard,
+                "Cuts every link between the nodes of the first shard, so that it has no quorum.",
+            ),
             ("heal", Fault::Heal, "Restores all links that are cut."),
             ("kill_queue", Fault::KillQueue, "The queue loses a web server, or for 500 ms its log's leader."),
             ("kill_sweeper", Fault::KillSweeper, "The job that frees expired holds stops."),

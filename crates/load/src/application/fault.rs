@@ -16,7 +16,7 @@ pub enum Fault {
     KillLeaderAfterClaim,
     /// Cuts a site off from the others.
     Partition(u8),
-    /// Leaves the routers with only one node of the first shard.
+    /// Cuts every link between the nodes of the first shard, so that it has no quorum.
     SplitShard,
     Heal,
     /// The links between nodes lose this many messages in a million.

@@ -12,7 +12,7 @@ pub(in crate::design) fn cells(sample: &Sample, width: f64) -> Picture {
     let count = sample.shards.len();
     let columns = count.min(10);
     let pitch = ((width + GAP) / columns as f64).min(76.0);
-    let height = if count > columns { 28.0 } else { 64.0 };
+    let height = if count > columns { (pitch - GAP).min(28.0) } else { 64.0 };
     let [mut healthy, mut torn, mut nodes, mut crosses]: [String; 4] = Default::default();
     for (at, shard) in sample.shards.iter().enumerate() {
         let tile = Area::new(

@@ -68,7 +68,13 @@ impl Simulation {
                     vec![Command::Partition { groups: vec![side(true), side(false)] }]
                 });
             }
-            Fault::SplitShard => self.apply(Action::Partition(Target::default())),
+            Fault::SplitShard => self.command_shards(|at, shard| {
+                let cuts_of = |one: NodeId| {
+                    let others = shard.nodes.iter().filter(move |other| one < *other);
+                    others.map(move |other| Command::Cut(LinkSpec::both(one, other)))
+                };
+                shard.nodes.iter().filter(|_| at == 0).flat_map(cuts_of).collect()
+            }),
             Fault::Heal => {
                 self.app.faults.partitioned_site = None;
                 self.command_shards(|_, _| vec![Command::HealAll]);
