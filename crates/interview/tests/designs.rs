@@ -243,6 +243,28 @@ fn a_verdict_that_needs_the_audit_waits_for_it() {
 }
 
 #[test]
+fn a_harm_that_is_building_up_gets_no_green_verdict() {
+    for (id, met) in [("cells", "Small blast radius"), ("global-stock", "Not oversold")] {
+        let it = named(id);
+        let run = it.run(&it.question.key(&it.question.start(), 0, USUAL_LOAD));
+        let frames = &run.report.frames;
+        let first = frames.iter().position(|it| it.harms[Harm::Errors] > 0 || !it.oversold.is_empty());
+        for index in first.expect("the first design does harm")..frames.len() {
+            assert!(run.stage(index, 872.0).verdicts.iter().all(|(_, text)| text != met), "{id} at frame {index}");
+        }
+    }
+}
+
+#[test]
+fn the_cell_without_a_quorum_elects_no_leader() {
+    let it = named("cells");
+    let run = it.run(&it.question.key(&it.changed(it.question.start(), "cells.five"), 0, USUAL_LOAD));
+    let last = run.report.samples.last().expect("it has samples");
+    let has_leader: Vec<bool> = last.shards.iter().map(|shard| shard.leader.is_some()).collect();
+    assert_eq!((has_leader, run.harms()[Harm::Errors]), (vec![false, true, true, true, true], 200));
+}
+
+#[test]
 fn every_moment_of_the_first_and_the_model_design_can_be_drawn_in_time() {
     for it in all() {
         for trial in 0..it.question.trials.len() {

@@ -203,7 +203,12 @@ impl Run {
         // What only the audit at the end can find mustn't look fine before that.
         let is_claim = self.settings().workload == Workload::Claim;
         let is_audited = |harm: &Harm| harm.is_final() || *harm == Harm::Lost || *harm == Harm::Duplicated && !is_claim;
-        let is_open = |it: &Requirement| it.harms.iter().any(is_audited) && it.is_met_by(&frame.harms);
+        // Nor must a harm that is building up, but hasn't passed its limit yet.
+        let is_building = |it: &Requirement| {
+            it.harm_in(&frame.harms) > 0 || it.harms.contains(&Harm::Oversold) && !frame.oversold.is_empty()
+        };
+        let is_open =
+            |it: &Requirement| (it.harms.iter().any(is_audited) || is_building(it)) && it.is_met_by(&frame.harms);
         let judged = self.requirements().filter(|(_, it)| is_over || !is_open(it));
         let mut verdicts: Vec<(Verdict, String)> = judged.map(|(_, it)| self.result(it, index)).collect();
         netsplit_sim::base::sort_by_key(&mut verdicts, |(verdict, _)| std::cmp::Reverse(*verdict));

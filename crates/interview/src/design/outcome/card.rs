@@ -212,7 +212,9 @@ impl Side {
             (Harm::Errors | Harm::Unavailable | Harm::Stale | Harm::Unsold | Harm::Slow, _) if app.sites.len() > 1 => {
                 let bar = |(at, site): (usize, &SiteCounts)| {
                     let (count, all) = (harmed(site), among(site));
-                    let text = format!("{} of {}", whole(count), whole(all));
+                    // Beside a success such as "Every like counts", a bare "0 of 100" would read as none.
+                    let what = if matches!(self.harm, Harm::Errors | Harm::Unavailable) { " failed" } else { "" };
+                    let text = format!("{} of {}{what}", whole(count), whole(all));
                     Bar {
                         label: self.site_name(at),
                         share: f64::from(count) / f64::from(all.max(1)),

@@ -77,11 +77,11 @@ impl Side {
             steps.push(Step::new(event.at, description));
         }
         self.add_faults(&mut steps);
-        let stuck_with = match self.subject {
-            Subject::Record(record) if self.harm == Harm::Stuck => run.report.owners[record as usize],
+        let owner = match self.subject {
+            Subject::Record(record) => run.report.owners[record as usize],
             _ => None,
         };
-        shorten(&mut steps, cast.iter().position(|user| Some(*user) == stuck_with).map(|at| NAMES[at]));
+        shorten(&mut steps, cast.iter().position(|user| Some(*user) == owner).map(|at| NAMES[at]));
         steps
     }
 
@@ -106,7 +106,7 @@ impl Side {
 }
 
 /// Leaves out reads and rejections, the latest first, and then sums up whatever still doesn't fit. If the story is
-/// about a stuck record's `owner`, the errors of other users are left out too.
+/// about a record that has an `owner`, the errors of other users are left out too.
 fn shorten(steps: &mut Vec<Step>, owner: Option<&str>) {
     let is_bystanders = |text: &str| text.ends_with(": error") && owner.is_some_and(|it| !text.starts_with(it));
     let is_minor =
