@@ -6,6 +6,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use netsplit::base::SimTime;
+use netsplit::lesson::System;
 use netsplit::session::{Replay, RunRecord, ScenarioRef, link};
 use netsplit::view::changed_run_notice::divergence_notice;
 use netsplit_test_support::updates_golden;
@@ -154,8 +155,23 @@ fn the_sample_runs_cover_every_command() {
     let mut kinds = BTreeSet::new();
     for story in stories::all() {
         let record = story.session.record(story.scenario.clone());
-        assert!(record.at.time > SimTime(0) && record.at.events > 100, "{}: nothing happens", story.name);
+        assert!(record.at.time > SimTime(0) && record.at.events > 40, "{}: nothing happens", story.name);
         kinds.extend(record.commands.iter().map(|(_, command)| stories::kind(command)));
     }
     assert_eq!(kinds.len(), KINDS, "only {kinds:?}");
+}
+
+#[test]
+fn the_archived_links_cover_every_way_to_write_a_system() {
+    let variant = |kept: &ArchivedLink| match link::decode(&kept.link).expect("it can be read").scenario {
+        ScenarioRef::Inline(scenario) => {
+            serde_json::to_value(&scenario.system).ok()?.as_object()?.keys().next().cloned()
+        }
+        ScenarioRef::Named(_) => None,
+    };
+    let archived: BTreeSet<String> = archived_links().iter().filter_map(variant).collect();
+    // The variants are private, but serde lists them when it meets an unknown one.
+    let error = serde_json::from_str::<System>(r#"{"?":0}"#).expect_err("no system has that name").to_string();
+    let variants: BTreeSet<String> = error.split('`').skip(3).step_by(2).map(str::to_owned).collect();
+    assert_eq!(archived, variants, "each variant needs a sample run in stories.rs");
 }

@@ -6,6 +6,7 @@ use std::path::Path;
 
 use netsplit::base::{ClientId, Distribution, Drift, NodeId, SimDuration, SimTime};
 use netsplit::lesson::{Scenario, current_sites, format, move_command, region};
+use netsplit::protocol::raft::AppFeatures;
 use netsplit::protocol::{AdminCommand, Element, LockOp, Operation, Typing, Update, Value};
 use netsplit::session::{ScenarioRef, Session};
 use netsplit::sim::{Command, LinkPatch, LinkSpec, Site};
@@ -22,7 +23,7 @@ pub(crate) struct SampleRun {
 
 /// The sample runs of this version. Later versions may add to them but never remove any.
 pub(crate) fn all() -> Vec<SampleRun> {
-    vec![
+    let mut all = vec![
         plain(),
         every_command(),
         left_in_the_past(),
@@ -32,7 +33,9 @@ pub(crate) fn all() -> Vec<SampleRun> {
         typed(),
         moved(),
         slept(),
-    ]
+    ];
+    all.extend(every_system());
+    all
 }
 
 const fn ms(ms: u64) -> SimTime {
@@ -135,6 +138,33 @@ fn slept() -> SampleRun {
     act(&mut session, ms(3_500), [Command::Wake(bob)]);
     session.advance(ms(6_000));
     SampleRun { name: "slept", what: "Requests about a lock, and a client under a closed lid.", session, scenario }
+}
+
+/// A run for each way in which a link can hold a system. Links name these by position, so each needs a link of its own.
+fn every_system() -> [SampleRun; 9] {
+    let database = |id: &str| {
+        let known = netsplit_test_assets::known_systems().into_iter().find(|known| known.id == id);
+        Scenario { system: known.expect("the database is bundled").system, ..named("minority-cut") }
+    };
+    let mut with_text = named("minority-cut");
+    with_text.system.as_raft_mut().expect("it runs Raft").apps = Some(AppFeatures { text: Some("page".into()) });
+    [
+        ("system-raft", "Raft.", named("minority-cut")),
+        ("system-leaderless", "Leaderless replicas.", named("blind-writes")),
+        ("system-raft-apps", "Raft with a shared text.", with_text),
+        ("system-leaderless-causal", "Leaderless replicas with causal delivery.", named("session-answer-causal")),
+        ("system-backup", "Primary-backup replication.", named("backups-behind")),
+        ("system-redlock", "Redlock.", named("redlock-clock-jumps")),
+        ("system-clocked", "Leader groups with clocks.", named("beyond-the-window")),
+        ("system-raft-options", "Raft with the options of etcd.", database("etcd")),
+        ("system-backup-options", "Primary-backup replication with the options of PostgreSQL.", database("postgresql")),
+    ]
+    .map(|(name, what, scenario)| {
+        let scenario = Scenario { id: "mine".to_owned(), claims: Vec::new(), story: Default::default(), ..scenario };
+        let mut session = Session::new(&scenario, scenario.seed).expect("the scenario can run");
+        session.advance(scenario.until);
+        SampleRun { name, what, session, scenario: ScenarioRef::Inline(Box::new(scenario)) }
+    })
 }
 
 fn whole(file: &str, id: &str) -> Scenario {
