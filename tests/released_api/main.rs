@@ -2,6 +2,9 @@
 //! its released signature, destructures every struct, matches every enum without a wildcard, and implements every trait.
 #![allow(warnings, clippy::all, reason = "generated code that is never run, and that uses deprecated names on purpose")]
 
+#[rustfmt::skip]
+mod cc7858d9;
+mod idioms;
 mod program;
 #[rustfmt::skip]
 mod v0_4_0;
