@@ -1,9 +1,11 @@
 //! The protocol of a scenario, with its settings.
 
 use netsplit_protocols::backup::node::{BackupConfig, BackupOptions};
+use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::families;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_protocols::raft::node::{AppFeatures, RaftConfig, RaftOptions};
+use netsplit_protocols::redlock::node::RedlockConfig;
 use netsplit_sim::protocol::settings::{Consequence, Field, Setting, SettingType, Settings};
 use netsplit_sim::protocol::{Class, Key, LockPolicy, Role};
 use serde::{Deserialize, Serialize};
@@ -192,70 +194,67 @@ fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
 }
 
 /// The serialized form of a system, in links and compiled scenarios. Settings that predate extensible structs have
-/// variants of their own, which must stay readable and writable forever. Variants are encoded by index, so add new ones
-/// at the end.
-macro_rules! written {
-    (
-        Raft $raft:literal $_raft:ident $RaftConfig:ident; Leaderless $leaderless:literal $_leaderless:ident $LeaderlessConfig:ident;
-        $($Family:ident $name:literal $module:ident $Config:ident;)*
-    ) => {
-        #[derive(Serialize, Deserialize)]
-        #[serde(rename_all = "snake_case")]
-        enum Written {
-            Raft(RaftConfig),
-            Leaderless(LeaderlessConfig),
-            RaftWithApps(RaftConfig, AppFeatures),
-            LeaderlessCausal(LeaderlessConfig),
-            $($Family(netsplit_protocols::$module::node::$Config),)*
-            RaftWithOptions(RaftConfig, Option<AppFeatures>, RaftOptions),
-            BackupWithOptions(BackupConfig, BackupOptions),
-        }
-
-        impl From<Written> for System {
-            fn from(written: Written) -> Self {
-                match written {
-                    Written::Raft(raft) => Self::Raft(raft),
-                    Written::Leaderless(leaderless) => Self::Leaderless(leaderless),
-                    Written::RaftWithApps(raft, apps) => Self::Raft(RaftConfig { apps: Some(apps), ..raft }),
-                    Written::LeaderlessCausal(leaderless) => Self::Leaderless(LeaderlessConfig { causal: true, ..leaderless }),
-                    Written::RaftWithOptions(mut raft, apps, options) => {
-                        *raft.options_mut() = options;
-                        Self::Raft(RaftConfig { apps, ..raft })
-                    }
-                    Written::BackupWithOptions(mut backup, options) => {
-                        *backup.options_mut() = options;
-                        Self::Backup(backup)
-                    }
-                    $(Written::$Family(config) => Self::$Family(config),)*
-                }
-            }
-        }
-
-        impl From<System> for Written {
-            fn from(system: System) -> Self {
-                match system {
-                    System::Raft(mut raft) if raft.options() != RaftOptions::default() => {
-                        let (apps, options) = (raft.apps.take(), raft.options());
-                        Self::RaftWithOptions(raft, apps, options)
-                    }
-                    System::Backup(backup) if backup.options() != BackupOptions::default() => {
-                        let options = backup.options();
-                        Self::BackupWithOptions(backup, options)
-                    }
-                    System::Raft(mut raft) => match raft.apps.take() {
-                        None => Self::Raft(raft),
-                        Some(apps) => Self::RaftWithApps(raft, apps),
-                    },
-                    System::Leaderless(leaderless) if leaderless.causal => Self::LeaderlessCausal(leaderless),
-                    System::Leaderless(leaderless) => Self::Leaderless(leaderless),
-                    $(System::$Family(config) => Self::$Family(config),)*
-                }
-            }
-        }
-    };
+/// variants of their own, which must stay readable and writable forever. Variants are encoded by index, so they are
+/// written out instead of following the list of families. Add new ones at the end.
+#[derive(Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Written {
+    Raft(RaftConfig),
+    Leaderless(LeaderlessConfig),
+    RaftWithApps(RaftConfig, AppFeatures),
+    LeaderlessCausal(LeaderlessConfig),
+    Backup(BackupConfig),
+    Redlock(RedlockConfig),
+    Clocked(ClockedConfig),
+    RaftWithOptions(RaftConfig, Option<AppFeatures>, RaftOptions),
+    BackupWithOptions(BackupConfig, BackupOptions),
 }
 
-families!(written);
+impl From<Written> for System {
+    fn from(written: Written) -> Self {
+        match written {
+            Written::Raft(raft) => Self::Raft(raft),
+            Written::Leaderless(leaderless) => Self::Leaderless(leaderless),
+            Written::RaftWithApps(raft, apps) => Self::Raft(RaftConfig { apps: Some(apps), ..raft }),
+            Written::LeaderlessCausal(leaderless) => Self::Leaderless(LeaderlessConfig { causal: true, ..leaderless }),
+            Written::Backup(backup) => Self::Backup(backup),
+            Written::Redlock(redlock) => Self::Redlock(redlock),
+            Written::Clocked(clocked) => Self::Clocked(clocked),
+            Written::RaftWithOptions(mut raft, apps, options) => {
+                *raft.options_mut() = options;
+                Self::Raft(RaftConfig { apps, ..raft })
+            }
+            Written::BackupWithOptions(mut backup, options) => {
+                *backup.options_mut() = options;
+                Self::Backup(backup)
+            }
+        }
+    }
+}
+
+impl From<System> for Written {
+    fn from(system: System) -> Self {
+        match system {
+            System::Raft(mut raft) if raft.options() != RaftOptions::default() => {
+                let (apps, options) = (raft.apps.take(), raft.options());
+                Self::RaftWithOptions(raft, apps, options)
+            }
+            System::Raft(mut raft) => match raft.apps.take() {
+                None => Self::Raft(raft),
+                Some(apps) => Self::RaftWithApps(raft, apps),
+            },
+            System::Leaderless(leaderless) if leaderless.causal => Self::LeaderlessCausal(leaderless),
+            System::Leaderless(leaderless) => Self::Leaderless(leaderless),
+            System::Backup(backup) if backup.options() != BackupOptions::default() => {
+                let options = backup.options();
+                Self::BackupWithOptions(backup, options)
+            }
+            System::Backup(backup) => Self::Backup(backup),
+            System::Redlock(redlock) => Self::Redlock(redlock),
+            System::Clocked(clocked) => Self::Clocked(clocked),
+        }
+    }
+}
 
 impl System {
     /// Whether it has leaders and terms, so that claims can be about them.
