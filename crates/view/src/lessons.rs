@@ -8,3 +8,4 @@ pub mod outline;
 pub mod plan;
 pub mod prediction;
 pub mod qr_code;
+pub mod step_numbers;

@@ -112,7 +112,7 @@ fn handle_step(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let here = untrack(|| player.step_info());
     let to = match (message.text_or_number("to"), message.number("by")) {
         (Some(to), _) => player.find_step(&to),
-        (None, Some(by)) => (here.number as i64 - 1).checked_add(by as i64).and_then(|to| usize::try_from(to).ok()),
+        (None, Some(by)) => here.position.checked_add_signed(by as isize),
         (None, None) => None,
     };
     match to.filter(|to| *to < here.count) {

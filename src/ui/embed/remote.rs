@@ -79,7 +79,7 @@ pub(super) fn can_move(scene: Scene, press: RemotePress) -> bool {
     let is_story = run_state.is_home.get();
     match (scene.player.get(), press) {
         (Some(player), RemotePress::Forward) => player.remote_action(last).is_some(),
-        (Some(player), RemotePress::Back) => player.step_info().number > first + 1,
+        (Some(player), RemotePress::Back) => player.step_info().position > first,
         (None, RemotePress::Forward) if is_story => has_more(run_state),
         (None, RemotePress::Back) if is_story => {
             run_state.status.track();

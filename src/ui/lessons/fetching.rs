@@ -7,6 +7,7 @@ use leptos::task::spawn_local;
 use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, packed};
 use netsplit_view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Part};
+use netsplit_view::lessons::step_numbers::StepNumbers;
 
 use super::saved_progress;
 use crate::ui::fetch::{FetchError, bytes};
@@ -71,26 +72,7 @@ pub(super) async fn fetch(id: &str) -> Result<Fetched, String> {
 
 /// The index of the step at which an address opens a lesson.
 pub(super) fn first_step(lesson: &Lesson, wanted: Option<&str>) -> usize {
-    wanted.and_then(|wanted| step_range(lesson, wanted)).map_or(0, |(first, _)| first)
-}
-
-/// The index of a step, by id or by number from 1. It may be out of range.
-pub(super) fn find_step(lesson: &Lesson, wanted: &str) -> Option<usize> {
-    let wanted = wanted.trim();
-    lesson.step_named(wanted).or_else(|| wanted.parse::<usize>().ok()?.checked_sub(1))
-}
-
-/// The first and last step that a URL names: a single step, or a range such as `3-5` or `3-`. Numbers past the end mean
-/// the last step, since the lesson may have been shortened since the link was made.
-pub(super) fn step_range(lesson: &Lesson, wanted: &str) -> Option<(usize, usize)> {
-    let last_of_all = lesson.steps.len().saturating_sub(1);
-    let several = || {
-        let (first, last) = wanted.split_once('-')?;
-        let last = if last.trim().is_empty() { last_of_all } else { find_step(lesson, last)? };
-        Some((find_step(lesson, first)?, last))
-    };
-    let (first, last) = find_step(lesson, wanted).map(|step| (step, step)).or_else(several)?;
-    Some((first.min(last_of_all), last.min(last_of_all)))
+    wanted.and_then(|wanted| StepNumbers::of(lesson).range(wanted)).map_or(0, |(first, _)| first)
 }
 
 /// Fails unless the `format` version of a fetched file equals `own`, the version that this page reads.

@@ -100,10 +100,10 @@ impl ProjectorRemote {
         }
     }
 
-    /// Makes the projector window, or the first preview if none is open, jump to the lesson step at this index.
-    pub(super) fn go_to(self, step: usize) {
+    /// Makes the projector window, or the first preview if none is open, jump to the lesson step with this id.
+    pub(super) fn go_to(self, step: &str) {
         self.poll_projector_closed();
-        self.controlled_window().inspect(|leader| post_message(leader, "step", &[("to", (step + 1).into())]));
+        self.controlled_window().inspect(|leader| post_message(leader, "step", &[("to", step.into())]));
     }
 
     /// Handles a message from the projector or a preview: answers its handshake or records the projector's position,

@@ -3,9 +3,9 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::StepKeyword;
+use netsplit_view::lessons::step_numbers::StepNumbers;
 
 use super::back_and_next::NextAction;
-use super::fetching;
 use super::state::{LessonPlayer, StepPhase};
 
 /// A learner's latest answer or achievement, reported to a host page that keeps score.
@@ -50,7 +50,9 @@ pub(crate) enum RemoteAction {
 /// A lesson step's number, id and title, as reported to the page that embeds this one.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct StepInfo {
-    /// The step's number, from 1.
+    /// The step's place in the lesson, from 0.
+    pub(crate) position: usize,
+    /// The number that names the step in addresses and messages.
     pub(crate) number: usize,
     pub(crate) id: String,
     pub(crate) title: String,
@@ -63,7 +65,8 @@ impl LessonPlayer {
     pub(crate) fn step_info(self) -> StepInfo {
         let here = self.current_step.get();
         let title = self.with_step(here, |step| step.title.clone());
-        StepInfo { number: here + 1, id: self.step_id(here), title, count: self.lesson().steps.len() }
+        let number = self.lesson.with_value(|lesson| StepNumbers::of(lesson).number(here));
+        StepInfo { position: here, number, id: self.step_id(here), title, count: self.lesson().steps.len() }
     }
 
     /// Whether the step's run has been computed. Tracked.
@@ -158,13 +161,13 @@ impl LessonPlayer {
     /// The position of a step, by its id or its number from 1.
     pub(crate) fn find_step(self, step: &str) -> Option<usize> {
         self.lesson
-            .with_value(|lesson| fetching::find_step(lesson, step))
+            .with_value(|lesson| StepNumbers::of(lesson).find(step))
             .filter(|step| *step < self.lesson().steps.len())
     }
 
     /// The first and last step of a range in a URL, such as `3-5`.
     pub(crate) fn step_range(self, steps: &str) -> Option<(usize, usize)> {
-        self.lesson.with_value(|lesson| fetching::step_range(lesson, steps))
+        self.lesson.with_value(|lesson| StepNumbers::of(lesson).range(steps))
     }
 
     /// Starts playing the step's run, if it has one that may be played.

@@ -25,7 +25,10 @@ pub(super) fn TeacherWindow(lesson: Arc<Lesson>, step: usize) -> impl IntoView {
     let pack = format!("?page=pack&lesson={}", lesson.id);
     let lesson = StoredValue::new(lesson);
     let here = Memo::new(move |_| remote.position.get().step.min(count - 1));
-    let wall = move || format!("?lesson={}&step={}&mode=wall&api=1", lesson.read_value().id, here.get_untracked() + 1);
+    let wall = move || {
+        let lesson = lesson.read_value();
+        format!("?lesson={}&step={}&mode=wall&api=1", lesson.id, lesson.steps[here.get_untracked()].id)
+    };
     let is_blocked = RwSignal::new(false);
     let keys = window_event_listener(leptos::ev::keydown, move |event| {
         if ["PageDown", "ArrowRight", "PageUp", "ArrowLeft"].contains(&event.key().as_str()) && !event.alt_key() {
@@ -149,7 +152,7 @@ fn Timing(
                 aria-current=move || (at == here.get()).then_some("step")
                 aria-label=format!("Step {}, {minutes} min: {title}", at + 1)
                 title=title.clone()
-                on:click=move |_| remote.go_to(at)
+                on:click=move |_| remote.go_to(&lesson.read_value().steps[at].id)
             >
                 <b>{at + 1}</b> " " <small>{*minutes} " min"</small>
             </button>
