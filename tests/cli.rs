@@ -24,6 +24,11 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
+/// A bundled source. It is read when the test runs, so that editing it doesn't recompile the tests.
+fn asset(name: &str) -> String {
+    fs::read_to_string(netsplit_test_support::root().join("assets").join(name)).expect("the file is bundled")
+}
+
 /// The program, called from the project's root.
 fn netsplit(arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_netsplit"));

@@ -1,4 +1,5 @@
-//! The files that the page loads, compiled from `assets` by the command line once for each run of the tests.
+//! The files that the page loads, compiled from `assets` by the command line once for each run of the tests. The
+//! crates `session`, `view` and `interview` prove them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -16,8 +17,8 @@ pub(crate) fn folder(kind: &str) -> &'static Path {
     static FOLDERS: [OnceLock<PathBuf>; 4] = [const { OnceLock::new() }; 4];
     let (slot, arguments, extension): (usize, &[&str], _) = match kind {
         "scenarios" => (0, &["scenario", "build", "--gallery", "assets/gallery.toml"], Some("toml")),
-        "lessons" => (1, &["lesson", "build"], Some("md")),
-        "interviews" => (2, &["lesson", "build"], Some("toml")),
+        "lessons" => (1, &["lesson", "build", "--no-proof"], Some("md")),
+        "interviews" => (2, &["lesson", "build", "--no-proof"], Some("toml")),
         "systems" => (3, &["systems"], None),
         _ => panic!("the page loads no {kind}"),
     };

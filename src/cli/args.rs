@@ -343,6 +343,9 @@ pub(super) enum LessonCommand {
         /// The folder to write to; it's created if it doesn't exist
         #[arg(long, value_name = "DIR")]
         out: PathBuf,
+        /// Compile without running the simulations. The project's own build does so, because its tests prove the built-in files
+        #[arg(long, hide = true)]
+        no_proof: bool,
     },
     /// Find more seeds for which a lesson holds, for homework, and print the line for its front matter
     ///

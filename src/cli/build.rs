@@ -1,5 +1,6 @@
-//! `include_dir!` doesn't notice a file that was added to its folder, so this script tells Cargo to watch the folders that the
-//! command line embeds. The page embeds none of them, and must not be recompiled when they change.
+//! Decides whether the command line embeds the sources in `assets`. `include_dir!` doesn't notice a file that was added to its
+//! folder, so this script tells Cargo to watch them. The page embeds none of them, and must not be recompiled when they change.
+#![expect(clippy::disallowed_methods, reason = "Cargo describes the build through the environment")]
 
 fn main() {
     if cfg!(feature = "split") {
@@ -7,7 +8,9 @@ fn main() {
         println!("cargo::rustc-link-arg-bin=netsplit-page=--emit-relocs");
     }
     println!("cargo::rerun-if-changed=src/cli/build.rs");
-    if cfg!(feature = "cli") {
+    println!("cargo::rustc-check-cfg=cfg(embeds_assets)");
+    if cfg!(feature = "cli") && std::env::var("PROFILE").is_ok_and(|profile| profile == "release") {
+        println!("cargo::rustc-cfg=embeds_assets");
         for folder in ["scenarios", "earlier-scenarios", "load", "lessons", "interviews"] {
             println!("cargo::rerun-if-changed=assets/{folder}");
         }

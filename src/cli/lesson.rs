@@ -70,11 +70,12 @@ pub(super) fn check(files: &[PathBuf], each: bool) -> Result<bool, Failure> {
     Ok(is_good)
 }
 
-/// `netsplit lesson build`: verifies lessons or interview questions, and compiles them into `folder` for the web page.
-pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
+/// `netsplit lesson build`: compiles lessons or interview questions into `folder` for the web page. With `proves`, it
+/// verifies them first.
+pub(super) fn build(files: &[PathBuf], folder: &Path, proves: bool) -> Result<bool, Failure> {
     let questions = files.iter().filter(|file| question::is_question(file)).count();
     if questions == files.len() {
-        return question::build(files, folder);
+        return question::build(files, folder, proves);
     }
     if questions > 0 {
         let why = "error: lessons and interview questions go into folders of their own: build one kind at a time";
@@ -83,7 +84,7 @@ pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
     let lessons = load_all(files)?;
     lessons.values().for_each(|(source, _)| source.print_warnings());
     let mut out = output::stdout();
-    if !prove_all(&lessons, &mut out)? {
+    if proves && !prove_all(&lessons, &mut out)? {
         out.flush()?;
         return Ok(false);
     }

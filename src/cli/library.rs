@@ -1,8 +1,11 @@
-//! The built-in scenarios and lessons. They are embedded in the binary, so it needs no data folder.
+//! The built-in scenarios and lessons. A release build embeds them, so it needs no data folder. A debug build reads them from the
+//! checkout that it was built in, so that editing one doesn't recompile the program.
 
-use std::path::Path;
+use std::borrow::Cow;
+use std::collections::BTreeMap;
+use std::sync::LazyLock;
 
-use include_dir::{Dir, include_dir};
+use include_dir::Dir;
 use netsplit::lesson::format::lesson::under_load;
 use netsplit::lesson::{LessonEntry, Scenario, ScenarioEntry, format};
 
@@ -16,42 +19,75 @@ pub(super) struct Library {
     /// The folder of their sources in a project, below `assets`.
     pub(super) folder: &'static str,
     pub(super) extension: &'static str,
-    sources: Dir<'static>,
+    sources: LazyLock<Sources>,
+}
+
+/// The texts of a folder's files, by file name.
+type Sources = BTreeMap<String, Cow<'static, [u8]>>;
+
+/// The sources in a folder below `assets`. `build.rs` sets `embeds_assets`.
+macro_rules! sources {
+    ($folder:tt) => {
+        LazyLock::new(|| {
+            cfg_select! {
+                embeds_assets => embedded(&const { include_dir::include_dir!($folder) }),
+                _ => read_folder(&$folder.replace("$CARGO_MANIFEST_DIR", env!("CARGO_MANIFEST_DIR"))),
+            }
+        })
+    };
+}
+
+fn embedded(folder: &Dir<'static>) -> Sources {
+    folder.files().map(|file| (file.path().to_string_lossy().into_owned(), file.contents().into())).collect()
+}
+
+#[cfg(not(embeds_assets))]
+fn read_folder(folder: &str) -> Sources {
+    let entries = std::fs::read_dir(folder)
+        .unwrap_or_else(|error| panic!("a debug build needs its checkout, but can't read {folder}: {error}"));
+    let read = |entry: std::fs::DirEntry| {
+        Some((entry.file_name().into_string().ok()?, std::fs::read(entry.path()).ok()?.into()))
+    };
+    entries.flatten().filter_map(read).collect()
 }
 
 pub(super) static SCENARIOS: Library = Library {
     noun: "scenario",
     folder: "scenarios",
     extension: "toml",
-    sources: include_dir!("$CARGO_MANIFEST_DIR/assets/scenarios"),
+    sources: sources!("$CARGO_MANIFEST_DIR/assets/scenarios"),
 };
 
 pub(super) static LOAD_SCENARIOS: Library = Library {
     noun: "scenario",
     folder: "load",
     extension: "toml",
-    sources: include_dir!("$CARGO_MANIFEST_DIR/assets/load"),
+    sources: sources!("$CARGO_MANIFEST_DIR/assets/load"),
 };
 
 /// The scenarios as earlier releases had them, for the links that those releases made.
-static EARLIER_SCENARIOS: Dir<'static> = include_dir!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios");
+static EARLIER_SCENARIOS: LazyLock<Sources> = sources!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios");
 
 pub(super) static LESSONS: Library = Library {
     noun: "lesson",
     folder: "lessons",
     extension: "md",
-    sources: include_dir!("$CARGO_MANIFEST_DIR/assets/lessons"),
+    sources: sources!("$CARGO_MANIFEST_DIR/assets/lessons"),
 };
 
 pub(super) static INTERVIEWS: Library = Library {
     noun: "question",
     folder: "interviews",
     extension: "toml",
-    sources: include_dir!("$CARGO_MANIFEST_DIR/assets/interviews"),
+    sources: sources!("$CARGO_MANIFEST_DIR/assets/interviews"),
 };
 
-pub(super) static SYSTEMS: Library =
-    Library { noun: "system", folder: "systems", extension: "toml", sources: format::known::FILES };
+pub(super) static SYSTEMS: Library = Library {
+    noun: "system",
+    folder: "systems",
+    extension: "toml",
+    sources: LazyLock::new(|| embedded(&format::known::FILES)),
+};
 
 impl Library {
     /// The file name of an id.
@@ -60,12 +96,12 @@ impl Library {
     }
 
     /// The source text of an id.
-    pub(super) fn text(&self, id: &str) -> Option<&'static [u8]> {
-        self.sources.get_file(self.file_name(id)).map(|file| file.contents())
+    pub(super) fn text(&self, id: &str) -> Option<&[u8]> {
+        self.sources.get(&self.file_name(id)).map(|text| &**text)
     }
 
     pub(super) fn ids(&self) -> impl Iterator<Item = &str> {
-        self.sources.files().filter_map(|file| Path::new(file.path()).file_stem()?.to_str())
+        self.sources.keys().filter_map(|name| name.strip_suffix(self.extension)?.strip_suffix('.'))
     }
 }
 
@@ -78,8 +114,8 @@ fn scenario(id: &str) -> Result<Scenario, String> {
 /// Parses an earlier edition of a built-in scenario. `edition` is a name from `lesson::editions`.
 pub(super) fn earlier_scenario(edition: &str) -> Result<Scenario, Failure> {
     let file = SCENARIOS.file_name(edition);
-    let source = EARLIER_SCENARIOS.get_file(&file).expect("every listed edition is built in");
-    format::parse(source.contents(), &file, None).map_err(|problems| Failure::Input(problems.to_string()))
+    let source = EARLIER_SCENARIOS.get(&file).expect("every listed edition is built in");
+    format::parse(source, &file, None).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
 /// The bundled scenarios, sorted by id. One that doesn't parse is left out, so that `netsplit scenario build` can report it.

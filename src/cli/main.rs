@@ -89,8 +89,8 @@ fn main() -> ExitCode {
         CliCommand::Lesson { task: LessonCommand::Check { files, each } } => {
             lesson::check(&expand(files), *each).map(code)
         }
-        CliCommand::Lesson { task: LessonCommand::Build { files, out } } => {
-            lesson::build(&expand(files), out).map(code)
+        CliCommand::Lesson { task: LessonCommand::Build { files, out, no_proof } } => {
+            lesson::build(&expand(files), out, !no_proof).map(code)
         }
         CliCommand::Lesson { task: LessonCommand::Cards { files } } => question::cards(&expand(files)).map(code),
         CliCommand::Lesson { task: LessonCommand::Seeds { file, count, tries } } => {

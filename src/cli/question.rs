@@ -86,10 +86,14 @@ fn run_summary_line(question: &Interview, id: RunId, played: &CountedRun) -> Str
     format!("{}: \u{201c}{headline}\u{201d} {}", question.name_of(id), played.counts)
 }
 
-/// Verifies interview questions by simulation, and compiles them into the index file in `folder`.
-pub(super) fn build(files: &[PathBuf], folder: &Path) -> Result<bool, Failure> {
+/// Compiles interview questions into the index file in `folder`. With `proves`, it verifies them by simulation first.
+pub(super) fn build(files: &[PathBuf], folder: &Path, proves: bool) -> Result<bool, Failure> {
     let mut out = output::stdout();
-    let Some(questions) = load_and_prove(files, false, &mut out)? else {
+    let questions = match proves {
+        true => load_and_prove(files, false, &mut out)?,
+        false => Some(load_all(files)?.into_iter().map(|(.., question)| question).collect()),
+    };
+    let Some(questions) = questions else {
         out.flush()?;
         return Ok(false);
     };

@@ -8,7 +8,7 @@ use netsplit_load::lesson::LoadLesson;
 use super::{err, folder, out, run};
 
 fn own_lesson() -> String {
-    include_str!("../../assets/lessons/leader-bottleneck.md").replace("\"leader-bottleneck\"", "\"mine\"")
+    super::asset("lessons/leader-bottleneck.md").replace("\"leader-bottleneck\"", "\"mine\"")
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! The texts of the built-in interview questions: their model answers are complete, and Anki imports their cards.
+//! The built-in interview questions: their runs prove them, their model answers are complete, and Anki imports their cards.
 
 mod designs;
 mod first_format;
@@ -10,6 +10,7 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
+use std::sync::Arc;
 
 use netsplit_interview::{AnyQuestion, Interview, anki, file, format, sentence_with};
 use netsplit_session::lesson::text::{Block, plain_text, words};
@@ -39,6 +40,17 @@ fn full_questions() -> Vec<Interview> {
 fn model_answer_text(question: &Interview) -> String {
     let lines = question.answer.iter().flat_map(|it| &it.say).flat_map(Block::lines);
     lines.map(|line| plain_text(line) + "\n").collect()
+}
+
+#[test]
+fn every_question_is_proven_by_its_runs() {
+    for AnyQuestion { text, design } in built_in() {
+        let proof = match design {
+            Some(design) => Arc::new(design).prove(|_, _| {}).proof,
+            None => text.prove(|_, _| {}),
+        };
+        assert!(proof.is_good() && proof.runs > 1, "{}: {:#?}", text.id, proof.refuted);
+    }
 }
 
 #[test]

@@ -124,7 +124,7 @@ fn each_piece_of_homework_in_one_file_gets_a_row() {
 
 #[test]
 fn a_changed_list_of_seeds_accuses_no_one() {
-    let source = include_str!("../../../assets/lessons/log-replication.md");
+    let source = crate::cli::asset("lessons/log-replication.md");
     let listed = source.lines().find(|line| line.starts_with("seeds = ")).expect("the lesson has seeds");
     let (folder, lesson) = (folder("seeds"), lesson());
     let kept = lesson.seeds[0];
