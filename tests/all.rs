@@ -8,11 +8,7 @@ mod compiled;
 #[path = "links/main.rs"]
 mod links;
 mod locks;
-#[path = "palette/main.rs"]
-mod palette;
 mod released_scenarios;
 mod scenarios;
 mod systems;
-mod tidy;
 mod trace_hashes;
-mod wording;

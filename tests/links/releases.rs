@@ -1,5 +1,5 @@
 //! Share links from every release must keep decoding and replaying to their recorded hash. Files are only ever added:
-//! `UPDATE_GOLDEN=1 cargo test --workspace` writes the missing ones for this version and never overwrites any.
+//! `UPDATE_GOLDEN=1 cargo test --workspace` writes the links that this version encodes differently, and never overwrites any.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -89,9 +89,10 @@ fn archived_links() -> Vec<ArchivedLink> {
     files.iter().map(|file| ArchivedLink::read(file)).collect()
 }
 
-/// A record with the wording of an archived link. Sample runs borrow bundled scenarios, whose texts may be rewritten.
+/// A record with the version and wording of an archived link. Sample runs borrow bundled scenarios, whose texts may be rewritten.
 fn worded_as(archived: &str, mut record: RunRecord) -> RunRecord {
     let archived = link::decode(archived).expect("an archived link can be read");
+    record.engine = archived.engine;
     if let (ScenarioRef::Inline(now), ScenarioRef::Inline(then)) = (&mut record.scenario, archived.scenario) {
         (now.title, now.summary) = (then.title, then.summary);
         for (claim, archived) in now.claims.iter_mut().zip(then.claims) {
@@ -101,20 +102,26 @@ fn worded_as(archived: &str, mut record: RunRecord) -> RunRecord {
     record
 }
 
+/// A version that writes the same link as an earlier one, apart from its own number, needs no file of its own.
 #[test]
 fn the_links_of_this_version_are_archived() {
+    let archive = archived_links();
     for story in stories::all() {
+        let record = story.session.record(story.scenario.clone());
+        let is_same = |kept: &ArchivedLink| {
+            let link = link::encode(&worded_as(&kept.link, record.clone())).expect("it fits a link");
+            link == kept.link[1..]
+        };
+        if archive.iter().any(is_same) {
+            continue;
+        }
         let now = ArchivedLink::of(&story);
         let file = folder().join(format!("{}.txt", now.name));
-        if !file.exists() && updates_golden() {
-            fs::write(&file, now.write(story.what)).expect("a link can be written");
-        }
-        assert!(file.exists(), "{} is missing: UPDATE_GOLDEN=1 adds it", file.display());
-        let then = ArchivedLink::read(&file);
-        let link = link::encode(&worded_as(&then.link, story.session.record(story.scenario))).expect("it fits a link");
         let why = "the same run gives another link now: a link is for ever, so a format or an engine that changed needs a \
                    new version, not a new file";
-        assert_eq!((now.hash, link), (then.hash, then.link[1..].to_owned()), "{}: {why}", now.name);
+        assert!(!file.exists(), "{}: {why}", now.name);
+        assert!(updates_golden(), "{} is missing: UPDATE_GOLDEN=1 adds it", file.display());
+        fs::write(&file, now.write(story.what)).expect("a link can be written");
     }
 }
 

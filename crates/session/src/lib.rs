@@ -2,6 +2,9 @@
 
 use netsplit_protocols::families;
 
+/// The version of Netsplit, which links record. `cargo xtask pack` raises it together with that of the package `netsplit`.
+pub const VERSION: &str = "0.5.0";
+
 /// Defines `with_world!` from the list of families. `$d` is a literal `$`, which the nested macro needs.
 macro_rules! define_with_world {
     ($d:tt $($Family:ident $name:literal $module:ident $Config:ident;)+) => {

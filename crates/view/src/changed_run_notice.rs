@@ -11,7 +11,7 @@ use netsplit_sim::sim::Command;
 /// of its commands (`left_out`) couldn't be replayed.
 #[must_use]
 pub fn divergence_notice(scenario: &Scenario, record: &RunRecord, left_out: usize) -> String {
-    let (then, now) = (&record.engine, env!("CARGO_PKG_VERSION"));
+    let (then, now) = (&record.engine, netsplit_session::VERSION);
     let mut text = if then == now {
         format!("This run was shared from another build of version {then}, and plays differently in this one")
     } else {
@@ -132,7 +132,7 @@ mod tests {
         assert!(notice(interval, "0.4.0").contains("because the way nodes compare clocks"));
         assert!(!notice(None, "0.4.0").contains("because"));
         assert!(!notice(interval, "9.0.0").contains("because"));
-        assert!(notice(None, env!("CARGO_PKG_VERSION")).contains("from another build of version"));
+        assert!(notice(None, netsplit_session::VERSION).contains("from another build of version"));
     }
 
     #[test]

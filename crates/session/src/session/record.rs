@@ -74,7 +74,7 @@ pub enum RecordError {
     )]
     Newer(u8),
     /// A newer program wrote it, with data that this one does not know.
-    #[error("the run was made by Netsplit {0}, which has features that this version ({own}) lacks: reload the page to update it", own = env!("CARGO_PKG_VERSION"))]
+    #[error("the run was made by Netsplit {0}, which has features that this version ({own}) lacks: reload the page to update it", own = crate::VERSION)]
     NewerProgram(String),
     /// Format 0 was never written.
     #[error("the record has format 0, which does not exist: it is damaged")]

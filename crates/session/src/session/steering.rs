@@ -276,7 +276,7 @@ impl Session {
     #[must_use]
     pub fn record(&self, scenario: ScenarioRef) -> RunRecord {
         RunRecord {
-            engine: env!("CARGO_PKG_VERSION").to_owned(),
+            engine: crate::VERSION.to_owned(),
             scenario,
             seed: self.seed,
             commands: self.branches[self.active].commands.clone(),

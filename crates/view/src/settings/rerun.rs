@@ -72,7 +72,7 @@ pub(crate) fn prepare_rerun_with(
     }
     let last = commands.last().map_or(now, |(moment, _)| moment.time.max(now));
     let record = RunRecord {
-        engine: env!("CARGO_PKG_VERSION").to_owned(),
+        engine: netsplit_session::VERSION.to_owned(),
         scenario: ScenarioRef::Inline(Box::new(scenario.clone())),
         seed: session.seed(),
         applied: commands.len() as u32,
