@@ -62,7 +62,7 @@ fn every_scenario_claims_that_something_happens() {
 }
 
 #[test]
-fn every_negated_claim_fails() {
+fn slow_every_negated_claim_fails() {
     for mut scenario in stores() {
         for claim in &mut scenario.claims {
             claim.quantifier = match claim.quantifier {

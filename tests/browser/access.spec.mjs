@@ -43,7 +43,7 @@ const STATES = {
 
 for (const colorScheme of ["light", "dark"]) {
   for (const [name, prepare] of Object.entries(STATES)) {
-    test(`axe finds nothing: ${name}, ${colorScheme}`, rareUnless((colorScheme === "light" && name !== "parted") || name === "home"), async ({ page }) => {
+    test(`axe finds nothing: ${name}, ${colorScheme}`, rareUnless(name === (colorScheme === "light" ? "lesson" : "home")), async ({ page }) => {
       await page.emulateMedia({ colorScheme });
       await prepare(page);
       expect(await findings(page)).toEqual([]);
@@ -52,7 +52,7 @@ for (const colorScheme of ["light", "dark"]) {
 }
 
 for (const dialog of ["Share", "Keyboard", "Preferences", "Second run", "Partition…"]) {
-  test(`axe finds nothing in the dialog ${dialog}, and Escape closes it`, async ({ page }) => {
+  test(`axe finds nothing in the dialog ${dialog}, and Escape closes it`, rareUnless(dialog === "Share"), async ({ page }) => {
     await open(page, "?scenario=explore");
     await details(page, "All settings");
     await page.getByRole("button", { name: dialog, exact: true }).click();

@@ -14,7 +14,7 @@ async function types(page, name, key, text) {
   await box(page, name).blur();
 }
 
-test("what is typed on both sides of a cut comes together when it heals", async ({ page }) => {
+test("what is typed on both sides of a cut comes together when it heals", { tag: "@rare" }, async ({ page }) => {
   await at(page, "two-boxes", 0.5);
   await part(page, ["n1"], ["n1", "n2", "n3"]);
   await types(page, "n1", "Home", "Alice: ");
@@ -29,7 +29,7 @@ test("what is typed on both sides of a cut comes together when it heals", async 
   for (const name of ["n1", "n3"]) await expect(box(page, name)).toHaveValue("Alice: Two cats sat here. 🐈 Bob");
 });
 
-test("a run that asks its reader to type has its boxes in sight", async ({ page }) => {
+test("a run that asks its reader to type has its boxes in sight", { tag: "@rare" }, async ({ page }) => {
   await at(page, "two-boxes", 0.5);
   for (const name of ["n1", "n3"]) await expect(box(page, name)).toBeInViewport({ ratio: 1 });
 });
@@ -47,7 +47,7 @@ test("letters that come from elsewhere leave the caret at its letter", async ({ 
   expect(caret).toBe("Oh! Two ".length);
 });
 
-test("a letter that an input method puts together is one letter, and nobody sees its parts", async ({ page }) => {
+test("a letter that an input method puts together is one letter, and nobody sees its parts", { tag: "@rare" }, async ({ page }) => {
   await at(page, "two-boxes", 0.5);
   const area = box(page, "n1");
   await area.click();

@@ -27,7 +27,7 @@ test("the timeline splits at a partition and joins when it heals, and shows each
   await expect(cable.locator(".answer")).toHaveText(["write a ok", "write b ok"]);
 });
 
-test("the keyboard goes from moment to moment, to turning points and to both ends", async ({ page }) => {
+test("the keyboard goes from moment to moment, to turning points and to both ends", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
   await slider(page).focus();
   await page.keyboard.press("Home");
@@ -106,7 +106,7 @@ async function findMessage(page) {
   throw new Error("no message was found");
 }
 
-test("a message lights up under the pointer, and a press lays it open", async ({ page }) => {
+test("a message lights up under the pointer, and a press lays it open", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
   await lanes(page);
   const place = await findMessage(page);
@@ -115,7 +115,7 @@ test("a message lights up under the pointer, and a press lays it open", async ({
   await expect(page.locator("#inspected")).toContainText(/vote|append|entr|heartbeat/i);
 });
 
-test("the wheel enlarges the lanes with Ctrl alone", async ({ page }) => {
+test("the wheel enlarges the lanes with Ctrl alone", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
   await lanes(page);
   const picture = () => page.locator(".lanes svg").first().innerHTML();
@@ -153,7 +153,7 @@ async function changesIn(page, frames) {
   }, frames);
 }
 
-test("nothing is drawn while the run stands, nor by a frame that was asked for before", async ({ page }) => {
+test("nothing is drawn while the run stands, nor by a frame that was asked for before", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 1.5);
   await expect(node(page, "n1")).toBeVisible();
   await page.mouse.move(5, 5);

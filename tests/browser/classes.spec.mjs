@@ -124,7 +124,7 @@ for (const [name, expected] of [
   });
 }
 
-test("two of the four stand beside each other, and the other one can be chosen", async ({ page }) => {
+test("two of the four stand beside each other, and the other one can be chosen", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 10);
   await details(page, "All settings");
   await page.getByRole("button", { name: "Second run" }).click();
@@ -136,7 +136,7 @@ test("two of the four stand beside each other, and the other one can be chosen",
   await expect(page.locator(".stages.two .label").first()).toHaveText(/^PC\/EC/);
 });
 
-test("the settings say what stands for a class, and measuring agrees", async ({ page }) => {
+test("the settings say what stands for a class, and measuring agrees", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 1);
   await choose(page, "PA/EC");
   await details(page, "All settings");

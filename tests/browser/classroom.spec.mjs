@@ -15,7 +15,7 @@ async function pressUntil(page, shown) {
   }).toPass({ timeout: 90_000 });
 }
 
-test("after the run, the wall shows the right answer with its letter", async ({ page }) => {
+test("after the run, the wall shows the right answer with its letter", { tag: "@rare" }, async ({ page }) => {
   for (const id of ["predict-votes", "predict-tie"]) {
     const { choices } = lesson("first-election").steps.find((step) => step.id === id).kind.predict;
     await page.goto(`./?lesson=first-election&mode=wall&step=${id}`);
@@ -48,7 +48,7 @@ test("the wall arranges the nodes as the student's page does, and says which lea
   await expect(pill("Leader")).toHaveCount(0);
 });
 
-test("the wall's board has room for the votes of two candidates", async ({ page }) => {
+test("the wall's board has room for the votes of two candidates", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=first-election&mode=wall&step=predict-tie");
   await expect(page.locator(".counts-now")).toHaveCount(2);
   expect(await page.locator(".board").evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
@@ -63,7 +63,7 @@ test("the teacher's strip gives each step's number and minutes", async ({ page }
   expect(await strip.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).length)).toBe(0);
 });
 
-test("the teacher pauses a run on the wall, and resumes it", async ({ page }) => {
+test("the teacher pauses a run on the wall, and resumes it", { tag: "@rare" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.goto("./?page=teacher&lesson=first-election&step=predict-next");
   const wall = page.frameLocator("iframe >> nth=0");
@@ -79,14 +79,14 @@ test("the teacher pauses a run on the wall, and resumes it", async ({ page }) =>
   await expect(page.locator("#pause")).toBeDisabled();
 });
 
-test("exploring from a step keeps its board, and the way back fits on one line", async ({ page }) => {
+test("exploring from a step keeps its board, and the way back fits on one line", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=first-election&step=predict-tie&embed=1&mode=explore");
   await expect(next(page)).toHaveText("Back to the lesson");
   await expect(page.locator(".board")).toContainText("voted for");
   expect(await next(page).locator("span").evaluate((it) => it.offsetHeight / parseFloat(getComputedStyle(it).fontSize))).toBeLessThan(2);
 });
 
-test("the manual's slide shows whole requests, and keeps a margin", async ({ page }) => {
+test("the manual's slide shows whole requests, and keeps a margin", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 600 });
   await page.goto("./?embed=1&mode=present");
   await expect(page.locator(".stage").getByText("Write 5")).toBeVisible();

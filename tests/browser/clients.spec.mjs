@@ -24,7 +24,7 @@ test("a typed value is written as text, playback resumes, and another client rea
   await expect(node(page, "n4")).toHaveAccessibleName(/<i>/);
 });
 
-test("a value that cannot be added is explained, and a lost write is struck out", async ({ page }) => {
+test("a value that cannot be added is explained, and a lost write is struck out", { tag: "@rare" }, async ({ page }) => {
   await at(page, "show-lww-merge", 3.29);
   const alice = card(page, "Alice");
   await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Add 5, acknowledged, lost");
@@ -38,7 +38,7 @@ test("a value that cannot be added is explained, and a lost write is struck out"
   await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Read, got 7");
 });
 
-test("the field follows automatic writes, unless it has the focus or was edited", async ({ page }) => {
+test("the field follows automatic writes, unless it has the focus or was edited", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 1.5);
   const alice = card(page, "Alice");
   const [field, request] = [alice.getByLabel("Value"), alice.locator(".request")];
@@ -60,7 +60,7 @@ test("the field follows automatic writes, unless it has the focus or was edited"
   await expect(field).toHaveValue("42");
 });
 
-test("the Auto switch follows the workload, also through undo", async ({ page }) => {
+test("the Auto switch follows the workload, also through undo", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 1.5);
   const auto = card(page, "Alice").getByLabel("Auto");
   await expect(auto).toBeChecked();
@@ -69,7 +69,7 @@ test("the Auto switch follows the workload, also through undo", async ({ page })
   await expect(auto).toBeChecked();
 });
 
-test("a third client starts collapsed, and can be expanded", async ({ page }) => {
+test("a third client starts collapsed, and can be expanded", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 1.5);
   await page.getByRole("button", { name: "Add client" }).click();
   await pause(page);

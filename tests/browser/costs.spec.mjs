@@ -2,7 +2,6 @@
 import { findings } from "./axe.mjs";
 import { at as openAt, readings } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
-import { rareUnless } from "./tags.mjs";
 
 /** A run at a moment, with its readings. */
 async function at(page, scenario, seconds) {
@@ -36,7 +35,7 @@ test("stale reads are told in number and in milliseconds behind", { tag: "@rare"
   expect(await cells(page, "Rejected")).toEqual(["none"]);
 });
 
-test("with both classes side by side, each has a column, and the better figure is marked", async ({ page }) => {
+test("with both classes side by side, each has a column, and the better figure is marked", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 15);
   await page.getByRole("button", { name: "Compare with the other class" }).click();
   await expect(table(page).getByRole("columnheader")).toHaveCount(2);
@@ -62,7 +61,7 @@ test("people who fare differently have a line each", { tag: "@rare" }, async ({ 
 });
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
-  test(`two columns fit at ${width} px`, rareUnless(width === 390), async ({ page }) => {
+  test(`two columns fit at ${width} px`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await at(page, "like-cassandra", 40);
     await page.getByRole("button", { name: "Compare with the other class" }).click();

@@ -35,7 +35,7 @@ const test = base.extend({
 
 test.use({ allowed: ["404"], contextOptions: { reducedMotion: "reduce" } });
 
-test("a course of short lessons heads the list in its author's order, and can be taken and taught", async ({ page, author }) => {
+test("a course of short lessons heads the list in its author's order, and can be taken and taught", { tag: "@rare" }, async ({ page, author }) => {
   await page.goto(`${author.url}?page=lessons`);
   author.save("alpha", short("alpha", 2));
   author.save("beta", short("beta", 1));
@@ -57,7 +57,7 @@ test("a course of short lessons heads the list in its author's order, and can be
   await expect(page.locator(".still [id$=node-n1]")).toHaveCount(3);
 });
 
-test("a lesson with mistakes says how many it has, and opens once they are fixed", async ({ page, author }) => {
+test("a lesson with mistakes says how many it has, and opens once they are fixed", { tag: "@rare" }, async ({ page, author }) => {
   await page.goto(`${author.url}?lesson=mine`);
   const heading = page.locator("#no-lesson h1");
   await expect(heading).toHaveText("Lesson not found");

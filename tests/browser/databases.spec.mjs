@@ -21,7 +21,7 @@ test("a database is found by what people call it, and says who was told ok and w
   await expect(page.getByRole("link", { name: "All databases" })).toBeVisible();
 });
 
-test("the setting that matters runs beside it, with what it saves and costs", async ({ page }) => {
+test("the setting that matters runs beside it, with what it saves and costs", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=redis&beside=redis-min-replicas");
   await expect(page.locator(".stages .label")).toHaveText([/^min-replicas-to-write = 0/, /^min-replicas-to-write = 1/]);
   await fastForward(page, () => expect(page.locator(".remedy.over")).toContainText("With no replica in reach, all writes fail.", { timeout: 60_000 }));
@@ -66,7 +66,7 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   await expect(page.locator("#results")).toContainText("Nothing found");
 });
 
-test("a database that is not there says so, and a scenario runs on one that is", async ({ page }) => {
+test("a database that is not there says so, and a scenario runs on one that is", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?system=nosuchthing");
   await expect(page.getByRole("main")).toContainText("There is no database “nosuchthing”");
   await open(page, "?scenario=minority-cut&system=etcd");
@@ -74,7 +74,7 @@ test("a database that is not there says so, and a scenario runs on one that is",
   await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("etcd");
 });
 
-test("questions in people's own words find what answers them", async ({ page }) => {
+test("questions in people's own words find what answers them", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=explore");
   await page.getByRole("searchbox").fill("is mongodb cp or ap");
   await expect(page.locator("#results a").first()).toHaveAttribute("href", "?system=mongodb");

@@ -56,7 +56,7 @@ test("a menu that a click has opened is in nobody's way", { tag: "@rare" }, asyn
   }
 });
 
-test("who tabs through a scene has the arrows and Space for what is in it", async ({ page, talk }) => {
+test("who tabs through a scene has the arrows and Space for what is in it", { tag: "@rare" }, async ({ page, talk }) => {
   const { frame, slide } = await talk({ at: "#/3" });
   await joined(page);
   await frame(3).locator("#node-n1").click();
@@ -92,7 +92,7 @@ test("a press back takes back what the last one did", { tag: "@rare" }, async ({
 });
 
 for (const version of VERSIONS) {
-  test(`reveal.js ${version}: behind a black screen nothing is used up and nothing moves, whatever has the focus`, rareUnless(version === "6"), async ({ page, talk }) => {
+  test(`reveal.js ${version}: behind a black screen nothing is used up and nothing moves, whatever has the focus`, { tag: "@rare" }, async ({ page, talk }) => {
     const { frame, slide } = await talk({ at: "#/3", version });
     const play = frame(3).locator("#play");
     await expect(frame(3).locator("#node-n1")).toBeVisible();
@@ -165,7 +165,7 @@ test("a bare frame hands keys on once somebody has clicked into it", { tag: "@ra
   }
 });
 
-test("printed, each scene is a still", async ({ page, talk }) => {
+test("printed, each scene is a still", { tag: "@rare" }, async ({ page, talk }) => {
   await talk({ at: "?view=print" });
   await page.emulateMedia({ media: "print" });
   for (const at of [0, 1, 2]) {

@@ -4,7 +4,7 @@ import { expect, test } from "./page.mjs";
 
 const notice = (page) => page.locator("#notice");
 
-test("a cluster without some of its rules says so on each stage, and is announced", async ({ page }) => {
+test("a cluster without some of its rules says so on each stage, and is announced", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=broken-hasty-answer");
   const line = page.locator("#rules-off");
   await expect(line).toHaveText(
@@ -40,7 +40,7 @@ test("what is no seed is told, with what is shown instead", { tag: "@rare" }, as
   }
 });
 
-test("a moment that is none is told of, and the run starts at its beginning", async ({ page }) => {
+test("a moment that is none is told of, and the run starts at its beginning", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=explore&start=soon");
   await expect(notice(page)).toContainText("“soon” is not a moment to start at");
   expect(await clock(page)).toBe(0);
@@ -50,7 +50,7 @@ test("a moment that is none is told of, and the run starts at its beginning", as
   expect(await page.locator(".window").boundingBox(), "the notice moved nothing").toEqual(before);
 });
 
-test("Heal all is available only while something is cut", async ({ page }) => {
+test("Heal all is available only while something is cut", { tag: "@rare" }, async ({ page }) => {
   await at(page, "home", 2);
   const heal = page.getByRole("button", { name: "Heal all", exact: true });
   await expect(heal).toBeDisabled();
@@ -66,7 +66,7 @@ test("a good seed and a fragment of other words say nothing", { tag: "@rare" }, 
   await expect(notice(page)).toHaveText("");
 });
 
-test("the partition that is offered cuts the leader off with a minority, and says so beforehand", async ({ page }) => {
+test("the partition that is offered cuts the leader off with a minority, and says so beforehand", { tag: "@rare" }, async ({ page }) => {
   await at(page, "home", 1.5);
   const names = await page.locator('[id^="node-"]').evaluateAll((nodes) => nodes.map((node) => node.ariaLabel));
   const leader = names.find((name) => /, leader/.test(name)).split(",")[0];
@@ -157,7 +157,7 @@ test("the protocol menu takes the same clients and partition to another database
   await expect(menu).toHaveValue(own);
 });
 
-test("a press on a menu's heading leaves the keys where they were", async ({ page }) => {
+test("a press on a menu's heading leaves the keys where they were", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await page.locator("#node-n2").click({ button: "right" });
   const menu = page.getByRole("menu");

@@ -39,7 +39,7 @@ test("a selected node shows all logs, and its buttons crash and restart it", asy
   await expect(node(page, "n2")).toHaveAttribute("aria-label", /^n2, follower/);
 });
 
-test("the readings say what people were told, and lead to what they are about", async ({ page }) => {
+test("the readings say what people were told, and lead to what they are about", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
   await readings(page);
   await expect(reading(page, "So far").locator(".headline.unknown")).toContainText(/requests? by Alice had an unknown outcome/);
@@ -50,7 +50,7 @@ test("the readings say what people were told, and lead to what they are about", 
   await expect(page.locator("#inspected")).toContainText("write x");
 });
 
-test("the message diagram is above the metrics, and its buttons zoom it", async ({ page }) => {
+test("the message diagram is above the metrics, and its buttons zoom it", { tag: "@rare" }, async ({ page }) => {
   await zombie(page, "Overview");
   await expect(reading(page, "So far")).toBeInViewport({ ratio: 1 });
   await expect(page.getByRole("slider", { name: "Moment in the message diagram" })).toBeInViewport({ ratio: 1 });
@@ -62,7 +62,7 @@ test("the message diagram is above the metrics, and its buttons zoom it", async 
   await expect.poll(band).toBeCloseTo(whole);
 });
 
-test("a click on a node inspects it, and the next one opens its menu", async ({ page }) => {
+test("a click on a node inspects it, and the next one opens its menu", { tag: "@rare" }, async ({ page }) => {
   await zombie(page, "Overview");
   const own = node(page, "n1").locator(".disc");
   await own.click({ force: true });
@@ -126,7 +126,7 @@ test("the arrow keys go through the tabs", async ({ page }) => {
   await expect(tab(page, "Setup")).toBeFocused();
 });
 
-test("a line of the list leads to its moment and to what it is about", async ({ page }) => {
+test("a line of the list leads to its moment and to what it is about", { tag: "@rare" }, async ({ page }) => {
   await zombie(page, "Events");
   await page.getByRole("button", { name: "Clients" }).click();
   const line = page.locator(".log-lines li").filter({ hasText: "Alice asks: write note" }).last();
@@ -168,7 +168,7 @@ test("a setting is another run up to the same moment, and undo and redo know it 
   await expect(third).toHaveAttribute("aria-label", /down/);
 });
 
-test("the inspector follows the timeline back in time", async ({ page }) => {
+test("the inspector follows the timeline back in time", { tag: "@rare" }, async ({ page }) => {
   await zombie(page);
   await choose(page, node(page, "n1"), "Inspect");
   const [panel, cable] = [page.locator("#panel"), page.getByRole("slider", { name: "Moment of the run" })];
@@ -180,7 +180,7 @@ test("the inspector follows the timeline back in time", async ({ page }) => {
   await expect(panel).not.toContainText("It has not heard that");
 });
 
-test("what cannot be is said beside the setting, and changes nothing", async ({ page }) => {
+test("what cannot be is said beside the setting, and changes nothing", { tag: "@rare" }, async ({ page }) => {
   await zombie(page, "All settings");
   await enter(page.getByRole("textbox", { name: "Nodes", exact: true }), "12");
   await expect(page.locator(".setting .wrong")).toContainText("is not between 1 and 9");
@@ -189,7 +189,7 @@ test("what cannot be is said beside the setting, and changes nothing", async ({ 
   await expect(page.locator(".setting .wrong")).toContainText("the minimum is greater than the maximum");
 });
 
-test("who goes back and does something else keeps the earlier try, as it was left", async ({ page }) => {
+test("who goes back and does something else keeps the earlier try, as it was left", { tag: "@rare" }, async ({ page }) => {
   await zombie(page);
   await details(page, "Branches");
   await expect(page.locator(".branch")).toHaveCount(1);
@@ -212,7 +212,7 @@ test("a client's card says that its read was stale, or that its write is lost", 
   await expect(card("Bob")).not.toContainText(/lost/i);
 });
 
-test("what led to a bad answer has the same numbers in the list, on the stage and on the lanes", async ({ page }) => {
+test("what led to a bad answer has the same numbers in the list, on the stage and on the lanes", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 2.2);
   await details(page, "Overview");
   await expect(page.locator(".reasons li")).toHaveText(["The network was partitioned", /messages to or from n1 were lost/, "Alice timed out"]);

@@ -75,7 +75,7 @@ test("a bundler that moves the element is told what it lacks, and then it works"
   }
 });
 
-test("in an article that is itself in a sandbox the element steers its scene", async ({ page }) => {
+test("in an article that is itself in a sandbox the element steers its scene", { tag: "@rare" }, async ({ page }) => {
   const article = `<!doctype html><title>An article</title><script type="module" src="/netsplit/net-split.js"></script><net-split lesson="the-cut"></net-split>`;
   const site = await host('<!doctype html><title>A site</title><iframe sandbox="allow-scripts" width="960" height="600" src="/article.html"></iframe>', { "/article.html": article });
   await page.goto(site.url);

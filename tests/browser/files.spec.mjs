@@ -107,7 +107,7 @@ test("a run that is dropped on the page opens, and undo returns to the one befor
   expect((await shared(page)).split("#")[1]).toBe(before);
 });
 
-test("by keyboard, and out of a lesson, to which the browser's Back key returns", async ({ page }) => {
+test("by keyboard, and out of a lesson, to which the browser's Back key returns", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=minority-cut");
   await playTo(page, 1);
   const saved = (await shared(page)).split("#")[1];

@@ -49,7 +49,7 @@ test("a cut shows who is answered, AP loses a write, and the user's database is 
   await expect(headline(page)).toHaveText(INVITATION);
 });
 
-test("one cut link is no partition, and the page says what is", async ({ page }) => {
+test("one cut link is no partition, and the page says what is", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await page.locator("#link-n1-n5").focus();
   await page.keyboard.press("Space");
@@ -57,7 +57,7 @@ test("one cut link is no partition, and the page says what is", async ({ page })
   await expect(story(page)).toContainText("cut all the links between two groups of nodes");
 });
 
-test("it begins with the Setup tab, even for those who left another one open", async ({ page }) => {
+test("it begins with the Setup tab, even for those who left another one open", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 5);
   await details(page);
   await open(page);

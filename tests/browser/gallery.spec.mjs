@@ -1,7 +1,6 @@
 // The page "Scenarios": chosen runs with pictures of their own, a search through all, and the way into each.
 import { findings } from "./axe.mjs";
 import { expect, overflow, test } from "./page.mjs";
-import { rareUnless } from "./tags.mjs";
 
 const card = (page, title) => page.locator(".gallery li.card").filter({ has: page.getByRole("link", { name: title }) });
 
@@ -19,13 +18,13 @@ test("a card comes with a picture of its run and leads there", async ({ page }) 
   await expect(page.locator("#node-n1")).toBeVisible();
 });
 
-test("the head links to a cluster of your own", async ({ page }) => {
+test("the head links to a cluster of your own", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=explore");
   await page.getByRole("link", { name: "A cluster of your own" }).click();
   await expect(page).toHaveURL(/\?scenario=own-cluster$/);
 });
 
-test("every scenario is listed below the featured ones", async ({ page }) => {
+test("every scenario is listed below the featured ones", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=explore");
   const { scenarios } = await (await page.request.get("./scenarios/index.json")).json();
   const superseded = ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"];
@@ -59,7 +58,7 @@ test("a search lists hits of every kind, admits when there are none, and leads b
 });
 
 for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light"]]) {
-  test(`nothing sticks out and axe finds nothing at ${width} px, ${colorScheme}`, rareUnless(width === 390), async ({ page }) => {
+  test(`nothing sticks out and axe finds nothing at ${width} px, ${colorScheme}`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 700 });
     await page.emulateMedia({ colorScheme });
     await page.goto("./?page=explore");
@@ -73,7 +72,7 @@ for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light
   });
 }
 
-test("a search that couldn't be loaded says so, and tries again with the next key", async ({ page }) => {
+test("a search that couldn't be loaded says so, and tries again with the next key", { tag: "@rare" }, async ({ page }) => {
   await page.route("**/systems/systems.bin", (route) => route.fulfill({ body: "no list" }));
   await page.goto("./?page=explore");
   await page.getByRole("searchbox").fill("postgre");
@@ -83,7 +82,7 @@ test("a search that couldn't be loaded says so, and tries again with the next ke
   await expect(page.locator("#results a").first()).toHaveAttribute("href", "?system=postgresql");
 });
 
-test("without the list it says so and offers a run of one's own", async ({ page }) => {
+test("without the list it says so and offers a run of one's own", { tag: "@rare" }, async ({ page }) => {
   await page.route("**/scenarios/index.bin", (route) => route.fulfill({ body: "no list" }));
   await page.goto("./?page=explore");
   await expect(page.getByRole("alert")).toContainText("The list of scenarios couldn’t be loaded");

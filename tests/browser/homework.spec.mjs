@@ -62,7 +62,7 @@ test("no address, list or history leads past an open question", async ({ page })
   expect(await stored(page)).not.toMatch(/predict-next: \d+ s; answer/);
 });
 
-test("the run can't be played on or taken elsewhere while a question is open", async ({ page }) => {
+test("the run can't be played on or taken elsewhere while a question is open", { tag: "@rare" }, async ({ page }) => {
   await begin(page);
   await predict(page, "predict-votes", 0);
   await visit(page, "predict-next", "&system=etcd");
@@ -83,7 +83,7 @@ test("the run can't be played on or taken elsewhere while a question is open", a
   await expect(next(page)).toHaveText("Next");
 });
 
-test("the ordinary lesson and the teacher's pages cost the open questions", async ({ page }) => {
+test("the ordinary lesson and the teacher's pages cost the open questions", { tag: "@rare" }, async ({ page }) => {
   await begin(page);
   await predict(page, "predict-votes", 0);
   for (const more of ["page=pack", "page=teacher", "mode=wall", "step=second-election"]) {
@@ -102,7 +102,7 @@ test("the ordinary lesson and the teacher's pages cost the open questions", asyn
   await expect(page.locator(".homework-tasks li")).toContainText(["One vote each Correct", "Silence Skipped", "Two at once Skipped"]);
 });
 
-test("opening the wall costs them too, although it saves no progress", async ({ page }) => {
+test("opening the wall costs them too, although it saves no progress", { tag: "@rare" }, async ({ page }) => {
   await begin(page);
   await page.goto("./?lesson=first-election&mode=wall&step=predict-next");
   await page.locator("#skip-questions").click();
@@ -110,14 +110,14 @@ test("opening the wall costs them too, although it saves no progress", async ({ 
   expect(await stored(page)).toMatch(/predict-next: 0 s; answer none/);
 });
 
-test("handing in counts the answer that is picked", async ({ page }) => {
+test("handing in counts the answer that is picked", { tag: "@rare" }, async ({ page }) => {
   await begin(page, `${HOMEWORK}&step=predict-votes`);
   await page.locator(".question .answer").first().click();
   await page.locator("#hand-in").click();
   await expect(page.locator("#score")).toContainText("1 of 5");
 });
 
-test("the run stops at a goal that comes before an open question", async ({ page }) => {
+test("the run stops at a goal that comes before an open question", { tag: "@rare" }, async ({ page }) => {
   await begin(page);
   await predict(page, "predict-votes", 0);
   await predict(page, "predict-next", 1);
@@ -169,7 +169,7 @@ test("the score and the written answer are the same at hand-in and for the grade
 });
 
 for (const hearsEvents of [true, false]) {
-  test(`a second tab keeps the first one's work, ${hearsEvents ? "with" : "without"} storage events`, async ({ page, context }) => {
+  test(`a second tab keeps the first one's work, ${hearsEvents ? "with" : "without"} storage events`, { tag: "@rare" }, async ({ page, context }) => {
     const [other, late] = [await context.newPage(), await context.newPage()];
     if (!hearsEvents) await context.addInitScript(missStorageEvents);
     await late.goto(HOMEWORK);
@@ -189,7 +189,7 @@ for (const hearsEvents of [true, false]) {
   });
 }
 
-test("starting over in one tab starts over in the other", async ({ page, context }) => {
+test("starting over in one tab starts over in the other", { tag: "@rare" }, async ({ page, context }) => {
   await begin(page);
   const other = await context.newPage();
   await visit(other, "patience");

@@ -46,7 +46,7 @@ test("the list has every question, and leads to it and back", async ({ page }) =
   await expect(page.locator(".groups h2")).toHaveText("More questions");
 });
 
-test("one choice is changed, both outcomes stand side by side, and a reload keeps all of it", async ({ page }) => {
+test("one choice is changed, both outcomes stand side by side, and a reload keeps all of it", { tag: "@rare" }, async ({ page }) => {
   await open(page, "concert-seats");
   await page.locator("#own-words").fill("Any server may sell.");
   await next(page).click();
@@ -87,7 +87,7 @@ test("a question that is due again begins anew, and a second look at the sheet d
   await expect(page.locator("#own-words")).toHaveValue("Count in memory.");
 });
 
-test("the clock starts when it is asked to, and stands still during a run", async ({ page }) => {
+test("the clock starts when it is asked to, and stands still during a run", { tag: "@rare" }, async ({ page }) => {
   await page.clock.install({ time: 0 });
   await open(page, "view-counter");
   await next(page).click();
@@ -103,7 +103,7 @@ test("the clock starts when it is asked to, and stands still during a run", asyn
   await expect(page.getByRole("timer")).toHaveText("1:50");
 });
 
-test("a question is answered by keys alone", async ({ page }) => {
+test("a question is answered by keys alone", { tag: "@rare" }, async ({ page }) => {
   await open(page, "view-counter");
   await next(page).press("Enter");
   await expect(page.locator("#step-title")).toBeFocused();
@@ -113,7 +113,7 @@ test("a question is answered by keys alone", async ({ page }) => {
   await expect(headline(page)).toHaveText("500 views could not be counted.");
 });
 
-test("each placement of the matrix is run, and keeps its headline", async ({ page }) => {
+test("each placement of the matrix is run, and keeps its headline", { tag: "@rare" }, async ({ page }) => {
   await open(page, "decision-matrix");
   const placement = page.getByRole("group", { name: "Privacy settings" }).getByRole("button", { name: "PC/EL" });
   await placement.click();

@@ -21,7 +21,7 @@ test("global-stock is designed, run, followed up and reviewed", async ({ page })
   await finishQuestion(page, named("global-stock"));
 });
 
-test("the stage draws the queue, and a change puts both outcomes side by side", async ({ page }) => {
+test("the stage draws the queue, and a change puts both outcomes side by side", { tag: "@rare" }, async ({ page }) => {
   await open(page, "flash-sale", "&part=design");
   await choose(page, "kafka");
   await simulated(page);
@@ -43,7 +43,7 @@ test("the stage draws the queue, and a change puts both outcomes side by side", 
   await expect(headline(page)).toHaveText("Alice was charged twice. Now she’s charged once.");
 });
 
-test("a run plays to its point within 15 s", async ({ page }) => {
+test("a run plays to its point within 15 s", { tag: "@rare" }, async ({ page }) => {
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.clock.install({ time: 0 });
   await open(page, "election-storm", "&part=design&fault=crash");
@@ -56,7 +56,7 @@ test("a run plays to its point within 15 s", async ({ page }) => {
   await expect(headline(page)).toHaveText("After a crash, deploys resume within 5 s.");
 });
 
-test("a naive design and the model design get different follow-ups", async ({ page }) => {
+test("a naive design and the model design get different follow-ups", { tag: "@rare" }, async ({ page }) => {
   const question = named("room-booking");
   await open(page, question.id, "&part=follow-ups");
   const naive = await answerFollowUps(page, question);
@@ -97,7 +97,7 @@ test("a shared design is shown, but replaces the saved one only when it is chang
   await expect(page.locator(".radio :checked")).toHaveValue("blocks");
 });
 
-test("the browser's Back leads through the parts to the list, and undoes no choice", async ({ page }) => {
+test("the browser's Back leads through the parts to the list, and undoes no choice", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=interview");
   await page.getByRole("link", { name: "Console launch" }).click();
   await goOn(page);
@@ -114,7 +114,7 @@ test("the browser's Back leads through the parts to the list, and undoes no choi
   await expect(page.locator(".groups .card")).toHaveCount(all.length);
 });
 
-test("the review gives a level from the runs, prices the harm, and quotes nobody", async ({ page }) => {
+test("the review gives a level from the runs, prices the harm, and quotes nobody", { tag: "@rare" }, async ({ page }) => {
   await open(page, "view-counter", "&part=design");
   await choose(page, "batch");
   await part(page, "Review");
@@ -132,7 +132,7 @@ test("the review gives a level from the runs, prices the harm, and quotes nobody
   await expect(page.locator(".prices")).toContainText("A price is a number");
 });
 
-test("what was saved for the earlier version of a question is still there", async ({ page }) => {
+test("what was saved for the earlier version of a question is still there", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=interview");
   await store(page, { "attempt.interview.concert-seats": "part|3|\npick|0|strong\npick|1|cas\ngrade|1|true\nasked|0|", "words.interview.concert-seats": "One row per seat." });
   await open(page, "concert-seats");
@@ -172,14 +172,14 @@ test("a design is changed and run by keys alone", async ({ page }) => {
   await expect(headline(page)).toHaveText(/Now it’s sold once\.$/);
 });
 
-test("the decision matrix ends in a matrix", async ({ page }) => {
+test("the decision matrix ends in a matrix", { tag: "@rare" }, async ({ page }) => {
   await open(page, "decision-matrix", "&part=review");
   await expect(page.locator(".matrix tbody td")).toHaveCount(12);
   await expect(page.locator(".matrix .is-recommended")).toHaveText([/Never paid twice/, /Every like counts/, /The page stays up/, /Nothing leaks/]);
 });
 
 for (const { id } of all.filter((it) => it.is_exercise)) {
-  test(`the model answer of ${id} has a whiteboard, and loads as a design`, async ({ page }) => {
+  test(`the model answer of ${id} has a whiteboard, and loads as a design`, { tag: "@rare" }, async ({ page }) => {
     await open(page, id, "&part=review");
     await expect(headline(page)).toHaveText(/^Your design misses/);
     await expect(page.locator(".whiteboard")).toContainText(/API.+Data model/s);
@@ -190,7 +190,7 @@ for (const { id } of all.filter((it) => it.is_exercise)) {
   });
 }
 
-test("on a phone, the sheet names the question, and a linked design's notice doesn't make it taller", async ({ page }) => {
+test("on a phone, the sheet names the question, and a linked design's notice doesn't make it taller", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "flash-sale", "&part=design&design=queue.kafka");
   await expect(page.locator(".borrowed")).toBeVisible();
@@ -201,7 +201,7 @@ test("on a phone, the sheet names the question, and a linked design's notice doe
   expect(withNotice.height).toBeLessThanOrEqual(without.height);
 });
 
-test("on a phone, a warm-up says what is going on, and the sheet makes way for the outcome", async ({ page }) => {
+test("on a phone, a warm-up says what is going on, and the sheet makes way for the outcome", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, "decision-matrix");
   await expect(page.getByText("each side is asked to pay out the same 20 invoices")).toBeInViewport();
@@ -215,7 +215,7 @@ test("on a phone, a warm-up says what is going on, and the sheet makes way for t
   await expect(page.getByText("Decision matrix · Likes, 2 of 4")).toBeVisible();
 });
 
-test("the list has a filter, and an address that is wrong is explained", async ({ page }) => {
+test("the list has a filter, and an address that is wrong is explained", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=interview&question=no-such");
   await expect(page.getByRole("alert")).toContainText("There is no interview question “no-such”");
   await page.getByRole("button", { name: "Entry" }).click();
@@ -250,7 +250,7 @@ for (const [width, height, colorScheme] of [[1280, 720, "light"], [390, 844, "da
   });
 }
 
-test("the printed summary has the answer and nothing else", async ({ page }) => {
+test("the printed summary has the answer and nothing else", { tag: "@rare" }, async ({ page }) => {
   await open(page, "console-launch", "&part=take-away");
   await page.emulateMedia({ media: "print" });
   await expect(page.locator(".sheet-to-print")).toBeVisible();

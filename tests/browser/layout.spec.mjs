@@ -43,7 +43,7 @@ test("starts in a frame of no size and works once it is shown", async ({ page, e
   await expect(frame.locator("#trace-hash")).toBeVisible();
 });
 
-test("a stage that starts in a frame of no size has its places once it is shown", async ({ page, embed }) => {
+test("a stage that starts in a frame of no size has its places once it is shown", { tag: "@rare" }, async ({ page, embed }) => {
   const frame = await embed("hidden", "?scenario=explore");
   await expect(frame.locator("#node-n1")).toBeAttached();
   await page.locator("iframe").evaluate((frame) => frame.removeAttribute("hidden"));

@@ -24,7 +24,7 @@ test("sides that both answer hold different values, and mended, one of the two i
   await expect(page.locator(".cable .answer.broken").first()).toContainText("lost");
 });
 
-test("as a second run, both systems live the same cut side by side", async ({ page }) => {
+test("as a second run, both systems live the same cut side by side", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1.4);
   await part(page, ["n1", "n2", "Alice"]);
   await details(page, "All settings");

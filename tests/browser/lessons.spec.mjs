@@ -48,7 +48,7 @@ async function tabTo(page, selector) {
   throw new Error(`the tab key does not reach ${selector}`);
 }
 
-test("who wants to skip a wait that has just ended skips no result", async ({ page }) => {
+test("who wants to skip a wait that has just ended skips no result", { tag: "@rare" }, async ({ page }) => {
   await open(page, "gray-failure", "both-answers");
   await next(page).evaluate((key) => {
     const observer = new MutationObserver(() => {
@@ -196,7 +196,7 @@ test("a link to one of the runs that a step compares leads to that run", { tag: 
   });
 });
 
-test("a step's run opens in the playground, and the browser's Back returns to the step", async ({ page }) => {
+test("a step's run opens in the playground, and the browser's Back returns to the step", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "write");
   const [own, time] = [await page.locator(".ground .link.cut").count(), await clock(page)];
   expect(own).toBeGreaterThan(0);
@@ -237,7 +237,7 @@ test("a link whose run does not fit its step is free to explore", { tag: "@rare"
   await expect(page.locator(".question")).toBeVisible();
 });
 
-test("each of two runs has its own requests and verdict", async ({ page }) => {
+test("each of two runs has its own requests and verdict", { tag: "@rare" }, async ({ page }) => {
   await open(page, "the-cut", "both-write");
   await watchPair(page);
   const [cp, ap] = await page.locator(".run-card").all();
@@ -260,7 +260,7 @@ test("a goal that was reached is reached behind a link too", { tag: "@rare" }, a
   });
 });
 
-test("who changes a run is told, and may take it back", async ({ page }) => {
+test("who changes a run is told, and may take it back", { tag: "@rare" }, async ({ page }) => {
   await open(page, "minority-lockdown", "splits");
   // Paused in the page itself, before the run can end.
   const paused = page.waitForFunction(() => {
@@ -323,7 +323,7 @@ test("what decides a prediction is shown to the observer, and lit", { tag: "@rar
   await expect(page.locator(".client-card.marked")).toContainText("Alice");
 });
 
-test("a step opens the part of the details that it needs, and the next one closes it", async ({ page }) => {
+test("a step opens the part of the details that it needs, and the next one closes it", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "what-alice-saw");
   await expect(page.getByRole("button", { name: "Events", exact: true })).toHaveAttribute("aria-pressed", "true");
   await page.locator("#back").click();
@@ -331,7 +331,7 @@ test("a step opens the part of the details that it needs, and the next one close
   await expect(page.locator("#details")).toHaveCount(0);
 });
 
-test("a newcomer is told where to begin, and the way asks for nothing that comes later", async ({ page }) => {
+test("a newcomer is told where to begin, and the way asks for nothing that comes later", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=lessons");
   const start = page.locator(".card.next .go");
   await expect(start).toHaveText("Start: The CAP theorem");
@@ -348,7 +348,7 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
   await expect(page.locator("#the-cut .thumbnail circle")).toHaveCount(3);
 });
 
-test("what a lesson points at can be seen, with motion and without", async ({ page }) => {
+test("what a lesson points at can be seen, with motion and without", { tag: "@rare" }, async ({ page }) => {
   const style = (name) => page.locator("#play.cue").evaluate((key, name) => getComputedStyle(key)[name], name);
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await open(page, "cart", "shop");
@@ -386,7 +386,7 @@ test("a prediction hides what would give it away, and stays in sight", async ({ 
   await expect(card.locator(".feedback")).toContainText("Not quite.");
 });
 
-test("who is asked what a side can do is not told, by ear neither", async ({ page }) => {
+test("who is asked what a side can do is not told, by ear neither", { tag: "@rare" }, async ({ page }) => {
   await open(page, "minority-lockdown", "predict-sides");
   await expect(page.locator(".link.cut").first()).toBeAttached();
   await expect(page.locator(".stages")).not.toContainText(/majority|confirm|refuse/);
@@ -411,7 +411,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
   expect(await clock(page)).toBe(end);
 });
 
-test("what Next says is to be watched plays at once, and whoever comes by a link or back finds it at rest", async ({ page }) => {
+test("what Next says is to be watched plays at once, and whoever comes by a link or back finds it at rest", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
   await page.locator(".question .answer").first().click();
   await expect(next(page)).toHaveText("Next: watch");
@@ -452,7 +452,7 @@ test("who has made a prediction is told whether it was right, whichever run come
   await expect(next(page)).toBeEnabled();
 });
 
-test("people follow their server to another side of a split", async ({ page }) => {
+test("people follow their server to another side of a split", { tag: "@rare" }, async ({ page }) => {
   await open(page, "the-cut");
   await tool(page, "Partition…");
   const side = (name, at) => page.getByRole("group", { name, exact: true }).getByLabel(at, { exact: true });
@@ -465,7 +465,7 @@ test("people follow their server to another side of a split", async ({ page }) =
   await expect(side("Alice", "1"), "and so does an arrow key").toBeChecked();
 });
 
-test("the question, the answer and the feedback all stay in sight", async ({ page }) => {
+test("the question, the answer and the feedback all stay in sight", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, "the-cut", "what-ann-knows");
   const answer = page.locator(".answers button").first();
@@ -496,7 +496,7 @@ for (const [width, height] of [[1440, 900], [390, 844], [320, 640]]) {
   });
 }
 
-test("what a step does not allow is not there", async ({ page }) => {
+test("what a step does not allow is not there", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "cut");
   await expect(page.getByRole("button", { name: "Partition…" })).toBeVisible();
   await expect(page.getByRole("button", { name: "Write", exact: true })).toHaveCount(0);
@@ -509,7 +509,7 @@ test("what a step does not allow is not there", async ({ page }) => {
   await expect(page.getByRole("menuitem", { name: "Crash" })).toHaveCount(0);
 });
 
-test("a word is explained where it is used, and Escape closes that", async ({ page }) => {
+test("a word is explained where it is used, and Escape closes that", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "first-write");
   await doStep(page, lesson("zombie-leader").steps[0]);
   const meaning = page.locator("#term-term");
@@ -555,7 +555,7 @@ test("where nothing can be kept, the page says so and works", { tag: "@rare" }, 
 test.describe("a lesson that is not there", () => {
   test.use({ allowed: ["404"] });
 
-  test("says so, and leads on", async ({ page }) => {
+  test("says so, and leads on", { tag: "@rare" }, async ({ page }) => {
     await page.goto("./?lesson=no-such-lesson");
     await expect(page.locator("#no-lesson")).toContainText('There is no lesson "no-such-lesson"');
     await page.getByRole("link", { name: "See all lessons" }).click();

@@ -77,7 +77,7 @@ test("a link that cannot be read says so, and nothing else opens", async ({ page
   await expect(node(page, "n1")).toBeVisible();
 });
 
-test("a link that is put into the address of the open page opens", async ({ page }) => {
+test("a link that is put into the address of the open page opens", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await playTo(page, 1.2, 3);
   const address = await shared(page);

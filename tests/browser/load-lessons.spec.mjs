@@ -17,7 +17,7 @@ test("a lesson under load is finished from the list, which then says so", async 
   await expect(card.locator(".thumbnail svg path").first()).toBeAttached(SLOW);
 });
 
-test("a prediction can't be looked up, a wrong one is corrected, and Back returns to it", async ({ page }) => {
+test("a prediction can't be looked up, a wrong one is corrected, and Back returns to it", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=retry-storms");
   const time = page.getByRole("slider", { name: "Time in seconds" });
   await expect(next(page)).toHaveAttribute("aria-disabled", "true");
@@ -34,7 +34,7 @@ test("a prediction can't be looked up, a wrong one is corrected, and Back return
   await expect(time).toHaveValue("8");
 });
 
-test("a goal is reached only with a remedy that works", async ({ page }) => {
+test("a goal is reached only with a remedy that works", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=leader-bottleneck&step=shard");
   await idle(page);
   await page.getByRole("button", { name: "9", exact: true }).click();
@@ -47,7 +47,7 @@ test("a goal is reached only with a remedy that works", async ({ page }) => {
   await expect(headline(page)).toHaveText("4 shards keep up with 250 calls/s.", SLOW);
 });
 
-test("a change after a goal's run has ended replays it", async ({ page }) => {
+test("a change after a goal's run has ended replays it", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=repair-traffic&step=protect");
   await idle(page);
   await page.getByRole("button", { name: "Play", exact: true }).click();
@@ -56,7 +56,7 @@ test("a change after a goal's run has ended replays it", async ({ page }) => {
   await expect(page.locator(".reached")).toContainText("Done:", SLOW);
 });
 
-test("a lesson under load has a teacher's pack, and says that it can't be homework", async ({ page }) => {
+test("a lesson under load has a teacher's pack, and says that it can't be homework", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=pack&lesson=leader-bottleneck");
   await expect(page.locator(".load-still svg")).toHaveCount(8, SLOW);
   await expect(page.locator("#answers")).toContainText("B: About 100.");
@@ -64,7 +64,7 @@ test("a lesson under load has a teacher's pack, and says that it can't be homewo
   await expect(page.getByRole("alert")).toContainText("can’t be homework");
 });
 
-test("a phone shows every replica above the text, and the chart on request", async ({ page }) => {
+test("a phone shows every replica above the text, and the chart on request", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?lesson=repair-traffic");
   await expect(page.locator(".load-stage")).toBeInViewport({ ratio: 1, ...SLOW });
@@ -73,7 +73,7 @@ test("a phone shows every replica above the text, and the chart on request", asy
 });
 
 for (const [width, colorScheme] of [[1280, "dark"], [320, "light"]]) {
-  test(`a lesson under load fits, and axe finds nothing, at ${width} px`, async ({ page }) => {
+  test(`a lesson under load fits, and axe finds nothing, at ${width} px`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 });
     await page.emulateMedia({ colorScheme });
     for (const step of ["guess", "break", "explore"]) {

@@ -12,7 +12,7 @@ test("two believe that they hold the lock, and the service means one of them", a
   await expect(page.locator("#story")).toContainText("Alice and Bob both believe that they hold the lock.");
 });
 
-test("the switch lets the storage refuse the save that it took before", async ({ page }) => {
+test("the switch lets the storage refuse the save that it took before", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lock-sleeper", 18);
   await expect(board(page).locator(".storage")).toContainText(/does not check.*holds\s*33.*34\s*lost/);
   await expect(page.locator(".scoreboard")).toContainText(/1\s*Lost\s*write/);
@@ -30,7 +30,7 @@ test("a holder is put to sleep by hand, and keeps believing", { tag: "@rare" }, 
   await expect(board(page).locator(".holder").first()).toContainText(/The lock is mine.*own clock: [89]\.\d s left/);
 });
 
-test("who looks through Alice's eyes sees neither Bob nor the service", async ({ page }) => {
+test("who looks through Alice's eyes sees neither Bob nor the service", { tag: "@rare" }, async ({ page }) => {
   await at(page, "lock-sleeper", 17);
   await choose(page, page.locator("#client-c1"), "See as this client");
   await expect(board(page).locator(".holder")).toHaveCount(1);

@@ -31,7 +31,7 @@ test("the map names the places of its nodes and the round trips between them", a
   await expect(page.locator(".map-labels .trip")).toHaveText(["95 ms", "172 ms", "235 ms"]);
 });
 
-test("a small phone has the map too", async ({ page }) => {
+test("a small phone has the map too", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await at(page, "across-oceans", 7);
   await expect(page.locator(".map .land")).toBeVisible();
@@ -78,7 +78,7 @@ test("a drag from Virginia to Tokyo is one command, and one undo", async ({ page
   await expect(page.locator(".map-labels .effect")).toHaveCount(0);
 });
 
-test("the menu and the arrow keys move nodes and clients too", async ({ page }) => {
+test("the menu and the arrow keys move nodes and clients too", { tag: "@rare" }, async ({ page }) => {
   await open(page, OPEN);
   await node(page, "n3").focus();
   await page.keyboard.press("Enter");
@@ -104,7 +104,7 @@ test("the menu and the arrow keys move nodes and clients too", async ({ page }) 
   await expect(page.locator("#spoken")).toContainText("Moved to");
 });
 
-test("runs without regions have no map", async ({ page }) => {
+test("runs without regions have no map", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await expect(page.locator(".map")).toHaveCount(0);
 });

@@ -63,7 +63,7 @@ test("a leader that is cut off becomes a zombie, which is no split brain", async
   await expect(drawn(page, ".uncommitted").filter({ hasText: "99" })).toHaveCount(0, SLOW);
 });
 
-test("split brain is stamped once two primaries have both acknowledged a write", async ({ page }) => {
+test("split brain is stamped once two primaries have both acknowledged a write", { tag: "@rare" }, async ({ page }) => {
   await quietPlayground(page);
   await page.getByLabel("Protocol or database").selectOption({ label: "Primary/backup" });
   await page.getByLabel("Fence the old primary").uncheck();
@@ -77,7 +77,7 @@ test("split brain is stamped once two primaries have both acknowledged a write",
   await expect(drawn(page, ".quorum-tally").filter({ hasText: "Needs no quorum" })).toHaveCount(2);
 });
 
-test("last writer wins compares two timestamps and strikes out the earlier version", async ({ page }) => {
+test("last writer wins compares two timestamps and strikes out the earlier version", { tag: "@rare" }, async ({ page }) => {
   await quietPlayground(page);
   await page.getByRole("button", { name: /^AP/ }).click();
   await page.getByRole("button", { name: "LWW", exact: true }).click();
@@ -94,7 +94,7 @@ test("last writer wins compares two timestamps and strikes out the earlier versi
   await expect(merge).toHaveCount(0);
 });
 
-test("a counter merges by the maximum of each replica's count", async ({ page }) => {
+test("a counter merges by the maximum of each replica's count", { tag: "@rare" }, async ({ page }) => {
   await quietPlayground(page);
   await page.getByRole("button", { name: /^AP/ }).click();
   await page.getByRole("button", { name: "CRDT", exact: true }).click();
@@ -107,7 +107,7 @@ test("a counter merges by the maximum of each replica's count", async ({ page })
   await expect(spoken(page)).toContainText("n4 counts 30");
 });
 
-test("an open prediction hides the counts, and a phone gets a smaller card", async ({ page }) => {
+test("an open prediction hides the counts, and a phone gets a smaller card", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=lww-concurrent");
   await expect(page.locator("button.bet").first()).toBeVisible(SLOW);
   await expect(drawn(page, ".quorum-tally")).toHaveCount(0);

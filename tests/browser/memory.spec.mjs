@@ -2,7 +2,6 @@
 import { noteMemories } from "./bench/machine.mjs";
 import { at } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
-import { rareUnless } from "./tags.mjs";
 
 const memoryBytes = (page) => page.evaluate(() => Math.max(...window.benchMemories.map(({ buffer }) => buffer.byteLength)));
 
@@ -12,7 +11,7 @@ const PLACES = {
 };
 
 for (const [place, query] of Object.entries(PLACES)) {
-  test(`${place} stops at the memory limit and says so`, rareUnless(place === "an embed"), async ({ page }) => {
+  test(`${place} stops at the memory limit and says so`, { tag: "@rare" }, async ({ page }) => {
     await page.addInitScript(noteMemories);
     await page.goto(`./?${query}scenario=explore&autoplay=1&speed=100`);
     const notice = page.locator("#notice p");

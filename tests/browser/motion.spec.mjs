@@ -23,7 +23,7 @@ test("a card shows the predicted outcome during the question, and only the real 
 });
 
 for (const [width, height] of [[1280, 720], [390, 844]]) {
-  test(`at ${width} px, a lesson's name and progress stay in view while its text scrolls`, async ({ page }) => {
+  test(`at ${width} px, a lesson's name and progress stay in view while its text scrolls`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height });
     await open(page, "?lesson=the-cut&step=predict-c");
     await page.locator("#step-line").click();
@@ -33,7 +33,7 @@ for (const [width, height] of [[1280, 720], [390, 844]]) {
   });
 }
 
-test("a text closes like a zip, with the letters of both sides in their colours", async ({ page }) => {
+test("a text closes like a zip, with the letters of both sides in their colours", { tag: "@rare" }, async ({ page }) => {
   await at(page, "text-two-boxes", 2.4);
   await expect(page.locator(".tooth")).toHaveCount(0);
   await page.evaluate(() => {
@@ -46,7 +46,7 @@ test("a text closes like a zip, with the letters of both sides in their colours"
   expect(await page.evaluate(() => window.zip)).toEqual(["big ", " here"]);
 });
 
-test("on a phone, the stage keeps its size and place between the steps of a lesson", async ({ page }) => {
+test("on a phone, the stage keeps its size and place between the steps of a lesson", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const boxes = new Set();
   for (const step of [1, 2, 3, 4, 5, 6]) {

@@ -29,7 +29,7 @@ test("with Shift a drag moves what is enlarged and cuts nothing; without it, it 
   await expect(cut(page)).not.toHaveCount(0);
 });
 
-test("keys make it larger, move it and show all again; what gets the focus is brought into sight", async ({ page }) => {
+test("keys make it larger, move it and show all again; what gets the focus is brought into sight", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await node(page, "n1").focus();
   for (let press = 0; press < 4; press += 1) await page.keyboard.press("+");

@@ -119,7 +119,7 @@ test("the page plays without its host in Firefox", { tag: "@rare" }, async ({ vi
   await plays(await visit(`${server.url}?lesson=first-election`));
 });
 
-test("in a frame it installs nothing", async ({ browser, baseURL }) => {
+test("in a frame it installs nothing", { tag: "@rare" }, async ({ browser, baseURL }) => {
   const host = await serveText(`<iframe src="${baseURL}?embed=1"></iframe>`);
   const context = await browser.newContext({ serviceWorkers: "allow" });
   const page = await context.newPage();

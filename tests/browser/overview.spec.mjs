@@ -26,7 +26,7 @@ test("links are cut and healed in a table, nodes crash and start in a list", asy
   await expect(node(page, "n4")).toHaveAttribute("aria-label", /^n4, follower/);
 });
 
-test("the whole is described whenever it is asked for", async ({ page }) => {
+test("the whole is described whenever it is asked for", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await inspect(page);
   const spoken = page.locator("#spoken");
@@ -43,7 +43,7 @@ test("the whole is described whenever it is asked for", async ({ page }) => {
   await expect(page.getByRole("table", { name: "Links" })).toBeVisible();
 });
 
-test("no server can be started where none could join", async ({ page }) => {
+test("no server can be started where none could join", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=backups-behind");
   await inspect(page);
   await expect(page.getByRole("table", { name: "Links" })).toBeVisible();
@@ -113,7 +113,7 @@ async function changes(page) {
   });
 }
 
-test("without motion messages stand until they come; with it they travel", async ({ page }) => {
+test("without motion messages stand until they come; with it they travel", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await page.waitForFunction(() => performance.getEntriesByName("netsplit-moving").length > 0);
   await fixFrameRate(page);

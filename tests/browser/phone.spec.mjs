@@ -62,7 +62,7 @@ for (const [width, height] of SIZES) {
   });
 }
 
-test("on its side, a small phone has the whole stage, Play and the switch in sight", async ({ page }) => {
+test("on its side, a small phone has the whole stage, Play and the switch in sight", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 667, height: 375 });
   await at(page, "zombie-leader", 2.2);
   expect(await hidden(page, "header button, h1, #sheet-key, .modes button, [id^=node-], [id^=client-], .cable, .keys button")).toEqual([]);
@@ -118,7 +118,7 @@ test("a menu comes from below and leaves all servers in sight", async ({ page })
   await expect(node(page, "n1")).toBeFocused();
 });
 
-test("with the settings open, a bet keeps its question and its answers, and the timeline leads back in time", async ({ page }) => {
+test("with the settings open, a bet keeps its question and its answers, and the timeline leads back in time", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();

@@ -15,7 +15,7 @@ const projects = fonts.map((file, at) => ({
 export default defineConfig({
   testMatch: "*.spec.mjs",
   outputDir: join(out, "browser-test"),
-  reporter: [["list"], ["./skip-reporter.mjs"]],
+  reporter: [["list"], ["./file-reporter.mjs"]],
   // As many at a time as there are cores: each keeps one busy, since the browser draws without a graphics card.
   fullyParallel: true,
   workers: "100%",

@@ -47,14 +47,14 @@ test("a dropped recording plays, survives a reload and a bad file, and its texts
   await expect(page.getByText(/mine.jsonl/)).toBeVisible();
 });
 
-test("the list that `netsplit serve` opens takes a recording too", async ({ page }) => {
+test("the list that `netsplit serve` opens takes a recording too", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=lessons");
   await expect(page.getByRole("searchbox")).toBeVisible();
   await drop(page, "mine.jsonl", ETCD);
   await expect(page.getByText("The two agree during the partition.")).toBeVisible();
 });
 
-test("Kafka has a leader, a log and an in-sync set, and no recording", async ({ page }) => {
+test("Kafka has a leader, a log and an in-sync set, and no recording", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=kafka&start=10500");
   await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("Kafka");
   await expect(page.locator(".partition-log")).toContainText("n1’s ISR: n1, n2 and n3. High watermark 1.");
@@ -64,7 +64,7 @@ test("Kafka has a leader, a log and an in-sync set, and no recording", async ({ 
 });
 
 for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
-  test(`the list and a recording fit, and axe finds nothing, at ${width} px`, async ({ page }) => {
+  test(`the list and a recording fit, and axe finds nothing, at ${width} px`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 });
     await page.emulateMedia({ colorScheme });
     for (const query of ["page=databases", "page=recording&system=redis&start=51000"]) {
@@ -76,12 +76,12 @@ for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
   });
 }
 
-test("a client's curved connection is a line, not a filled shape", async ({ page }) => {
+test("a client's curved connection is a line, not a filled shape", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=recording&system=redis&start=60000");
   await expect(page.locator(".replay-contact").first()).toHaveCSS("fill", "none", { timeout: 20_000 });
 });
 
-test("a lost write that no read saw earns no green verdict, and nothing gives it away first", async ({ page }) => {
+test("a lost write that no read saw earns no green verdict, and nothing gives it away first", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=postgresql");
   const answer = page.getByRole("button", { name: /survives/ });
   await expect(answer).toBeVisible({ timeout: 60_000 });

@@ -35,7 +35,7 @@ test("the ring shows a key's own replicas first, and who is taken for dead", asy
   await expect(ring.locator("ol.walk")).toContainText(`fallback for ${first}`);
 });
 
-test("two trees are shown branch by branch down to the key that differed", async ({ page }) => {
+test("two trees are shown branch by branch down to the key that differed", { tag: "@rare" }, async ({ page }) => {
   await at(page, "compare-trees", 2.9);
   await inspect(page, "n3");
   const trees = page.locator(".picture.trees");
@@ -55,7 +55,7 @@ test("a merge says what was thrown away, although somebody was told ok", { tag: 
   await expect(page.locator("#panel")).toContainText(/dropped "b".* Lost: Alice writes x = "b".?, although it was acknowledged\./);
 });
 
-test("a value that loses is replaced by the winner, and a merged counter gets a ring of both colours", async ({ page }) => {
+test("a value that loses is replaced by the winner, and a merged counter gets a ring of both colours", { tag: "@rare" }, async ({ page }) => {
   const n1 = page.locator('.node[data-node="n1"]');
   await at(page, "lww-concurrent", 1.59);
   await expect(n1.locator(".value")).toHaveText("a");
@@ -66,7 +66,7 @@ test("a value that loses is replaced by the winner, and a merged counter gets a 
   await expect(n1.locator(".half.first, .half.second")).toHaveCount(2);
 });
 
-test("other measures judge the same history, and name the read that fails", async ({ page }) => {
+test("other measures judge the same history, and name the read that fails", { tag: "@rare" }, async ({ page }) => {
   await at(page, "no-repair", 3);
   await readings(page);
   const grades = page.locator(".grades");

@@ -32,7 +32,7 @@ test("runs a scenario by hand and shows what came of it", async ({ page }) => {
   expect(await page.locator("#trace-hash").textContent()).toBe(await nativeHash(ids[0], 7));
 });
 
-test("runs what the address asks for, and the keyboard is enough", async ({ page }) => {
+test("runs what the address asks for, and the keyboard is enough", { tag: "@rare" }, async ({ page }) => {
   await page.goto(`./?scenario=${ids.at(-1)}&seed=4294967295&run=1`);
   await expect(page.locator("#trace-hash")).toHaveText(HASH);
   const first = await page.locator("#trace-hash").textContent();
@@ -43,7 +43,7 @@ test("runs what the address asks for, and the keyboard is enough", async ({ page
   await expect(page.locator("#trace-hash")).not.toHaveText(first);
 });
 
-test("says what is wrong with a seed and which scenario is unknown", async ({ page }) => {
+test("says what is wrong with a seed and which scenario is unknown", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=no-such-thing&run=1");
   await expect(page.getByRole("alert")).toContainText("no-such-thing");
   for (const [text, words] of [["", "write a seed"], ["9-3", "backwards"], ["4294967296", "is not a seed"], ["0-99999", "more than"]]) {
@@ -53,7 +53,7 @@ test("says what is wrong with a seed and which scenario is unknown", async ({ pa
   }
 });
 
-test("answers while it computes: a long list of runs can be stopped", async ({ page }) => {
+test("answers while it computes: a long list of runs can be stopped", { tag: "@rare" }, async ({ page }) => {
   await page.goto(`./?scenario=${encodeURIComponent("*")}&seed=0-1999&run=1`);
   await expect(page.locator("#runs tbody tr").nth(2)).toBeVisible();
   await page.getByRole("button", { name: "Stop" }).click();
@@ -85,7 +85,7 @@ test("gives the hashes of the native command line for 200 runs and more", async 
   expect(own.filter((size) => size > 1).length, "most scenarios draw something").toBeGreaterThan(names.length / 2);
 });
 
-test("says which rules of the protocol were switched off", async ({ page }) => {
+test("says which rules of the protocol were switched off", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=broken-any-candidate&seed=1&run=1");
   await expect(page.locator("#switched-off")).toHaveText("Rules switched off: ignore_log_up_to_dateness");
   await page.goto("./?scenario=broken-any-candidate&seed=1-2&run=1");

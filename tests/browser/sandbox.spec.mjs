@@ -27,7 +27,7 @@ const test = base.extend({
 
 test.use({ allowed: ["Download is disallowed", "Blocked opening", "Clipboard API"] });
 
-test("each dialog closes", async ({ framed }) => {
+test("each dialog closes", { tag: "@rare" }, async ({ framed }) => {
   const frame = await framed("?scenario=explore");
   await details(frame, "All settings");
   for (const name of ["Partition…", "Share", "Keyboard", "Preferences", "Second run"]) {
@@ -54,7 +54,7 @@ test("a post is posted and a page saved, by the button and by Enter", async ({ f
   }
 });
 
-test("a scenario runs, by Enter and by the button", async ({ framed }) => {
+test("a scenario runs, by Enter and by the button", { tag: "@rare" }, async ({ framed }) => {
   const frame = await framed("?page=runs");
   const seed = frame.getByLabel("Seed, or a range");
   await seed.fill("7");
@@ -83,7 +83,7 @@ test("a run that cannot be saved is there as a text, and that opens again", asyn
   await expect(frame.getByRole("dialog")).toHaveCount(0);
 });
 
-test("a window of its own opens, or its address is told", async ({ page, framed }) => {
+test("a window of its own opens, or its address is told", { tag: "@rare" }, async ({ page, framed }) => {
   const out = (frame) => frame.getByRole("link", { name: "Open in its own window" });
   // The way out is there where a frame is small.
   const small = async (more) => {
@@ -102,7 +102,7 @@ test("a window of its own opens, or its address is told", async ({ page, framed 
   await expect(free.getByRole("dialog")).toHaveCount(0);
 });
 
-test("a lesson's source is told where it cannot be opened, and what was done is not kept", async ({ framed }) => {
+test("a lesson's source is told where it cannot be opened, and what was done is not kept", { tag: "@rare" }, async ({ framed }) => {
   const frame = await framed("?lesson=cart&step=shop");
   await frame.getByText("Sources").click();
   const source = frame.locator(".sources a").first();

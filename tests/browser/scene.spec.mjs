@@ -37,7 +37,7 @@ test("it has no head and never scrolls, whatever its size, and the wheel stays t
   }
 });
 
-test("a mouse cuts in any direction, and time goes on after that", async ({ scene }) => {
+test("a mouse cuts in any direction, and time goes on after that", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene("");
   await expect(frame.locator("#node-n1")).toBeVisible();
   const at = async (name) => middle(frame.locator(`#node-${name}`));
@@ -48,7 +48,7 @@ test("a mouse cuts in any direction, and time goes on after that", async ({ scen
   await expect(play(frame)).toHaveAttribute("aria-label", "Pause");
 });
 
-test("modes: a slide has no help, a quiz no verdict, and exploring has all tools", async ({ scene }) => {
+test("modes: a slide has no help, a quiz no verdict, and exploring has all tools", { tag: "@rare" }, async ({ scene }) => {
   const slide = await scene("lesson=the-cut&step=3&mode=present");
   await expect(slide.frame.locator("#step-title")).toBeVisible();
   for (const hidden of [".recall", ".asides", "#step-line"]) await expect(slide.frame.locator(hidden).first()).toBeHidden();
@@ -73,7 +73,7 @@ test("controls: few with the CP | AP switch, all, or only what stops motion", as
   await expect(none.frame.getByRole("button", { name: "Start over" })).toHaveCount(0);
 });
 
-test("on a slide the switch replays the same partition under AP", async ({ scene }) => {
+test("on a slide the switch replays the same partition under AP", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene("scenario=show-zombie-leader&start=3150&mode=present");
   const mode = (name) => frame.getByRole("button", { name: new RegExp(`^${name}`) });
   await expect(mode("CP")).toHaveAttribute("aria-pressed", "true");
@@ -83,7 +83,7 @@ test("on a slide the switch replays the same partition under AP", async ({ scene
   await expect(frame.locator("#link-n1-n4")).toHaveAttribute("aria-label", /cut/);
 });
 
-test("Inspect opens the tabs in a frame that has none, and Hide gives their room back", async ({ scene }) => {
+test("Inspect opens the tabs in a frame that has none, and Hide gives their room back", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene(HOME);
   await expect(frame.getByRole("tablist")).toHaveCount(0);
   await frame.locator("#node-n2").press("Enter");
@@ -93,7 +93,7 @@ test("Inspect opens the tabs in a frame that has none, and Hide gives their room
   await expect(frame.locator(".side-panel")).toBeHidden();
 });
 
-test("panels: notes, history, metrics and log are there if they are asked for", async ({ scene }) => {
+test("panels: notes, history, metrics and log are there if they are asked for", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene(`${HOME}&panels=history,metrics`);
   await expect(frame.locator("#node-n1"), "the stage stays in sight").toBeInViewport();
   await expect(frame.locator(".lanes")).toBeInViewport();
@@ -120,7 +120,7 @@ test("autoplay, speed, start and end: it plays from a moment to another, and aga
 
 test.describe("for readers who want no motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
-  test("nothing plays by itself, unless the address asks for motion", async ({ scene }) => {
+  test("nothing plays by itself, unless the address asks for motion", { tag: "@rare" }, async ({ scene }) => {
     const still = await scene(`${HOME}&autoplay=1`);
     await expect(play(still.frame)).toHaveAttribute("aria-label", "Play");
     const moves = await scene(`${HOME}&autoplay=1&motion=full`);
@@ -136,7 +136,7 @@ test("themes: one for projectors, and one with high contrast", { tag: "@rare" },
   }
 });
 
-test("edit=0 and links=0: a diagram that is only watched, and no way out of the frame", async ({ scene }) => {
+test("edit=0 and links=0: a diagram that is only watched, and no way out of the frame", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene("lesson=the-cut&edit=0&links=0");
   await frame.locator("#link-n1-n2").focus();
   await frame.locator("#link-n1-n2").press("Space");
@@ -144,7 +144,7 @@ test("edit=0 and links=0: a diagram that is only watched, and no way out of the 
   await expect(frame.getByRole("link", { name: "Open in its own window" })).toBeHidden();
 });
 
-test("answers=show marks the right one from the start", async ({ scene }) => {
+test("answers=show marks the right one from the start", { tag: "@rare" }, async ({ scene }) => {
   const { frame } = await scene("lesson=the-cut&step=2&answers=show");
   await expect(frame.locator("button.answer.right")).toContainText("Write is rejected, Bob reads 1");
 });
@@ -158,7 +158,7 @@ test("preview=1 runs nothing before its reader wants it", async ({ page }) => {
   await stop();
 });
 
-test("src shows a scenario of the article's own, and says what is wrong with one", async ({ scene }) => {
+test("src shows a scenario of the article's own, and says what is wrong with one", { tag: "@rare" }, async ({ scene }) => {
   const scenario = await readFile(join(dist, "scenarios", "append-once.bin"));
   const files = { "/mine.bin": scenario, "/mine.json": '{"id": 1}', "/other.bin": "nothing", "/large.bin": "x".repeat(300_000) };
   const mine = await scene("src=/mine.bin", { files });
@@ -188,7 +188,7 @@ test("what is wrong in an address is told in the frame, by message and in the co
   await expect(slide.frame.locator("#notice")).toHaveCount(0);
 });
 
-test("resize: the height that suits the width, in the host's dialect", async ({ scene }) => {
+test("resize: the height that suits the width, in the host's dialect", { tag: "@rare" }, async ({ scene }) => {
   const dialects = {
     netsplit: { netsplit: 1, type: "resize", width: 960, height: 540 },
     embedly: { context: "iframe.resize", height: 540, margin: 0 },
@@ -266,7 +266,7 @@ test("the host cuts, heals, crashes and asks, and sees what that did", async ({ 
   await expect(frame.locator("#step-title")).toBeVisible({ timeout: 20_000 });
 });
 
-test("the host may call Alice by her former name", async ({ scene }) => {
+test("the host may call Alice by her former name", { tag: "@rare" }, async ({ scene }) => {
   const { frame, heard, tell } = await scene("scenario=cart-set&api=1");
   await tell({ netsplit: 1, type: "op", kind: "read", client: "Ann", key: "cart", req: 1 });
   await tell({ netsplit: 1, type: "fault", op: "cut", a: "Ann", b: "n1", req: 2 });
@@ -276,7 +276,7 @@ test("the host may call Alice by her former name", async ({ scene }) => {
   await expect(frame.locator("#client-Alice, #client-c1").first()).toBeAttached();
 });
 
-test("a page that the address names is told answers, events and links; others are not", async ({ page, scene }) => {
+test("a page that the address names is told answers, events and links; others are not", { tag: "@rare" }, async ({ page, scene }) => {
   const unnamed = await scene("lesson=the-cut&step=2&api=1");
   await unnamed.frame.locator("button.answer").nth(2).click();
   await unnamed.tell({ netsplit: 1, type: "get", what: "share", req: 1 });
@@ -329,7 +329,7 @@ test("who may not steer, says too much or comes too often is told so", async ({ 
   await other.stop();
 });
 
-test("slide:start plays and slide:stop pauses; entered again, it goes on or starts over", async ({ scene }) => {
+test("slide:start plays and slide:stop pauses; entered again, it goes on or starts over", { tag: "@rare" }, async ({ scene }) => {
   const { frame, tell } = await scene(HOME);
   await tell("slide:start");
   await expect(play(frame)).toHaveAttribute("aria-label", "Pause");
@@ -358,7 +358,7 @@ test("out of sight it stands still, and goes on when it is seen again", async ({
 
 test.describe("by touch", () => {
   test.use({ hasTouch: true, isMobile: true, viewport: { width: 800, height: 700 } });
-  test("a swipe across parts the servers, one up or down scrolls the article", async ({ page, scene }) => {
+  test("a swipe across parts the servers, one up or down scrolls the article", { tag: "@rare" }, async ({ page, scene }) => {
     const { frame } = await scene("", { width: 640, height: 400 });
     await expect(frame.locator("#node-n1")).toBeVisible();
     const places = async () => {

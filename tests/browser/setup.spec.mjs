@@ -52,7 +52,7 @@ test("nodes and clients are added, and a database shows its name and setup", asy
   await expect(selected(page)).toHaveCount(0);
 });
 
-test("a lost write on the scoreboard leads to its moment, and the remedies prevent it", async ({ page }) => {
+test("a lost write on the scoreboard leads to its moment, and the remedies prevent it", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 1.5);
   await menu(page).selectOption("Primary/backup");
   await expect(panel(page)).toContainText("Failover without fencing");
@@ -78,7 +78,7 @@ test("the verdict explains its term, and the read that it leads to says what is 
   await expect(page.getByRole("tabpanel")).toContainText("This read is stale");
 });
 
-test("the scoreboard gives nothing away before a prediction", async ({ page }) => {
+test("the scoreboard gives nothing away before a prediction", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=lww-concurrent");
   await expect(score(page)).toHaveText("The score is hidden until you have answered.");
 });
@@ -99,7 +99,7 @@ test("each bad figure leads to the request that made it so", { tag: "@rare" }, a
   }
 });
 
-test("where followers reject a read, Setup offers to forward it", async ({ page }) => {
+test("where followers reject a read, Setup offers to forward it", { tag: "@rare" }, async ({ page }) => {
   await at(page, "own-cluster", 1.2);
   for (const name of ["Alice", "Bob"]) await page.getByRole("group", { name, exact: true }).getByLabel("Auto").uncheck();
   await expect(button(page, "Forward them")).toBeInViewport({ ratio: 1 });

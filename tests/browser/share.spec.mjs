@@ -73,7 +73,7 @@ test("a link and a slide carry the cluster that was built, and the slide's switc
   await isAsBuilt(page, "AP");
 });
 
-test("the first screen is shared with its story", async ({ page }) => {
+test("the first screen is shared with its story", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await page.locator("#play").click();
   await share(page);

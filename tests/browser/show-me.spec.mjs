@@ -3,6 +3,7 @@
 import { fastForward } from "./clock.mjs";
 import { details, middle, open, pause, shared, stroke } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
+import { rareUnless } from "./tags.mjs";
 
 const POINTS = {
   Quorum: "Quorum reached: 3 of the 5 nodes were enough.",
@@ -86,7 +87,7 @@ const INPUTS = {
 for (const [name, { options, press, drag, cut }] of Object.entries(INPUTS)) {
   test.describe(`by ${name}`, () => {
     test.use(options ?? {});
-    test("a user drags a node, cuts links, chooses CP, AP and PACELC, and watches all five mechanisms", async ({ page }) => {
+    test("a user drags a node, cuts links, chooses CP, AP and PACELC, and watches all five mechanisms", rareUnless(name === "mouse"), async ({ page }) => {
       test.slow();
       await open(page);
       const before = await middle(node(page, "n2"));
@@ -110,7 +111,7 @@ for (const [name, { options, press, drag, cut }] of Object.entries(INPUTS)) {
   });
 }
 
-test("a demonstration ends with the setting that changes it", async ({ page }) => {
+test("a demonstration ends with the setting that changes it", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await tile(page, "LWW merge").click();
   await fastForward(page, () => button(page.locator("#story"), "Replay with a CRDT").click());
@@ -119,7 +120,7 @@ test("a demonstration ends with the setting that changes it", async ({ page }) =
   await expect(tile(page, "CRDT merge")).toHaveAttribute("aria-pressed", "true");
 });
 
-test("the hints for beginners stay away after a demonstration", async ({ page }) => {
+test("the hints for beginners stay away after a demonstration", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await expect(page.locator(".gesture-hint").first()).toBeVisible();
   await tile(page, "Split brain").click();
@@ -131,7 +132,7 @@ test("the hints for beginners stay away after a demonstration", async ({ page })
   await expect(page.locator(".gesture-hint, .suggested-stroke")).toHaveCount(0);
 });
 
-test("a slide of the playground names the zombie and the sides, and leaves out logs and tallies", async ({ page }) => {
+test("a slide of the playground names the zombie and the sides, and leaves out logs and tallies", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 540 });
   await open(page, "?embed=1");
   await stroke(page, await cutLine(page));
@@ -169,7 +170,7 @@ async function build(page) {
   };
 }
 
-test("Undo and Back return from a demonstration to the user's cluster, without a page load", async ({ page }) => {
+test("Undo and Back return from a demonstration to the user's cluster, without a page load", { tag: "@rare" }, async ({ page }) => {
   const isThere = await build(page);
   let loads = 0;
   page.on("load", () => loads++);
@@ -201,7 +202,7 @@ test("a reload, Back and a share link keep the cluster, and a fresh visit starts
   await isThere();
 });
 
-test("a reload keeps a second run", async ({ page }) => {
+test("a reload keeps a second run", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await button(page, "Cut it for me").click();
   await details(page, "All settings");
@@ -213,7 +214,7 @@ test("a reload keeps a second run", async ({ page }) => {
   await expect(page.locator("#twin-node-n1")).toBeVisible();
 });
 
-test("Back returns from a demonstration to a story's open question", async ({ page }) => {
+test("Back returns from a demonstration to a story's open question", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=two-coasts");
   const question = "Which write is left when the link is back?";
   await says(page, question);
@@ -223,7 +224,7 @@ test("Back returns from a demonstration to a story's open question", async ({ pa
   await expect(headline(page)).toHaveText(question);
 });
 
-test("a browser that can't save the cluster is reported once, and nothing moves", async ({ page }) => {
+test("a browser that can't save the cluster is reported once, and nothing moves", { tag: "@rare" }, async ({ page }) => {
   await page.addInitScript(() => {
     window.rejectedSaves = 0;
     history.replaceState = () => {
@@ -246,7 +247,7 @@ test("a browser that can't save the cluster is reported once, and nothing moves"
 
 test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
-  test("each demonstration jumps to its point", async ({ page }) => {
+  test("each demonstration jumps to its point", { tag: "@rare" }, async ({ page }) => {
     await open(page);
     for (const [demo, point] of Object.entries(POINTS)) {
       await tile(page, demo).click();

@@ -11,7 +11,7 @@ async function tearLine(page) {
   return [n5.y - 10, n3.y + 10].map((y) => ({ x: (n1.x + n5.x) / 2, y }));
 }
 
-test("on the home page each hint goes once it is followed, and Escape takes a gesture back", async ({ page }) => {
+test("on the home page each hint goes once it is followed, and Escape takes a gesture back", { tag: "@rare" }, async ({ page }) => {
   await open(page);
   await pause(page);
   const [cutHint, moveHint] = ["Drag across links", "Drag a node"].map((words) => page.locator(".stage-labels").getByText(words));
@@ -82,7 +82,7 @@ test("a click selects a node, whose menu writes a typed value and leads to its l
   await expect(link(page, "n1", "n4")).toHaveAttribute("aria-label", /slow/);
 });
 
-test("with seven nodes the cut links of a tear are one count, which heals them", async ({ page }) => {
+test("with seven nodes the cut links of a tear are one count, which heals them", { tag: "@rare" }, async ({ page }) => {
   await at(page, "ring-of-seven", 1);
   await choose(page, node(page, "n1"), "Isolate");
   const stubs = page.locator(".link.cut:not(.collapsed)");
@@ -141,7 +141,7 @@ test.describe("by touch", () => {
     expect(await page.evaluate(() => scrollY), "the page stays where it is").toBe(0);
   });
 
-  test("both hints find room on the home page", async ({ page }) => {
+  test("both hints find room on the home page", { tag: "@rare" }, async ({ page }) => {
     await open(page);
     await expect(page.locator(".gesture-hint")).toHaveText(["Swipe to cut", "Drag a node"]);
   });
@@ -224,7 +224,7 @@ test("a stroke tears the sheet: the majority elects, the old leader is a zombie,
   await expect(page.locator(".sheet .piece"), "the sheet is whole").toHaveCount(0);
 });
 
-test("halves that are pushed together are whole again, and what lets go too early stays torn", async ({ page }) => {
+test("halves that are pushed together are whole again, and what lets go too early stays torn", { tag: "@rare" }, async ({ page }) => {
   await at(page, "zombie-leader", 2.4);
   const handle = await middle(page.locator("#handle"));
   await stroke(page, [handle, { x: handle.x + 30, y: handle.y }]);
@@ -256,7 +256,7 @@ test("nodes show what they hold: uncommitted on the old leader's side, and gone 
   }
 });
 
-test("a fault from the menu is marked on its node, and can be undone", async ({ page }) => {
+test("a fault from the menu is marked on its node, and can be undone", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=explore");
   await choose(page, node(page, "n2"), "Crash");
   await expect(node(page, "n2")).toHaveAttribute("aria-label", /^n2, down/);
@@ -269,7 +269,7 @@ test("a fault from the menu is marked on its node, and can be undone", async ({ 
   await expect(pills(page)).toHaveText(["Down", "Paused"]);
 });
 
-test("a node that is removed from the cluster says so, and loses its links", async ({ page }) => {
+test("a node that is removed from the cluster says so, and loses its links", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 0.9);
   await choose(page, node(page, "n5"), "Remove from cluster");
   await page.keyboard.press("Escape");
@@ -278,7 +278,7 @@ test("a node that is removed from the cluster says so, and loses its links", asy
   await expect(page.locator(".link.unused")).toHaveCount(4);
 });
 
-test("who sees as a node or a client sees and is told what these can know", async ({ page }) => {
+test("who sees as a node or a client sees and is told what these can know", { tag: "@rare" }, async ({ page }) => {
   await at(page, "home", 1.5);
   const story = page.locator("#story");
   await choose(page, node(page, "n1"), "See as this node");
@@ -295,7 +295,7 @@ test("who sees as a node or a client sees and is told what these can know", asyn
   await expect(story).not.toContainText("You see only");
 });
 
-test("a message that died says why, to a press on where it fell and to the keyboard", async ({ page }) => {
+test("a message that died says why, to a press on where it fell and to the keyboard", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 1);
   const names = ["n1", "n2", "n3", "n4", "n5"];
   const labels = await Promise.all(names.map((name) => node(page, name).getAttribute("aria-label")));

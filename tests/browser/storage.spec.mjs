@@ -52,7 +52,7 @@ for (const [place, [open, name]] of Object.entries(FIELDS)) {
     await expect(warning(page)).toBeHidden();
   });
 
-  test(`with full storage, ${place} warns, and saves once there is room`, async ({ page }) => {
+  test(`with full storage, ${place} warns, and saves once there is room`, { tag: "@rare" }, async ({ page }) => {
     await open(page);
     await page.evaluate(fillStorage);
     await answer(page).fill("A long answer");
@@ -64,7 +64,7 @@ for (const [place, [open, name]] of Object.entries(FIELDS)) {
     expect(await stored(page, name)).toBe("A long answer.");
   });
 
-  test(`with blocked storage, ${place} warns, and keeps the answer while the page is open`, async ({ page }) => {
+  test(`with blocked storage, ${place} warns, and keeps the answer while the page is open`, { tag: "@rare" }, async ({ page }) => {
     await page.addInitScript(() => {
       Object.defineProperty(window, "localStorage", { get: () => { throw new DOMException("blocked", "SecurityError"); } });
     });
@@ -78,7 +78,7 @@ for (const [place, [open, name]] of Object.entries(FIELDS)) {
   });
 }
 
-test("a text that couldn't be saved neither replaces another tab's nor is replaced by it", async ({ page, context }) => {
+test("a text that couldn't be saved neither replaces another tab's nor is replaced by it", { tag: "@rare" }, async ({ page, context }) => {
   const [open, name] = FIELDS["an interview"];
   await open(page);
   await page.evaluate(fillStorage);
@@ -94,7 +94,7 @@ test("a text that couldn't be saved neither replaces another tab's nor is replac
   expect(await stored(page, name)).toBe("Second");
 });
 
-test("questions, estimates, choices and prices of an interview appear in the other tab", async ({ page, context }) => {
+test("questions, estimates, choices and prices of an interview appear in the other tab", { tag: "@rare" }, async ({ page, context }) => {
   const other = await context.newPage();
   await openQuestion(page, "view-counter");
   await openQuestion(other, "view-counter");
@@ -121,7 +121,7 @@ test("questions, estimates, choices and prices of an interview appear in the oth
   await expect(page.locator("#estimate-0")).toHaveValue("12 thousand");
 });
 
-test("an interview tab that has missed a change doesn't undo it", async ({ page, context }) => {
+test("an interview tab that has missed a change doesn't undo it", { tag: "@rare" }, async ({ page, context }) => {
   const other = await context.newPage();
   await other.addInitScript(missStorageEvents);
   await openQuestion(other, "view-counter");
@@ -138,7 +138,7 @@ test("an interview tab that has missed a change doesn't undo it", async ({ page,
 });
 
 for (const isFollowing of [true, false]) {
-  test(`a lesson's second tab keeps the first one's answer${isFollowing ? ", and shows it" : " even if it has missed it"}`, async ({ page, context }) => {
+  test(`a lesson's second tab keeps the first one's answer${isFollowing ? ", and shows it" : " even if it has missed it"}`, { tag: "@rare" }, async ({ page, context }) => {
     const other = await context.newPage();
     if (!isFollowing) await other.addInitScript(missStorageEvents);
     await openLesson(page, "the-cut", "predict-c");
@@ -151,7 +151,7 @@ for (const isFollowing of [true, false]) {
   });
 }
 
-test("with full storage, a lesson keeps its progress while the page is open, and warns", async ({ page }) => {
+test("with full storage, a lesson keeps its progress while the page is open, and warns", { tag: "@rare" }, async ({ page }) => {
   await openLesson(page, "the-cut", "predict-c");
   await page.evaluate(fillStorage);
   await page.locator(".question .answer").nth(1).click();

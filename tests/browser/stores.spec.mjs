@@ -27,7 +27,7 @@ test("a question about one store is judged by that store, whichever is in front"
   await fastForward(page, () => expect(page.locator("#story .happened")).toHaveText(outcome, { timeout: 30_000 }));
 });
 
-test("a run takes over the settings of a known system, and undo gives it back", async ({ page }) => {
+test("a run takes over the settings of a known system, and undo gives it back", { tag: "@rare" }, async ({ page }) => {
   await at(page, "minority-cut", 2);
   await details(page, "All settings");
   const shortest = page.getByLabel("Election timeout, shortest");
@@ -40,7 +40,7 @@ test("a run takes over the settings of a known system, and undo gives it back", 
   await expect(shortest).toHaveValue(before);
 });
 
-test("each store's cluster has the width of its card, above the clients", async ({ page }) => {
+test("each store's cluster has the width of its card, above the clients", { tag: "@rare" }, async ({ page }) => {
   await at(page, "cart-and-ledger", 6);
   for (const prefix of ["", "twin-"]) {
     const box = (id) => page.locator(`#${prefix}${id}`).boundingBox();

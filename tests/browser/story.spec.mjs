@@ -43,7 +43,7 @@ for (const id of runs) {
   });
 }
 
-test("a question that one skips to waits for its answer", async ({ page }) => {
+test("a question that one skips to waits for its answer", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=refresh-shows-old");
   await page.locator("#skip").click();
   await fastForward(page, () => expect(page.locator("#just-go-on")).toBeVisible());

@@ -13,7 +13,7 @@ const next = (page) => page.locator("#next");
 
 test.use({ contextOptions: { reducedMotion: "reduce" } });
 
-test("a lesson is found by its topic and by words", async ({ page }) => {
+test("a lesson is found by its topic and by words", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=lessons");
   const cards = page.locator(".lessons > li");
   await expect(cards).toHaveCount(allIds.length);
@@ -159,7 +159,7 @@ test("homework is done on the page, and graded by replay", { tag: "@rare" }, asy
 });
 
 for (const [query, there] of [["?page=pack&lesson=inbox", ".still"], ["?page=teacher&lesson=inbox", ".script"], ["?lesson=inbox&homework=1", "#name"]]) {
-  test(`axe finds nothing: ${query}`, async ({ page }) => {
+  test(`axe finds nothing: ${query}`, { tag: "@rare" }, async ({ page }) => {
     await page.goto(`./${query}`);
     await expect(page.locator(there).first()).toBeVisible();
     expect(await findings(page)).toEqual([]);

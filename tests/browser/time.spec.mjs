@@ -40,7 +40,7 @@ test("a shared link opens the same run at the same moment in another browser", a
   await elsewhere.close();
 });
 
-test("a link that was opened in a hidden tab is ready when somebody comes", async ({ page, context }) => {
+test("a link that was opened in a hidden tab is ready when somebody comes", { tag: "@rare" }, async ({ page, context }) => {
   await at(page, "explore", 2);
   const address = await shared(page);
   const other = await context.newPage();
@@ -58,7 +58,7 @@ test("a link that was opened in a hidden tab is ready when somebody comes", asyn
   expect(await clock(other)).toBe(await clock(page));
 });
 
-test("a twin runs beside on the same clock and says where the two part", async ({ page }) => {
+test("a twin runs beside on the same clock and says where the two part", { tag: "@rare" }, async ({ page }) => {
   await at(page, "explore", 2);
   await part(page, ["n4", "n5", "Bob"]);
   await twin(page, "Without the last intervention");

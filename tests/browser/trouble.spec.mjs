@@ -33,7 +33,7 @@ test.describe("without what it needs", () => {
     await expect(page.getByLabel("Scenario", { exact: true })).toBeVisible();
   });
 
-  test("the program hangs on its way, then comes after all", async ({ page }) => {
+  test("the program hangs on its way, then comes after all", { tag: "@rare" }, async ({ page }) => {
     let go;
     const late = new Promise((resolve) => (go = resolve));
     await page.route("**/*.wasm", async (route) => {
@@ -79,7 +79,7 @@ test.describe("without what it needs", () => {
     await expect(link(page, "n1", "n2")).toHaveAttribute("aria-label", "Link n1–n2, cut. Heal");
   });
 
-  test("the list of scenarios does not come, then does", async ({ page }) => {
+  test("the list of scenarios does not come, then does", { tag: "@rare" }, async ({ page }) => {
     await page.route("**/scenarios/index.bin", (route) => route.fulfill({ status: 404 }));
     await page.goto("./?page=runs");
     await expect(page.getByRole("alert")).toContainText("the server answered 404");
@@ -89,7 +89,7 @@ test.describe("without what it needs", () => {
   });
 });
 
-test("runs from any folder of a host, under the same policy", async ({ page, baseURL }) => {
+test("runs from any folder of a host, under the same policy", { tag: "@rare" }, async ({ page, baseURL }) => {
   await page.route("**/lab/v1/**", async (route) => {
     const response = await route.fetch({ url: route.request().url().replace("/lab/v1/", "/") });
     await route.fulfill({ response });
@@ -124,13 +124,13 @@ test("the policy holds: no style attribute, no script of a page's own, nothing f
   await page.close();
 });
 
-test("an index of another version", async ({ page }) => {
+test("an index of another version", { tag: "@rare" }, async ({ page }) => {
   await page.route("**/scenarios/index.bin", (route) => route.fulfill({ body: "NSP\x63" }));
   await page.goto("./?page=runs");
   await expect(page.getByRole("alert")).toContainText("format 99");
 });
 
-test("a scenario that cannot be read, then another try", async ({ page }) => {
+test("a scenario that cannot be read, then another try", { tag: "@rare" }, async ({ page }) => {
   const scenario = /scenarios\/(?!index)/;
   await page.route(scenario, (route) => route.fulfill({ body: "{ this is not packed" }));
   await page.goto("./?seed=1&run=1");

@@ -9,7 +9,7 @@ const SLOW = { timeout: 90_000 };
 const headline = (page) => page.getByRole("heading", { level: 1 });
 const button = (page, name) => page.getByRole("button", { name, exact: true });
 
-test("a remedy ends the retry storm, the link carries it, and Undo takes it back", async ({ page, context }) => {
+test("a remedy ends the retry storm, the link carries it, and Undo takes it back", { tag: "@rare" }, async ({ page, context }) => {
   await page.goto("./?page=explore");
   await page.getByRole("link", { name: "Retry storm", exact: true }).click();
   const time = page.getByRole("slider", { name: "Time in seconds" });
@@ -29,7 +29,7 @@ test("a remedy ends the retry storm, the link carries it, and Undo takes it back
   await expect(page.getByRole("switch", { name: /^Drop expired requests/ })).not.toBeChecked();
 });
 
-test("a cell is selected and healed, and fewer cells have a larger blast radius", async ({ page }) => {
+test("a cell is selected and healed, and fewer cells have a larger blast radius", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=load&scenario=blast-radius&start=13000");
   await expect(headline(page)).toHaveText("With 50 cells, a partition affects 2% of clients.", SLOW);
   await button(page, "Cell 3").click();
@@ -93,11 +93,11 @@ test("workers give the command line's results, and a dot opens its run", async (
 test.describe("without workers", () => {
   test.use({ allowed: ["run-worker.js"] });
 
-  test("a sweep runs in a sandboxed frame", async ({ embed }) => {
+  test("a sweep runs in a sandboxed frame", { tag: "@rare" }, async ({ embed }) => {
     await runSmallSweep(await embed('sandbox="allow-scripts" width="1280" height="720"', "?page=sweep&scenario=two-choices"));
   });
 
-  test("a sweep runs if its worker can't be loaded", async ({ page }) => {
+  test("a sweep runs if its worker can't be loaded", { tag: "@rare" }, async ({ page }) => {
     await page.context().route("**/run-worker.js", (route) => route.abort());
     await page.goto("./?page=sweep&scenario=two-choices");
     await runSmallSweep(page);
@@ -105,7 +105,7 @@ test.describe("without workers", () => {
 });
 
 for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
-  test(`runs and sweeps fit, and axe finds nothing, at ${width} px`, async ({ page }) => {
+  test(`runs and sweeps fit, and axe finds nothing, at ${width} px`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 });
     await page.emulateMedia({ colorScheme });
     for (const id of ["retry-storm", "hot-key", "blast-radius"]) {
@@ -132,7 +132,7 @@ test("the playground's load builds a queue at the leader, and a light one takes 
   await expect(queue).toHaveCount(0, SLOW);
 });
 
-test("on a phone, the settings are a sheet that leaves the results in view", async ({ page }) => {
+test("on a phone, the settings are a sheet that leaves the results in view", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?page=load&scenario=retry-storm&start=20000");
   await expect(page.locator(".load-summary")).toBeInViewport({ ratio: 1 });
@@ -142,7 +142,7 @@ test("on a phone, the settings are a sheet that leaves the results in view", asy
   await expect(headline(page)).toBeInViewport();
 });
 
-test("a batch of ordinary runs uses the same workers", async ({ page }) => {
+test("a batch of ordinary runs uses the same workers", { tag: "@rare" }, async ({ page }) => {
   const worker = page.waitForEvent("worker");
   await page.goto("./?scenario=minority-cut&seed=1-6&run=1");
   expect((await worker).url()).toMatch(/run-worker\.js$/);

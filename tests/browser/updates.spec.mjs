@@ -50,7 +50,7 @@ async function goOffline(page, course) {
   await (await page.context().newCDPSession(page)).send("Network.clearBrowserCache");
 }
 
-test("an open page offers new and changed lessons, and has them offline", rareUnless(true), async ({ course, learner }) => {
+test("an open page offers new and changed lessons, and has them offline", { tag: "@rare" }, async ({ course, learner }) => {
   await expect(learner.locator("#new-version")).toHaveCount(0);
   course.reword("Who leads now?");
   course.run("lesson", "new", "added.md");

@@ -41,7 +41,7 @@ for (const [colorScheme, size] of [["light", [1440, 900]], ["dark", [1440, 900]]
   });
 }
 
-test("what is measured can be wrong: each kind of fault is found", async ({ page }) => {
+test("what is measured can be wrong: each kind of fault is found", { tag: "@rare" }, async ({ page }) => {
   await watchCanvases(page);
   await show(page, "split-brain", [1280, 720]);
   expect(await faults(page)).toEqual([]);

@@ -45,7 +45,7 @@ fn errors_for_bad_lessons_match_the_golden_files() {
 }
 
 #[test]
-fn no_input_makes_the_reader_panic() {
+fn slow_no_input_makes_the_reader_panic() {
     let source =
         fs::read_to_string(root().join("crates/format/tests/lessons/good.md")).expect("the good lesson can be read");
     let library = Library { scenarios: &[], lessons: &[], load: &load_scenario };

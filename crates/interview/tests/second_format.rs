@@ -52,7 +52,7 @@ fn every_design_matches_its_description_and_its_picture() {
 }
 
 #[test]
-fn every_run_is_over_within_its_time_on_screen() {
+fn slow_every_run_is_over_within_its_time_on_screen() {
     const FRAME: u64 = 100_000;
     for question in questions() {
         for id in question.runs() {

@@ -33,7 +33,7 @@ fn md1_has_the_known_mean() {
 }
 
 #[test]
-fn log_normal_service_follows_the_pollaczek_khinchine_formula() {
+fn slow_log_normal_service_follows_the_pollaczek_khinchine_formula() {
     // The long tail makes a run's mean vary more than in M/M/1, so this takes several seeds.
     let base = scenario(Settings { service_shape: ServiceShape::LogNormal, ..server(500) }, 600, &[]);
     let means = (1..=6).map(|seed| total(&Simulation::run(LoadScenario { seed, ..base.clone() }), Measure::Mean));

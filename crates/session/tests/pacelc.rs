@@ -128,7 +128,7 @@ fn compare(nodes: u8, system: &System) {
 }
 
 #[test]
-fn quorum_systems_measure_as_their_settings_predict() {
+fn slow_quorum_systems_measure_as_their_settings_predict() {
     for (r, w) in [1, 2, 3].into_iter().flat_map(|r| [1, 2, 3].map(|w| (r, w))) {
         for rest in [LeaderlessConfig::default(), like_one_copy()] {
             compare(3, &leaderless((3, r, w), false, rest.clone()));
@@ -142,7 +142,7 @@ fn quorum_systems_measure_as_their_settings_predict() {
 }
 
 #[test]
-fn leader_based_systems_measure_as_their_settings_predict() {
+fn slow_leader_based_systems_measure_as_their_settings_predict() {
     for reads in [FollowerReads::Refuse, FollowerReads::ReadIndex, FollowerReads::Local, FollowerReads::WithLeader] {
         compare(3, &raft(reads));
         compare(5, &raft(reads));

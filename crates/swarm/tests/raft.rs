@@ -77,7 +77,7 @@ fn seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
 }
 
 #[test]
-fn hostile_seeds_keep_the_invariants_that_still_apply() {
+fn slow_hostile_seeds_keep_the_invariants_that_still_apply() {
     must_hold(FaultClass::Hostile, 1..=100, &[]);
 }
 
@@ -115,7 +115,7 @@ fn first_failure(rule: Break, most: u32) -> Option<(u32, Failure)> {
 }
 
 #[test]
-fn disabled_rules_are_detected() {
+fn slow_disabled_rules_are_detected() {
     let rules = [
         Break::VoteWithoutPersisting,
         Break::AcknowledgeBeforePersisting,
@@ -139,7 +139,7 @@ fn disabled_rules_are_detected() {
 
 /// A disabled rule may break the simulated protocol, but never the simulator.
 #[test]
-fn no_disabled_rule_causes_a_panic() {
+fn slow_no_disabled_rule_causes_a_panic() {
     for rule in Break::ALL {
         for class in FaultClass::ALL {
             run_all(&jobs(class, 1..=5), rule.into());
@@ -173,7 +173,7 @@ fn a_passing_scenario_is_not_reduced() {
 }
 
 #[test]
-fn a_seed_gives_the_same_result_whatever_runs_in_parallel() {
+fn slow_a_seed_gives_the_same_result_whatever_runs_in_parallel() {
     let mut all: Vec<(FaultClass, u32)> = FaultClass::ALL.into_iter().flat_map(|class| jobs(class, 1..=20)).collect();
     let together = run_all(&all, Breaks::NONE);
     all.reverse();

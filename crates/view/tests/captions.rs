@@ -62,7 +62,7 @@ fn lines(story: &CaptionedRun) -> Vec<TimedCaption> {
 }
 
 #[test]
-fn every_caption_is_short_and_says_something() {
+fn slow_every_caption_is_short_and_says_something() {
     let mut seen = BTreeSet::new();
     for scenario in scenarios() {
         let story = story(&scenario);
@@ -87,7 +87,7 @@ fn every_caption_is_short_and_says_something() {
 }
 
 #[test]
-fn each_caption_stays_long_enough_to_read_unless_outranked() {
+fn slow_each_caption_stays_long_enough_to_read_unless_outranked() {
     for scenario in scenarios() {
         let lines = lines(&story(&scenario));
         // The last is what the run stops at.
@@ -105,7 +105,7 @@ fn each_caption_stays_long_enough_to_read_unless_outranked() {
 }
 
 #[test]
-fn important_captions_are_shown_unless_an_equally_important_one_is() {
+fn slow_important_captions_are_shown_unless_an_equally_important_one_is() {
     for scenario in scenarios() {
         let story = story(&scenario);
         let lines = lines(&story);

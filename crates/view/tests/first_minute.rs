@@ -124,7 +124,7 @@ fn differ(playback: &Playback, since: SimTime) -> bool {
 }
 
 #[test]
-fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
+fn slow_a_partition_at_any_time_and_place_shows_within_five_seconds() {
     let mut times = Vec::new();
     for session in first_seconds() {
         for sides in cuts() {
@@ -160,7 +160,7 @@ fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
 }
 
 #[test]
-fn the_lost_write_shows_within_thirty_seconds() {
+fn slow_the_lost_write_shows_within_thirty_seconds() {
     let mut times = Vec::new();
     for session in first_seconds().iter().step_by(10) {
         for sides in cuts() {

@@ -77,7 +77,7 @@ fn losses(conflicts: &str, update: DrawUpdate, can_wipe: bool) -> Vec<(u32, [BTr
 }
 
 #[test]
-fn both_name_the_same_writes_where_the_final_value_shows_every_loss() {
+fn slow_both_name_the_same_writes_where_the_final_value_shows_every_loss() {
     let cases = [
         ("counter", ADD),
         ("set", INCLUDE),

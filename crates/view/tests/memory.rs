@@ -111,7 +111,7 @@ fn play_to_the_limit(scenario: &Scenario) -> Playback {
 }
 
 #[test]
-fn a_run_on_the_page_stops_within_its_limit() {
+fn slow_a_run_on_the_page_stops_within_its_limit() {
     let mut too_large = Vec::new();
     for row in SHAPES {
         let scenario = shape(row);
@@ -132,7 +132,7 @@ fn a_run_on_the_page_stops_within_its_limit() {
 }
 
 #[test]
-fn a_checked_run_uses_no_more_than_is_estimated() {
+fn slow_a_checked_run_uses_no_more_than_is_estimated() {
     let mut too_large = Vec::new();
     for row in SHAPES {
         let scenario = shape(row);

@@ -66,7 +66,7 @@ fn messages_move_along_a_link_at_constant_speed() {
 }
 
 #[test]
-fn no_message_meant_to_be_followed_moves_too_fast() {
+fn slow_no_message_meant_to_be_followed_moves_too_fast() {
     let (mut followed, mut turned) = (0_u32, 0_u32);
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {
@@ -126,7 +126,7 @@ const CROWDED: [(&str, &str, usize); 3] = [
 type Group = (MessageKind, Endpoint, SimTime);
 
 #[test]
-fn at_most_four_things_move_at_once_in_a_step() {
+fn slow_at_most_four_things_move_at_once_in_a_step() {
     let mut crowded = String::new();
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {

@@ -38,7 +38,7 @@ fn must_agree(playback: &Playback, readings: &Readings, what: &str) {
 }
 
 #[test]
-fn the_verdict_is_that_of_the_whole_history_wherever_the_cursor_comes_from() {
+fn slow_the_verdict_is_that_of_the_whole_history_wherever_the_cursor_comes_from() {
     let mut wrong = 0;
     for scenario in scenarios() {
         let (mut playback, mut meter) = (playback(&scenario), ReadingsTracker::default());
@@ -135,7 +135,7 @@ fn readings_reveal_nothing_from_the_future() {
 }
 
 #[test]
-fn the_indexed_sides_of_a_partition_match_the_stage() {
+fn slow_the_indexed_sides_of_a_partition_match_the_stage() {
     let mut parted = 0;
     for scenario in scenarios() {
         let mut playback = playback(&scenario);
@@ -209,7 +209,7 @@ fn a_request_waiting_behind_a_partition_counts_on_its_clients_side() {
 }
 
 #[test]
-fn a_write_that_was_acknowledged_and_lost_is_a_broken_promise() {
+fn slow_a_write_that_was_acknowledged_and_lost_is_a_broken_promise() {
     let lossy: Vec<String> = scenarios()
         .iter()
         .filter(|scenario| {

@@ -202,7 +202,7 @@ fn each_anomaly_scenario_loses_a_write_and_its_control_does_not() {
 
 /// Reads are said to be stale where the checker of whole histories finds a register that is not regular.
 #[test]
-fn stale_reads_are_told_where_registers_are_not_regular() {
+fn slow_stale_reads_are_told_where_registers_are_not_regular() {
     let mut irregular = 0;
     for scenario in &leaderless_runs() {
         let cluster = run_to_end(scenario);
@@ -222,7 +222,7 @@ fn stale_reads_are_told_where_registers_are_not_regular() {
 }
 
 #[test]
-fn the_readings_report_convergence_exactly_when_the_disks_agree() {
+fn slow_the_readings_report_convergence_exactly_when_the_disks_agree() {
     let (mut same, mut different) = (0, 0);
     for scenario in scenarios().iter().filter(|scenario| is_leaderless(scenario)) {
         for step in 1..=8 {

@@ -114,7 +114,7 @@ fn a_truncated_and_extended_index_equals_a_fresh_one() {
 }
 
 #[test]
-fn indexes_of_random_branches_equal_fresh_ones() {
+fn slow_indexes_of_random_branches_equal_fresh_ones() {
     let scenario = scenario("random-faults");
     for seed in 1..=16_u32 {
         let mut first = Cluster::new(&scenario, seed);

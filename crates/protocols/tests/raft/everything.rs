@@ -202,7 +202,7 @@ fn no_invariant_breaks_with_every_feature_under_every_fault() {
 }
 
 #[test]
-fn nothing_panics_with_rules_off_and_lying_disks() {
+fn slow_nothing_panics_with_rules_off_and_lying_disks() {
     let kinds = FaultKinds { lying_disk: 3, wipe: 3, ..EVERY_KIND };
     let mut found = 0;
     for (at, rule) in (0..).zip(Break::ALL.into_iter().cycle().take(21)) {

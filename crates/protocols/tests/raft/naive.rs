@@ -49,13 +49,13 @@ fn check(class: Class, seeds: std::ops::RangeInclusive<u32>, until: SimTime) -> 
 }
 
 #[test]
-fn monitors_match_the_reference_under_hostile_faults() {
+fn slow_monitors_match_the_reference_under_hostile_faults() {
     let broken = check(Class::Hostile, 1..=60, ms(700));
     assert!(broken.len() >= 6, "too little is broken to tell: {broken:?}");
 }
 
 #[test]
-fn monitors_match_the_reference_for_each_disabled_rule() {
+fn slow_monitors_match_the_reference_for_each_disabled_rule() {
     for (at, rule) in Break::ALL.into_iter().enumerate() {
         for seed in 1..=2 {
             let case = Case::generate(seed + 10 * at as u32, Class::Safe, ms(700)).without(rule);

@@ -166,7 +166,7 @@ fn lying_disks_trigger_the_monitors() {
 /// Every setting and fault that Raft must survive, with an operator who adds, removes and transfers, and clients with and
 /// without sessions.
 #[test]
-fn every_setting_under_every_fault_and_order() {
+fn slow_every_setting_under_every_fault_and_order() {
     for seed in 1..=200 {
         let case = Case::generate(seed, Class::Safe, FAULTS_END);
         let (monitors, _) = run_monitored(case.world(), case.until);

@@ -66,6 +66,6 @@ fn crash_detection_time_matches_theory_with_two_followers() {
 }
 
 #[test]
-fn crash_detection_time_matches_theory_with_four_followers() {
+fn slow_crash_detection_time_matches_theory_with_four_followers() {
     measure(5);
 }
