@@ -1,5 +1,5 @@
-//! The protocol families, one folder each, and the only list of them. Code that needs a case for each family is generated from
-//! this list, so a new family is a folder and a line.
+//! The protocol families, one folder each, and the list from which most code with a case for each family is generated. The list
+//! also defines `System` and `Cluster`, which are released as exhaustive enums, so it can't grow.
 //!
 //! A family has a `node` (the protocol and its settings) and `monitors` (its invariants) here. The crates `format`, `swarm` and
 //! `view` each have a module `family` with the rest.
