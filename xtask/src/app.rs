@@ -11,11 +11,16 @@ use std::path::Path;
 const TOUCH_ICON: &str = "apple-touch-icon.png";
 
 /// What the page gets in its head. `netsplit serve` leaves out the line with the manifest.
-fn tags(version: &str) -> String {
+pub(crate) fn tags(version: &str) -> String {
     format!(
         "\n    <link rel=\"apple-touch-icon\" href=\"./{TOUCH_ICON}\" />\n    <link rel=\"manifest\" href=\"./manifest.json\" />\
          <script src=\"./install.js\" data-version=\"{version}\" defer></script>\n  "
     )
+}
+
+/// Whether a line of a built page is one of those that [`add`] has written.
+pub(crate) fn is_own_line(line: &str) -> bool {
+    line.contains("rel=\"apple-touch-icon\"") || line.contains("rel=\"manifest\"")
 }
 
 /// The folders whose compiled files are kept. The worker finds the lessons by their list.

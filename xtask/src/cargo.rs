@@ -32,23 +32,16 @@ pub(crate) struct Ignored {
 
 /// Runs `cargo test` and counts the tests by the lines that it prints. A test that it ignores counts as skipped.
 pub(crate) fn test(command: &mut Command, count: &mut Count) -> Outcome {
-    let (ignored, outcome) = test_unless_ignored(command, count);
-    count.skipped.extend(ignored.into_iter().map(|test| test.reason));
-    outcome
-}
-
-/// Like [`test`], but leaves the ignored tests to the caller.
-pub(crate) fn test_unless_ignored(command: &mut Command, count: &mut Count) -> (Vec<Ignored>, Outcome) {
-    let (what, mut ignored) = (describe(command), Vec::new());
+    let what = describe(command);
     let status = process::watched(command, |line| {
         count.add(read_result(line).unwrap_or_default());
-        ignored.extend(read_ignored(line));
-    });
-    (ignored, status.and_then(|status| process::check(status, &what)))
+        count.skipped.extend(read_ignored(line).map(|test| test.reason));
+    })?;
+    process::check(status, &what)
 }
 
 /// Parses `test NAME ... ignored, REASON`.
-fn read_ignored(line: &str) -> Option<Ignored> {
+pub(crate) fn read_ignored(line: &str) -> Option<Ignored> {
     let (name, rest) = line.strip_prefix("test ")?.split_once(" ... ignored")?;
     Some(Ignored { name: name.to_owned(), reason: rest.strip_prefix(", ").unwrap_or("no reason given").to_owned() })
 }
@@ -59,7 +52,7 @@ fn describe(command: &Command) -> String {
 }
 
 /// Parses `test result: ok. 12 passed; 0 failed; ...`.
-fn read_result(line: &str) -> Option<Count> {
+pub(crate) fn read_result(line: &str) -> Option<Count> {
     let rest = line.strip_prefix("test result: ")?;
     let (_, rest) = rest.split_once(". ")?;
     let mut parts = rest.split("; ");

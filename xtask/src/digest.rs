@@ -10,15 +10,18 @@ use std::process::Command;
 /// Writes `FILE.gz` and `FILE.br` beside each of the page's files, where they are smaller than the file.
 const COMPRESS: &str = "
 const { readdirSync, readFileSync, writeFileSync } = require('node:fs'), { join } = require('node:path');
-const { gzipSync, brotliCompressSync, constants } = require('node:zlib');
+const { gzip, brotliCompress, constants } = require('node:zlib');
 const [folder, quality] = process.argv.slice(1);
 const params = { [constants.BROTLI_PARAM_QUALITY]: Number(quality) };
 for (const name of readdirSync(folder, { recursive: true })) {
   if (!/\\.(html|js|css|wasm|svg|json|bin)$/.test(name)) continue;
   const file = join(folder, name), data = readFileSync(file);
-  const write = (ending, packed) => packed.length < data.length && writeFileSync(file + ending, packed);
-  write('.gz', gzipSync(data, { level: 9 }));
-  write('.br', brotliCompressSync(data, { params }));
+  const write = (ending) => (error, packed) => {
+    if (error) throw error;
+    if (packed.length < data.length) writeFileSync(file + ending, packed);
+  };
+  gzip(data, { level: 9 }, write('.gz'));
+  brotliCompress(data, { params }, write('.br'));
 }";
 
 const SHA256: &str = "

@@ -26,6 +26,9 @@ const POLICY: [&str; 11] = [
 /// The tag after which the policy is inserted.
 const CHARSET: &str = "<meta charset=\"utf-8\" />";
 
+/// How the tag with the policy starts.
+const POLICY_TAG: &str = "<meta http-equiv=\"Content-Security-Policy\"";
+
 /// Any site may show the page in a frame: it has no accounts, and embedding is one of its uses.
 const FRAMES: &str = "frame-ancestors *";
 
@@ -33,11 +36,12 @@ const FRAMES: &str = "frame-ancestors *";
 const NOT_FOUND: &str = include_str!("404.html");
 
 /// Inserts the policy into the page, and writes `404.html`, `_headers` and the same for nginx and Caddy. Returns the policy for
-/// the header.
+/// the header. The page may have been finished before, with other content.
 pub(crate) fn finish(dist: &Path) -> Outcome<String> {
     let page = dist.join("index.html");
     let html =
         fs::read_to_string(&page).map_err(|error| Failure::Step(format!("cannot read {}: {error}", page.display())))?;
+    let html = without_additions(&html);
     let policy = policy(&digest::sha256(&inline_scripts(&html))?);
     let header = format!("{policy}; {FRAMES}");
     let write = |name: &str, text: String| {
@@ -51,6 +55,11 @@ pub(crate) fn finish(dist: &Path) -> Outcome<String> {
     write("nginx.conf", nginx(&header, &hashed))?;
     write("Caddyfile", caddy(&header, &hashed))?;
     Ok(header)
+}
+
+/// A page without the lines that [`finish`] adds.
+fn without_additions(html: &str) -> String {
+    html.split_inclusive('\n').filter(|line| !line.contains(POLICY_TAG) && !app::is_own_line(line)).collect()
 }
 
 fn policy(hashes: &[String]) -> String {
@@ -81,7 +90,7 @@ fn inline_scripts(html: &str) -> Vec<&str> {
 fn with_policy(html: &str, policy: &str) -> Outcome<String> {
     let place = html.find(CHARSET).map(|at| at + CHARSET.len());
     let place = place.ok_or_else(|| Failure::Step(format!("the built page has no {CHARSET}")))?;
-    let meta = format!("<meta http-equiv=\"Content-Security-Policy\" content=\"{policy}\" />");
+    let meta = format!("{POLICY_TAG} content=\"{policy}\" />");
     Ok(format!("{}\n    {meta}{}", &html[..place], &html[place..]))
 }
 
@@ -207,6 +216,13 @@ mod tests {
         let page = with_policy(&page, &policy).expect("there is a character set");
         assert!(page.starts_with(&format!("<head>{CHARSET}\n    <meta http-equiv")));
         assert!(page.ends_with("<title>x</title></head>"));
+    }
+
+    #[test]
+    fn a_page_can_be_finished_again() {
+        let page = format!("<head>{CHARSET}\n<title>x</title>");
+        let finished = with_policy(&page, "the-policy").expect("there is a character set") + &app::tags("1");
+        assert_eq!(without_additions(&finished).trim_end(), page);
     }
 
     #[test]

@@ -9,8 +9,11 @@ mod cargo;
 mod digest;
 mod dist;
 mod environment;
+mod inputs;
 mod locked;
 mod nearest;
+mod pack;
+mod passes;
 mod paths;
 mod process;
 mod report;
@@ -19,6 +22,7 @@ mod stage;
 mod styles;
 mod tasks;
 mod tools;
+mod version;
 
 use std::process::ExitCode;
 

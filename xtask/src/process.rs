@@ -12,19 +12,6 @@ pub(crate) fn run(command: &mut Command, what: &str) -> Outcome {
     check(status, what)
 }
 
-/// Replaces this process by another program if the system can, so that a signal to this process reaches the program; otherwise,
-/// waits for it. In the first case, it returns only with an error.
-pub(crate) fn replace_by(command: &mut Command, what: &str) -> Outcome {
-    #[cfg(unix)]
-    {
-        let _ = what;
-        let error = std::os::unix::process::CommandExt::exec(command);
-        Err(not_started(command, &error))
-    }
-    #[cfg(not(unix))]
-    run(command, what)
-}
-
 /// Runs a program and returns its stdout. Its stderr goes to the terminal.
 pub(crate) fn output(command: &mut Command, what: &str) -> Outcome<String> {
     let output = command.stderr(Stdio::inherit()).output().map_err(|error| not_started(command, &error))?;
@@ -59,6 +46,31 @@ pub(crate) fn watched(command: &mut Command, mut watch: impl FnMut(&str)) -> Out
         }
     }
     child.wait().map_err(|error| not_started(command, &error))
+}
+
+/// Runs a program and returns its stdout and stderr as one text. `watch` gets each line as it comes.
+pub(crate) fn captured(mut command: Command, mut watch: impl FnMut(&str)) -> Outcome<(ExitStatus, String)> {
+    let started = std::io::pipe().and_then(|(reader, writer)| {
+        Ok((reader, command.stdin(Stdio::null()).stdout(writer.try_clone()?).stderr(writer).spawn()?))
+    });
+    let (reader, mut child) = started.map_err(|error| not_started(&command, &error))?;
+    // The pipe stays open as long as the command holds its other end.
+    drop(command);
+    let mut text = String::new();
+    for line in BufReader::new(reader).split(b'\n').map_while(Result::ok) {
+        let line = String::from_utf8_lossy(&line);
+        watch(&line);
+        text.extend([&line, "\n"]);
+    }
+    Ok((child.wait().map_err(|error| Failure::Step(error.to_string()))?, text))
+}
+
+/// A command that runs one of this program's tasks.
+pub(crate) fn own_task(words: &[&str]) -> Command {
+    // Cargo may replace this program while it runs, and then Linux no longer knows its path.
+    let mut command = Command::new(std::env::args_os().next().unwrap_or_default());
+    command.args(words);
+    command
 }
 
 /// A program in the background. Its output goes to a file, so that it does not mix with that of the others.

@@ -2,6 +2,8 @@
 //! for.
 
 use std::fmt;
+use std::io;
+use std::path::Path;
 use std::time::Duration;
 
 /// Why a task failed.
@@ -34,6 +36,12 @@ impl fmt::Display for Failure {
             Failure::Usage(text) | Failure::Missing(text) | Failure::Step(text) => out.write_str(text),
         }
     }
+}
+
+/// Turns the error of an operation on a file into a failure that names both.
+pub(crate) fn cannot(verb: &str, path: &Path) -> impl Fn(io::Error) -> Failure + use<> {
+    let what = format!("cannot {verb} {}", path.display());
+    move |error| Failure::Step(format!("{what}: {error}"))
 }
 
 /// Prints why the program fails.

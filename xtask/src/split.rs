@@ -3,7 +3,7 @@
 //! The splitter must run between Cargo and wasm-bindgen, where Trunk has no hook. So this repeats Trunk's last steps, and replaces
 //! the program and its script in the built page.
 
-use crate::report::{Failure, Outcome};
+use crate::report::{Failure, Outcome, cannot};
 use crate::tools::Toolbox;
 use crate::{paths, process};
 use std::fs;
@@ -33,7 +33,7 @@ const WASM_OPT: [&str; 5] = [
 pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> Outcome {
     let work = paths::target().join("split");
     let _ = fs::remove_dir_all(&work);
-    fs::create_dir_all(&work).map_err(|error| failure("make", &work, &error))?;
+    fs::create_dir_all(&work).map_err(cannot("make", &work))?;
     process::run(tools.command("wasm-split-cli").arg(program).arg(&work), "wasm-split-cli")?;
     let mut bindgen = tools.command("wasm-bindgen");
     // The second module imports the table, the memory and the stack pointer of the first.
@@ -43,8 +43,8 @@ pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> O
     let hash = program_hash(dist)?;
     let lazy = format!("{LAZY_PREFIX}{hash}.wasm");
     let (from, to) = (work.join("main.js"), dist.join(format!("netsplit-page-{hash}.js")));
-    let script = fs::read_to_string(&from).map_err(|error| failure("read", &from, &error))?;
-    fs::write(&to, with_loader(&script, &lazy)?).map_err(|error| failure("write", &to, &error))?;
+    let script = fs::read_to_string(&from).map_err(cannot("read", &from))?;
+    fs::write(&to, with_loader(&script, &lazy)?).map_err(cannot("write", &to))?;
 
     let optimise = |from: PathBuf, to: PathBuf| {
         process::run(tools.command("wasm-opt").args(WASM_OPT).arg(from).arg("-o").arg(to), "wasm-opt")
@@ -59,7 +59,7 @@ pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> O
 /// The hash that Trunk has put into the program's name. It covers the code of both modules.
 fn program_hash(dist: &Path) -> Outcome<String> {
     let hash = |name: &str| Some(name.strip_prefix("netsplit-page-")?.strip_suffix("_bg.wasm")?.to_owned());
-    let mut files = fs::read_dir(dist).map_err(|error| failure("list", dist, &error))?.flatten();
+    let mut files = fs::read_dir(dist).map_err(cannot("list", dist))?.flatten();
     let found = files.find_map(|file| hash(file.file_name().to_str()?));
     found.ok_or_else(|| Failure::Step(format!("{} has no program", dist.display())))
 }
@@ -72,10 +72,6 @@ fn with_loader(script: &str, lazy: &str) -> Outcome<String> {
         .ok_or_else(|| Failure::Step("the program has no split point: it needs the feature `split`".to_owned()))?;
     let own = format!("const {name} = {{ __wasm_split_load_{MODULE}: loadModule(\"./{lazy}\", () => wasm) }};");
     Ok(script.replacen(import, &format!("{LOADER}{own}"), 1))
-}
-
-fn failure(verb: &str, path: &Path, error: &std::io::Error) -> Failure {
-    Failure::Step(format!("cannot {verb} {}: {error}", path.display()))
 }
 
 #[cfg(test)]

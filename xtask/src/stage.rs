@@ -3,7 +3,10 @@
 
 use crate::report::{self, Failure, Outcome};
 use std::collections::BTreeMap;
+use std::fmt::Display;
 use std::time::{Duration, Instant};
+
+const UNCHANGED: &str = "unchanged since the last pass";
 
 /// A stopwatch.
 #[derive(Clone, Copy, Debug)]
@@ -29,18 +32,27 @@ impl Clock {
 pub(crate) struct Count {
     pub(crate) passed: u32,
     pub(crate) failed: u32,
+    /// Tests that didn't run, because they have passed with the same inputs.
+    pub(crate) unchanged: u32,
     /// The reason for each test that could not run.
     pub(crate) skipped: Vec<String>,
 }
 
 impl Count {
     pub(crate) fn of(passed: u32, failed: u32) -> Count {
-        Count { passed, failed, skipped: Vec::new() }
+        Count { passed, failed, ..Count::default() }
+    }
+
+    /// Counts something that is one check.
+    pub(crate) fn one(&mut self, outcome: Outcome) -> Outcome {
+        self.add(Count::of(outcome.is_ok().into(), outcome.is_err().into()));
+        outcome
     }
 
     pub(crate) fn add(&mut self, other: Count) {
         self.passed += other.passed;
         self.failed += other.failed;
+        self.unchanged += other.unchanged;
         self.skipped.extend(other.skipped);
     }
 
@@ -50,9 +62,22 @@ impl Count {
         for reason in &self.skipped {
             *reasons.entry(reason).or_default() += 1;
         }
+        if self.unchanged > 0 {
+            reasons.insert(UNCHANGED, self.unchanged);
+        }
+        let skipped: u32 = reasons.values().sum();
         let reasons: Vec<String> = reasons.iter().map(|(reason, tests)| format!("{tests}: {reason}")).collect();
         let why = if reasons.is_empty() { String::new() } else { format!(" ({})", reasons.join("; ")) };
-        format!("{} passed, {} failed, {} skipped{why}", self.passed, self.failed, self.skipped.len())
+        format!("{} passed, {} failed, {skipped} skipped{why}", self.passed, self.failed)
+    }
+
+    /// What became of a stage without a failure. Only one that has run something has passed.
+    fn verdict(&self) -> &'static str {
+        match self {
+            Count { passed: 0, unchanged: 1.., .. } => UNCHANGED,
+            Count { passed: 0, skipped, .. } if !skipped.is_empty() => "skipped",
+            _ => "passed",
+        }
     }
 }
 
@@ -84,11 +109,8 @@ impl Stages {
             report::note(format!("{name}: {failure}"));
         }
         let time = clock.elapsed();
-        report::note(format!(
-            "{name}: {} in {}",
-            if failure.is_none() { "passed" } else { "FAILED" },
-            report::seconds(time)
-        ));
+        let verdict = if failure.is_none() { count.verdict() } else { "FAILED" };
+        report::note(format!("{name}: {verdict} ({})", report::seconds(time)));
         let passed = failure.is_none();
         self.rows.push(Row { name, time, count, failure });
         passed
@@ -98,18 +120,15 @@ impl Stages {
     pub(crate) fn close(&self) -> Outcome {
         let mut total = Count::default();
         let mut time = Duration::ZERO;
-        println!("\n{:<14} {:>12} {:>8} {:>8} {:>8}", "stage", "time", "passed", "failed", "skipped");
-        for row in &self.rows {
-            total.add(row.count.clone());
-            time += row.time;
-            println!(
-                "{:<14} {:>12} {:>8} {:>8} {:>8}",
-                row.name,
-                report::seconds(row.time),
-                row.count.passed,
-                row.count.failed,
-                row.count.skipped.len()
-            );
+        let print = |name: &str, time: &str, [passed, failed, unchanged, skipped]: [&dyn Display; 4]| {
+            println!("{name:<14} {time:>12} {passed:>8} {failed:>8} {unchanged:>10} {skipped:>8}");
+        };
+        println!();
+        print("stage", "time", [&"passed", &"failed", &"unchanged", &"skipped"]);
+        for Row { name, time: own, count, .. } in &self.rows {
+            total.add(count.clone());
+            time += *own;
+            print(name, &report::seconds(*own), [&count.passed, &count.failed, &count.unchanged, &count.skipped.len()]);
         }
         println!("{:<14} {:>12}\n", "total", report::seconds(time));
         println!("{}", total.summary());
@@ -130,5 +149,14 @@ mod tests {
             Count { skipped, ..Count::of(3, 0) }.summary(),
             "3 passed, 0 failed, 3 skipped (1: needs A; 2: needs B)"
         );
+    }
+
+    #[test]
+    fn what_is_unchanged_is_never_reported_as_passed() {
+        let unchanged = Count { unchanged: 5, skipped: vec!["needs A".to_owned()], ..Count::default() };
+        assert_eq!(unchanged.summary(), "0 passed, 0 failed, 6 skipped (1: needs A; 5: unchanged since the last pass)");
+        assert_eq!(unchanged.verdict(), UNCHANGED);
+        assert_eq!(Count { unchanged: 0, ..unchanged.clone() }.verdict(), "skipped");
+        assert_eq!(Count { passed: 1, ..unchanged }.verdict(), "passed");
     }
 }

@@ -1,17 +1,33 @@
 //! Joins the style sheets in `style` to one file for the page.
 
+use crate::digest::fnv1a;
 use crate::paths;
-use crate::report::{Failure, Outcome};
+use crate::report::{Failure, Outcome, cannot};
 use std::fs;
 use std::path::Path;
 
-/// Joins the sheets that `style/page.css` imports, and writes the result to where Trunk expects it.
+/// Writes the page's style sheet to where Trunk expects it.
 pub(crate) fn join() -> Outcome {
+    let (sheet, site) = (sheet()?, paths::site());
+    fs::create_dir_all(&site).and_then(|()| fs::write(site.join("page.css"), sheet)).map_err(cannot("write", &site))
+}
+
+/// Replaces the style sheet of a built page. Its name gets a new hash, as it would from Trunk.
+pub(crate) fn replace_in(page: &Path) -> Outcome {
+    let (sheet, index) = (sheet()?, page.join("index.html"));
+    let html = fs::read_to_string(&index).map_err(cannot("read", &index))?;
+    let old = html.split(['"', '/']).find(|name| name.starts_with("page-") && name.ends_with(".css"));
+    let old = old.ok_or_else(|| Failure::Step(format!("{} has no style sheet", index.display())))?;
+    let new = format!("page-{:016x}.css", fnv1a(sheet.as_bytes()));
+    let _ = fs::remove_file(page.join(old));
+    let written = fs::write(page.join(&new), sheet).and_then(|()| fs::write(&index, html.replace(old, &new)));
+    written.map_err(cannot("write", page))
+}
+
+/// The sheets that `style/page.css` imports, as one.
+fn sheet() -> Outcome<String> {
     let folder = paths::root().join("style");
-    let joined = joined(&read(&folder, "page.css")?, |name| read(&folder, name))?;
-    let site = paths::site();
-    let written = fs::create_dir_all(&site).and_then(|()| fs::write(site.join("page.css"), joined));
-    written.map_err(|error| Failure::Step(format!("cannot write {}: {error}", site.display())))
+    joined(&read(&folder, "page.css")?, |name| read(&folder, name))
 }
 
 fn joined(list: &str, read: impl Fn(&str) -> Outcome<String>) -> Outcome<String> {

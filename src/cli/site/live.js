@@ -1,12 +1,23 @@
-// For `netsplit serve`: loads the page again when a lesson was saved, and shows what is wrong with one.
+// For `netsplit serve` and `cargo xtask serve`: reloads the page when a source was saved, and shows what is wrong with one.
 (() => {
-  if (self !== top) return;
+  if (self !== top && !document.currentScript.hasAttribute("data-in-frames")) return;
   const edition = new URL(document.currentScript.src).search.slice(1);
   const box = document.createElement("pre");
   box.id = "lesson-problems";
   box.className = "trouble";
   box.role = "alert";
   box.style.cssText = "position: fixed; inset: auto 1rem 1rem; z-index: 99; max-height: 50vh; margin: 0; overflow: auto";
+  // Says that the page lacks a change. It brings its own colours, because the page's styles may be what is being edited.
+  const notice = Object.assign(document.createElement("p"), { id: "build-notice", role: "status" });
+  notice.style.cssText = `position: fixed; inset: 0 0 auto; z-index: 99; margin: 0; padding: 0 4px; pointer-events: none;
+    background: #fde047; color: #000; font: 12px/14px system-ui, sans-serif; text-align: center`;
+
+  /** Shows an element with a text, or removes it if there is none. */
+  function show(element, text = "") {
+    if (element.textContent !== text) element.textContent = text;
+    if (!text) element.remove();
+    else if (!element.isConnected) document.body.append(element);
+  }
 
   /** A lesson that has never passed its checks isn't on the site, so the page by itself can only say that it's missing. */
   function explainMissingLesson(mistakes) {
@@ -23,10 +34,9 @@
     try {
       const now = await (await fetch("./live.json")).json();
       if (now.edition !== edition) return location.reload();
-      explainMissingLesson(now.mistakes);
-      if (box.textContent !== now.problems) box.textContent = now.problems;
-      if (!now.problems) box.remove();
-      else if (!box.isConnected) document.body.append(box);
+      explainMissingLesson(now.mistakes ?? {});
+      show(box, now.problems);
+      show(notice, now.notice);
     } catch {
       // The server has stopped. The page goes on without it.
     }

@@ -10,8 +10,10 @@ use crate::tools;
 
 /// The task `animation`.
 pub(super) fn run(_: &Args) -> Outcome {
-    Page::Test.build(&tools::ensure(&[Page::Test.needs(), &browser_test::CHROMIUM].concat(), None)?)?;
+    let page = Page::for_tests();
+    page.build()?;
+    tools::ensure(&browser_test::CHROMIUM)?;
     let mut command = browser_test::script("animation/main.mjs")?;
-    command.arg(paths::root().join("docs/images/playground.gif")).env("NETSPLIT_DIST", Page::Test.folder());
+    command.arg(paths::root().join("docs/images/playground.gif")).env("NETSPLIT_DIST", page.folder());
     process::run(&mut command, "recording the animation")
 }

@@ -14,7 +14,7 @@ pub(super) fn run(args: &Args) -> Outcome {
             cargo(["bench", "-p", "netsplit-load", "--bench", "queue"]).env("PYTHONPATH", tools::python::simpy()?),
         );
     }
-    let tools = tools::ensure(&web_test::NEEDS, None)?;
+    let tools = tools::ensure(&web_test::NEEDS)?;
     if !args.has("--figures") {
         report::heading("criterion, native");
         let filter = args.last("--filter").map_or_else(Vec::new, |words| vec!["--", words]);

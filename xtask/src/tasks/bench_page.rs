@@ -3,11 +3,12 @@
 use super::build::Page;
 use super::{browser_test, compiled};
 use crate::args::Args;
+use crate::pack;
 use crate::paths;
 use crate::process;
-use crate::report::{Failure, Outcome};
+use crate::report::{Outcome, cannot};
 use crate::tools;
-use std::fs::{self, File};
+use std::fs::File;
 use std::path::PathBuf;
 use std::process::Command;
 
@@ -16,12 +17,13 @@ use std::process::Command;
 /// thread's load and the scenarios with those of the page that was packed at a revision.
 pub(super) fn run(args: &Args) -> Outcome {
     let earlier = args.last("--against").map(unpack_page).transpose()?;
-    Page::Release.build(&tools::ensure(&[Page::Release.needs(), &browser_test::CHROMIUM].concat(), None)?)?;
+    Page::Release.build()?;
+    tools::ensure(&browser_test::CHROMIUM)?;
     if args.has("--start") {
         return process::run(&mut browser_test::script("bench/start.mjs")?, "the bench of the page's start");
     }
     let scenarios = paths::target().join("bench-scenarios");
-    compiled::compile_scenarios("benches/page", &scenarios)?;
+    compiled::compile_scenarios(&["benches/page"], &scenarios)?;
     let mut command = browser_test::script(match earlier {
         Some(_) => "bench/against.mjs",
         None if args.has("--load") => "bench/load.mjs",
@@ -33,14 +35,11 @@ pub(super) fn run(args: &Args) -> Outcome {
 
 /// Unpacks `assets/page.tgz` as it was at a revision, and returns the page's folder.
 fn unpack_page(revision: &str) -> Outcome<PathBuf> {
-    let folder = paths::target().join("earlier-page");
-    let _ = fs::remove_dir_all(&folder);
-    let package = fs::create_dir_all(&folder)
-        .and_then(|()| File::create(folder.join("page.tgz")))
-        .map_err(|error| Failure::Step(format!("cannot write to {}: {error}", folder.display())))?;
+    let (folder, archive) = (paths::target().join("earlier-page"), paths::target().join("earlier-page.tgz"));
     let mut git = Command::new("git");
     git.args(["show", "--end-of-options", &format!("{revision}:assets/page.tgz")]).current_dir(paths::root());
-    process::run(git.stdout(package), &format!("reading the page of {revision}"))?;
-    process::run(Command::new("tar").args(["-xzf", "page.tgz"]).current_dir(&folder), "tar")?;
-    Ok(folder.join("package"))
+    git.stdout(File::create(&archive).map_err(cannot("write", &archive))?);
+    process::run(&mut git, &format!("reading the page of {revision}"))?;
+    pack::unpack(&archive, &folder)?;
+    Ok(folder)
 }

@@ -1,20 +1,19 @@
 //! Builds the page: the one that ships, or a quicker build for the browser tests.
 
-use super::size;
+use super::{compiled, size};
 use crate::args::Args;
 use crate::cargo::{self, PAGE, cargo};
 use crate::digest::{self, Effort};
-use crate::dist;
 use crate::environment::variable;
-use crate::paths;
-use crate::process;
-use crate::report::{self, Outcome};
-use crate::split;
+use crate::pack::{self, Sources};
+use crate::report::{self, Failure, Outcome};
 use crate::tools::{self, Need, Toolbox, WASM_TARGET};
+use crate::{dist, paths, process, split, styles};
 use std::env;
 use std::fs;
 use std::path::PathBuf;
 use std::process::Stdio;
+use std::thread;
 
 /// A build of the page. Both have the same content security policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,23 +26,29 @@ pub(super) enum Page {
 
 /// The task `build`.
 pub(super) fn run(args: &Args) -> Outcome {
-    let page = if args.has("--test") { Page::Test } else { Page::Release };
-    let meanwhile: fn() -> Outcome = || warm_up(Page::Test.profile());
-    page.build(&tools::ensure(page.needs(), (page == Page::Test).then_some(meanwhile))?)
+    if args.has("--test") { Page::Test.build() } else { Page::Release.build() }
 }
 
-/// Compiles what Trunk will ask for while the tools are still being installed. Errors are ignored: Trunk's own build fails with
-/// them again, and shows them.
-pub(super) fn warm_up(profile: &str) -> Outcome {
-    let words = ["build", "--quiet", "--target", WASM_TARGET, "--bin", "netsplit-page", "--profile", profile];
-    let mut command = cargo(words.into_iter().chain(PAGE));
-    let _ = command.stdin(Stdio::null()).stdout(Stdio::null()).stderr(Stdio::null()).status();
-    Ok(())
+/// Installs the tools, and meanwhile compiles the program, which needs none of them. Errors of the compiler are ignored: Trunk's
+/// own build fails with them again, and shows them.
+pub(super) fn tools_while_compiling(needs: &[Need], profile: &str) -> Outcome<Toolbox> {
+    tools::ensure(&[Need::WasmTarget])?;
+    let mut command = cargo(["build", "--target", WASM_TARGET, "--bin", "netsplit-page", "--profile", profile]);
+    command.args(PAGE).arg("--message-format=json").stdin(Stdio::null()).stdout(Stdio::null());
+    thread::scope(|scope| {
+        scope.spawn(|| command.status());
+        tools::ensure(needs)
+    })
 }
 
 impl Page {
-    /// The tools that its build needs.
-    pub(super) const fn needs(self) -> &'static [Need] {
+    /// The page for browser tests: the packed one as long as its program is current, because that needn't be compiled.
+    pub(super) fn for_tests() -> Page {
+        if packed_with(Sources::of_checkout()).is_some() { Page::Release } else { Page::Test }
+    }
+
+    /// The tools for compiling it.
+    const fn needs(self) -> &'static [Need] {
         match self {
             Page::Release => {
                 &[Need::WasmTarget, Need::Node, Need::Trunk, Need::WasmBindgen, Need::WasmSplit, Need::WasmOpt]
@@ -68,29 +73,69 @@ impl Page {
         }
     }
 
-    /// Builds the page, adds its content security policy, compresses its files and prints their sizes.
-    pub(super) fn build(self, tools: &Toolbox) -> Outcome {
-        let (mut trunk, folder) = (tools.command("trunk"), self.folder());
-        if self == Page::Release {
-            cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
-            trunk
-                .args(["build", "--features", "split"])
-                .env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", without_local_paths());
-        } else {
-            trunk.arg("build");
+    /// Whether its folder has the page of today's sources.
+    pub(super) fn is_current(self) -> bool {
+        Sources::of_page(&self.folder()) == Some(Sources::of_checkout())
+    }
+
+    /// Builds the page unless it is current, adds its content security policy, compresses its files and prints their sizes.
+    pub(super) fn build(self) -> Outcome {
+        let (folder, sources) = (self.folder(), Sources::of_checkout());
+        if !self.is_current() {
+            tools::ensure(&[Need::Node])?;
+            match packed_with(sources).filter(|_| self == Page::Release) {
+                Some(packed) => self.take_from_pack(packed, sources)?,
+                None => self.compile()?,
+            }
+            let policy = dist::finish(&folder)?;
+            digest::compress(&folder, if self == Page::Release { Effort::Smallest } else { Effort::Quick })?;
+            report::note(format!("policy (in _headers, nginx.conf and Caddyfile): {policy}"));
+            if Sources::of_checkout() != sources {
+                return Err(Failure::Step(
+                    "a source of the page changed while it was being built: try again".to_owned(),
+                ));
+            }
+            sources.write(&folder)?;
         }
-        trunk.args(["--cargo-profile", self.profile(), "--dist"]).arg(&folder);
-        process::run(&mut trunk, "trunk build")?;
-        if self == Page::Release {
-            let program = paths::target().join(WASM_TARGET).join(self.profile()).join("netsplit-page.wasm");
-            split::replace_program(tools, &program, &folder)?;
-        }
-        let policy = dist::finish(&folder)?;
-        digest::compress(&folder, if self == Page::Release { Effort::Smallest } else { Effort::Quick })?;
-        report::note(format!("policy (in _headers, nginx.conf and Caddyfile): {policy}"));
         size::print(&size::measure(&folder)?);
         Ok(())
     }
+
+    fn take_from_pack(self, packed: Sources, sources: Sources) -> Outcome {
+        report::note("the program's sources are unchanged since it was packed, so it is taken from assets/page.tgz");
+        let folder = self.folder();
+        pack::unpack(&pack::file(), &folder)?;
+        if packed.styles != sources.styles {
+            styles::replace_in(&folder)?;
+        }
+        if packed.content != sources.content {
+            compiled::update()?;
+            compiled::replace_in(&folder)?;
+        }
+        Ok(())
+    }
+
+    fn compile(self) -> Outcome {
+        let tools = match self {
+            Page::Release => tools::ensure(self.needs())?,
+            Page::Test => tools_while_compiling(self.needs(), self.profile())?,
+        };
+        let (mut trunk, folder) = (tools.command("trunk"), self.folder());
+        trunk.args(["build", "--cargo-profile", self.profile(), "--dist"]).arg(&folder);
+        if self == Page::Test {
+            return process::run(&mut trunk, "trunk build");
+        }
+        cargo::run(&mut cargo(["fetch", "--quiet", "--locked"]))?;
+        trunk.args(["--features", "split"]).env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS", without_local_paths());
+        process::run(&mut trunk, "trunk build")?;
+        let program = paths::target().join(WASM_TARGET).join(self.profile()).join("netsplit-page.wasm");
+        split::replace_program(&tools, &program, &folder)
+    }
+}
+
+/// The sources of the packed page, if its program is the one that these would give.
+pub(super) fn packed_with(sources: Sources) -> Option<Sources> {
+    Sources::of_pack().filter(|packed| packed.program == sources.program)
 }
 
 /// Flags that keep this machine's folders out of the messages of panics.

@@ -1,8 +1,9 @@
 //! Cleans the per-user cache of tools.
 
 use crate::args::Args;
-use crate::paths;
 use crate::report::{self, Failure, Outcome};
+use crate::tools::dependencies;
+use crate::{passes, paths};
 use std::fs;
 use std::io::ErrorKind;
 
@@ -22,7 +23,7 @@ pub(super) fn run(_: &Args) -> Outcome {
     for entry in entries {
         let entry = entry.map_err(failed)?;
         let name = entry.file_name();
-        let ours = ["trunk-", "wasm-bindgen-cli-", "page-tools-", "binaryen-"]
+        let ours = ["trunk-", "wasm-bindgen-cli-", "page-tools-", "binaryen-", dependencies::PREFIX, passes::FOLDER]
             .iter()
             .any(|start| name.to_string_lossy().starts_with(start));
         if ours {

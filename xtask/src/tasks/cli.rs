@@ -2,14 +2,23 @@
 
 use crate::cargo::{self, cargo};
 use crate::paths;
-use crate::report::Outcome;
+use crate::report::{self, Outcome};
 use std::env::consts::EXE_SUFFIX;
 use std::path::PathBuf;
 
 /// Builds the command line, and returns its path. It shares the engine's build with the native tests.
 pub(super) fn build() -> Outcome<PathBuf> {
-    cargo::run(&mut cargo(["build", "--quiet", "--bin", "netsplit"]))?;
-    Ok(paths::target().join("debug").join(format!("netsplit{EXE_SUFFIX}")))
+    let is_first = !path().exists();
+    if is_first {
+        report::note("building the command line, which takes a few minutes the first time");
+    }
+    cargo::run(cargo(["build", "--bin", "netsplit"]).args((!is_first).then_some("--quiet")))?;
+    Ok(path())
+}
+
+/// Where [`build`] puts it.
+pub(super) fn path() -> PathBuf {
+    paths::target().join("debug").join(format!("netsplit{EXE_SUFFIX}"))
 }
 
 /// Builds the command line as it ships, and returns its path. The build takes minutes, but it runs seeds several times as fast.

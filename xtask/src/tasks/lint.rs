@@ -3,11 +3,40 @@
 use super::recordings;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
+use crate::inputs::{COMMAND_LINE, ENGINE, Inputs, MANIFESTS};
 use crate::paths;
 use crate::report::Outcome;
 use crate::tools::{self, Need, WASM_TARGET};
 
 const DENY: [&str; 3] = ["--", "-D", "warnings"];
+
+/// What [`check`] reads.
+pub(super) const LINTED: [Inputs; 2] = [
+    Inputs {
+        within: &[
+            "assets",
+            "benches",
+            "crates",
+            "examples",
+            "src",
+            "style",
+            "tests",
+            "xtask",
+            "biome.jsonc",
+            "clippy.toml",
+        ],
+        except: &["assets/page.tgz", "assets/interviews", "assets/lessons", "crates/recorder"],
+    },
+    MANIFESTS,
+];
+
+/// What [`docs`] reads.
+pub(super) const DOCUMENTED: [Inputs; 4] = [
+    Inputs::of(&["crates/test-assets", "crates/test-support", "xtask/src/tasks/lint.rs"]),
+    ENGINE,
+    COMMAND_LINE,
+    MANIFESTS,
+];
 
 /// The task `fmt`: formats all of the code.
 pub(super) fn format(_: &Args) -> Outcome {
@@ -23,7 +52,7 @@ pub(super) fn format_check() -> Outcome {
 
 /// The task `lint`.
 pub(super) fn run(_: &Args) -> Outcome {
-    tools::ensure(&[Need::Node], None)?;
+    tools::ensure(&[Need::Node])?;
     check()
 }
 

@@ -14,6 +14,7 @@ mod recordings;
 mod release;
 mod screenshots;
 mod serve;
+mod shipped_cli;
 mod size;
 mod test;
 mod web_test;
@@ -22,7 +23,7 @@ use crate::args::{Accepts, Args};
 use crate::nearest::nearest;
 use crate::paths;
 use crate::report::{Failure, Outcome};
-use crate::tools::fonts;
+use crate::tools::{dependencies, fonts};
 
 /// One task of `cargo xtask`.
 struct Task {
@@ -37,15 +38,15 @@ const TASKS: [Task; 18] = [
     Task {
         name: "serve",
         usage: "[--port N] [--open] [--release]",
-        summary: "Build the page and serve it on loopback, with live reload",
+        summary: "Serve the packed page on loopback at once, and rebuild and reload whatever differs from it",
         accepts: Accepts { flags: &["--open", "--release"], options: &["--port"] },
         run: serve::run,
     },
     Task {
         name: "test",
-        usage: "[--all] [--only STAGE] [--skip STAGE]",
-        summary: "Run every check and test; the stages are named below. --all adds the release page, sweeps and long swarms",
-        accepts: Accepts { flags: &["--all"], options: &["--only", "--skip"] },
+        usage: "[--all] [--again] [--only STAGE] [--skip STAGE]",
+        summary: "Run the checks and tests whose inputs have changed since they passed, or with --again all of them; --all adds the slow stages",
+        accepts: Accepts { flags: &["--all", "--again"], options: &["--only", "--skip"] },
         run: test::run,
     },
     Task {
@@ -58,7 +59,7 @@ const TASKS: [Task; 18] = [
     Task {
         name: "pack",
         usage: "",
-        summary: "Build the release page into assets/page.tgz, which the command line carries",
+        summary: "Raise the version, and build the release page into assets/page.tgz, which the command line carries",
         accepts: Accepts::NOTHING,
         run: release::pack,
     },
@@ -101,7 +102,7 @@ const TASKS: [Task; 18] = [
     Task {
         name: "browser-test",
         usage: "[--grep WORDS] [--release]",
-        summary: "Build the test page, or the release page, and run all browser tests on it",
+        summary: "Run all browser tests, on the packed page if its program is current and else on the test page; or on the release page",
         accepts: Accepts { flags: &["--release"], options: &["--grep"] },
         run: browser_test::run,
     },
@@ -143,12 +144,15 @@ const TASKS: [Task; 18] = [
     Task {
         name: "clean-cache",
         usage: "",
-        summary: "Remove the per-user cache of tools",
+        summary: "Remove the per-user cache of tools, compiled dependencies and results of linters",
         accepts: Accepts::NOTHING,
         run: cache::run,
     },
     Task { name: "help", usage: "", summary: "Print this text", accepts: Accepts::NOTHING, run: |_| help() },
 ];
+
+/// The tasks that needn't wait for the cached dependencies. `serve` asks for them once it has something to compile.
+const NOT_COMPILING: [&str; 5] = ["serve", "fmt", "size", "clean-cache", "help"];
 
 /// Runs the task that the arguments name.
 pub(crate) fn dispatch(words: &[String]) -> Outcome {
@@ -157,7 +161,14 @@ pub(crate) fn dispatch(words: &[String]) -> Outcome {
         return help();
     }
     let Some(task) = TASKS.iter().find(|task| task.name == name) else { return Err(unknown(name)) };
-    (task.run)(&task.accepts.parse(rest)?)
+    let args = task.accepts.parse(rest)?;
+    if NOT_COMPILING.contains(&task.name) {
+        return (task.run)(&args);
+    }
+    dependencies::restore();
+    let outcome = (task.run)(&args);
+    dependencies::save();
+    outcome
 }
 
 fn unknown(name: &str) -> Failure {

@@ -1,50 +1,69 @@
-//! Runs the native tests of every crate.
+//! Runs the native tests of every crate, program by program.
 
+use super::cli;
 use crate::cargo::{self, Ignored, cargo};
-use crate::digest::fnv1a;
 use crate::environment::variable;
-use crate::paths;
-use crate::process;
+use crate::inputs::{self, Inputs, Version};
+use crate::passes::Passes;
 use crate::report::{self, Failure, Outcome};
-use crate::stage::Count;
-use crate::tools;
-use std::fs;
-use std::io;
+use crate::stage::{Clock, Count};
+use crate::{paths, process, tools};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
+use std::sync::{Mutex, PoisonError};
+use std::{fs, thread};
 
 const ANKI: &str = "NETSPLIT_ANKI";
-const ORACLES: &str = "NETSPLIT_ORACLES";
 
-/// The tests of the crates in `crates`. Tests are chosen by target, because choosing packages would change the features of shared
-/// dependencies and compile them again.
-const ENGINE: &[&str] = &["--lib", "--test", "integration"];
-/// The tests of the application and of this tool.
-const APPLICATION: &[&str] = &["--bin", "xtask", "--test", "all", "--test", "released_api", "--examples"];
+/// A test whose own name starts with this runs only with `--all`.
+const SLOW: &str = "::slow_";
 
-/// Everything in the checkout that the engine's tests are built from or read.
-const ENGINE_INPUTS: [&str; 6] = ["crates", "assets", "docs", ".cargo", "Cargo.toml", "Cargo.lock"];
+/// The test programs. They are chosen by target, because choosing packages would change the features of shared dependencies and
+/// compile them again.
+const TARGETS: [&str; 7] =
+    ["--lib", "--test=integration", "--test=all", "--test=sources", "--test=released_api", "--bin=xtask", "--examples"];
 
-/// Runs the tests. Those of the engine take minutes, so they are reported as skipped if they have passed with the same inputs.
-pub(super) fn check(count: &mut Count) -> Outcome {
-    let anki = tools::python::anki();
-    let application = run(APPLICATION, anki.as_deref(), count);
-    let inputs =
-        fingerprint(anki.as_deref()).map_err(|error| Failure::Step(format!("cannot read a source: {error}")))?;
-    let last_pass = fs::read_to_string(last_pass_file()).unwrap_or_default();
-    if let Some(tests) = last_pass.strip_prefix(&inputs).and_then(|tests| tests.parse().ok()) {
-        report::note("the engine is unchanged since its tests last passed; --all runs them anyway");
-        count.skipped.extend(vec!["engine unchanged since its last test run".to_owned(); tests]);
-        return application;
-    }
-    let mut engine = Count::default();
-    let outcome = run(ENGINE, anki.as_deref(), &mut engine);
-    if outcome.is_ok() {
-        // If this fails, the tests merely run again next time.
-        let _ = fs::write(last_pass_file(), format!("{inputs}{}", engine.passed as usize + engine.skipped.len()));
-    }
-    count.add(engine);
-    application.and(outcome)
+/// Which of a program's tests run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Tests {
+    Quick,
+    Slow,
+}
+
+/// A compiled test program.
+#[derive(Debug, PartialEq, Eq)]
+struct Program {
+    /// Its package's folder, from the root.
+    package: String,
+    target: String,
+    file: PathBuf,
+}
+
+/// Runs the programs whose inputs have changed since they passed. Several run at a time, because each spends part of its time
+/// in one long test, or waiting.
+pub(super) fn check(tests: Tests, passes: &Passes, count: &mut Count) -> Outcome {
+    let (programs, anki) = thread::scope(|scope| {
+        let anki = scope.spawn(tools::python::anki);
+        (build(), anki.join().unwrap_or_default())
+    });
+    let (left, results) = (Mutex::new(programs?), Mutex::new((count, Vec::new())));
+    let next = || left.lock().unwrap_or_else(PoisonError::into_inner).pop();
+    let work = || {
+        while let Some(program) = next() {
+            let (name, anki, mut own) = (program.name(), anki.as_deref(), Count::default());
+            let check = format!("native-{}", name.replace(['/', ' '], "-"));
+            let inputs = || (tests, anki, program.inputs());
+            let outcome = passes.unless_unchanged(&check, inputs, &mut own, |own| program.run(tests, anki, own));
+            let (count, failed) = &mut *results.lock().unwrap_or_else(PoisonError::into_inner);
+            failed.extend(outcome.err().map(|failure| failure.to_string()));
+            count.add(own);
+        }
+    };
+    let threads = thread::available_parallelism().map_or(1, usize::from).min(4);
+    thread::scope(|scope| (0..threads).for_each(|_| drop(scope.spawn(work))));
+    let (_, failed) = results.into_inner().unwrap_or_else(PoisonError::into_inner);
+    if failed.is_empty() { Ok(()) } else { Err(Failure::Step(failed.join("; "))) }
 }
 
 /// Runs the unit tests in `src/ui`, for which Leptos has to be compiled natively.
@@ -52,53 +71,126 @@ pub(super) fn check_ui(count: &mut Count) -> Outcome {
     cargo::test(&mut cargo(["test", "--lib", "--features", "ui"]), count)
 }
 
-/// Makes the next [`check`] run every test.
-pub(super) fn forget_last_pass() {
-    let _ = fs::remove_file(last_pass_file());
-}
-
-fn last_pass_file() -> PathBuf {
-    paths::target().join("engine-tests-passed.txt")
-}
-
-/// Runs the tests of some targets. A test that needs something from outside the project is ignored with the reason
-/// `needs VARIABLE`: it runs in a second pass if that variable is set, and counts as skipped if it isn't.
-fn run(targets: &[&str], anki: Option<&Path>, count: &mut Count) -> Outcome {
-    let tests = || {
-        let mut command = cargo(["test", "--workspace", "--no-fail-fast"]);
-        command.args(targets).envs(anki.map(|folder| (ANKI, folder)));
-        command
-    };
-    let (ignored, first_pass) = cargo::test_unless_ignored(&mut tests(), count);
-    let is_set = |name: &str| variable(name).is_some() || (name == ANKI && anki.is_some());
-    let (runnable, skipped): (Vec<Ignored>, Vec<Ignored>) =
-        ignored.into_iter().partition(|test| test.reason.strip_prefix("needs ").is_some_and(is_set));
-    count.skipped.extend(skipped.into_iter().map(|test| test.reason));
-    if runnable.is_empty() {
-        return first_pass;
+/// Compiles the test programs, and returns them with the largest last.
+fn build() -> Outcome<Vec<Program>> {
+    let mut command = cargo(["test", "--workspace", "--no-run", "--message-format=json-render-diagnostics"]);
+    let messages = process::output(command.args(TARGETS), "compiling the tests")?;
+    let mut programs: Vec<Program> = messages.lines().filter_map(|line| Program::read(line, &paths::root())).collect();
+    if programs.len() < TARGETS.len() {
+        return Err(Failure::Step(format!("Cargo's messages name only {} test programs", programs.len())));
     }
-    let mut second_pass = tests();
-    second_pass.args(["--", "--ignored", "--exact"]).args(runnable.iter().map(|test| &test.name));
-    first_pass.and(cargo::test(&mut second_pass, count))
+    programs.sort_by_key(|program| inputs::version_of(&program.file));
+    Ok(programs)
 }
 
-/// A line that changes with the engine's inputs, the compiler, and the variables that its tests read.
-fn fingerprint(anki: Option<&Path>) -> io::Result<String> {
-    let compiler = process::first_line(Command::new("rustc").arg("--version"));
-    let mut text = format!("{compiler:?} {anki:?} {:?}\n", [ORACLES, ANKI, "UPDATE_GOLDEN"].map(variable));
-    for input in ENGINE_INPUTS {
-        describe(&paths::root().join(input), &mut text)?;
+impl Program {
+    /// Reads one of Cargo's JSON messages, if it is about a test program.
+    fn read(message: &str, root: &Path) -> Option<Program> {
+        let text =
+            |key: &str| Some(message.split_once(&format!("\"{key}\":\""))?.1.split('"').next()?.replace("\\\\", "\\"));
+        let profile = message.split_once("\"profile\":{")?.1.split('}').next()?;
+        let manifest = PathBuf::from(text("manifest_path").filter(|_| profile.contains("\"test\":true"))?);
+        let package = manifest.parent()?.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/");
+        Some(Program { package, target: text("name")?, file: text("executable")?.into() })
     }
-    Ok(format!("{:016x}\n", fnv1a(text.as_bytes())))
+
+    fn name(&self) -> String {
+        format!("{} {}", self.package, self.target).trim().to_owned()
+    }
+
+    /// What its results depend on. Cargo links it again when its code has changed, so that leaves what it reads and runs.
+    fn inputs(&self) -> ([Option<Version>; 2], u64) {
+        let description = fs::read_to_string(self.file.with_extension("d")).unwrap_or_default();
+        let runs_the_command_line = description.contains("CARGO_BIN_EXE_netsplit");
+        let mut files = self.files_read(&description);
+        if runs_the_command_line {
+            files.extend(inputs::files(&[inputs::CONTENT]));
+        }
+        let command_line = inputs::version_of(&cli::path()).filter(|_| runs_the_command_line);
+        ([inputs::version_of(&self.file), command_line], inputs::digest_of(&files))
+    }
+
+    /// The files that its sources name. The compiler's `description` lists those sources.
+    fn files_read(&self, description: &str) -> BTreeSet<String> {
+        const HELPERS: &str = "crates/test-assets";
+        let sources = description.lines().filter_map(|line| line.strip_suffix(".rs:"));
+        let mut files = inputs::files(&[Inputs::of(&["xtask/src/tasks/native.rs"])]);
+        let mut uses_helpers = false;
+        for source in sources.map(|stem| format!("{}.rs", stem.replace('\\', "/"))) {
+            files.extend(inputs::named_in(&source, &self.package));
+            uses_helpers |=
+                fs::read_to_string(paths::root().join(source)).is_ok_and(|it| it.contains("netsplit_test_assets"));
+        }
+        if uses_helpers {
+            files.extend(inputs::named_in(&format!("{HELPERS}/src/lib.rs"), HELPERS));
+        }
+        files
+    }
+
+    /// A test that needs something from outside the project is ignored with the reason `needs VARIABLE`: it runs in a second pass
+    /// if that variable is set, and counts as skipped if it isn't.
+    fn run(&self, tests: Tests, anki: Option<&Path>, count: &mut Count) -> Outcome {
+        let clock = Clock::start();
+        let filter: &[&str] = if tests == Tests::Slow { &[SLOW] } else { &["--skip", SLOW] };
+        let (ignored, mut outcome) = self.pass(filter, anki, count);
+        let is_set = |name: &str| variable(name).is_some() || (name == ANKI && anki.is_some());
+        let (runnable, skipped): (Vec<Ignored>, Vec<Ignored>) =
+            ignored.into_iter().partition(|test| test.reason.strip_prefix("needs ").is_some_and(is_set));
+        count.skipped.extend(skipped.into_iter().map(|test| test.reason));
+        if !runnable.is_empty() {
+            let names = runnable.iter().map(|test| test.name.as_str());
+            let words: Vec<&str> = ["--ignored", "--exact"].into_iter().chain(names).collect();
+            outcome = outcome.and(self.pass(&words, anki, count).1);
+        }
+        if count.passed + count.failed > 0 {
+            report::note(format!("{}: {} ok, {} not ok, in {}", self.name(), count.passed, count.failed, clock.read()));
+        }
+        outcome
+    }
+
+    /// Runs the program once, as Cargo would. Its output is shown only if it fails, so that two programs' lines don't mix.
+    fn pass(&self, words: &[&str], anki: Option<&Path>, count: &mut Count) -> (Vec<Ignored>, Outcome) {
+        let (mut command, folder) = (Command::new(&self.file), paths::root().join(&self.package));
+        command.args(words).current_dir(&folder).env("CARGO_MANIFEST_DIR", &folder).envs(anki.map(|it| (ANKI, it)));
+        let mut ignored = Vec::new();
+        let result = process::captured(command, |line| {
+            count.add(cargo::read_result(line).unwrap_or_default());
+            ignored.extend(cargo::read_ignored(line));
+        });
+        let check = |(status, output): (_, String)| {
+            let failures = output.lines().filter(|line| !line.ends_with(" ... ok"));
+            process::check(status, &self.name())
+                .inspect_err(|_| println!("{}", failures.collect::<Vec<_>>().join("\n")))
+        };
+        (ignored, result.and_then(check))
+    }
 }
 
-/// Appends the name and a hash of the content of a file, or of every file below a folder.
-fn describe(path: &Path, text: &mut String) -> io::Result<()> {
-    if !path.is_dir() {
-        *text += &format!("{} {:016x}\n", path.display(), fnv1a(&fs::read(path)?));
-        return Ok(());
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn message(is_test: bool) -> String {
+        format!(
+            r#"{{"reason":"compiler-artifact","manifest_path":"/a b/crates/sim/Cargo.toml","target":{{"name":"integration","test":true}},"profile":{{"opt_level":"1","test":{is_test}}},"executable":"/t/integration-1"}}"#
+        )
     }
-    let mut entries: Vec<PathBuf> = fs::read_dir(path)?.map(|entry| Ok(entry?.path())).collect::<io::Result<_>>()?;
-    entries.sort();
-    entries.iter().try_for_each(|entry| describe(entry, text))
+
+    #[test]
+    fn only_test_programs_are_read_from_cargos_messages() {
+        let program = Program::read(&message(true), Path::new("/a b")).expect("it is a test program");
+        assert_eq!(
+            (program.name().as_str(), program.file.to_str()),
+            ("crates/sim integration", Some("/t/integration-1"))
+        );
+        assert_eq!(Program::read(&message(false), Path::new("/a b")), None);
+    }
+
+    #[test]
+    fn a_program_that_uses_the_bundled_lessons_depends_on_them() {
+        let program = Program { package: "crates/session".to_owned(), target: String::new(), file: PathBuf::new() };
+        let reads_lessons =
+            |source: &str| program.files_read(&format!("{source}:")).iter().any(|file| file.ends_with("the-cut.md"));
+        assert!(reads_lessons("crates/session/tests/lessons.rs") && !reads_lessons("crates/session/src/lib.rs"));
+    }
 }

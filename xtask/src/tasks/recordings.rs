@@ -3,6 +3,7 @@
 use super::cli;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
+use crate::inputs::Inputs;
 use crate::paths;
 use crate::process;
 use crate::report::{self, Failure, Outcome};
@@ -13,6 +14,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 pub(super) const MANIFEST: &str = "--manifest-path=crates/recorder/Cargo.toml";
+
+/// What the recorder is built and checked from.
+pub(super) const RECORDER: Inputs =
+    Inputs::of(&["crates/recorder", "crates/recording", "Cargo.toml", "clippy.toml", "xtask/src/tasks/recordings.rs"]);
 
 /// The system that tests record. It is small, and its failover has the least randomness.
 const TESTED: &str = "redis";

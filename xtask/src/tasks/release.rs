@@ -3,33 +3,40 @@
 use super::build::Page;
 use super::{cli, size};
 use crate::args::Args;
+use crate::pack::{self, Sources};
 use crate::report::{self, Failure, Outcome};
-use crate::{digest, paths, process, tools};
+use crate::{digest, paths, process, version};
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 
-const VERSION: &str = env!("CARGO_PKG_VERSION");
-
-/// The page that the command line carries.
-fn package() -> PathBuf {
-    paths::root().join("assets/page.tgz")
-}
-
-/// The task `pack`: builds the page, and writes its npm package to where the command line takes it from.
+/// The task `pack`: builds the page, and writes its npm package to where the command line takes it from. Links name the version
+/// that made them, so each pack gets a new one.
 pub(super) fn pack(_: &Args) -> Outcome {
-    let tools = tools::ensure(Page::Release.needs(), None)?;
-    Page::Release.build(&tools)?;
+    if is_pack_current() {
+        report::note("assets/page.tgz was built from these sources already");
+        return Ok(());
+    }
+    if version::of_pack() == Some(version::current()?) {
+        report::note(format!("raised the version to {}", version::raise()?));
+    }
+    Page::Release.build()?;
     size::check(Page::Release)?;
     let mut npm = Command::new("npm");
     npm.args(["pack", "--silent", "--pack-destination"]).arg(paths::target()).current_dir(paths::dist());
     let name = process::output(&mut npm, "npm pack")?;
-    copy(&paths::target().join(name.trim()), &package())?;
-    report::note("commit assets/page.tgz: `netsplit serve` and `netsplit page` have this page now");
+    copy(&paths::target().join(name.trim()), &pack::file())?;
+    report::note(
+        "commit assets/page.tgz with the new version: `netsplit serve` and `netsplit page` have this page now",
+    );
     Ok(())
 }
 
-/// The task `release`. With `--binary`, it makes only the command line, around the page that is packed already. `--target` names
+fn is_pack_current() -> bool {
+    Sources::of_pack() == Some(Sources::of_checkout())
+}
+
+/// The task `release`. It ships the packed page. With `--binary`, it makes only the command line. `--target` names
 /// another target that this machine can link, such as Linux with musl.
 pub(super) fn run(args: &Args) -> Outcome {
     let (out, is_whole) = (paths::target().join("release-files"), !args.has("--binary"));
@@ -39,15 +46,21 @@ pub(super) fn run(args: &Args) -> Outcome {
         ));
     }
     if is_whole {
-        pack(args)?;
+        if !is_pack_current() {
+            return Err(Failure::Step(
+                "assets/page.tgz is out of date: run `cargo xtask pack` and commit it".to_owned(),
+            ));
+        }
+        Page::Release.build()?;
     }
+    let version = version::current()?;
     let _ = fs::remove_dir_all(&out);
     fs::create_dir_all(&out).map_err(|error| Failure::Step(format!("cannot make {}: {error}", out.display())))?;
     let binary = cli::build_release(args.last("--target"))?;
     let target = args.last("--target").map_or_else(host_target, |target| Ok(target.to_owned()))?;
-    archive(&binary, &format!("netsplit-{VERSION}-{target}"), &out)?;
+    archive(&binary, &format!("netsplit-{version}-{target}"), &out)?;
     if is_whole {
-        copy(&package(), &out.join(format!("netsplit-{VERSION}.tgz")))?;
+        copy(&pack::file(), &out.join(format!("netsplit-{version}.tgz")))?;
         process::run(Command::new(&binary).args(["page", "--out"]).arg(out.join("netsplit.html")), "netsplit page")?;
         let mut zip = Command::new("zip");
         process::run(
@@ -96,7 +109,7 @@ mod tests {
         fs::create_dir_all(&out).expect("a folder can be made");
         fs::write(&binary, "a program").expect("a file can be written");
         fs::set_permissions(&binary, fs::Permissions::from_mode(0o755)).expect("it is there");
-        let name = format!("netsplit-{VERSION}-{}", host_target().expect("rustc knows it"));
+        let name = format!("netsplit-1.2.3-{}", host_target().expect("rustc knows it"));
         archive(&binary, &name, &out).expect("tar is there");
         assert_eq!(fs::read_dir(&out).expect("it is there").count(), 1, "only the archive is left");
         let mut tar = Command::new("tar");

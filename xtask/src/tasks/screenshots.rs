@@ -10,9 +10,11 @@ use crate::tools;
 
 /// The task `screenshots`.
 pub(super) fn run(_: &Args) -> Outcome {
-    Page::Test.build(&tools::ensure(&[Page::Test.needs(), &browser_test::CHROMIUM].concat(), None)?)?;
+    let page = Page::for_tests();
+    page.build()?;
+    tools::ensure(&browser_test::CHROMIUM)?;
     let mut playwright = browser_test::playwright(&["--config", "screenshots.config.mjs"])?;
-    process::run(playwright.env("NETSPLIT_DIST", Page::Test.folder()), "playwright")?;
+    process::run(playwright.env("NETSPLIT_DIST", page.folder()), "playwright")?;
     println!("{}", paths::target().join("screenshots").display());
     Ok(())
 }

@@ -1,52 +1,189 @@
-//! Serves the page during development: installs the tools, then runs Trunk on loopback with live reload.
+//! Serves the page during development. It starts with the packed page, and compiles only what differs from that.
+
+mod server;
 
 use super::build::{self, Page};
 use super::compiled;
 use crate::args::Args;
-use crate::paths;
-use crate::process;
+use crate::pack::{self, Sources};
 use crate::report::{self, Failure, Outcome};
 use crate::stage::Clock;
-use crate::tools::{self, Need};
+use crate::tools::{self, Need, dependencies};
+use crate::{paths, process, styles};
+use server::{Server, Status};
 use std::net::TcpListener;
+use std::path::PathBuf;
+use std::process::{Command, Stdio};
 use std::thread;
+use std::time::Duration;
 
 const PORT: u16 = 8080;
 
-const NEEDS: [Need; 3] = [Need::WasmTarget, Need::Trunk, Need::WasmBindgen];
+/// How often the sources are compared with the page. Polling works with every editor and file system.
+const POLL_INTERVAL: Duration = Duration::from_millis(300);
+
+const NEEDS: [Need; 2] = [Need::Trunk, Need::WasmBindgen];
 
 /// The profile in `Cargo.toml` that rebuilds most quickly.
 const PROFILE: &str = "page-dev";
 
-/// The task `serve`. Trunk builds the page, watches the sources and reloads the browser.
-pub(super) fn run(args: &Args) -> Outcome {
-    let port = free_port(args)?;
-    let release = args.has("--release");
-    let clock = Clock::start();
-    report::heading("set-up");
-    let meanwhile: fn() -> Outcome = if release { || warm_up(Page::Release.profile()) } else { || warm_up(PROFILE) };
-    let tools = tools::ensure(if release { Page::Release.needs() } else { &NEEDS }, Some(meanwhile))?;
-    report::note(format!("set-up took {}", clock.read()));
-
-    report::heading(format!("building the page; it will be at http://127.0.0.1:{port}/ (Ctrl-C stops)"));
-    let mut trunk = tools.command("trunk");
-    trunk.args(["serve", "--address", "127.0.0.1", "--port", &port.to_string()]);
-    // Not into `dist/`: that would overwrite the page that ships and is tested.
-    trunk.arg("--dist").arg(paths::target().join("serve").join(port.to_string()));
-    if args.has("--open") {
-        trunk.arg("--open");
-    }
-    trunk.args(["--cargo-profile", if release { Page::Release.profile() } else { PROFILE }]);
-    trunk.args(release.then_some("--release"));
-    process::replace_by(&mut trunk, "trunk serve")
+/// The page that is being served.
+struct Served {
+    /// The folder for this server's pages. It isn't `dist/`, which has the page that ships.
+    work: PathBuf,
+    /// Whether the program is compiled like the one that ships.
+    is_release: bool,
+    /// Whether the program comes from the pack.
+    is_packed: bool,
+    sources: Sources,
+    /// The output of the last command that failed.
+    problems: String,
 }
 
-/// Does the work of the first build while the tools are still being installed. Trunk repeats what fails, and shows the error.
-fn warm_up(profile: &str) -> Outcome {
-    thread::scope(|scope| {
-        scope.spawn(compiled::update);
-        build::warm_up(profile)
-    })
+/// The task `serve`. It runs until it is interrupted.
+pub(super) fn run(args: &Args) -> Outcome {
+    let port = free_port(args)?;
+    tools::ensure(&[Need::Node])?;
+    let mut page = Served {
+        work: paths::target().join("serve").join(port.to_string()),
+        is_release: args.has("--release"),
+        is_packed: true,
+        sources: Sources::default(),
+        problems: String::new(),
+    };
+    page.unpack()?;
+    let mut wanted = Sources::of_checkout();
+    let mut server = Server::start(port, &page.status(wanted))?;
+    let address = format!("http://127.0.0.1:{port}/");
+    report::heading(format!("Netsplit is at {address} (Ctrl-C stops)"));
+    if args.has("--open") {
+        open(&address);
+    }
+    if wanted == page.sources {
+        report::note("the sources match the packed page, so nothing is compiled until you save a change");
+    }
+    loop {
+        if wanted != page.sources {
+            page.catch_up(wanted, &mut server)?;
+        }
+        // After a failure, the same sources would only fail again.
+        let tried = wanted;
+        while wanted == tried {
+            thread::park_timeout(POLL_INTERVAL);
+            server.check()?;
+            wanted = Sources::of_checkout();
+        }
+        page.problems.clear();
+        server.show(&page.status(wanted))?;
+    }
+}
+
+impl Served {
+    fn folder(&self) -> PathBuf {
+        self.work.join(if self.is_packed { "packed" } else { "built" })
+    }
+
+    fn status(&self, wanted: Sources) -> Status {
+        let notice = notice(self.is_packed, wanted == self.sources, !self.problems.is_empty());
+        let Sources { program, styles, content } = self.sources;
+        let edition = format!("{program:x}-{styles:x}-{content:x}");
+        Status { folder: self.folder(), edition, notice, problems: self.problems.clone() }
+    }
+
+    fn unpack(&mut self) -> Outcome {
+        pack::unpack(&pack::file(), &self.work.join("packed"))?;
+        (self.is_packed, self.sources) = (true, Sources::of_pack().unwrap_or_default());
+        Ok(())
+    }
+
+    /// Brings the page up to date. If that fails, the page stays and shows why.
+    fn catch_up(&mut self, wanted: Sources, server: &mut Server) -> Outcome {
+        let clock = Clock::start();
+        report::heading(notice(self.is_packed, false, false));
+        let outcome = self.update(wanted);
+        match &outcome {
+            Ok(()) => report::note(format!("the page has your changes ({})", clock.read())),
+            Err(failure) => {
+                if self.problems.is_empty() {
+                    self.problems = failure.to_string();
+                }
+                report::note(format!("{failure}\n   {}", notice(self.is_packed, false, true)));
+            }
+        }
+        server.show(&self.status(wanted))?;
+        dependencies::save();
+        Ok(())
+    }
+
+    fn update(&mut self, wanted: Sources) -> Outcome {
+        if wanted.program != self.sources.program {
+            match build::packed_with(wanted) {
+                Some(_) => self.unpack()?,
+                None => self.compile(wanted)?,
+            }
+        }
+        if wanted.styles != self.sources.styles {
+            styles::replace_in(&self.folder())?;
+            self.sources.styles = wanted.styles;
+        }
+        if wanted.content != self.sources.content {
+            self.run(process::own_task(&["scenarios"]), "compiling the content")?;
+            compiled::replace_in(&self.folder())?;
+            self.sources.content = wanted.content;
+        }
+        Ok(())
+    }
+
+    fn compile(&mut self, wanted: Sources) -> Outcome {
+        let profile = if self.is_release { Page::Release.profile() } else { PROFILE };
+        let mut needs = NEEDS.to_vec();
+        needs.extend(self.is_release.then_some(Need::WasmOpt));
+        dependencies::restore();
+        let mut trunk = build::tools_while_compiling(&needs, profile)?.command("trunk");
+        trunk.args(["build", "--cargo-profile", profile, "--dist"]).arg(self.work.join("built"));
+        trunk.args(self.is_release.then_some("--release"));
+        self.run(trunk, "trunk build")?;
+        (self.is_packed, self.sources) = (false, wanted);
+        Ok(())
+    }
+
+    /// Runs a command with its output on the terminal, and keeps that for the page if the command fails.
+    fn run(&mut self, mut command: Command, what: &str) -> Outcome {
+        command.env("NO_COLOR", "true").env("CARGO_TERM_COLOR", "never");
+        let (status, output) = process::captured(command, |line| eprintln!("{line}"))?;
+        process::check(status, what).inspect_err(|_| self.problems = without_progress(&output))
+    }
+}
+
+/// What the terminal and the page say as long as the page doesn't match the sources.
+fn notice(is_packed: bool, is_current: bool, has_failed: bool) -> String {
+    let shown = if is_packed { "the packed page" } else { "the previous build" };
+    match (is_current, has_failed) {
+        (true, _) => String::new(),
+        (false, true) => format!("The build failed, so this is still {shown}."),
+        (false, false) => format!("Showing {shown} until your edit is built."),
+    }
+}
+
+/// The output of a build, without Cargo's and Trunk's reports of their progress.
+fn without_progress(output: &str) -> String {
+    let is_progress = |line: &&str| {
+        let mut words = line.split_whitespace().take(2);
+        words.any(|word| ["Blocking", "Compiling", "Downloaded", "Downloading", "Finished", "INFO"].contains(&word))
+    };
+    output.lines().filter(|line| !is_progress(line)).collect::<Vec<_>>().join("\n")
+}
+
+/// Opens an address in the user's browser.
+fn open(address: &str) {
+    let program = match std::env::consts::OS {
+        "macos" => "open",
+        "windows" => "explorer",
+        _ => "xdg-open",
+    };
+    if let Err(error) = Command::new(program).arg(address).stdin(Stdio::null()).spawn() {
+        report::note(format!("cannot open a browser with {program}: {error}"));
+    }
 }
 
 /// The port in the arguments, or the first free one from 8080 on, so that two clones can serve at once.
@@ -64,4 +201,24 @@ fn free_port(args: &Args) -> Outcome<u16> {
     (PORT..PORT + 100)
         .find(|port| free(*port))
         .ok_or_else(|| Failure::Step("no port from 8080 to 8179 is free".to_owned()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_page_has_a_notice_exactly_while_it_lacks_a_change() {
+        let sources = Sources { program: 1, styles: 2, content: 3 };
+        let mut page =
+            Served { work: PathBuf::new(), is_release: false, is_packed: true, sources, problems: String::new() };
+        assert_eq!(page.status(sources).notice, "");
+        for edited in
+            [Sources { program: 9, ..sources }, Sources { styles: 9, ..sources }, Sources { content: 9, ..sources }]
+        {
+            assert!(page.status(edited).notice.starts_with("Showing the packed page until"));
+        }
+        (page.is_packed, page.problems) = (false, "error".to_owned());
+        assert_eq!(page.status(Sources::default()).notice, "The build failed, so this is still the previous build.");
+    }
 }

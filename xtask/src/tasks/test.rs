@@ -1,65 +1,95 @@
 //! Everything that must pass before a change lands, in stages.
 
-use super::build::Page;
-use super::{browser_test, cli, lint, native, recordings, size, web_test};
+use super::build::{self, Page};
+use super::native::Tests;
+use super::{browser_test, lint, native, recordings, shipped_cli, size, web_test};
 use crate::args::Args;
+use crate::inputs::{self, COMMAND_LINE, ENGINE, Inputs, MANIFESTS};
 use crate::nearest::nearest;
+use crate::pack::{self, Sources};
+use crate::passes::Passes;
 use crate::paths;
 use crate::process::{self, Behind};
 use crate::report::{self, Failure, Outcome};
 use crate::stage::{Count, Stages};
-use crate::tools::{self, Need, Toolbox};
-use std::env;
-use std::process::Command;
+use crate::tools::{self, Need};
 
-/// A stage: its name, the tools that it needs, the stage that must pass first, and what it runs.
+/// A stage: its name, the stage that must pass first, and what it runs.
 struct Stage {
     name: &'static str,
     /// Whether it runs only with `--all`, or when it is named.
     is_rare: bool,
-    needs: &'static [Need],
     after: Option<&'static str>,
-    run: fn(&Toolbox, &mut Count) -> Outcome,
+    /// Its inputs, if it is skipped as a whole while they are unchanged. Other stages are quick, or decide that part by part.
+    inputs: &'static [Inputs],
+    /// Whether it only reads the sources, so that a pass in one clone holds for all.
+    is_linter: bool,
+    /// The tools that it needs when it runs.
+    needs: &'static [Need],
+    run: fn(&Passes, &mut Count) -> Outcome,
 }
 
 /// Quick stages come first, so that a slip is reported soon; the page is built before the stages that test it; stages that take
 /// long and seldom fail alone come last.
-const STAGES: [Stage; 14] = [
-    Stage { run: |_, count| one(count, lint::format_check()), ..stage("format") },
-    Stage { needs: &[Need::Node], run: |_, count| one(count, lint::check()), ..stage("lint") },
-    Stage { run: |_, count| recordings::lint(count), ..stage("recorder") },
-    Stage { run: |_, count| one(count, lint::docs()), ..stage("docs") },
-    Stage { run: |_, count| native::check(count), ..stage("native") },
-    Stage { needs: Page::Test.needs(), run: |tools, count| one(count, Page::Test.build(tools)), ..stage("page") },
-    Stage { after: Some("page"), run: |_, count| one(count, size::check(Page::Test)), ..stage("size") },
+const STAGES: [Stage; 15] = [
+    Stage { run: |_, count| count.one(lint::format_check()), ..stage("format") },
+    Stage { needs: &[Need::Node], run: |_, count| count.one(lint::check()), ..linter("lint", &lint::LINTED) },
+    Stage { run: |_, count| recordings::lint(count), ..linter("recorder", &[recordings::RECORDER]) },
+    Stage { run: |_, count| count.one(lint::docs()), ..linter("docs", &lint::DOCUMENTED) },
+    Stage { run: |passes, count| native::check(Tests::Quick, passes, count), ..stage("native") },
+    Stage { run: |_, count| build(Page::for_tests(), count), ..stage("page") },
+    Stage { after: Some("page"), run: |_, count| count.one(size::check(Page::for_tests())), ..stage("size") },
     Stage {
         needs: &browser_test::CHROMIUM,
         after: Some("page"),
-        run: |_, count| browser_test::check(Page::Test, &["--grep-invert", browser_test::RARE], count),
+        run: |passes, count| {
+            browser_test::check(Page::for_tests(), ["--grep-invert", browser_test::RARE], passes, count)
+        },
         ..stage("browser")
     },
+    Stage { run: |passes, count| native::check(Tests::Slow, passes, count), ..rare("slow") },
     Stage {
-        is_rare: true,
-        needs: Page::Release.needs(),
-        run: |tools, count| one(count, Page::Release.build(tools).and_then(|()| size::check(Page::Release))),
-        ..stage("release-page")
+        run: |_, count| build(Page::Release, count).and_then(|()| count.one(size::check(Page::Release))),
+        ..rare("release-page")
     },
     Stage {
-        is_rare: true,
         needs: &browser_test::NEEDS,
         after: Some("release-page"),
-        run: |_, count| browser_test::check(Page::Release, &["--grep", browser_test::RARE], count),
-        ..stage("matrix")
+        run: |passes, count| browser_test::check(Page::Release, ["--grep", browser_test::RARE], passes, count),
+        ..rare("matrix")
     },
-    Stage { is_rare: true, run: |_, count| native::check_ui(count), ..stage("ui-units") },
-    Stage { is_rare: true, needs: &web_test::NEEDS, run: web_test::check, ..stage("wasm") },
-    Stage { is_rare: true, run: |_, count| swarms(count), ..stage("swarms") },
-    Stage { is_rare: true, run: |_, count| recordings::check(count), ..stage("real-database") },
+    Stage { inputs: &[pack::PAGE, ENGINE, MANIFESTS], run: |_, count| native::check_ui(count), ..rare("ui-units") },
+    Stage { inputs: &web_test::INPUTS, run: |_, count| web_test::check(count), ..rare("wasm") },
+    Stage { run: shipped_cli::check, ..rare("swarms") },
+    Stage {
+        inputs: &[recordings::RECORDER, Inputs::of(&["assets/recordings"]), COMMAND_LINE, ENGINE, MANIFESTS],
+        run: |_, count| recordings::check(count),
+        ..rare("real-database")
+    },
 ];
 
 /// A stage that needs nothing and does nothing, as the base for the others.
 const fn stage(name: &'static str) -> Stage {
-    Stage { name, is_rare: false, needs: &[], after: None, run: |_, _| Ok(()) }
+    Stage { name, is_rare: false, after: None, inputs: &[], is_linter: false, needs: &[], run: |_, _| Ok(()) }
+}
+
+const fn linter(name: &'static str, inputs: &'static [Inputs]) -> Stage {
+    Stage { inputs, is_linter: true, ..stage(name) }
+}
+
+const fn rare(name: &'static str) -> Stage {
+    Stage { is_rare: true, ..stage(name) }
+}
+
+impl Stage {
+    fn check(&self, again: bool, count: &mut Count) -> Outcome {
+        let passes = if self.is_linter { Passes::of_linters(again) } else { Passes::of_tests(again) };
+        let run = |count: &mut Count| tools::ensure(self.needs).and_then(|_| (self.run)(&passes, count));
+        match self.inputs {
+            [] => run(count),
+            sets => passes.unless_unchanged(self.name, || inputs::digest(sets), count, run),
+        }
+    }
 }
 
 /// The names of the stages, in their order.
@@ -70,31 +100,17 @@ pub(super) fn stage_names() -> Vec<&'static str> {
 /// The task `test`.
 pub(super) fn run(args: &Args) -> Outcome {
     let chosen = choose(&args.all("--only"), &args.all("--skip"), args.has("--all"))?;
-    if args.has("--all") {
-        native::forget_last_pass();
-    }
-    let mut stages = Stages::default();
-    let mut page = if ["native", "page"].iter().all(|name| chosen.iter().any(|stage| stage.name == *name)) {
-        Some(page_behind()?)
-    } else {
-        None
-    };
-    let is_behind = |stage: &Stage| page.is_some() && stage.name == "page";
-    let needs = chosen.iter().filter(|stage| !is_behind(stage)).flat_map(|stage| stage.needs);
-    let needs: Vec<Need> = needs.copied().collect();
-    let mut tools = Toolbox::default();
-    stages.run("set-up", |_| {
-        tools = tools::ensure(&needs, None)?;
-        Ok(())
-    });
-    let mut failed = Vec::new();
-    for stage in chosen {
+    let is_chosen = |name: &&str| chosen.iter().any(|stage| stage.name == *name);
+    let must_compile = Page::for_tests() == Page::Test && !Page::Test.is_current();
+    let mut page = (must_compile && ["native", "page"].iter().all(is_chosen)).then(page_behind).transpose()?;
+    let (mut stages, mut failed) = (Stages::default(), Vec::new());
+    for stage in &chosen {
         let blocked = stage.after.is_some_and(|name| failed.contains(&name));
         let behind = if stage.name == "page" { page.take() } else { None };
         let passed = stages.run(stage.name, |count| match (stage.after, behind) {
             (Some(name), _) if blocked => Err(Failure::Step(format!("not run, since {name} failed"))),
-            (_, Some(page)) => one(count, page.finish("the page's build")),
-            _ => (stage.run)(&tools, count),
+            (_, Some(page)) => count.one(page.finish("the page's build")),
+            _ => stage.check(args.has("--again"), count),
         });
         if !passed {
             failed.push(stage.name);
@@ -107,32 +123,19 @@ pub(super) fn run(args: &Args) -> Outcome {
 /// core idle for part of the time.
 fn page_behind() -> Outcome<Behind> {
     // Two rustup processes at a time disturb each other.
-    tools::ensure(&[Need::WasmTarget], None)?;
+    tools::ensure(&[Need::WasmTarget])?;
     let log = paths::target().join("page.log");
     report::note(format!("building the page in the background, log in {}", log.display()));
-    let own = env::current_exe().map_err(|error| Failure::Missing(format!("cannot find this program: {error}")))?;
-    Behind::start(Command::new(own).args(["build", "--test"]), log)
+    Behind::start(&mut process::own_task(&["build", "--test"]), log)
 }
 
-/// Counts a stage that is one check.
-fn one(count: &mut Count, outcome: Outcome) -> Outcome {
-    if outcome.is_ok() {
-        count.passed += 1;
+/// Builds a page. That counts as a check only if its program has to be compiled.
+fn build(page: Page, count: &mut Count) -> Outcome {
+    let is_packed = page == Page::Release && build::packed_with(Sources::of_checkout()).is_some();
+    if is_packed || page.is_current() {
+        return page.build().inspect(|()| count.unchanged += 1);
     }
-    outcome
-}
-
-/// Runs many more seeds than the tests do, of every protocol family and all classes of faults. A family has the name of its
-/// folder.
-fn swarms(count: &mut Count) -> Outcome {
-    let netsplit = cli::build_release(None)?;
-    let across_shards = ["resharding", "two-phase-commit", "saga"].map(str::to_owned);
-    for family in paths::folders_in("crates/protocols/src")?.into_iter().chain(across_shards) {
-        let mut command = Command::new(&netsplit);
-        command.args(["swarm", "--seeds", "3000", "--system", &family]);
-        one(count, process::run(&mut command, &format!("the swarm of {family}")))?;
-    }
-    Ok(())
+    count.one(page.build())
 }
 
 fn choose(only: &[&str], skip: &[&str], all: bool) -> Outcome<Vec<&'static Stage>> {

@@ -3,6 +3,7 @@
 use super::lint;
 use crate::args::Args;
 use crate::cargo::{self, cargo};
+use crate::inputs::{ENGINE, Inputs, MANIFESTS};
 use crate::report::{Failure, Outcome};
 use crate::stage::Count;
 use crate::tools::{self, Need, Toolbox, WASM_TARGET, browser};
@@ -11,16 +12,32 @@ use std::process::Command;
 /// The tools for these tests.
 pub(super) const NEEDS: [Need; 3] = [Need::WasmTarget, Need::WasmBindgen, Need::Browser];
 
+/// What these tests are built from.
+pub(super) const INPUTS: [Inputs; 3] = [
+    Inputs::of(&[
+        "benches/kernel",
+        "clippy.toml",
+        "src/lib.rs",
+        "tests/load_scenarios.tsv",
+        "tests/support",
+        "tests/trace_hashes.tsv",
+        "tests/web.rs",
+        "webdriver.json",
+    ]),
+    ENGINE,
+    MANIFESTS,
+];
+
 /// The task `web-test`.
 pub(super) fn run(_: &Args) -> Outcome {
-    let tools = tools::ensure(&NEEDS, None)?;
-    check(&tools, &mut Count::default())
+    check(&mut Count::default())
 }
 
 /// Lints and runs `tests/web.rs`.
-pub(super) fn check(tools: &Toolbox, count: &mut Count) -> Outcome {
+pub(super) fn check(count: &mut Count) -> Outcome {
+    let tools = tools::ensure(&NEEDS)?;
     lint::web_tests()?;
-    cargo::test(&mut command(tools, &["--test", "web"])?, count)
+    cargo::test(&mut command(&tools, &["--test", "web"])?, count)
 }
 
 /// `cargo test` for WebAssembly, with the browser set up. The page is left out: the tests check that the core does the same here

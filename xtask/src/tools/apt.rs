@@ -22,6 +22,11 @@ pub(super) fn install(packages: &[&str]) -> Outcome {
     process::run(&mut apt(&words, &install), "apt-get install")
 }
 
+/// Whether the system's list of packages has one.
+pub(super) fn is_available(package: &str) -> bool {
+    process::first_line(Command::new("apt-cache").args(["show", package])).is_some()
+}
+
 /// Unpacks packages into a folder. That changes nothing in the system, and needs root only where there is no list of packages yet.
 pub(super) fn unpack(packages: &[&str], folder: &Path) -> Outcome {
     report::note(format!("fetching {} with apt-get", packages.join(", ")));

@@ -1,7 +1,7 @@
 //! Browsers for the tests: Chromium with its driver, and Firefox. They are found on `PATH`, or installed with apt where that is
 //! allowed.
 
-use super::apt::install;
+use super::apt::{install, is_available};
 use crate::environment::variable;
 use crate::paths;
 use crate::report::{Failure, Outcome};
@@ -13,12 +13,20 @@ const CHROMIUM: [&str; 4] = ["chromium", "chromium-browser", "google-chrome", "g
 /// Debian's packages.
 const PACKAGES: [&str; 2] = ["chromium", "chromium-driver"];
 
+/// Debian's package of Chromium without its user interface, and its program.
+const SHELL: &str = "chromium-headless-shell";
+
 /// Names under which Firefox is packaged; Debian's is the first.
 const FIREFOX: [&str; 2] = ["firefox-esr", "firefox"];
 
 /// The browser: `NETSPLIT_CHROMIUM`, else the first on `PATH`.
 pub(crate) fn chromium() -> Option<PathBuf> {
     variable("NETSPLIT_CHROMIUM").map(PathBuf::from).or_else(|| CHROMIUM.iter().find_map(|name| paths::on_path(name)))
+}
+
+/// The browser for tests. Chromium's headless shell has the same engine, and runs them in much less time.
+pub(crate) fn chromium_for_tests() -> Option<PathBuf> {
+    paths::on_path(SHELL).filter(|_| variable("NETSPLIT_CHROMIUM").is_none()).or_else(chromium)
 }
 
 /// The browser's driver: `CHROMEDRIVER`, else the one on `PATH`.
@@ -33,10 +41,13 @@ pub(crate) fn firefox() -> Option<PathBuf> {
 
 /// Installs Chromium and its driver if they are missing and the system allows it.
 pub(crate) fn ensure_chromium() -> Outcome {
-    if chromium().is_some() && driver().is_some() {
-        return Ok(());
+    if chromium().is_none() || driver().is_none() {
+        install(&PACKAGES)?;
     }
-    install(&PACKAGES)?;
+    if chromium_for_tests() == chromium() && variable("NETSPLIT_CHROMIUM").is_none() && is_available(SHELL) {
+        // The tests can do without it.
+        let _ = install(&[SHELL]);
+    }
     match (chromium(), driver()) {
         (Some(_), Some(_)) => Ok(()),
         (browser, driver) => Err(Failure::Missing(format!(

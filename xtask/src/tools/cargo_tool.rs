@@ -39,15 +39,14 @@ const CHEAP: [(&str, &str); 6] = [
 ];
 
 /// Finds or installs the tools, and returns the folders of those that are not on `PATH`. The first missing one is
-/// installed in the foreground, followed by `meanwhile`, and the others in the background.
-pub(crate) fn ensure_all(tools: &[CargoTool], meanwhile: Option<fn() -> Outcome>) -> Outcome<Vec<PathBuf>> {
+/// installed in the foreground, and the others in the background, because compiling one leaves a core idle for part of the time.
+pub(crate) fn ensure_all(tools: &[CargoTool]) -> Outcome<Vec<PathBuf>> {
     let homes: Vec<PathBuf> = tools.iter().filter(|tool| !tool.on_path()).map(CargoTool::programs_folder).collect();
     let missing: Vec<&CargoTool> = tools.iter().filter(|tool| !tool.on_path() && !tool.in_cache()).collect();
     let Some((first, others)) = missing.split_first() else { return Ok(homes) };
     thread::scope(|scope| {
         let installs = scope.spawn(|| others.iter().try_for_each(|tool| tool.install(Output::Log)));
         first.install(Output::Terminal)?;
-        meanwhile.map_or(Ok(()), |work| work())?;
         installs.join().unwrap_or_else(|_| Err(Failure::Step("an installation in the background stopped".to_owned())))
     })?;
     Ok(homes)

@@ -45,7 +45,8 @@ pub(crate) fn in_place(folder: PathBuf, fill: impl FnOnce(&Path) -> Outcome) -> 
     Ok(folder)
 }
 
-fn lock_file(path: &Path) -> std::io::Result<File> {
+/// Waits until no other process holds this lock, and holds it until the file is dropped.
+pub(super) fn lock_file(path: &Path) -> std::io::Result<File> {
     fs::create_dir_all(paths::cache())?;
     let file = File::create(path)?;
     file.lock()?;

@@ -5,6 +5,7 @@ mod apt;
 pub(crate) mod browser;
 mod cargo_tool;
 mod conda;
+pub(crate) mod dependencies;
 pub(crate) mod fonts;
 mod install;
 mod node;
@@ -55,10 +56,7 @@ const TRUNK: &str = "0.21.14";
 const WASM_SPLIT: &str = "0.2.4";
 
 /// Installs what is missing, and returns where the tools are.
-///
-/// Compiling a tool leaves a core idle for part of the time, so missing tools are installed in parallel, together with `meanwhile`
-/// if it is given.
-pub(crate) fn ensure(needs: &[Need], meanwhile: Option<fn() -> Outcome>) -> Outcome<Toolbox> {
+pub(crate) fn ensure(needs: &[Need]) -> Outcome<Toolbox> {
     let mut folders = Vec::new();
     if needs.contains(&Need::WasmTarget) {
         wasm_target::ensure()?;
@@ -75,7 +73,7 @@ pub(crate) fn ensure(needs: &[Need], meanwhile: Option<fn() -> Outcome>) -> Outc
     if needs.contains(&Need::Fonts) {
         fonts::ensure()?;
     }
-    folders.extend(cargo_tool::ensure_all(&wanted(needs)?, meanwhile)?);
+    folders.extend(cargo_tool::ensure_all(&wanted(needs)?)?);
     if needs.contains(&Need::WasmOpt) {
         folders.push(wasm_opt::ensure()?);
     }

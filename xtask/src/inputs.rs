@@ -1,0 +1,223 @@
+//! Sets of files in the checkout, and digests of their contents, by which tasks tell whether anything has changed.
+
+use crate::digest::fnv1a;
+use crate::paths;
+use std::collections::{BTreeMap, BTreeSet};
+use std::fs;
+use std::path::Path;
+use std::sync::{Mutex, PoisonError};
+use std::time::UNIX_EPOCH;
+
+/// Files and folders, by their paths from the root. Sets name whole folders and leave parts out, so that a new file counts
+/// unless it is known not to matter.
+#[derive(Clone, Copy, Debug)]
+pub(crate) struct Inputs {
+    pub(crate) within: &'static [&'static str],
+    /// What is left out below those folders. `*` stands for one name.
+    pub(crate) except: &'static [&'static str],
+}
+
+/// How every crate is compiled.
+pub(crate) const MANIFESTS: Inputs = Inputs::of(&["Cargo.toml", "Cargo.lock", ".cargo"]);
+
+/// The crates that the page and the command line share, with the tables that they embed.
+pub(crate) const ENGINE: Inputs = Inputs {
+    within: &["crates", "assets/glossary.tsv", "assets/networks.tsv", "assets/regions.tsv", "assets/synonyms.tsv"],
+    except: &[
+        "crates/*/tests",
+        "crates/*/benches",
+        "crates/format",
+        "crates/recorder",
+        "crates/test-assets",
+        "crates/test-support",
+    ],
+};
+
+/// What only the command line is compiled from.
+pub(crate) const COMMAND_LINE: Inputs =
+    Inputs { within: &["src/cli", "src/lib.rs", "crates/format", "assets/systems"], except: &["crates/format/tests"] };
+
+/// The sources that the command line compiles for the page.
+pub(crate) const CONTENT: Inputs = Inputs::of(&[
+    "assets/earlier-scenarios",
+    "assets/gallery.toml",
+    "assets/interviews",
+    "assets/lessons",
+    "assets/load",
+    "assets/scenarios",
+    "assets/systems",
+]);
+
+impl Inputs {
+    pub(crate) const fn of(within: &'static [&'static str]) -> Inputs {
+        Inputs { within, except: &[] }
+    }
+}
+
+/// The files of several sets.
+pub(crate) fn files(sets: &[Inputs]) -> BTreeSet<String> {
+    let mut files = BTreeSet::new();
+    for set in sets {
+        set.within.iter().for_each(|path| collect(path, set.except, &mut files));
+    }
+    files
+}
+
+/// Adds a file, or every file below a folder.
+pub(crate) fn collect(path: &str, except: &[&str], files: &mut BTreeSet<String>) {
+    let Ok(entries) = fs::read_dir(paths::root().join(path)) else {
+        files.insert(path.to_owned());
+        return;
+    };
+    for entry in entries.flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        let below = format!("{path}/{name}");
+        if is_stray(&name) || except.iter().any(|pattern| matches(pattern, &below)) {
+            continue;
+        }
+        if entry.file_type().is_ok_and(|kind| kind.is_file()) {
+            files.insert(below);
+        } else {
+            collect(&below, except, files);
+        }
+    }
+}
+
+/// Whether a name is one that editors, file managers and builds leave among the sources.
+fn is_stray(name: &str) -> bool {
+    name.starts_with(['.', '#'])
+        || name.ends_with('~')
+        || ["node_modules", "target", "test-results", "Thumbs.db", "__pycache__"].contains(&name)
+}
+
+fn matches(pattern: &str, path: &str) -> bool {
+    let mut names = path.split('/');
+    pattern.split('/').all(|wanted| names.next().is_some_and(|name| wanted == "*" || wanted == name))
+        && names.next().is_none()
+}
+
+/// A digest of the names and contents of the files in several sets. It is the same in every clone of the same sources.
+pub(crate) fn digest(sets: &[Inputs]) -> u64 {
+    digest_of(&files(sets))
+}
+
+/// Like [`digest`], for files that are already listed.
+pub(crate) fn digest_of(files: &BTreeSet<String>) -> u64 {
+    let lines: String = files.iter().map(|file| format!("{file} {:x}\n", content_digest(file))).collect();
+    fnv1a(lines.as_bytes())
+}
+
+/// The digest of one file, or 0 if it can't be read. `serve` asks several times a second, so a file is read again only after it
+/// was written.
+pub(crate) fn content_digest(file: &str) -> u64 {
+    static KNOWN: Mutex<BTreeMap<String, (Version, u64)>> = Mutex::new(BTreeMap::new());
+    let path = paths::root().join(file);
+    let Some(version) = version_of(&path) else { return 0 };
+    let mut known = KNOWN.lock().unwrap_or_else(PoisonError::into_inner);
+    if let Some((_, digest)) = known.get(file).filter(|(then, _)| *then == version) {
+        return *digest;
+    }
+    let digest = fs::read(path).map_or(0, digest_of_bytes);
+    known.insert(file.to_owned(), (version, digest));
+    digest
+}
+
+/// Git may check a text out with Windows line endings, which mustn't make it another source.
+fn digest_of_bytes(bytes: Vec<u8>) -> u64 {
+    match String::from_utf8(bytes) {
+        Ok(text) if text.contains('\r') => fnv1a(text.replace("\r\n", "\n").as_bytes()),
+        Ok(text) => fnv1a(text.as_bytes()),
+        Err(binary) => fnv1a(binary.as_bytes()),
+    }
+}
+
+/// A file's size, and when it was last written.
+pub(crate) type Version = (u64, u128);
+
+/// Changes whenever a file is written, which is enough for a program that Cargo links only if its sources have changed.
+pub(crate) fn version_of(file: &Path) -> Option<Version> {
+    let data = fs::metadata(file).ok()?;
+    Some((data.len(), data.modified().ok()?.duration_since(UNIX_EPOCH).ok()?.as_nanos()))
+}
+
+/// The files that a test's source names in its string literals, which are the ones that it may read when it runs. A path with a
+/// placeholder stands for its whole folder. Paths may start at the source's folder, at its `package` or at the root.
+pub(crate) fn named_in(source: &str, package: &str) -> BTreeSet<String> {
+    let text = fs::read_to_string(paths::root().join(source)).unwrap_or_default();
+    let folder = source.rsplit_once('/').map_or("", |(folder, _)| folder);
+    let literals: BTreeSet<&str> = text.split(['"', '`']).filter_map(path_in).collect();
+    let mut files = BTreeSet::new();
+    for literal in literals {
+        for start in [folder, package, ""] {
+            let path = if start.is_empty() { literal.to_owned() } else { format!("{start}/{literal}") };
+            if paths::root().join(&path).exists() {
+                // Only the tests that name the packed page depend on it.
+                collect(&path, &["assets/page.tgz"], &mut files);
+            }
+        }
+    }
+    files
+}
+
+/// The path that a string literal may be, without whatever leads up to the root.
+fn path_in(literal: &str) -> Option<&str> {
+    let path = literal.trim_start_matches("{}").trim_start_matches(['.', '/']);
+    let path = match path.split_once(['{', '$']) {
+        Some((fixed, _)) => fixed.rsplit_once('/')?.0,
+        None => path.trim_end_matches('/'),
+    };
+    let is_plain = !path.is_empty() && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-./".contains(&byte));
+    let is_built = path.split('/').any(|name| is_stray(name) || name == "dist");
+    (is_plain && !is_built).then_some(path)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_set_has_whole_folders_without_its_exceptions() {
+        let engine = files(&[ENGINE]);
+        assert!(engine.contains("crates/sim/src/lib.rs") && engine.contains("crates/view/Cargo.toml"));
+        assert!(!engine.iter().any(|file| file.starts_with("crates/sim/tests/") || file.contains("recorder/")));
+        assert!(matches("crates/*/tests", "crates/sim/tests") && !matches("crates/*/tests", "crates/sim/src/tests"));
+    }
+
+    #[test]
+    fn every_file_that_the_engine_embeds_is_one_of_its_inputs() {
+        let engine = files(&[ENGINE]);
+        let read = |source: &String| fs::read_to_string(paths::root().join(source)).expect("a source can be read");
+        let texts: Vec<String> = engine.iter().filter(|file| file.ends_with(".rs")).map(read).collect();
+        let arguments = texts.iter().flat_map(|text| text.split("!(\"../").skip(1));
+        let embedded: Vec<&str> = arguments.filter_map(|rest| path_in(rest.split('"').next()?)).collect();
+        assert!(embedded.len() >= 4, "{embedded:?}");
+        for file in embedded {
+            assert!(engine.iter().any(|input| input.ends_with(file)), "add {file} to ENGINE");
+        }
+    }
+
+    #[test]
+    fn line_endings_and_the_files_of_editors_change_no_digest() {
+        let digest = |text: &str| digest_of_bytes(text.into());
+        assert_eq!(digest("a\r\nb\r\n"), digest("a\nb\n"));
+        assert_ne!(digest("a\nb\n"), digest("a\nc\n"));
+        assert!(
+            [".cart.md.swp", "cart.md~", "#cart.md#", ".DS_Store"].into_iter().all(is_stray) && !is_stray("cart.md")
+        );
+    }
+
+    #[test]
+    fn literals_name_files_and_folders_however_they_lead_to_the_root() {
+        assert_eq!(path_in("a/b.md"), Some("a/b.md"));
+        assert_eq!(path_in("{}/../../a/b/{id}.toml"), Some("a/b"));
+        assert_eq!(path_in("../../a/format-${format}/index.bin"), Some("a"));
+        assert_eq!(["./", "..", "{id}.md", "two words", "target/tmp"].map(path_in), [None; 5]);
+    }
+
+    #[test]
+    fn a_test_depends_on_the_documents_that_it_names_and_on_no_others() {
+        let named = named_in("crates/format/tests/load.rs", "crates/format");
+        let documents: Vec<&String> = named.iter().filter(|file| file.starts_with("docs/")).collect();
+        assert_eq!(documents, ["docs/load-reference.md"]);
+    }
+}
