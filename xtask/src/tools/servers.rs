@@ -35,7 +35,10 @@ pub(crate) fn ensure(system: &str) -> Outcome<Vec<PathBuf>> {
 
 /// The etcd driver compiles its protocol with `protoc`.
 pub(crate) fn ensure_protoc() -> Outcome {
-    if paths::on_path("protoc").is_none() {
+    // Debian has the definitions that a protocol imports in a second package.
+    let lacks_imports =
+        |protoc: PathBuf| protoc.starts_with("/usr/bin") && !Path::new("/usr/include/google/protobuf").is_dir();
+    if paths::on_path("protoc").is_none_or(lacks_imports) {
         apt::install(&["protobuf-compiler", "libprotobuf-dev"])?;
     }
     let missing = || Failure::Missing("the recorder needs protoc (protobuf-compiler and libprotobuf-dev)".to_owned());
