@@ -103,7 +103,7 @@ fn each_system_behaves_in_a_partition_as_its_file_says() {
 }
 
 #[test]
-fn each_key_setting_changes_the_outcome_and_has_a_measured_cost() {
+fn slow_each_key_setting_changes_the_outcome_and_has_a_measured_cost() {
     let compiled = fs::read(crate::compiled::folder("systems").join("systems.json")).expect("the file is there");
     let all: Vec<MeasuredSystem> = serde_json::from_slice(&compiled).expect("it holds systems");
     let of = |word: &str| find_by_name(&all, word).expect("it is known");

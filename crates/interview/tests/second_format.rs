@@ -28,7 +28,7 @@ fn named(id: &str) -> Interview {
 }
 
 #[test]
-fn every_design_matches_its_description_and_its_picture() {
+fn slow_every_design_matches_its_description_and_its_picture() {
     for question in questions() {
         let proof = question.prove(|id, played| {
             let (place, counts) = (question.name_of(id), played.counts);

@@ -24,7 +24,7 @@ fn mm1_has_the_known_mean_and_quantiles_and_obeys_littles_law() {
 }
 
 #[test]
-fn md1_has_the_known_mean() {
+fn slow_md1_has_the_known_mean() {
     for (rate, tolerance) in LOADS {
         let (run, load) =
             (run(Settings { service_shape: ServiceShape::Constant, ..server(rate) }, 600, &[]), f64::from(rate) / 1e3);
@@ -67,7 +67,7 @@ fn a_bounded_queue_sheds_like_mm1k() {
 }
 
 #[test]
-fn the_better_of_two_replicas_comes_close_to_the_limit_for_many_servers() {
+fn slow_the_better_of_two_replicas_comes_close_to_the_limit_for_many_servers() {
     let mean = |balancing| total(&run(Settings { nodes: 9, balancing, ..server(8_100) }, 100, &[]), Measure::Mean);
     assert_near(mean(Balancing::Random), 10.0, 6.1);
     let limit: f64 = (1..10).map(|i| libm::pow(0.9, f64::from((1 << i) - 2))).sum();

@@ -72,7 +72,7 @@ fn safe_seeds_keep_every_invariant_and_make_progress() {
 }
 
 #[test]
-fn seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
+fn slow_seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
     must_hold(FaultClass::Wipe, 1..=150, &[]);
 }
 

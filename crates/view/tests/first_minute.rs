@@ -171,7 +171,7 @@ fn slow_the_lost_write_shows_within_thirty_seconds() {
 }
 
 #[test]
-fn a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
+fn slow_a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
     for session in first_seconds().iter().step_by(40) {
         for sides in cuts() {
             let (_, mut playback) = to_the_end(session, &sides).expect("the story ends");

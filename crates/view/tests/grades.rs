@@ -29,7 +29,7 @@ fn grade(id: &str, name: &str) -> Grade {
 }
 
 #[test]
-fn each_measure_says_what_the_checker_says() {
+fn slow_each_measure_says_what_the_checker_says() {
     let measures = [
         ("Atomic register", Consistency::Linearizable),
         ("Regular register", Consistency::Regular),

@@ -110,7 +110,7 @@ fn the_page_counts_all_that_the_checker_finds_where_later_updates_hide_losses() 
 }
 
 #[test]
-fn a_crdt_that_keeps_its_disks_loses_nothing() {
+fn slow_a_crdt_that_keeps_its_disks_loses_nothing() {
     for (conflicts, update) in [("set", TOGGLE), ("counter", ADD), ("siblings", WRITE)] {
         for seed in 0..200 {
             let scenario = random_run(conflicts, update, false, seed);

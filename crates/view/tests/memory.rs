@@ -196,7 +196,7 @@ fn old_branches_give_up_their_memory_and_come_back_the_same() {
 }
 
 #[test]
-fn every_scenario_and_interview_fits_into_the_page() {
+fn slow_every_scenario_and_interview_fits_into_the_page() {
     let mut all: Vec<Scenario> = scenarios().iter().flat_map(Scenario::per_store).collect();
     let source = std::fs::read(root().join("benches/page/bench-ten-minutes.toml")).expect("it can be read");
     all.push(netsplit_format::parse(&source, "bench", None).expect("it is valid"));

@@ -158,7 +158,7 @@ fn writes_described_as_acknowledged_were_acknowledged_by_then() {
 
 /// A key event never depends on later records.
 #[test]
-fn the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
+fn slow_the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
     for scenario in &leaderless_runs() {
         let whole = index_and_captions(scenario).0;
         let mut cluster = Cluster::new(scenario, scenario.seed);

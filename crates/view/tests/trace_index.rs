@@ -89,7 +89,7 @@ fn the_index_matches_the_world() {
 }
 
 #[test]
-fn a_truncated_and_extended_index_equals_a_fresh_one() {
+fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
     for id in ["zombie-leader", "random-faults", "flapping-link", "crash-and-return", "broken-membership"] {
         let scenario = scenario(id);
         let first = run_to_end(&scenario);
@@ -209,7 +209,7 @@ fn an_acknowledged_write_that_is_overwritten_is_a_broken_promise() {
 }
 
 #[test]
-fn no_safe_scenario_loses_an_acknowledged_write() {
+fn slow_no_safe_scenario_loses_an_acknowledged_write() {
     for scenario in scenarios().into_iter().filter(|scenario| matches!(scenario.system, System::Raft(_))) {
         if scenario.id.starts_with("broken-") || scenario.id.starts_with("hostile-") {
             continue;

@@ -186,7 +186,7 @@ fn run(seed: u32, kinds: FaultKinds, raft: &RaftConfig) -> Result<SafetyChecker,
 }
 
 #[test]
-fn no_invariant_breaks_with_every_feature_under_every_fault() {
+fn slow_no_invariant_breaks_with_every_feature_under_every_fault() {
     let (mut reads, mut changes, mut installed, mut transfers) = (0, 0, 0, 0);
     for seed in 1..=20 {
         let watch = run(seed, EVERY_KIND, &settings(seed)).unwrap_or_else(|broken| panic!("{broken}"));

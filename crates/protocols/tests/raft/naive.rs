@@ -66,6 +66,6 @@ fn slow_monitors_match_the_reference_for_each_disabled_rule() {
 }
 
 #[test]
-fn monitors_and_the_reference_find_nothing_in_safe_runs() {
+fn slow_monitors_and_the_reference_find_nothing_in_safe_runs() {
     assert!(check(Class::Safe, 1..=20, ms(700)).is_empty());
 }

@@ -90,7 +90,7 @@ fn check_was_eventful(stories: &[RunStats]) {
 }
 
 #[test]
-fn three_servers_are_safe_under_every_fault_and_go_on_after_it() {
+fn slow_three_servers_are_safe_under_every_fault_and_go_on_after_it() {
     check_was_eventful(&swarm(3, 1..=150, &plan(FAULTS_END)));
 }
 

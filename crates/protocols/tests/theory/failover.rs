@@ -61,7 +61,7 @@ fn measure(nodes: u8) {
 }
 
 #[test]
-fn crash_detection_time_matches_theory_with_two_followers() {
+fn slow_crash_detection_time_matches_theory_with_two_followers() {
     measure(3);
 }
 
