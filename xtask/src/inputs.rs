@@ -145,7 +145,8 @@ pub(crate) fn version_of(file: &Path) -> Option<Version> {
 pub(crate) fn named_in(source: &str, package: &str) -> BTreeSet<String> {
     let text = fs::read_to_string(paths::root().join(source)).unwrap_or_default();
     let folder = source.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let literals: BTreeSet<&str> = text.split(['"', '`']).filter_map(path_in).collect();
+    let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let literals: BTreeSet<&str> = code.flat_map(|line| line.split(['"', '`'])).filter_map(path_in).collect();
     let mut files = BTreeSet::new();
     for literal in literals {
         for start in [folder, package, ""] {
@@ -163,6 +164,7 @@ pub(crate) fn named_in(source: &str, package: &str) -> BTreeSet<String> {
 fn path_in(literal: &str) -> Option<&str> {
     let path = literal.trim_start_matches("{}").trim_start_matches(['.', '/']);
     let path = match path.split_once(['{', '$']) {
+        Some((fixed, _)) if fixed.contains(' ') => return None,
         Some((fixed, _)) => fixed.rsplit_once('/')?.0,
         None => path.trim_end_matches('/'),
     };
@@ -211,7 +213,7 @@ mod tests {
         assert_eq!(path_in("a/b.md"), Some("a/b.md"));
         assert_eq!(path_in("{}/../../a/b/{id}.toml"), Some("a/b"));
         assert_eq!(path_in("../../a/format-${format}/index.bin"), Some("a"));
-        assert_eq!(["./", "..", "{id}.md", "two words", "target/tmp"].map(path_in), [None; 5]);
+        assert_eq!(["./", "..", "{id}.md", "a/b.md lacks {word}", "target/tmp"].map(path_in), [None; 5]);
     }
 
     #[test]

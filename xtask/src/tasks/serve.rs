@@ -35,6 +35,8 @@ struct Served {
     is_release: bool,
     /// Whether the program comes from the pack.
     is_packed: bool,
+    /// The sources of the pack, and those of the page, whose styles and content may be newer.
+    packed: Sources,
     sources: Sources,
     /// The output of the last command that failed.
     problems: String,
@@ -48,6 +50,7 @@ pub(super) fn run(args: &Args) -> Outcome {
         work: paths::target().join("serve").join(port.to_string()),
         is_release: args.has("--release"),
         is_packed: true,
+        packed: Sources::default(),
         sources: Sources::default(),
         problems: String::new(),
     };
@@ -84,22 +87,32 @@ impl Served {
     }
 
     fn status(&self, wanted: Sources) -> Status {
-        let notice = notice(self.is_packed, wanted == self.sources, !self.problems.is_empty());
+        let notice = if wanted == self.sources { String::new() } else { self.notice() };
         let Sources { program, styles, content } = self.sources;
         let edition = format!("{program:x}-{styles:x}-{content:x}");
         Status { folder: self.folder(), edition, notice, problems: self.problems.clone() }
     }
 
+    /// What the terminal and the page say as long as the page doesn't match the sources. It fits one line on a phone.
+    fn notice(&self) -> String {
+        let shown = if self.sources == self.packed { "the packed page" } else { "the previous build" };
+        match self.problems.is_empty() {
+            true => format!("Showing {shown} until your edit is built."),
+            false => format!("The build failed, so this is still {shown}."),
+        }
+    }
+
     fn unpack(&mut self) -> Outcome {
         pack::unpack(&pack::file(), &self.work.join("packed"))?;
-        (self.is_packed, self.sources) = (true, Sources::of_pack().unwrap_or_default());
+        self.packed = Sources::of_pack().unwrap_or_default();
+        (self.is_packed, self.sources) = (true, self.packed);
         Ok(())
     }
 
     /// Brings the page up to date. If that fails, the page stays and shows why.
     fn catch_up(&mut self, wanted: Sources, server: &mut Server) -> Outcome {
         let clock = Clock::start();
-        report::heading(notice(self.is_packed, false, false));
+        report::heading(self.notice());
         let outcome = self.update(wanted);
         match &outcome {
             Ok(()) => report::note(format!("the page has your changes ({})", clock.read())),
@@ -107,7 +120,7 @@ impl Served {
                 if self.problems.is_empty() {
                     self.problems = failure.to_string();
                 }
-                report::note(format!("{failure}\n   {}", notice(self.is_packed, false, true)));
+                report::note(format!("{failure}\n   {}", self.notice()));
             }
         }
         server.show(&self.status(wanted))?;
@@ -152,16 +165,6 @@ impl Served {
         command.env("NO_COLOR", "true").env("CARGO_TERM_COLOR", "never");
         let (status, output) = process::captured(command, |line| eprintln!("{line}"))?;
         process::check(status, what).inspect_err(|_| self.problems = without_progress(&output))
-    }
-}
-
-/// What the terminal and the page say as long as the page doesn't match the sources.
-fn notice(is_packed: bool, is_current: bool, has_failed: bool) -> String {
-    let shown = if is_packed { "the packed page" } else { "the previous build" };
-    match (is_current, has_failed) {
-        (true, _) => String::new(),
-        (false, true) => format!("The build failed, so this is still {shown}."),
-        (false, false) => format!("Showing {shown} until your edit is built."),
     }
 }
 
@@ -210,15 +213,21 @@ mod tests {
     #[test]
     fn a_page_has_a_notice_exactly_while_it_lacks_a_change() {
         let sources = Sources { program: 1, styles: 2, content: 3 };
-        let mut page =
-            Served { work: PathBuf::new(), is_release: false, is_packed: true, sources, problems: String::new() };
+        let mut page = Served {
+            work: PathBuf::new(),
+            is_release: false,
+            is_packed: true,
+            packed: sources,
+            sources,
+            problems: String::new(),
+        };
         assert_eq!(page.status(sources).notice, "");
         for edited in
             [Sources { program: 9, ..sources }, Sources { styles: 9, ..sources }, Sources { content: 9, ..sources }]
         {
             assert!(page.status(edited).notice.starts_with("Showing the packed page until"));
         }
-        (page.is_packed, page.problems) = (false, "error".to_owned());
+        (page.sources.content, page.problems) = (4, "error".to_owned());
         assert_eq!(page.status(Sources::default()).notice, "The build failed, so this is still the previous build.");
     }
 }
