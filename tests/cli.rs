@@ -207,7 +207,7 @@ fn bad_input_is_exit_code_2_and_names_the_place() {
     let refused = [
         (vec!["run", "three-nodes-quite"], "did you mean `three-nodes-quiet`?"),
         (vec!["run", "no/such/file.toml"], "cannot read no/such/file.toml"),
-        (vec!["run", "src"], "there is no scenario `src`"),
+        (vec!["run", "fuzz"], "there is no scenario `fuzz`"),
         (vec!["run", "assets/scenarios"], "cannot read assets/scenarios"),
         (vec!["run", "three-nodes-quiet", "--until", "25h"], "at most"),
         (vec!["run", "three-nodes-quiet", "--until", "soon"], "`soon` is not a duration"),

@@ -52,7 +52,7 @@ for (const [place, [open, name]] of Object.entries(FIELDS)) {
     await expect(warning(page)).toBeHidden();
   });
 
-  test(`with full storage, ${place} warns, and saves once there is room`, { tag: "@rare" }, async ({ page }) => {
+  test(`with full storage, ${place} warns, and saves once there is room`, async ({ page }) => {
     await open(page);
     await page.evaluate(fillStorage);
     await answer(page).fill("A long answer");
