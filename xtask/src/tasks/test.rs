@@ -1,6 +1,6 @@
 //! Everything that must pass before a change lands, in stages.
 
-use super::build::{self, Page};
+use super::build::Page;
 use super::native::Tests;
 use super::{browser_test, lint, native, recordings, shipped_cli, size, web_test};
 use crate::args::Args;
@@ -129,9 +129,9 @@ fn page_behind() -> Outcome<Behind> {
     Behind::start(&mut process::own_task(&["build", "--test"]), log)
 }
 
-/// Builds a page. That counts as a check only if its program has to be compiled.
+/// Builds a page. Merely unpacking it is no check.
 fn build(page: Page, count: &mut Count) -> Outcome {
-    let is_packed = page == Page::Release && build::packed_with(Sources::of_checkout()).is_some();
+    let is_packed = page == Page::Release && Sources::of_pack() == Some(Sources::of_checkout());
     if is_packed || page.is_current() {
         return page.build().inspect(|()| count.unchanged += 1);
     }
