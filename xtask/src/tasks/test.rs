@@ -129,7 +129,7 @@ fn page_behind() -> Outcome<Behind> {
     Behind::start(&mut process::own_task(&["build", "--test"]), log)
 }
 
-/// Builds a page. Merely unpacking it is no check.
+/// Builds a page. Merely unpacking it doesn't count as a check.
 fn build(page: Page, count: &mut Count) -> Outcome {
     let is_packed = page == Page::Release && Sources::of_pack() == Some(Sources::of_checkout());
     if is_packed || page.is_current() {

@@ -25,9 +25,10 @@ function withLiveScript(html, edition) {
   return lines.join("\n").replace("</head>", `<script src="./live.js?${edition}" data-in-frames defer></script></head>`);
 }
 
-async function contents(name) {
+async function contents(name, isCrossOrigin) {
   const [folder, edition, notice, problems] = status;
-  if (name === "/live.json") return JSON.stringify({ edition, notice, problems });
+  // The errors quote sources, so other origins may not read them.
+  if (name === "/live.json") return JSON.stringify({ edition, notice, problems: isCrossOrigin ? "" : problems });
   if (name === "/live.js") return readFile(LIVE_SCRIPT);
   const file = join(folder, name);
   if (!file.startsWith(join(folder, sep))) throw new Error("outside of the folder");
@@ -39,9 +40,9 @@ const server = createServer(async (request, response) => {
   try {
     const path = decodeURIComponent(new URL(request.url, "http://localhost").pathname);
     const name = path === "/" ? "/index.html" : path;
-    const body = await contents(name);
-    // A sandboxed frame counts as another origin. The errors quote sources, so other origins may not read them.
-    if (name !== "/live.json") response.setHeader("Access-Control-Allow-Origin", "*");
+    const body = await contents(name, "origin" in request.headers);
+    // A sandboxed frame counts as another origin, and needs the notice too.
+    if ("origin" in request.headers) response.setHeader("Access-Control-Allow-Origin", "*");
     response.setHeader("Content-Type", TYPES[extname(name)] ?? "application/octet-stream").end(body);
   } catch {
     response.writeHead(404).end("There is nothing at this address.");

@@ -66,8 +66,12 @@ mod tests {
     use std::net::{TcpListener, TcpStream};
 
     fn get(port: u16, path: &str) -> String {
+        get_with(port, path, "")
+    }
+
+    fn get_with(port: u16, path: &str, headers: &str) -> String {
         let mut stream = TcpStream::connect(("127.0.0.1", port)).expect("the server listens");
-        write!(stream, "GET {path} HTTP/1.0\r\n\r\n").expect("the request can be sent");
+        write!(stream, "GET {path} HTTP/1.0\r\n{headers}\r\n").expect("the request can be sent");
         let mut response = String::new();
         stream.read_to_string(&mut response).expect("the response is text");
         response
@@ -88,6 +92,8 @@ mod tests {
         assert!(get(port, "/live.js?e1").contains("build-notice"));
         let expected = r#"{"edition":"e1","notice":"Packed.","problems":"error: \"a\\b\" isn’t\nthere"}"#;
         assert!(get(port, "/live.json").ends_with(expected));
+        let sandboxed = get_with(port, "/live.json", "Origin: null\r\n");
+        assert!(sandboxed.contains("Allow-Origin: *") && sandboxed.ends_with(r#""notice":"Packed.","problems":""}"#));
         for path in ["/missing.bin", "/..%2foutside.txt", "/%"] {
             assert!(get(port, path).starts_with("HTTP/1.1 404"), "{path}");
         }
