@@ -1,13 +1,14 @@
 //! Benchmarks the consistency checkers on third-party recorded histories, where available, and on generated histories
 //! of the same kind.
 
+use std::fs;
+use std::path::{Path, PathBuf};
+
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
-use netsplit::check::{
+use netsplit_check::{
     Completion, Datum, EventLine, HistoryDialect, LineReader, LiveLinearizability, Model, Observed, OpRequest,
     OpResponse, RegisterLevel, Setup, Verdict, linearizable, register, staleness,
 };
-use std::fs;
-use std::path::{Path, PathBuf};
 
 /// The recorded histories in one folder whose file names start with `name`.
 fn recorded(part: &str, name: &str, model: Model, reading: HistoryDialect) -> Vec<Observed> {

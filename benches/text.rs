@@ -1,12 +1,12 @@
 //! Benchmarks the text CRDT: real editing traces typed locally, received remotely and edited concurrently, and the
 //! merge of two replicas of a 10,000-character page after a partition.
 
-use netsplit_test_support::text_traces;
+use std::path::{Path, PathBuf};
 
 use criterion::{BatchSize, Criterion, criterion_group, criterion_main};
-use netsplit::base::NodeId;
-use netsplit::data::{Merge, Text, TextChange};
-use std::path::{Path, PathBuf};
+use netsplit_sim::base::NodeId;
+use netsplit_sim::data::{Merge, Text, TextChange};
+use netsplit_test_support::text_traces;
 use text_traces::Trace;
 
 /// The editing traces, if they are available.

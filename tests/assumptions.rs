@@ -8,13 +8,13 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use netsplit::check::{Consistency, Facts, Invariant, Undecided, Verdict};
-use netsplit::lesson::{Scenario, System, format};
-use netsplit::protocol::leaderless;
-use netsplit::protocol::raft::{RaftConfig, ReadPath};
-use netsplit::session::{RunReport, run_scenario};
-use netsplit::sim::Command;
-use netsplit::view::settings;
+use netsplit_check::{Consistency, Facts, Invariant, Undecided, Verdict};
+use netsplit_protocols::leaderless::node as leaderless;
+use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::{RunReport, run_scenario};
+use netsplit_sim::sim::Command;
+use netsplit_view::settings;
 
 /// The rule or assumption that a scenario violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -152,7 +152,8 @@ fn scenarios() -> Vec<Scenario> {
     files.sort();
     let read = |path: &std::path::PathBuf| {
         let source = fs::read(path).expect("a scenario can be read");
-        format::parse(&source, &path.display().to_string(), None).unwrap_or_else(|problems| panic!("{problems}"))
+        netsplit_format::parse(&source, &path.display().to_string(), None)
+            .unwrap_or_else(|problems| panic!("{problems}"))
     };
     files.iter().map(read).collect()
 }

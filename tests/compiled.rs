@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::OnceLock;
 
-use netsplit::interview::{QuestionList, file};
-use netsplit::lesson::{Scenario, ScenarioIndex, packed};
-use netsplit::session::run_scenario;
+use netsplit_interview::{QuestionList, file};
+use netsplit_session::lesson::{Scenario, ScenarioIndex, packed};
+use netsplit_session::session::run_scenario;
 use netsplit_test_assets::{id_of, index, scenarios};
 use netsplit_test_support::{files_in, root};
 

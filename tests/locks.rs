@@ -5,25 +5,26 @@
 use std::path::Path;
 use std::process::Command as Program;
 
-use netsplit::base::{ClientId, NodeId, SimDuration, SimTime};
-use netsplit::check::{Consistency, Facts};
-use netsplit::lesson::{Scenario, System, format};
-use netsplit::protocol::raft::{LockService, RaftConfig};
-use netsplit::protocol::{LockOp, Operation, Refusal, Update, Value};
-use netsplit::session::Session;
-use netsplit::sim::{Command, Outcome};
-use netsplit::swarm::{FailureKind, FaultClass, draw_for, try_scenario};
-use netsplit::view::locks::{LockFrame, LockServiceState, StaleSave};
-use netsplit::view::pace::Speed;
-use netsplit::view::playback::Playback;
-use netsplit::view::stage::SeenBy;
+use netsplit_check::{Consistency, Facts};
+use netsplit_protocols::raft::node::{LockService, RaftConfig};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::Session;
+use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{LockOp, Operation, Refusal, Update, Value};
+use netsplit_sim::sim::{Command, Outcome};
+use netsplit_swarm::{FailureKind, FaultClass, draw_for, try_scenario};
+use netsplit_view::locks::{LockFrame, LockServiceState, StaleSave};
+use netsplit_view::pace::Speed;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::SeenBy;
 
 const ALICE: ClientId = ClientId(0);
 const BOB: ClientId = ClientId(1);
 
 fn scenario(id: &str) -> Scenario {
     let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("assets/scenarios/{id}.toml"));
-    format::parse(&std::fs::read(file).expect("it is there"), id, None).unwrap_or_else(|problems| panic!("{problems}"))
+    netsplit_format::parse(&std::fs::read(file).expect("it is there"), id, None)
+        .unwrap_or_else(|problems| panic!("{problems}"))
 }
 
 fn at(scenario: &Scenario, ms: u64) -> Session {

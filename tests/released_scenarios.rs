@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use netsplit::session::Cluster;
+use netsplit_session::session::Cluster;
 
 /// The trace hash of each bundled scenario with its own seed, by id and by the number of its store.
 fn hashes() -> BTreeMap<String, String> {

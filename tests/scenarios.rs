@@ -5,10 +5,10 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use netsplit::base::SimTime;
-use netsplit::check::Facts;
-use netsplit::lesson::{Literal, Predicate, Quantifier, Scenario, format};
-use netsplit::session::{Cluster, Session, run_scenario};
+use netsplit_check::Facts;
+use netsplit_session::lesson::{Literal, Predicate, Quantifier, Scenario};
+use netsplit_session::session::{Cluster, Session, run_scenario};
+use netsplit_sim::base::SimTime;
 use netsplit_test_assets::scenarios;
 use netsplit_test_support::{assert_golden, root};
 
@@ -36,7 +36,7 @@ fn page_benchmarks_have_the_advertised_number_of_messages_in_flight() {
     for count in [300, 3000] {
         let id = format!("bench-flights-{count}");
         let source = fs::read(root().join(format!("benches/page/{id}.toml"))).expect("the page's bench has it");
-        let scenario = format::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
+        let scenario = netsplit_format::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
         let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
         session.seek(SimTime::from_secs(90));
         let Cluster::Raft(world) = session.cluster() else { panic!("{id} runs Raft") };
@@ -93,7 +93,7 @@ fn opposite(predicate: &Predicate) -> Predicate {
 #[test]
 fn titles_are_unique_and_summaries_are_sentences() {
     let mut all = scenarios();
-    all.retain(|scenario| !netsplit::lesson::editions::is_superseded(&scenario.id));
+    all.retain(|scenario| !netsplit_session::lesson::editions::is_superseded(&scenario.id));
     let titles: BTreeSet<&str> = all.iter().map(|scenario| scenario.title.as_str()).collect();
     assert_eq!(titles.len(), all.len());
     for scenario in &all {
@@ -136,7 +136,7 @@ fn summaries_match_the_outcomes_that_clients_get() {
 
 #[test]
 fn the_schema_is_current() {
-    assert_golden(&root().join("assets/scenario.schema.json"), &format::schema());
+    assert_golden(&root().join("assets/scenario.schema.json"), &netsplit_format::schema());
 }
 
 #[test]
@@ -145,5 +145,5 @@ fn the_documentation_is_current() {
     let path = root().join("docs/scenario-reference.md");
     let text = fs::read_to_string(&path).expect("the documentation can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    assert_golden(&path, &format!("{by_hand}{BEGIN}\n{}", format::tables()));
+    assert_golden(&path, &format!("{by_hand}{BEGIN}\n{}", netsplit_format::tables()));
 }

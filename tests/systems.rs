@@ -4,14 +4,14 @@ use std::fs;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use netsplit::lesson::format::known::tables;
-use netsplit::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
-use netsplit::session::pacelc::measure_pacelc;
-use netsplit::session::under_cut::measure_partition;
-use netsplit::view::databases::{find_by_name, remedy};
-use netsplit::view::settings::with_system;
+use netsplit_format::known::tables;
+use netsplit_session::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
+use netsplit_session::session::pacelc::measure_pacelc;
+use netsplit_session::session::under_cut::measure_partition;
 use netsplit_test_assets::{known_systems as systems, scenario};
 use netsplit_test_support::root;
+use netsplit_view::databases::{find_by_name, remedy};
+use netsplit_view::settings::with_system;
 
 #[test]
 fn each_system_is_found_by_its_aliases() {
@@ -160,7 +160,7 @@ fn a_scenario_file_can_select_a_system_by_any_alias() {
         let source = format!(
             "id = \"own\"\ntitle = \"Own\"\nsummary = \"One of my own.\"\nuntil = \"1s\"\ncluster.nodes = 3\nsystem.known = \"{word}\"\n"
         );
-        netsplit::lesson::format::parse(source.as_bytes(), "own.toml", None)
+        netsplit_format::parse(source.as_bytes(), "own.toml", None)
     };
     let redis = systems().into_iter().find(|it| it.id == "redis").expect("it is there");
     assert_eq!(parsed("ElastiCache").expect("it is known").system, redis.system);
@@ -172,7 +172,7 @@ fn a_scenario_file_can_select_a_system_by_any_alias() {
 /// as in contact, and a failover at the very end of a run needs time to finish.
 #[test]
 fn regression_seeds_pass() {
-    use netsplit::swarm::{FaultClass, draw_like, try_scenario};
+    use netsplit_swarm::{FaultClass, draw_like, try_scenario};
     let all = systems();
     for (id, seed) in [("redis-min-replicas", 52_537_183), ("redis-min-replicas", 52_591_725), ("mongodb", 52_605_385)]
     {
@@ -184,7 +184,7 @@ fn regression_seeds_pass() {
 
 #[test]
 fn the_options_of_a_protocol_survive_the_encoding_of_links() {
-    use netsplit::lesson::{Scenario, packed};
+    use netsplit_session::lesson::{Scenario, packed};
     for it in systems() {
         let scenario = with_system(&scenario("cart-set"), &it.system);
         assert_eq!(packed::unpack::<Scenario>(&packed::pack(&scenario)).ok(), Some(scenario), "{}", it.id);

@@ -1,13 +1,13 @@
 //! The clusters, loads and seeks that are benchmarked both natively and in a browser. Each platform supplies its own
 //! clock.
 
-use netsplit::base::{Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
-use netsplit::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit::protocol::Value;
-use netsplit::protocol::leaderless::LeaderlessConfig;
-use netsplit::protocol::raft::RaftConfig;
-use netsplit::session::{Cluster, Session};
-use netsplit::sim::{ClientConfig, MemoryLimit, Mix, Pace, ValueKind, Workload, WorldConfig};
+use netsplit_protocols::leaderless::node::LeaderlessConfig;
+use netsplit_protocols::raft::node::RaftConfig;
+use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
+use netsplit_session::session::{Cluster, Session};
+use netsplit_sim::base::{Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
+use netsplit_sim::protocol::Value;
+use netsplit_sim::sim::{ClientConfig, MemoryLimit, Mix, Pace, ValueKind, Workload, WorldConfig};
 
 /// The cluster sizes that are measured.
 pub(crate) const NODES: [u8; 3] = [3, 5, 9];

@@ -3,9 +3,10 @@
 
 mod cases;
 
-use cases::Load;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit::base::SimTime;
+use netsplit_sim::base::SimTime;
+
+use cases::Load;
 
 fn rates(criterion: &mut Criterion) {
     for load in Load::RAFT {

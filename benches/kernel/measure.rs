@@ -1,8 +1,9 @@
 //! Takes the measurements, using a millisecond clock supplied by the caller.
 
+use netsplit_sim::base::SimTime;
+
 use super::cases::{self, Load};
 use super::memory;
-use netsplit::base::SimTime;
 
 /// How many seeks are timed.
 const SEEKS: u64 = 200;

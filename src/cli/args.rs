@@ -3,16 +3,17 @@
 mod swarm;
 mod teaching;
 
-use clap::{Args, Parser, Subcommand, ValueEnum};
 use std::path::PathBuf;
 
-use netsplit::base::{SimDuration, SimTime};
-use netsplit::check::{Dialect, HistoryDialect, Setup};
-use netsplit::lesson::{Scenario, format};
+use clap::{Args, Parser, Subcommand, ValueEnum};
+use netsplit_check::{Dialect, HistoryDialect, Setup};
+use netsplit_session::lesson::Scenario;
+use netsplit_sim::base::{SimDuration, SimTime};
 
 use crate::check::ModelArg;
 use crate::record::RecordArguments;
-use crate::under_load::{parse_change, sweep::SweepArguments};
+use crate::under_load::parse_change;
+use crate::under_load::sweep::SweepArguments;
 
 pub(super) use swarm::{Shard, SwarmArguments, shard};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
@@ -194,7 +195,7 @@ pub(super) struct CheckArguments {
     pub(super) merge: bool,
     /// How far the clocks of `--merge` or `--order time` may be off, such as 2ms: events closer than that
     /// count as concurrent
-    #[arg(long, value_name = "TIME", value_parser = format::duration)]
+    #[arg(long, value_name = "TIME", value_parser = netsplit_format::duration)]
     pub(super) clock_error: Option<SimDuration>,
     /// The unit of times that are numbers; nanoseconds, or seconds where some have a fraction
     #[arg(long, value_enum, value_name = "UNIT")]
@@ -215,7 +216,7 @@ pub(super) struct CheckArguments {
     #[arg(long, value_name = "STEPS", default_value_t = Setup::BUDGET)]
     pub(super) budget: u64,
     /// How long after the last write of a key its reads should agree, for `convergence`
-    #[arg(long, value_name = "TIME", value_parser = format::duration, default_value = "2s")]
+    #[arg(long, value_name = "TIME", value_parser = netsplit_format::duration, default_value = "2s")]
     pub(super) settle: SimDuration,
     /// Print the verdicts as one JSON object
     #[arg(long)]
@@ -422,7 +423,7 @@ fn seeds(text: &str) -> Result<SeedRange, String> {
 
 /// Parses the end time of a run, such as `90s`.
 fn time(text: &str) -> Result<SimTime, String> {
-    let time = format::duration(text).map(|SimDuration(us)| SimTime(us))?;
+    let time = netsplit_format::duration(text).map(|SimDuration(us)| SimTime(us))?;
     if time == SimTime::ZERO || time > Scenario::UNTIL_MAX {
         return Err(format!("a run must be longer than 0 and at most {}", SimDuration(Scenario::UNTIL_MAX.0)));
     }

@@ -17,7 +17,7 @@ mod verdict_sentences;
 
 use std::io::Write;
 
-use netsplit::check::{Consistency, HistoryDialect, Setup};
+use netsplit_check::{Consistency, HistoryDialect, Setup};
 
 use crate::args::{CheckArguments, EventOrder, InputDialectArg};
 use crate::{Failure, interrupt, output};

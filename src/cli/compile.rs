@@ -5,13 +5,13 @@ use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::{CommonQuestion, GalleryGroup, INDEX_FORMAT, Scenario, ScenarioEntry, ScenarioIndex, format};
 use netsplit_load::{COMPILED_LIST, LoadScenario};
 use netsplit_session::lesson::editions::earlier_editions;
+use netsplit_session::lesson::{CommonQuestion, GalleryGroup, INDEX_FORMAT, Scenario, ScenarioEntry, ScenarioIndex};
 
 use crate::folder::{self, write_if_changed};
-use crate::library::SCENARIOS;
-use crate::{Failure, interrupt, library, load, output, under_load};
+use crate::library::{self, SCENARIOS};
+use crate::{Failure, interrupt, load, output, under_load};
 
 /// Loads scenario files, keyed by id. The error lists all problems of all files, after those found earlier.
 fn load_all(files: &[PathBuf], mut problems: Vec<String>) -> Result<BTreeMap<String, Scenario>, Failure> {
@@ -134,14 +134,14 @@ fn load_existing_index(folder: &Path, new: &[ScenarioEntry]) -> Result<ScenarioI
 /// Parses the file that lists the Explore page's groups of featured scenarios and its common questions.
 fn read_gallery(file: &Path, scenarios: &[ScenarioEntry]) -> Result<(Vec<GalleryGroup>, Vec<CommonQuestion>), Failure> {
     let text = fs::read_to_string(file).map_err(|error| error.to_string());
-    let gallery = text.and_then(|text| format::gallery::parse(&text, scenarios));
+    let gallery = text.and_then(|text| netsplit_format::gallery::parse(&text, scenarios));
     gallery.map_err(|problem| Failure::Input(format!("error: {}: {problem}", file.display())))
 }
 
 /// `netsplit scenario schema`: prints the schema of scenario files.
 pub(super) fn schema() -> Result<bool, Failure> {
     let mut out = output::stdout();
-    out.write_all(format::schema().as_bytes())?;
+    out.write_all(netsplit_format::schema().as_bytes())?;
     out.flush()?;
     Ok(true)
 }

@@ -1,14 +1,14 @@
 //! The folders of compiled files that the page reads. Each has an `index` and the files it lists. This module merges
 //! new entries into an existing index, whatever their type.
 
-use serde::Serialize;
-use serde::de::DeserializeOwned;
 use std::collections::BTreeMap;
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::packed;
+use netsplit_session::lesson::packed;
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 
 use crate::Failure;
 use crate::library::Library;

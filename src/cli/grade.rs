@@ -14,7 +14,7 @@ use std::collections::BTreeSet;
 use std::io::Write;
 use std::path::Path;
 
-use netsplit::session::homework::{
+use netsplit_session::session::homework::{
     FoundHomework, HomeworkFile, HomeworkFileError, NAME_MAX, SummaryCheck, WRITTEN_MAX,
 };
 

@@ -1,13 +1,13 @@
 //! `netsplit hashes`: prints the trace hashes of many runs, to compare them with those of another build or of the page.
 
-use serde::Serialize;
 use std::io::Write;
 use std::path::PathBuf;
 
-use netsplit::base::SimTime;
-use netsplit::lesson::Scenario;
-use netsplit::session::Cluster;
-use netsplit::sim::TRACE_HASH_NAME;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Cluster;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::sim::TRACE_HASH_NAME;
+use serde::Serialize;
 
 use crate::args::HashesArguments;
 use crate::progress::ProgressReporter;

@@ -7,19 +7,19 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use netsplit::lesson::format::Problems;
-use netsplit::lesson::format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
-use netsplit::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
-use netsplit::session::proof::{SeedProver, prove};
-use netsplit::view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
-use netsplit::view::load::prove_lesson;
+use netsplit_format::Problems;
+use netsplit_format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
 use netsplit_load::lesson::LoadLesson;
+use netsplit_session::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
+use netsplit_session::session::proof::{SeedProver, prove};
+use netsplit_view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
+use netsplit_view::load::prove_lesson;
 
 use crate::folder::{self, write_if_changed};
-use crate::library::{LESSONS, SCENARIOS};
-use crate::load::SourceFile;
+use crate::library::{self, LESSONS, SCENARIOS};
+use crate::load::{self, SourceFile};
 use crate::progress::ProgressReporter;
-use crate::{Failure, interrupt, library, load, output, question};
+use crate::{Failure, interrupt, output, question};
 
 pub(super) use new::new;
 

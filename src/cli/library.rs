@@ -6,8 +6,8 @@ use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
 use include_dir::Dir;
-use netsplit::lesson::format::lesson::under_load;
-use netsplit::lesson::{LessonEntry, Scenario, ScenarioEntry, format};
+use netsplit_format::lesson::under_load;
+use netsplit_session::lesson::{LessonEntry, Scenario, ScenarioEntry};
 
 use crate::Failure;
 use crate::lesson::sort_by_prerequisites;
@@ -86,7 +86,7 @@ pub(super) static SYSTEMS: Library = Library {
     noun: "system",
     folder: "systems",
     extension: "toml",
-    sources: LazyLock::new(|| embedded(&format::known::FILES)),
+    sources: LazyLock::new(|| embedded(&netsplit_format::known::FILES)),
 };
 
 impl Library {
@@ -108,14 +108,14 @@ impl Library {
 /// Parses the built-in scenario with this id.
 fn scenario(id: &str) -> Result<Scenario, String> {
     let source = SCENARIOS.text(id).ok_or("there is no such scenario")?;
-    format::parse(source, id, Some(id)).map_err(|problems| problems.to_string())
+    netsplit_format::parse(source, id, Some(id)).map_err(|problems| problems.to_string())
 }
 
 /// Parses an earlier edition of a built-in scenario. `edition` is a name from `lesson::editions`.
 pub(super) fn earlier_scenario(edition: &str) -> Result<Scenario, Failure> {
     let file = SCENARIOS.file_name(edition);
     let source = EARLIER_SCENARIOS.get(&file).expect("every listed edition is built in");
-    format::parse(source, &file, None).map_err(|problems| Failure::Input(problems.to_string()))
+    netsplit_format::parse(source, &file, None).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
 /// The bundled scenarios, sorted by id. One that doesn't parse is left out, so that `netsplit scenario build` can report it.
@@ -130,12 +130,12 @@ pub(super) fn scenarios() -> Vec<ScenarioEntry> {
 pub(super) fn lessons() -> Vec<LessonEntry> {
     let ids = |library: &Library| -> Vec<String> { library.ids().map(str::to_owned).collect() };
     let (scenarios, lessons) = (ids(&SCENARIOS), ids(&LESSONS));
-    let library = format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
+    let library = netsplit_format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
     let parsed = LESSONS.ids().filter_map(|id| match LESSONS.text(id)? {
         text if under_load::is_load_lesson(text) => {
             Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.text())
         }
-        text => format::lesson::parse(text, id, Some(id), &library).ok(),
+        text => netsplit_format::lesson::parse(text, id, Some(id), &library).ok(),
     });
     sort_by_prerequisites(parsed.map(|lesson| LessonEntry::of(&lesson)).collect())
 }

@@ -1,9 +1,9 @@
 //! `netsplit list`: the scenarios and lessons that come with the program.
 
-use serde::Serialize;
 use std::io::Write;
 
-use netsplit::lesson::editions::is_superseded;
+use netsplit_session::lesson::editions::is_superseded;
+use serde::Serialize;
 
 use crate::{Failure, library, output, under_load};
 

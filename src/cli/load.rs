@@ -4,8 +4,8 @@ use std::fs;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::packed::{self, PackedError};
-use netsplit::lesson::{Scenario, format};
+use netsplit_session::lesson::Scenario;
+use netsplit_session::lesson::packed::{self, PackedError};
 
 use crate::encoding::{EncodingError, to_utf8};
 use crate::library::{LESSONS, LOAD_SCENARIOS, Library, SCENARIOS};
@@ -42,7 +42,7 @@ pub(super) fn scenario(argument: &Path) -> Result<Scenario, Failure> {
     if netsplit_format::load::is_load_scenario(&text) {
         return Err(Failure::Input(format!("error: {file} {ONLY_UNDER_LOAD}")));
     }
-    format::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
+    netsplit_format::parse(&text, &file, id.as_deref()).map_err(|problems| Failure::Input(problems.to_string()))
 }
 
 /// Reads the text that an argument names: a file, or an id of `library`'s kind, looked up in the project around the
@@ -106,7 +106,7 @@ fn read(path: &Path, id: Option<String>) -> Result<SourceFile, Failure> {
         // A pipe or a device has no size.
         let size = fs::metadata(path).ok().map(|it| it.len()).filter(|size| *size > BYTES_MAX as u64);
         let size = size.map_or(format!("more than {BYTES_MAX}"), |size| size.to_string());
-        let limits = format!("{} bytes, or {BYTES_MAX} for a compiled scenario", format::SOURCE_MAX);
+        let limits = format!("{} bytes, or {BYTES_MAX} for a compiled scenario", netsplit_format::SOURCE_MAX);
         return Err(Failure::Input(format!("error: {file} has {size} bytes, but the limit is {limits}")));
     }
     if packed::is_packed(&bytes) {
@@ -157,7 +157,7 @@ fn suggest_name(argument: &Path, library: &Library) -> String {
     if library.noun == LOAD_SCENARIOS.noun {
         ids.extend(known_ids(&LOAD_SCENARIOS));
     }
-    match format::nearest(&word, ids.iter().map(String::as_str)) {
+    match netsplit_format::nearest(&word, ids.iter().map(String::as_str)) {
         Some(nearest) => format!("\n  = did you mean `{nearest}`?"),
         None => "\n  = `netsplit list` names what comes with the program".to_owned(),
     }

@@ -1,16 +1,16 @@
 //! `netsplit place`: measures the PACELC class of a scenario's system, and prints it.
 
-use serde::Serialize;
 use std::io::Write;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use netsplit::base::SimDuration;
-use netsplit::lesson::{Scenario, Stores, System};
-use netsplit::protocol::{Class, OnPartition, Otherwise};
-use netsplit::session::pacelc::{
+use netsplit_session::lesson::{Scenario, Stores, System};
+use netsplit_session::session::pacelc::{
     Anomaly, PacelcError, PacelcMeasurement, experiment_count, measure_pacelc_with_progress,
 };
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use serde::Serialize;
 
 use crate::args::PlaceArguments;
 use crate::progress::ProgressReporter;

@@ -4,17 +4,17 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use netsplit::interview::design::{DESIGN_FORMAT, DesignProof};
-use netsplit::interview::{
+use netsplit_interview::design::{DESIGN_FORMAT, DesignProof};
+use netsplit_interview::{
     AnyQuestion, CountedRun, INTERVIEW_FORMAT, Interview, Interviews, Proof, QuestionList, QuestionV1, QuestionsV1,
     RunId, anki, file, prove,
 };
 
 use crate::folder::{self, write_if_changed};
 use crate::library::INTERVIEWS;
-use crate::load::SourceFile;
+use crate::load::{self, SourceFile};
 use crate::progress::ProgressReporter;
-use crate::{Failure, interrupt, load, output};
+use crate::{Failure, interrupt, output};
 
 /// Whether an argument names an interview question: a TOML file, or the id of a built-in one.
 pub(super) fn is_question(argument: &Path) -> bool {

@@ -1,22 +1,22 @@
 //! `netsplit run`: runs a scenario, or replays a saved run, under the monitors, and prints the results.
 
-use serde::Serialize;
-use serde_json::{Value, json};
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-use netsplit::base::{RecordId, SimTime};
-use netsplit::check::{Dialect, History};
-use netsplit::lesson::{Scenario, Stores};
-use netsplit::protocol::Protocol;
-use netsplit::session::{RunRecord, Visit, run_with};
-use netsplit::sim::{Command, Kind, World};
+use netsplit_check::{Dialect, History};
+use netsplit_session::lesson::{Scenario, Stores};
+use netsplit_session::session::{RunRecord, Visit, run_with};
+use netsplit_sim::base::{RecordId, SimTime};
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::{Command, Kind, World};
+use serde::Serialize;
+use serde_json::{Value, json};
 
 use crate::args::RunArguments;
 use crate::progress::ProgressReporter;
-use crate::saved::RunPlan;
+use crate::saved::{self, RunPlan};
 use crate::summary::Summary;
-use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, saved, systems, under_load};
+use crate::{CHECK_FAILED, Failure, UNDECIDED, interrupt, load, output, systems, under_load};
 
 /// How many lines are written between two checks for Ctrl-C.
 const LINES_PER_INTERRUPT_CHECK: usize = 4_096;
@@ -164,7 +164,7 @@ impl Visit for ReadCommands {
     type Out = Vec<(SimTime, Command)>;
 
     fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        let command = |record: netsplit::sim::TraceRecord<P>| match record.kind {
+        let command = |record: netsplit_sim::sim::TraceRecord<P>| match record.kind {
             Kind::Command(command) => Some((record.moment.time, command)),
             _ => None,
         };

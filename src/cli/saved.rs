@@ -2,16 +2,16 @@
 
 use std::path::Path;
 
-use netsplit::base::{Moment, SimTime};
-use netsplit::lesson::{Scenario, format};
-use netsplit::session::link::{self, LinkError};
-use netsplit::session::{RecordError, Replay, RunRecord, ScenarioRef};
-use netsplit::sim::Command;
-use netsplit::view::changed_run_notice::divergence_notice;
+use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::editions::earlier_edition;
+use netsplit_session::session::link::{self, LinkError};
+use netsplit_session::session::{RecordError, Replay, RunRecord, ScenarioRef};
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::Command;
+use netsplit_view::changed_run_notice::divergence_notice;
 
-use crate::library::SCENARIOS;
-use crate::{Failure, interrupt, library, load};
+use crate::library::{self, SCENARIOS};
+use crate::{Failure, interrupt, load};
 
 /// The prefixes of an encoded run: in a file, in a link that has lost its `s=` key, or in a full URL.
 const PREFIXES: [&str; 7] = ["s=", "S=", "#s=", "1.AQ", "1.Ag", "http://", "https://"];
@@ -64,7 +64,9 @@ pub(super) fn scenario(record: &RunRecord) -> Result<Scenario, Failure> {
         return library::earlier_scenario(&edition);
     }
     match SCENARIOS.text(id) {
-        Some(text) => format::parse(text, id, Some(id)).map_err(|problems| Failure::Input(problems.to_string())),
+        Some(text) => {
+            netsplit_format::parse(text, id, Some(id)).map_err(|problems| Failure::Input(problems.to_string()))
+        }
         None => load::scenario(Path::new(id)).map_err(|failure| match failure {
             Failure::Input(why) => Failure::Input(format!("error: the saved run needs the scenario `{id}`\n{why}")),
             other => other,

@@ -16,14 +16,14 @@ use std::sync::Arc;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
-use netsplit::lesson::{LessonEntry, packed};
-use netsplit::view::lessons::course::Catalogue;
+use netsplit_session::lesson::{LessonEntry, packed};
+use netsplit_view::lessons::course::Catalogue;
 use xxhash_rust::xxh64::xxh64;
 
 use crate::args::PageArguments;
-use crate::lesson::OwnLesson;
+use crate::lesson::{self, OwnLesson};
 use crate::library::LESSONS;
-use crate::{Failure, folder, lesson, output};
+use crate::{Failure, folder, output};
 
 pub(super) use serve::serve;
 

@@ -4,15 +4,14 @@ mod costs;
 mod problems;
 mod text;
 
+use netsplit_check::{History, LeadershipPeriod};
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::RunReport;
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::sim::{Command, Counters, TRACE_HASH_NAME, WorldConfig};
+use netsplit_view::describe;
+use netsplit_view::readings::CostReport;
 use serde::Serialize;
-
-use netsplit::base::{SimDuration, SimTime};
-use netsplit::check::{History, LeadershipPeriod};
-use netsplit::lesson::Scenario;
-use netsplit::session::RunReport;
-use netsplit::sim::{Command, Counters, TRACE_HASH_NAME, WorldConfig};
-use netsplit::view::describe;
-use netsplit::view::readings::CostReport;
 
 use crate::{CHECK_FAILED, UNDECIDED};
 
@@ -205,13 +204,13 @@ impl Summary {
 }
 
 /// Converts the verdict on a claim (a result that the scenario expects) to its row in the summary.
-fn summarize_claim(verdict: &netsplit::lesson::ClaimVerdict) -> ClaimSummary {
+fn summarize_claim(verdict: &netsplit_session::lesson::ClaimVerdict) -> ClaimSummary {
     let decided_at_us = verdict.decided_at.map(|SimTime(us)| us);
     let (name, undecided) = (verdict.name.clone(), verdict.undecided.clone());
     ClaimSummary { name, holds: verdict.holds, undecided, decided_at_us }
 }
 
-fn summarize_violation(broken: &netsplit::check::InvariantBroken, report: &RunReport) -> ViolationSummary {
+fn summarize_violation(broken: &netsplit_check::InvariantBroken, report: &RunReport) -> ViolationSummary {
     ViolationSummary {
         id: broken.invariant.id(),
         name: broken.invariant.to_string(),

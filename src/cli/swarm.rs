@@ -10,14 +10,14 @@ use std::fs;
 use std::io::Write;
 use std::path::Path;
 
-use netsplit::lesson::Scenario;
-use netsplit::swarm::{FaultClass, Trial, fingerprint_of, reduce, try_scenario};
 use netsplit_load::random::Subject;
+use netsplit_session::lesson::Scenario;
+use netsplit_swarm::{FaultClass, Trial, fingerprint_of, reduce, try_scenario};
 
 use crate::args::{Shard, SwarmArguments};
-use crate::output::AtomicFile;
+use crate::output::{self, AtomicFile};
 use crate::progress::ProgressReporter;
-use crate::{Failure, interrupt, load, output, parallel, under_load};
+use crate::{Failure, interrupt, load, parallel, under_load};
 use report::{FailedSeed, ReductionSummary, SwarmReport};
 use target::TestTarget;
 

@@ -1,16 +1,16 @@
 //! `netsplit systems`: the databases that come with the program; and `--system`, which runs a scenario on one of them.
 
-use serde::Serialize;
 use std::io::Write;
 use std::path::Path;
 
-use netsplit::base::SimDuration;
-use netsplit::lesson::format::{self, known};
-use netsplit::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, SystemCard};
-use netsplit::protocol::Class;
-use netsplit::session::pacelc::PacelcMeasurement;
-use netsplit::session::under_cut::measure_partition;
-use netsplit::view::databases::{self, Row};
+use netsplit_format::known;
+use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, SystemCard};
+use netsplit_session::session::pacelc::PacelcMeasurement;
+use netsplit_session::session::under_cut::measure_partition;
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::Class;
+use netsplit_view::databases::{self, Row};
+use serde::Serialize;
 
 use crate::library::SYSTEMS;
 use crate::{Failure, folder, load, output, place};
@@ -154,7 +154,7 @@ pub(super) fn find_by_name(word: &str) -> Result<KnownSystem, Failure> {
         return Ok(it.clone());
     }
     let names = all.iter().flat_map(|it| [&it.id, &it.name].into_iter().chain(&it.also)).map(String::as_str);
-    let hint = match format::nearest(word, names) {
+    let hint = match netsplit_format::nearest(word, names) {
         Some(nearest) => format!("did you mean `{nearest}`?"),
         None => "`netsplit systems` lists them".to_owned(),
     };

@@ -5,11 +5,10 @@ use std::fs;
 use std::path::Path;
 use std::time::Duration;
 
+use netsplit_interview::{Interviews, QuestionList};
+use netsplit_session::lesson::{Lesson, LessonIndex, ScenarioIndex, packed};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-
-use netsplit::interview::{Interviews, QuestionList};
-use netsplit::lesson::{Lesson, LessonIndex, ScenarioIndex, packed};
 
 use super::{err, folder, netsplit, out, run, write};
 

@@ -30,7 +30,7 @@ fn built_in_scenarios_and_lessons_are_embedded() {
     for id in scenarios.iter().chain(&lessons) {
         assert_ne!(
             out(&printed).contains(&format!("\n  {id} ")),
-            netsplit::lesson::editions::is_superseded(id),
+            netsplit_session::lesson::editions::is_superseded(id),
             "{id} in\n{}",
             out(&printed)
         );

@@ -9,11 +9,11 @@ use std::io::{Cursor, Write};
 use std::path::Path;
 use std::sync::Arc;
 
-use netsplit::base::{NodeId, SimDuration};
-use netsplit::lesson::Lesson;
-use netsplit::session::homework::{GoalActions, Homework, Submission, lesson_hash, seed_for};
-use netsplit::session::walk::Walk;
-use netsplit::sim::{Command, LinkSpec};
+use netsplit_session::lesson::Lesson;
+use netsplit_session::session::homework::{GoalActions, Homework, Submission, lesson_hash, seed_for};
+use netsplit_session::session::walk::Walk;
+use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::sim::{Command, LinkSpec};
 
 use super::{err, folder, out, run};
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use netsplit::lesson::{LessonIndex, packed};
+use netsplit_session::lesson::{LessonIndex, packed};
 
 use super::{err, folder, netsplit};
 

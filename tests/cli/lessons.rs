@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use netsplit::lesson::{Lesson, LessonIndex};
+use netsplit_session::lesson::{Lesson, LessonIndex};
 use netsplit_test_assets::{lessons, load_lessons};
 use netsplit_test_support::root;
 

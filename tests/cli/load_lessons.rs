@@ -2,8 +2,8 @@
 
 use std::fs;
 
-use netsplit::lesson::packed;
 use netsplit_load::lesson::LoadLesson;
+use netsplit_session::lesson::packed;
 
 use super::{err, folder, out, run};
 

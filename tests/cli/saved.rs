@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::PathBuf;
 
-use netsplit::session::{RunRecord, ScenarioRef, Session, link};
+use netsplit_session::session::{RunRecord, ScenarioRef, Session, link};
 
 use super::{err, folder, json, out, run};
 

@@ -4,15 +4,14 @@
 
 mod class;
 
-use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::{SocketAddr, TcpStream};
 use std::process::{Child, Command, Stdio};
-use std::thread;
 use std::time::Duration;
+use std::{fs, thread};
 
 use flate2::read::GzDecoder;
-use netsplit::lesson::{LESSON_INDEX_FORMAT, LessonIndex, packed};
+use netsplit_session::lesson::{LESSON_INDEX_FORMAT, LessonIndex, packed};
 
 use super::{err, folder, run};
 

@@ -5,8 +5,8 @@ use std::fs;
 use std::io::Read;
 use std::path::Path;
 
-use netsplit::lesson::{Lesson, LessonIndex, packed};
 use netsplit_load::lesson::LoadLesson;
+use netsplit_session::lesson::{Lesson, LessonIndex, packed};
 
 use super::{err, folder, out, run};
 

@@ -1,6 +1,6 @@
 //! Decoding any URL fragment gives either a record or a clear error, and never panics.
 
-use netsplit::session::{RunRecord, ScenarioRef, Session, link};
+use netsplit_session::session::{RunRecord, ScenarioRef, Session, link};
 use proptest::prelude::*;
 
 use super::stories;

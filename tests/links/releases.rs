@@ -5,11 +5,11 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use netsplit::base::SimTime;
-use netsplit::lesson::System;
-use netsplit::session::{Replay, RunRecord, ScenarioRef, link};
-use netsplit::view::changed_run_notice::divergence_notice;
+use netsplit_session::lesson::System;
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, link};
+use netsplit_sim::base::SimTime;
 use netsplit_test_support::updates_golden;
+use netsplit_view::changed_run_notice::divergence_notice;
 
 use super::replay::named;
 use super::stories::{self, KINDS, SampleRun};

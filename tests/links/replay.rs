@@ -1,8 +1,8 @@
 //! Replaying a record in slices of any size reproduces the original run.
 
-use netsplit::base::{Moment, NodeId, SimTime};
-use netsplit::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use netsplit::sim::{Command, LinkSpec};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
+use netsplit_sim::base::{Moment, NodeId, SimTime};
+use netsplit_sim::sim::{Command, LinkSpec};
 use proptest::prelude::*;
 
 pub(crate) use netsplit_test_assets::scenario as named;

@@ -4,12 +4,12 @@
 use std::fs;
 use std::path::Path;
 
-use netsplit::base::{ClientId, Distribution, Drift, NodeId, SimDuration, SimTime};
-use netsplit::lesson::{Scenario, current_sites, format, move_command, region};
-use netsplit::protocol::raft::AppFeatures;
-use netsplit::protocol::{AdminCommand, Element, LockOp, Operation, Typing, Update, Value};
-use netsplit::session::{ScenarioRef, Session};
-use netsplit::sim::{Command, LinkPatch, LinkSpec, Site};
+use netsplit_protocols::raft::node::AppFeatures;
+use netsplit_session::lesson::{Scenario, current_sites, move_command, region};
+use netsplit_session::session::{ScenarioRef, Session};
+use netsplit_sim::base::{ClientId, Distribution, Drift, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{AdminCommand, Element, LockOp, Operation, Typing, Update, Value};
+use netsplit_sim::sim::{Command, LinkPatch, LinkSpec, Site};
 
 use super::replay::named;
 
@@ -169,7 +169,7 @@ fn every_system() -> [SampleRun; 9] {
 
 fn whole(file: &str, id: &str) -> Scenario {
     let source = fs::read(Path::new(env!("CARGO_MANIFEST_DIR")).join(file)).expect("the scenario can be read");
-    format::parse(&source, id, None).unwrap_or_else(|problems| panic!("{problems}"))
+    netsplit_format::parse(&source, id, None).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
 fn every_command() -> SampleRun {

@@ -1,13 +1,13 @@
 //! The runs that must be the same everywhere, and the hashes that they have: native and WASM tests both read this file
 //! and `tests/trace_hashes.tsv`.
 
-use netsplit::base::{Distribution, NodeId, SimDuration, SimTime};
-use netsplit::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit::protocol::raft::{FollowerReads, RaftConfig, ReadPath};
-use netsplit::protocol::{AdminCommand, Value};
-use netsplit::session::{Cluster, Session};
-use netsplit::sim::plan::{FaultKinds, FaultPlan};
-use netsplit::sim::{ClientConfig, Command, Contact, Workload, WorldConfig};
+use netsplit_protocols::raft::node::{FollowerReads, RaftConfig, ReadPath};
+use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
+use netsplit_session::session::{Cluster, Session};
+use netsplit_sim::base::{Distribution, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{AdminCommand, Value};
+use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
+use netsplit_sim::sim::{ClientConfig, Command, Contact, Workload, WorldConfig};
 
 /// The committed hashes, one run a line: name, seed and hash.
 pub(crate) const EXPECTED: &str = include_str!("../trace_hashes.tsv");

@@ -1,10 +1,10 @@
 //! The arguments of `netsplit swarm`.
 
-use clap::{Args, ValueEnum};
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
 
-use netsplit::swarm::FaultClass;
+use clap::{Args, ValueEnum};
+use netsplit_swarm::FaultClass;
 
 use crate::Failure;
 

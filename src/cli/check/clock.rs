@@ -1,6 +1,6 @@
 //! Normalizes event timestamps to nanoseconds, whatever format they were recorded in. Does not order events.
 
-use netsplit::check::{Datum, EventLine};
+use netsplit_check::{Datum, EventLine};
 
 use crate::args::TimeUnitArg;
 

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit::check::{
+use netsplit_check::{
     Datum, EventLine, HistoryDialect, LineReader, Model, Observed, ObservedOp, OpRequest, OpResponse, Setup,
 };
 

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use netsplit::check::{Datum, Model, Setup};
+use netsplit_check::{Datum, Model, Setup};
 
 use super::history::HistoryFile;
 use crate::Failure;

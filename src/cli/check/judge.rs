@@ -1,6 +1,6 @@
 //! Runs a checker and collects what it finds besides the verdict: a witness order, statistics or a bad pattern.
 
-use netsplit::check::{
+use netsplit_check::{
     BadPattern, CausalLevel, Consistency, CounterRead, LossDoubt, Observed, Setup, Undecided, Verdict, audit_writes,
     causality, counter_bounds, linearizable, sequential, set_full, staleness,
 };

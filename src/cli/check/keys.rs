@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit::check::{Datum, EventLine, EventType};
+use netsplit_check::{Datum, EventLine, EventType};
 
 /// Splits event values that are `[key, value]` pairs, as in Jepsen's independent tests, into key and value.
 #[derive(Default)]

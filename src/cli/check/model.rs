@@ -1,10 +1,10 @@
 //! The values of `--model`: a consistency model, or a type of object to check for linearizability.
 
-use clap::ValueEnum;
-use clap::builder::PossibleValue;
 use std::sync::LazyLock;
 
-use netsplit::check::{Consistency, Model};
+use clap::ValueEnum;
+use clap::builder::PossibleValue;
+use netsplit_check::{Consistency, Model};
 
 use super::verdict_sentences::verdict_phrases;
 use crate::args::InputDialectArg;

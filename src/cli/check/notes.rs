@@ -1,6 +1,6 @@
 //! Notes on a verdict: what was assumed, what could not be checked, and which option may help.
 
-use netsplit::check::{Access, Completion, Consistency, Datum, Observed, OpResponse, Setup, Verdict};
+use netsplit_check::{Access, Completion, Consistency, Datum, Observed, OpResponse, Setup, Verdict};
 
 use super::history::HistoryFile;
 use super::judge::CheckerResult;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit::check::{Completion, Observed};
+use netsplit_check::{Completion, Observed};
 
 use crate::args::EventOrder;
 

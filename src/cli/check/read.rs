@@ -13,7 +13,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use netsplit::check::{Datum, EventLine};
+use netsplit_check::{Datum, EventLine};
 use netsplit_recording::Recording;
 
 use super::clock;

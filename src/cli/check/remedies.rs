@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use netsplit::check::{
+use netsplit_check::{
     Access, Completion, Datum, Observed, ObservedOp, OpRequest, OpResponse, Setup, Undecided, Verdict, Violation,
 };
 

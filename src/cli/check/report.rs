@@ -1,10 +1,10 @@
 //! The verdicts on files, as data and as text.
 
-use serde::{Serialize, Serializer};
 use std::collections::BTreeSet;
 use std::fmt;
 
-use netsplit::check::{Access, BadPattern, LossDoubt, ObservedOp, OpResponse, Undecided, Verdict, Violation};
+use netsplit_check::{Access, BadPattern, LossDoubt, ObservedOp, OpResponse, Undecided, Verdict, Violation};
+use serde::{Serialize, Serializer};
 
 use super::history::HistoryFile;
 use super::judge::CheckerResult;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit::check::{Datum, EventLine, EventType};
+use netsplit_check::{Datum, EventLine, EventType};
 
 /// Follows the key and the operation of each process, since a completion may omit both.
 #[derive(Default)]

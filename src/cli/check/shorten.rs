@@ -1,6 +1,6 @@
 //! Shortens long values and lists, so that a verdict stays readable.
 
-use netsplit::check::{Datum, SetMember};
+use netsplit_check::{Datum, SetMember};
 
 /// How many characters a long text keeps at its start and at its end.
 const KEPT: (usize, usize) = (90, 30);

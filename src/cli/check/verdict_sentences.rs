@@ -1,6 +1,6 @@
 //! The wording of verdicts, for a history that satisfies a model, violates it, or is undecided.
 
-use netsplit::check::Consistency;
+use netsplit_check::Consistency;
 
 use super::model::ModelArg;
 

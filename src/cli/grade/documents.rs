@@ -2,7 +2,7 @@
 //! processor's file.
 
 use html5gum::{Token, Tokenizer};
-use netsplit::session::homework::{FoundHomework, HomeworkFileError, SummaryCheck};
+use netsplit_session::session::homework::{FoundHomework, HomeworkFileError, SummaryCheck};
 
 use super::rtf;
 use crate::encoding::to_utf8;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::Path;
 
-use netsplit::session::homework::TaskOutcome;
+use netsplit_session::session::homework::TaskOutcome;
 
 use super::submitter::CourseSystem;
 use super::table::cell;

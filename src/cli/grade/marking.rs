@@ -5,9 +5,9 @@ use std::path::{Path, PathBuf};
 use std::slice;
 use std::sync::Arc;
 
-use netsplit::lesson::Lesson;
-use netsplit::session::homework::{GoalGrade, HomeworkGrades, TaskOutcome, asks_the_same, seed_for};
-use netsplit::session::proof::SeedProver;
+use netsplit_session::lesson::Lesson;
+use netsplit_session::session::homework::{GoalGrade, HomeworkGrades, TaskOutcome, asks_the_same, seed_for};
+use netsplit_session::session::proof::SeedProver;
 
 use super::GradedFile;
 use crate::library::LESSONS;

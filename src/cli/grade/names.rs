@@ -1,7 +1,7 @@
 //! Compares and prints the names that learners type, which can contain anything.
 
 use encoding_rs::WINDOWS_1252;
-use netsplit::session::homework::NAME_MAX;
+use netsplit_session::session::homework::NAME_MAX;
 use unicode_normalization::UnicodeNormalization;
 use unicode_normalization::char::is_combining_mark;
 

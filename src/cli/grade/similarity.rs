@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit::session::homework::{Homework, StepWork};
+use netsplit_session::session::homework::{Homework, StepWork};
 
 use super::{GradedFile, names};
 

@@ -3,7 +3,7 @@
 
 use std::io::{self, Write};
 
-use netsplit::session::homework::{GoalGrade, TaskOutcome};
+use netsplit_session::session::homework::{GoalGrade, TaskOutcome};
 
 use super::names::printable;
 use super::{GradedFile, SkippedFile};

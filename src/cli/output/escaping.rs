@@ -3,7 +3,7 @@
 
 use std::io::{self, Write};
 
-use netsplit::base::is_bidi_control;
+use netsplit_sim::base::is_bidi_control;
 
 /// A writer that escapes control characters, except for tabs and line ends.
 pub(crate) struct Escaping<W: Write> {

@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::LessonEntry;
+use netsplit_session::lesson::LessonEntry;
 
-use crate::lesson::OwnLesson;
+use crate::lesson::{self, OwnLesson};
 use crate::library::{self, LESSONS};
 use crate::progress::ProgressReporter;
-use crate::{Failure, lesson, load};
+use crate::{Failure, load};
 
 /// Loads lessons one by one. It holds what takes a pass over all lessons to find out, so that this is done only once.
 pub(super) struct LessonLoader {

@@ -2,8 +2,8 @@
 
 use std::fmt;
 
-use netsplit::base::SimDuration;
-use netsplit::view::readings::{self, DurationStats};
+use netsplit_sim::base::SimDuration;
+use netsplit_view::readings::{self, DurationStats};
 use serde::Serialize;
 
 /// Latency, staleness and outcome counts for a group of requests.

@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use netsplit::base::SimTime;
-use netsplit::check::{History, error_keyword};
-use netsplit::lesson::Scenario;
-use netsplit::protocol::LockOp;
-use netsplit::session::Cluster;
-use netsplit::sim::Outcome;
-use netsplit::view::readings::{CostReport, RunIncidents};
+use netsplit_check::{History, error_keyword};
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::Cluster;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::protocol::LockOp;
+use netsplit_sim::sim::Outcome;
+use netsplit_view::readings::{CostReport, RunIncidents};
 use serde::Serialize;
 
 use super::text::format_seconds;

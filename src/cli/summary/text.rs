@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use netsplit::base::SimDuration;
+use netsplit_sim::base::SimDuration;
 
 use super::Summary;
 

@@ -1,12 +1,11 @@
 //! Crash reports: if the simulator itself panics, prints the seed that caused it. A panic is a test failure too, and
 //! the worst kind.
 
-use std::panic;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
+use std::{panic, thread};
 
-use netsplit::swarm::FaultClass;
+use netsplit_swarm::FaultClass;
 
 use super::target::TestTarget;
 use crate::output;

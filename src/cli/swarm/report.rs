@@ -1,13 +1,13 @@
 //! The results of a swarm, as text and as JSON.
 
-use serde::Serialize;
-use serde_json::{Map, Value, json};
 use std::fmt;
 
-use netsplit::base::SimTime;
-use netsplit::sim::TRACE_HASH_NAME;
-use netsplit::swarm::{FailureKind, FaultClass, Reduced, Trial};
-use netsplit::view::describe;
+use netsplit_sim::base::SimTime;
+use netsplit_sim::sim::TRACE_HASH_NAME;
+use netsplit_swarm::{FailureKind, FaultClass, Reduced, Trial};
+use netsplit_view::describe;
+use serde::Serialize;
+use serde_json::{Map, Value, json};
 
 use super::target::TestTarget;
 

@@ -1,12 +1,11 @@
 //! What a swarm tests: one protocol or known database, possibly with some of its rules switched off.
 
-use netsplit::lesson::{Scenario, System};
-use netsplit::protocol::raft::{LockService, RaftConfig};
-use netsplit::swarm::{FaultClass, Trial, draw_for, draw_like, try_scenario};
+use netsplit_protocols::raft::node::{LockService, RaftConfig};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_swarm::{FaultClass, Trial, draw_for, draw_like, try_scenario};
 
-use crate::Failure;
 use crate::args::SwarmArguments;
-use crate::systems;
+use crate::{Failure, systems};
 
 /// How similar a rule's name must be to an unknown one to be suggested for it.
 const SUGGESTION_SIMILARITY: f64 = 0.8;

@@ -2,8 +2,8 @@
 
 use std::io::{self, Write};
 
-use netsplit::base::SimTime;
 use netsplit_load::{Audit, Claim, LoadScenario, Measure, SAMPLE_INTERVAL, Setting, Simulation, Verdict, link};
+use netsplit_sim::base::SimTime;
 use serde_json::{Map, Value, json};
 
 use super::{changed, refuse, simulate};

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::io::Write;
 
-use netsplit::base::SimTime;
 use netsplit_load::random::{Subject, violation};
 use netsplit_load::{Break, Simulation, link};
+use netsplit_sim::base::SimTime;
 use serde_json::json;
 
 use super::refuse;

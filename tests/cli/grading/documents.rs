@@ -2,7 +2,7 @@
 
 use std::fs;
 
-use netsplit::session::homework::{FoundHomework, Homework, HomeworkFile, Submission, SummaryCheck, seed_for};
+use netsplit_session::session::homework::{FoundHomework, Homework, HomeworkFile, Submission, SummaryCheck, seed_for};
 use unicode_normalization::UnicodeNormalization;
 
 use super::{archive, goals, graded, honest, lesson, rows_of};

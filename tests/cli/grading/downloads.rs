@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Output;
 
-use netsplit::session::homework::{Homework, HomeworkFile};
+use netsplit_session::session::homework::{Homework, HomeworkFile};
 
 use super::{GOAL, archive, honest, rows_of};
 use crate::cli::{err, folder, netsplit, out, run};

@@ -1,11 +1,11 @@
 //! Parses Clojure's EDN, as far as histories use it. A keyword becomes its name, a set becomes a sorted list, and tags are
 //! ignored.
 
-use serde::de::{Deserialize, IntoDeserializer};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use netsplit::check::{Datum, EventLine};
+use netsplit_check::{Datum, EventLine};
+use serde::de::{Deserialize, IntoDeserializer};
 
 use super::format::is_blank;
 use super::non_event::NonEvent;

@@ -1,12 +1,12 @@
 //! Parses events that are JSON objects.
 
+use std::collections::BTreeMap;
+
+use netsplit_check::{Datum, EventLine};
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::Deserializer;
 use serde_json::error::Category;
-use std::collections::BTreeMap;
-
-use netsplit::check::{Datum, EventLine};
 
 use super::non_event::NonEvent;
 use super::records::{EventParseError, ParseErrorKind};

@@ -1,6 +1,6 @@
 //! Reads a record that holds a whole operation, with its start, end and outcome, as an invocation and a completion.
 
-use netsplit::check::{Datum, EventLine};
+use netsplit_check::{Datum, EventLine};
 
 use super::Record;
 use super::records::{EventParseError, ParseErrorKind};

@@ -1,7 +1,7 @@
 //! Parses Jepsen's human-readable format, as in `history.txt`: process, type, operation, value and error, one event per
 //! line. In a log, each line is prefixed by a time and a logger name, and in text copied from a pager by a line number.
 
-use netsplit::check::{Datum, EventLine};
+use netsplit_check::{Datum, EventLine};
 
 use super::{LineError, ParsedRecord, edn};
 

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use netsplit::lesson::format::lesson::id_in;
-use netsplit::lesson::packed;
-use netsplit::session::homework::lesson_hash;
+use netsplit_format::lesson::id_in;
+use netsplit_session::lesson::packed;
+use netsplit_session::session::homework::lesson_hash;
 use xxhash_rust::xxh64::xxh64;
 
 use super::print_line;
