@@ -11,7 +11,9 @@ pub enum InterviewPhase {
     /// Asking clarifying questions and making estimates.
     #[default]
     Ask,
+    /// Making the design decisions for each operation, and watching their simulations.
     Design,
+    /// Answering the interviewer's follow-up questions, which test the design in other situations.
     FollowUps,
     /// Self-assessment against the rubric.
     Grade,
@@ -22,6 +24,7 @@ pub enum InterviewPhase {
 }
 
 impl InterviewPhase {
+    /// Every phase, in the order in which a candidate goes through them.
     pub const ALL: [Self; 6] = [Self::Ask, Self::Design, Self::FollowUps, Self::Grade, Self::Model, Self::Keep];
 
     /// The phase's name, as shown on the page.
@@ -43,13 +46,13 @@ impl InterviewPhase {
 pub struct Attempt {
     /// The current phase.
     pub part: InterviewPhase,
-    /// The task that is open.
+    /// The index of the operation or follow-up question that is open.
     pub task: usize,
-    /// The clarifying questions that were asked.
+    /// The indexes of the clarifying questions that the candidate has asked.
     pub asked: BTreeSet<usize>,
     /// What the candidate typed for each estimate that has been checked.
     pub guesses: BTreeMap<usize, String>,
-    /// The alternative that is chosen, by decision.
+    /// The index of the chosen alternative, by the index of its design decision.
     pub picks: BTreeMap<usize, usize>,
     /// The runs that the candidate watched to the end, most recent last.
     pub seen: Vec<RunId>,
@@ -146,14 +149,14 @@ impl Attempt {
     pub fn from_text(question: &Interview, text: &str) -> Self {
         let mut attempt = Self::default();
         for line in text.lines() {
-            attempt.apply_line(question, line);
+            attempt.restore_saved_line(question, line);
         }
         attempt
     }
 
-    /// Restores one line of saved progress, as `to_text` wrote it. `None` if it is malformed or no longer fits the
-    /// question.
-    fn apply_line(&mut self, question: &Interview, line: &str) -> Option<()> {
+    /// Restores the piece of progress in one `kind|id|value` line that `to_text` wrote. Returns `None` if the line is
+    /// malformed or doesn't fit the question; a line of an unknown kind is ignored.
+    fn restore_saved_line(&mut self, question: &Interview, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         let (what, which, rest) = (parts.next()?, parts.next()?, parts.next()?);
         let below = |count: usize| which.parse().ok().filter(|at| *at < count);

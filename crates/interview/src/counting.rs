@@ -35,7 +35,7 @@ pub struct CountingRules {
     /// For a question in format 1, the indexes of the clients that are users. In that format an error counts as being
     /// turned away, and stale reads by any client count.
     pub first_format: Option<Vec<usize>>,
-    /// The services whose rows are shown.
+    /// The services whose keys the page shows, with their values over time.
     #[serde(default)]
     pub services: Vec<Service>,
 }
@@ -79,14 +79,17 @@ pub struct ExclusiveItem {
 /// A completed run, with its counted outcomes.
 #[derive(Clone, Debug)]
 pub struct CountedRun {
+    /// The scenario that was simulated. With several independent clusters, it is that of the first.
     pub scenario: Scenario,
+    /// The rules by which the outcomes were counted.
     pub counting: CountingRules,
     /// The simulated users and their outcomes.
     pub people: Vec<SimulatedUser>,
     /// The items that only one user can own.
     pub things: Vec<ExclusiveItem>,
-    /// The rows of the services.
+    /// The value history of each key that belongs to one of the services in `counting`.
     pub rows: Vec<ValueTrail>,
+    /// The final counts, at the end of the run.
     pub counts: Counts,
     /// When every user has a final outcome. If there is a sum or a stuck item, this is the end of the run, since
     /// neither is known earlier.

@@ -29,6 +29,7 @@ pub enum BusinessMetric {
 }
 
 impl BusinessMetric {
+    /// Every metric, in the order of declaration.
     pub const ALL: [Self; 8] =
         [Self::Done, Self::Twice, Self::Away, Self::Unclear, Self::Slow, Self::Stale, Self::Lost, Self::Stuck];
 

@@ -1,6 +1,6 @@
 //! Questions in which the candidate builds a design. A *design* has an option for each of the question's *choices*. A
-//! *trial* is a load with some faults, and a *requirement* limits the harm in one trial. Follow-ups, the review and every
-//! picture are derived from the runs of a design in those trials.
+//! *trial* is a load with some faults, and a *requirement* limits the harm in one trial. Follow-ups, the review and
+//! every picture are derived from the runs of a design in those trials.
 
 mod attempt;
 mod chart;

@@ -31,7 +31,7 @@ pub enum ParsedQuestion {
 }
 
 impl ParsedQuestion {
-    /// Converts it to the current format, which the page uses.
+    /// The question in format 2, converted if it was written in format 1.
     #[must_use]
     pub fn to_interview(&self) -> Interview {
         match self {
@@ -56,8 +56,8 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>) -> Result<ParsedQues
     }
 }
 
-/// Like [`parse`], but also for format 3, which [`ParsedQuestion`] has no room for. A question of format 1 also comes as
-/// it was written, because that is what its proof needs.
+/// Parses a question of any format, including 3; the arguments are as for `parse`. A format 1 question is also returned
+/// unconverted, because it is checked in that form.
 ///
 /// # Errors
 /// All problems of the file, sorted by position; a syntax error is reported alone.
@@ -77,7 +77,7 @@ pub fn parse_any(source: &[u8], file: &str, stem: Option<&str>) -> Result<(AnyQu
     Ok((question, if let ParsedQuestion::First(first) = parsed { Some(first) } else { None }))
 }
 
-/// The reference tables of format 3.
+/// The reference tables of format 3 in `docs/interview-reference.md`, which describe the keys of a question file.
 #[doc(hidden)]
 #[must_use]
 pub fn design_tables() -> String {
@@ -86,7 +86,8 @@ pub fn design_tables() -> String {
     extension_tables(guide, &[])
 }
 
-/// The reference tables of format 2 in `docs/interview-reference.md`: the keys that this format adds to those of scenarios.
+/// The reference tables of format 2 in `docs/interview-reference.md`: the keys that this format adds to those of
+/// scenarios.
 #[must_use]
 pub fn tables() -> String {
     let mut guide = SchemaBuilder::default();
@@ -94,11 +95,11 @@ pub fn tables() -> String {
     extension_tables(guide, &[("scenario of a question", "scenario")])
 }
 
-/// The top-level table of an interview question's file.
+/// The top-level table of a format 2 question file.
 const QUESTION: TableDef<Interview> =
     TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
-/// Reads an interview question's file, and builds a scenario for every design that a candidate can choose.
+/// Reads a format 2 question file, and builds a scenario for every design that a candidate can choose.
 fn question(form: &mut Form<'_, '_>) -> Option<Interview> {
     let version = Integer { min: INTERVIEW_FORMAT, max: INTERVIEW_FORMAT };
     let _ = form.required("format", version, "The version of the format. A file without this key has format 1.");

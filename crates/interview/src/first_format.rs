@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{BusinessMetric, Card, ClarifyingQuestion, Counts};
 
-/// The version of this format.
+/// The version number of format 1, in which the candidate picks a PACELC class for each operation.
 pub const QUESTION_FORMAT: u32 = 1;
 
 /// All format 1 questions in one file, so that the page needs no network once it has loaded it.
@@ -86,21 +86,25 @@ pub struct EndingV1 {
     pub when_cut: Option<OnPartition>,
     /// Restricts the text to this behaviour without a partition.
     pub otherwise: Option<Otherwise>,
+    /// The bounds that the run's counts must satisfy for this text to apply.
     pub counts: Vec<(BusinessMetric, Comparison)>,
     /// The text to show.
     pub say: Vec<TextSpan>,
 }
 
-/// What the interviewer asks next: the same run with one thing changed.
+/// A follow-up question in format 1, which reruns an operation's scenario with something changed.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FollowUp {
+    /// What the interviewer asks.
     pub ask: Vec<TextSpan>,
     /// The operation that it is about: an index.
     pub operation: usize,
+    /// The operation's scenario, with the follow-up's changes applied.
     pub scenario: Scenario,
     /// The capacity, if it differs from that in the operation's own run.
     pub places: Option<u64>,
+    /// The texts for the possible outcomes. The first that matches is shown.
     pub ends: Vec<EndingV1>,
 }
 
@@ -112,6 +116,7 @@ pub struct AnswerClaim {
     pub say: Vec<TextSpan>,
     /// The run that demonstrates it.
     pub turn: RunIdV1,
+    /// The bounds that the counts of that run must satisfy.
     pub counts: Vec<(BusinessMetric, Comparison)>,
 }
 

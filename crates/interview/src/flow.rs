@@ -6,15 +6,19 @@ use super::{Interview, RunId};
 /// A business need, with the design advice that follows from it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BusinessNeed {
+    /// What the business requires, in its own terms.
     pub need: &'static str,
+    /// The main thing that can go wrong.
     pub risk: &'static str,
+    /// The recommended design.
     pub choice: &'static str,
     /// Real databases that make this choice.
     pub stores: &'static str,
     /// What to tell which stakeholders.
     pub tell: &'static str,
-    /// The question whose model design shows it, and the name of such a run in that question’s file of format 2.
+    /// The id of the interview question whose model design demonstrates the advice.
     pub question: &'static str,
+    /// The name of the run that demonstrates it in that question's format 2 file, for `Interview::run_named`.
     pub run: &'static str,
 }
 

@@ -1,6 +1,7 @@
 //! System design interview questions. In format 3, which `design` has, the candidate fills the slots of a request path,
-//! and the whole path is simulated under load. In formats 1 and 2, a question describes a system by a few operations, and
-//! each combination of an operation's decisions is a scenario. Either way, the outcome is counted in business terms.
+//! and the whole path is simulated under load. In formats 1 and 2, a question describes a system by a few operations,
+//! and each combination of an operation's decisions is a scenario. Either way, the outcome is counted in business
+//! terms.
 
 mod attempt;
 mod cards;

@@ -7,16 +7,18 @@ use serde::{Deserialize, Serialize};
 use crate::design::{DESIGN_FORMAT, DesignQuestion};
 use crate::{Interview, Interviews, search_document};
 
-/// A question of any format.
+/// An interview question of any file format: its texts and, in format 3, the part in which a design is built.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AnyQuestion {
-    /// In format 3, it has only the texts: no decisions, tasks or scenarios.
+    /// The whole question in formats 1 and 2. In format 3, only the texts: no decisions, tasks or scenarios.
     pub text: Interview,
+    /// The choices, trials and requirements of a format 3 question. `None` in formats 1 and 2.
     pub design: Option<DesignQuestion>,
 }
 
 impl AnyQuestion {
-    /// The document by which the search finds it.
+    /// The question's entry in the search index. In format 3, it includes the summary, the topics and the options'
+    /// labels.
     #[must_use]
     pub fn search_document(&self) -> Document {
         let mut document = search_document(&self.text);
@@ -30,17 +32,20 @@ impl AnyQuestion {
     }
 }
 
-/// A list of format 3: one of format 2, with the designs beside it.
+/// The compiled list of interview questions that the page loads, which can hold questions of every format.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct QuestionList {
+    /// The format version in which the list was compiled. A format 1 list has 2 once it is unpacked.
     pub format: u32,
+    /// Every question; of those in format 3, only the texts.
     pub questions: Vec<Interview>,
+    /// The design parts of the format 3 questions, which are matched to `questions` by id.
     pub designs: Vec<DesignQuestion>,
 }
 
 impl QuestionList {
-    /// Decodes a packed list of any format. An older one keeps its format number.
+    /// Decodes a packed list of any format. One of format 1 or 2 comes back as format 2, without designs.
     pub fn unpack(bytes: &[u8]) -> Result<Self, PackedError> {
         match unpack::<Self>(bytes) {
             Ok(list) if list.format >= DESIGN_FORMAT => Ok(list),
@@ -48,6 +53,7 @@ impl QuestionList {
         }
     }
 
+    /// Pairs each question's texts with the design part that has the same id, if any, keeping the questions' order.
     #[must_use]
     pub fn into_questions(self) -> Vec<AnyQuestion> {
         let mut designs = self.designs;

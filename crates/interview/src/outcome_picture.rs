@@ -41,6 +41,7 @@ impl DotGrid {
 /// A chart of how long users waited, on an axis from 0 to 100 that includes the latency target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct WaitChart {
+    /// The latency target.
     pub target: SimDuration,
     /// The target's position on the axis.
     pub target_at: u64,

@@ -13,6 +13,7 @@ use super::{BusinessMetric, CountedRun, Interview, RunId};
 pub struct Proof {
     /// The number of runs.
     pub runs: usize,
+    /// The problems that were found. Empty if the question is sound.
     pub refuted: Vec<Finding>,
 }
 
@@ -21,6 +22,7 @@ pub struct Proof {
 pub struct Finding {
     /// Which run, or which part of the file.
     pub place: String,
+    /// What is wrong there.
     pub what: String,
 }
 

@@ -8,7 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{BusinessMetric, CountingRules, Counts, DesignRun, QuestionsV1, RunId, Scenarios};
 
-/// The version of files and of their compiled form. Older versions must stay readable forever.
+/// The version number of format 2, for question files and their compiled form. Older versions must stay readable
+/// forever.
 pub const INTERVIEW_FORMAT: u32 = 2;
 
 /// All questions in one file, so that the page needs no network once it has loaded it.
@@ -21,7 +22,7 @@ pub struct Interviews {
 }
 
 impl Interviews {
-    /// Decodes the packed binary list of interview questions, in the current format or in format 1.
+    /// Decodes a packed binary list of interview questions in format 2, or in format 1, which it converts.
     pub fn unpack(bytes: &[u8]) -> Result<Self, PackedError> {
         match unpack::<QuestionsV1>(bytes) {
             Ok(first) if first.format == 1 => Ok(Self::converted_for_page(&first)),
@@ -44,6 +45,7 @@ pub struct Interview {
     /// The clarifying questions that the candidate may ask.
     pub clarify: Vec<ClarifyingQuestion>,
     pub estimates: Vec<Estimate>,
+    /// The design decisions of all operations and follow-ups, which refer to them by index.
     pub decisions: Vec<Decision>,
     /// The operations, and after them the follow-ups.
     pub tasks: Vec<Task>,
@@ -52,6 +54,7 @@ pub struct Interview {
     /// The model answer.
     pub answer: Vec<Passage>,
     pub cards: Vec<Card>,
+    /// The scenarios of all runs, stored without duplication.
     pub scenarios: Scenarios,
 }
 
@@ -133,12 +136,15 @@ pub struct Task {
     pub only_if: Vec<(usize, Vec<usize>)>,
     /// The indexes of the decisions that its runs depend on.
     pub decisions: Vec<usize>,
+    /// How the outcomes of its runs are counted.
     pub counting: CountingRules,
     /// Business labels for the metrics that matter here.
     pub words: Vec<(BusinessMetric, String)>,
+    /// What one occurrence of each bad outcome costs, unless the candidate changes it.
     pub prices: Vec<Price>,
     /// The texts for the possible outcomes. The first that matches is shown.
     pub ends: Vec<Ending>,
+    /// One run for each design, that is, each combination of the alternatives of its decisions.
     pub runs: Vec<DesignRun>,
 }
 
@@ -159,6 +165,7 @@ pub struct Price {
 pub struct Ending {
     /// The runs of its task that it applies to, since the same counts can have different causes.
     pub runs: Vec<usize>,
+    /// The bounds that a run's counts must satisfy for this text to apply.
     pub counts: Vec<(BusinessMetric, Comparison)>,
     pub headline: String,
     /// The explanation below the headline.
@@ -184,8 +191,9 @@ pub struct Passage {
     pub heading: Option<String>,
     /// The text of the passage.
     pub say: Vec<Block>,
-    /// The run that shows what it claims, and the counts that must hold there.
+    /// The run that demonstrates what the passage claims. `None` if it claims nothing, and in format 3.
     pub run: Option<RunId>,
+    /// The bounds that the counts of that run must satisfy.
     pub counts: Vec<(BusinessMetric, Comparison)>,
 }
 

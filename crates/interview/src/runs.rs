@@ -39,7 +39,9 @@ pub struct DesignRun {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scenarios {
+    /// The distinct replication protocols with their settings.
     systems: Vec<System>,
+    /// The distinct lists of clients.
     clients: Vec<Vec<ClientConfig>>,
     /// The remainder of each scenario, without its own system and clients.
     rests: Vec<Scenario>,
@@ -48,6 +50,7 @@ pub struct Scenarios {
 impl Scenarios {
     /// Stores a scenario, and returns the indexes of its deduplicated parts: protocol settings, clients, and the rest.
     pub(super) fn add(&mut self, mut scenario: Scenario) -> [usize; 3] {
+        /// The index of a value in `all`, which is appended first unless an equal one is already there.
         fn intern<T: PartialEq>(all: &mut Vec<T>, it: T) -> usize {
             all.iter().position(|other| *other == it).unwrap_or_else(|| {
                 all.push(it);
@@ -74,11 +77,13 @@ impl Interview {
         self.tasks.iter().enumerate().flat_map(|(task, it)| (0..it.runs.len()).map(move |run| RunId { task, run }))
     }
 
+    /// The definition of the run with this id: its design, and where its scenario is stored. It simulates nothing.
     #[must_use]
     pub fn run(&self, id: RunId) -> &DesignRun {
         &self.tasks[id.task].runs[id.run]
     }
 
+    /// Reassembles the scenario that the run with this id simulates.
     #[must_use]
     pub fn scenario(&self, id: RunId) -> Scenario {
         self.scenarios.get(self.run(id).scenario)

@@ -24,6 +24,7 @@ pub struct Service {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValueTrail {
     pub key: Key,
+    /// Each value as display text, with the time from which the key had it, oldest first.
     values: Vec<(SimTime, String)>,
 }
 

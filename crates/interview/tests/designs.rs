@@ -297,7 +297,7 @@ fn every_moment_of_the_first_and_the_model_design_can_be_drawn_in_time() {
 fn the_matrix_has_twelve_cells_and_recommends_one_that_works_in_each_row() {
     let it = named("decision-matrix");
     assert_eq!(all().iter().filter(|it| it.question.is_matrix()).count(), 1);
-    let rows = it.question.matrix(&it.question.start(), &it.runs()).expect("no run is pending");
+    let rows = it.question.decision_matrix(&it.question.start(), &it.runs()).expect("no run is pending");
     let met: Vec<Vec<bool>> = rows.iter().map(|row| row.cells.iter().map(|cell| cell.is_met).collect()).collect();
     assert_eq!(met, [[true, true, false], [false, false, true], [false, true, false], [true, false, false]]);
     assert!(rows.iter().all(|row| row.cells.iter().filter(|cell| cell.is_recommended && cell.is_met).count() == 1));

@@ -1,5 +1,5 @@
-//! A candidate's design and follow-ups in one question. Like an [`Attempt`](crate::Attempt), which has the rest of their
-//! work, it is saved as lines of `kind|id|value` that refer to things by id.
+//! A candidate's design and follow-ups in one question. Like an `Attempt`, which has the rest of their work, it is
+//! saved as lines of `kind|id|value` that refer to things by id.
 
 use std::collections::BTreeMap;
 
@@ -21,34 +21,43 @@ words! {
 }
 
 impl Part {
+    /// The part of the interview that `word` stands for in URLs and saved progress, such as `follow-ups`. `None` if
+    /// there is no such part.
     #[must_use]
     pub fn named(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|it| it.0 == word).map(|it| it.1)
     }
 
-    /// The tab that it is under.
+    /// The tab under which the page shows this part of the interview. The model answer and the takeaways are under
+    /// `Review`; every other part is its own tab.
     #[must_use]
     pub fn tab(self) -> Self {
         self.min(Self::Review)
     }
 }
 
+/// A candidate's saved progress in a format 3 question: their design, the follow-ups so far, and the review's result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DesignAttempt {
     /// The part that was open last; `None` until the candidate has begun.
     pub part: Option<Part>,
+    /// The options that the candidate currently has selected.
     pub design: Design,
+    /// The follow-up questions that the candidate has answered or skipped, oldest first.
     pub history: Vec<Answered>,
-    /// Whether the candidate has seen the review of their own design, and the level that it gave.
+    /// Whether the candidate has seen the review of their own design.
     pub is_reviewed: bool,
+    /// The seniority level that the latest review awarded. `None` before a review, or if the design reached no level.
     pub rating: Option<Level>,
-    /// The prices that the candidate has changed, in cents.
+    /// The candidate's own figures for what one occurrence of a bad outcome costs, in cents.
     pub prices: BTreeMap<Harm, u64>,
-    /// What they chose when the question was still of format 2.
+    /// Display texts for what the candidate saved in the format 2 version of this question: each alternative that they
+    /// picked, and each price that couldn't be carried over.
     pub earlier_choices: Vec<String>,
 }
 
 impl DesignAttempt {
+    /// An attempt that hasn't begun, with the question's starting design.
     #[must_use]
     pub fn new(question: &DesignQuestion) -> Self {
         Self {
@@ -62,13 +71,15 @@ impl DesignAttempt {
         }
     }
 
-    /// What one case of a harm costs: the candidate's figure, or else the question's.
+    /// What one occurrence of a bad outcome costs, in cents: the candidate's figure, or else the question's. `None` if
+    /// the question puts no price on it.
     #[must_use]
     pub fn price(&self, question: &DesignQuestion, harm: Harm) -> Option<u64> {
         let given = question.prices.iter().find(|it| it.harm == harm)?;
         Some(self.prices.get(&harm).copied().unwrap_or(given.cents))
     }
 
+    /// Serializes the candidate's progress as lines of `kind|id|value`, for saving.
     #[must_use]
     pub fn to_text(&self, question: &DesignQuestion) -> String {
         let mut lines = vec![format!("design||{}", question.encode(&self.design))];
@@ -87,12 +98,14 @@ impl DesignAttempt {
     pub fn from_text(question: &DesignQuestion, text: &str) -> Self {
         let mut attempt = Self::new(question);
         for line in text.lines() {
-            attempt.apply_line(question, line);
+            attempt.restore_saved_line(question, line);
         }
         attempt
     }
 
-    fn apply_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
+    /// Restores the piece of progress in one `kind|id|value` line that `to_text` wrote. Returns `None` if the line is
+    /// malformed or names an unknown part, requirement or harm; a line of an unknown kind is ignored.
+    fn restore_saved_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         let (what, which, rest) = (parts.next()?, parts.next()?, parts.next()?);
         match what {

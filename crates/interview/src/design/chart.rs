@@ -8,18 +8,19 @@ use netsplit_view::load::units::round_step;
 use super::Run;
 use super::words::{capital, plural, whole};
 
-/// Below this width, the chart has no axes.
+/// Below this width in pixels, the chart has no axes.
 const NARROW: f64 = 400.0;
-/// From this many requests at one node, its queue is worth plotting.
+/// The number of requests queued at one node from which the chart plots the length of node queues.
 const BACKED_UP: u32 = 20;
 
-/// Where the time axis begins in a chart of this width.
+/// The x coordinate at which the time axis begins in a chart of this width, both in pixels.
 #[must_use]
 pub fn left_margin(width: f64) -> f64 {
     if width < NARROW { 0.0 } else { 72.0 }
 }
 
-/// Draws a series up to and including `index`, between two heights, and returns its last point.
+/// Draws `values` up to and including `index` as an area chart within the given edges, scaled so that `most` reaches
+/// the top. Returns the position of the last point drawn.
 pub(super) fn plot(
     drawing: &mut Drawing,
     values: &[u32],
@@ -43,11 +44,13 @@ pub(super) fn plot(
 }
 
 impl Run {
-    /// The most requests that wait at one node, in each sample.
+    /// For each 100 ms sample of the run, the number of requests in the longest queue at any node.
     pub(super) fn node_queues(&self) -> Vec<u32> {
         self.report.samples.iter().map(|it| it.nodes().map(|node| node.queued).max().unwrap_or(0)).collect()
     }
 
+    /// The title and the values, one for each 100 ms sample, of the metric that the timeline chart plots. It is the one
+    /// most relevant to this run, such as the backlog, the replication lag or the number of sales.
     fn series(&self) -> (String, Vec<u32>) {
         let (report, settings, queues) = (&self.report, self.settings(), self.node_queues());
         let (name, values): (&str, Vec<u32>) = match settings.workload {
@@ -74,6 +77,8 @@ impl Run {
         (name.to_owned(), values)
     }
 
+    /// Draws the run's timeline chart at a size in pixels: its most relevant metric up to the sample `index`, with a
+    /// playhead there. Unless the chart is narrow, it also has axes and marks the faults.
     #[must_use]
     pub fn chart(&self, index: usize, width: f64, height: f64) -> Drawing {
         let (mut drawing, (name, values)) = (Drawing::default(), self.series());

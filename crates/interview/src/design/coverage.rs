@@ -1,17 +1,19 @@
-//! Which designs a proof runs: all of them if they are few, and otherwise enough to have every pair of options together.
+//! Which designs a proof runs: all of them if they are few, and otherwise enough to have every pair of options
+//! together.
 
 use std::collections::BTreeSet;
 
 use super::{Design, DesignQuestion};
 
-/// Up to this many designs are all run.
+/// The largest number of possible designs for which checking a question simulates every one of them.
 const EXHAUSTIVE_MAX: usize = 32;
 
-/// A question has at most this many options, so that a set of them fits into a number.
+/// The most options that a question may have across all its choices, so that a set of them fits in a `u64` bit mask.
 pub(crate) const OPTIONS_MAX: usize = 64;
 
 impl DesignQuestion {
-    /// Every design that differs in a choice that it offers. The other choices have their first option.
+    /// Every distinct design that a candidate can build. A choice that isn't available in a design is left at its first
+    /// option.
     pub(super) fn all_designs(&self) -> Vec<Design> {
         let mut all = vec![Design(vec![0; self.choices.len()])];
         for (at, choice) in self.choices.iter().enumerate() {
@@ -21,22 +23,24 @@ impl DesignQuestion {
         all
     }
 
-    /// The options of a design's open choices, numbered across the whole question.
-    fn option_numbers(&self, design: &Design) -> Vec<usize> {
+    /// The index of each option that a design selects, in a list of the options of all the question's choices laid end
+    /// to end. Choices that aren't available in the design are left out.
+    fn global_option_indexes(&self, design: &Design) -> Vec<usize> {
         let firsts =
             self.choices.iter().scan(0, |next, choice| Some(std::mem::replace(next, *next + choice.options.len())));
         let open = firsts.enumerate().filter(|(at, _)| self.is_open(design, *at));
         open.map(|(at, first)| first + usize::from(design.0[at])).collect()
     }
 
-    /// The designs to run, out of `all`.
+    /// Selects the designs to simulate when checking a question: all of them if they are few, and otherwise a greedily
+    /// chosen subset that covers every pair of options that can occur together (pairwise testing).
     pub(super) fn designs_to_run(&self, all: &[Design]) -> BTreeSet<Design> {
         if all.len() <= EXHAUSTIVE_MAX {
             return all.iter().cloned().collect();
         }
         let as_set = |numbers: &[usize]| numbers.iter().fold(0_u64, |set, number| set | 1 << number);
         let numbered: Vec<(Vec<usize>, u64)> =
-            all.iter().map(|design| self.option_numbers(design)).map(|it| (it.clone(), as_set(&it))).collect();
+            all.iter().map(|design| self.global_option_indexes(design)).map(|it| (it.clone(), as_set(&it))).collect();
         // For each option, those that a chosen design has together with it.
         let mut covered = [0_u64; OPTIONS_MAX];
         let mut chosen = BTreeSet::new();

@@ -1,15 +1,15 @@
-//! Carries over what a candidate saved while the built-in questions had format 2. Their texts, estimates and rubrics have
-//! kept their positions, so only the part, the picks and the prices need translating.
+//! Carries over what a candidate saved while the built-in questions had format 2. Their texts, estimates and rubrics
+//! have kept their positions, so only the part, the picks and the prices need translating.
 
 use netsplit_load::application::Harm;
 
 use super::{DesignAttempt, DesignQuestion, Part};
 
-/// For each alternative of format 2: its question, the index of its decision, its id, its text, and the options that
-/// stand for it now.
+/// A tab-separated table for migrating saved progress from format 2. Each row has a question's id, a decision's index,
+/// an alternative's id and display text, and the equivalent format 3 options, if any.
 const ALTERNATIVES: &str = include_str!("earlier.tsv");
 
-/// The harms that each metric of format 2 has become.
+/// The key of each priced format 2 metric, with the bad outcomes that correspond to it in format 3.
 const METRICS: [(&str, &[Harm]); 7] = [
     ("twice", &[Harm::Oversold, Harm::Duplicated]),
     ("away", &[Harm::Unsold]),
@@ -21,7 +21,8 @@ const METRICS: [(&str, &[Harm]); 7] = [
 ];
 
 impl DesignAttempt {
-    /// Translates the saved text of an [`Attempt`](crate::Attempt).
+    /// Converts the progress that `Attempt::to_text` saved for the format 2 version of a question, keeping the current
+    /// part, the design and the prices.
     #[must_use]
     pub fn from_earlier(question: &DesignQuestion, text: &str) -> Self {
         let mut attempt = Self::new(question);
@@ -31,6 +32,8 @@ impl DesignAttempt {
         attempt
     }
 
+    /// Carries over one line of progress saved in format 2, if it holds the current part, a picked alternative or a
+    /// price. Returns `None` if the line is malformed or names something unknown.
     fn apply_earlier_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         match (parts.next()?, parts.next()?, parts.next()?) {

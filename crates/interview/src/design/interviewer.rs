@@ -5,28 +5,35 @@
 
 use super::{Design, DesignQuestion, Pending, Runs};
 
-/// How many follow-ups even a flawless design gets.
+/// How many follow-up questions even a flawless design gets, provided that there are as many requirements.
 const FOLLOW_UPS_MIN: usize = 3;
 
-/// A follow-up that is behind the candidate.
+/// A follow-up question that the candidate has answered or skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Answered {
+    /// The index of the requirement that it asked about.
     pub requirement: usize,
+    /// Whether the candidate skipped it, in which case the interviewer doesn't raise that requirement again.
     pub was_skipped: bool,
 }
 
+/// The interviewer's next question, which challenges the candidate's design on one requirement.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct FollowUp {
+    /// The index of the requirement that it asks about.
     pub requirement: usize,
-    /// The choice that prompted it, whose options are the possible answers.
+    /// The index of the design choice that prompted it, whose options are the possible answers.
     pub choice: usize,
-    /// Its number, from 1, and how many there are if each answer fixes only its own requirement.
+    /// Its position among the follow-ups of the interview, from 1.
     pub number: usize,
+    /// How many follow-ups the interview will have in all, if each answer fixes only its own requirement.
     pub total: usize,
 }
 
 impl DesignQuestion {
-    /// `None` if the interviewer has nothing more to ask.
+    /// The interviewer's next question: about the first requirement that the design misses and the candidate hasn't
+    /// skipped or, to reach the minimum number of follow-ups, about the last one that is met and hasn't been raised.
+    /// `None` if there is nothing more to ask.
     pub fn next_follow_up(
         &self,
         design: &Design,
@@ -51,15 +58,17 @@ impl DesignQuestion {
         Ok(Some(FollowUp { requirement, choice, number: history.len() + 1, total: history.len() + coming.len() }))
     }
 
-    /// A choice or, if the design doesn't offer it, the one that it depends on.
+    /// Returns `choice` if it is available in the design, and otherwise the closest available choice that it depends on
+    /// and that keeps it hidden.
     fn nearest_open(&self, design: &Design, choice: usize) -> usize {
         let is_unmet =
             |(other, any): &&(usize, Vec<u8>)| !any.contains(&design.0[*other]) || !self.is_open(design, *other);
         self.choices[choice].when.iter().find(is_unmet).map_or(choice, |(other, _)| self.nearest_open(design, *other))
     }
 
-    /// The choice that makes a design miss a requirement. Best is one that is enough to fix it, then one that is enough
-    /// to break the model design, and then the one whose change helps most.
+    /// The index of the choice most responsible for a design missing a requirement. Among those that differ from the
+    /// model design, it prefers one that alone fixes the miss, then one that alone breaks the model design, and then
+    /// the one whose change leaves the least harm.
     fn blame(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<usize, Pending> {
         let (it, model) = (&self.requirements[requirement], self.model());
         let main = self.nearest_open(design, it.choice);
@@ -81,7 +90,8 @@ impl DesignQuestion {
         Ok(improved.into_iter().min().map_or(main, |(.., at)| at))
     }
 
-    /// "Asked because you chose a conditional write." The candidate isn't blamed for an option that they started with.
+    /// The sentence that says which option prompted a follow-up: "Asked because you chose a conditional write." If it
+    /// is the starting option, the sentence doesn't say that the candidate chose it.
     #[must_use]
     pub fn reason(&self, design: &Design, follow_up: FollowUp) -> String {
         let phrase = &self.option(design, follow_up.choice).phrase;

@@ -6,13 +6,13 @@ use netsplit_sim::base::SimDuration;
 use super::words::{capital, counted, whole};
 use super::{Run, USUAL_LOAD};
 
-/// How long a fault stays in the headline.
+/// How long the headline keeps announcing a fault after it happens, in simulated time.
 const FAULT_IN_HEADLINE: SimDuration = SimDuration::from_millis(1_500);
-/// From this many waiting jobs, the queue is the story.
+/// The number of jobs in the work queue from which the headline reports the backlog.
 const LONG_QUEUE: u32 = 100;
 
 impl Run {
-    /// A fault's name on the timeline, and its headline.
+    /// A fault's short label for the timeline, and the sentence that announces it in the headline.
     pub(super) fn describe_fault(&self, fault: Fault) -> (&'static str, String) {
         let (app, words) = (self.app(), self.words());
         let (name, headline) = match fault {
@@ -43,6 +43,8 @@ impl Run {
         (name, headline.to_owned())
     }
 
+    /// The headline during playback at the frame `index`: a recent fault, a long queue, a missed requirement or the
+    /// progress so far. At the last frame, it is the run's result.
     pub(super) fn headline_at(&self, index: usize) -> String {
         let (frame, now, words) = (&self.report.frames[index], Report::time_of(index), self.words());
         let missed = self.requirements().map(|(_, it)| self.result(it, index)).filter(|(verdict, _)| !verdict.is_met());
@@ -83,7 +85,8 @@ impl Run {
         }
     }
 
-    /// The line under the headline: the scale of the first trial, or what happens in another.
+    /// The line under the run's headline: the size and scale of the simulated load if this is the first trial and it
+    /// has no faults, and otherwise the trial's description.
     #[must_use]
     pub fn detail(&self) -> String {
         let (settings, words, scale) = (self.settings(), self.words(), self.question.setup.scale);

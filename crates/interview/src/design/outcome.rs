@@ -21,19 +21,27 @@ pub use card::{Bar, Body, Claimant, OutcomeCard};
 pub use steps::Step;
 use subject::Subject;
 
-/// One run, and what about it is shown.
+/// One side of a before-and-after comparison: a simulation run, judged against one requirement, with the bad outcome
+/// and the example that the page shows for it.
 #[derive(Clone, Debug, PartialEq)]
 struct Side {
     run: Arc<Run>,
+    /// The index of the requirement that the run is judged against.
     requirement: usize,
     verdict: Verdict,
+    /// The kind of bad outcome that is shown: one that happened or, if none did, one that the design avoided.
     harm: Harm,
+    /// The record or user that serves as the example, or all users together.
     subject: Subject,
 }
 
+/// The outcome view of a simulation run, judged against one requirement, optionally beside the run of the design before
+/// the candidate's last change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
+    /// The run of the previous design. `None` if there is none, or if it is the same run.
     before: Option<Side>,
+    /// The run of the current design.
     after: Side,
 }
 
@@ -42,12 +50,13 @@ impl Side {
         &self.run.question.requirements[self.requirement]
     }
 
-    /// Whether the harm stayed within its limit, if only by luck.
+    /// Whether the bad outcomes stayed within the requirement's limit, if only by luck.
     fn is_harmless(&self) -> bool {
         self.verdict != Verdict::Missed
     }
 
-    /// The harm that a run shows, if the requirement is missed.
+    /// The view of a run that exceeds the limit of the requirement with this index, focused on its worst bad outcome.
+    /// `None` if the run stays within the limit.
     fn of_miss(run: &Arc<Run>, requirement: usize) -> Option<Self> {
         let it = &run.question.requirements[requirement];
         let harm = it.worst_in(run.harms()).filter(|_| !it.is_met_by(run.harms()))?;
@@ -60,7 +69,8 @@ impl Side {
         })
     }
 
-    /// A run that meets the requirement, seen from where the `other` run misses it.
+    /// The view of a run that stays within the limit of the requirement with this index. If it has none of the bad
+    /// outcomes and the `other` run misses the requirement, it focuses on the same outcome and a matching example.
     fn of_success(run: &Arc<Run>, requirement: usize, other: Option<&Self>) -> Self {
         let it = &run.question.requirements[requirement];
         let (harm, subject) = match (it.worst_in(run.harms()), other) {
@@ -71,7 +81,7 @@ impl Side {
         Self { run: run.clone(), requirement, verdict: run.verdict(it), harm, subject }
     }
 
-    /// What went wrong, as a sentence.
+    /// A sentence that states what went wrong in the run, such as "Ticket 3 was sold twice."
     fn complaint(&self) -> String {
         let (run, words) = (&self.run, self.run.words());
         match self.subject {
@@ -91,7 +101,8 @@ impl Side {
         }
     }
 
-    /// What follows the other side's complaint.
+    /// A sentence that says how this run differs from the one `before`, such as "Now it’s sold once." In the headline,
+    /// it follows the statement of what went wrong before.
     fn relief(&self, before: &Self) -> String {
         let (run, words) = (&self.run, self.run.words());
         let is_once = |record: u32| run.report.last().claims[record as usize] == 1;
@@ -116,13 +127,15 @@ impl Side {
         }
     }
 
-    /// The harm's sentence at a frame, divided into its number and the rest.
+    /// The sentence that counts the bad outcome at the frame `index`, split into its leading number and the rest: "3"
+    /// and "tickets are oversold".
     fn figure(&self, index: usize) -> (String, String) {
         let sentence = self.run.sentence(self.harm, &self.run.report.frames[index]);
         sentence.split_once(' ').map(|(number, rest)| (number.to_owned(), rest.to_owned())).unwrap_or_default()
     }
 
-    /// The harm over time. For one that is only counted at the end, the figure that leads to it.
+    /// The caption and the values, one for each frame, of a chart of the bad outcome over time. For an outcome that is
+    /// only counted at the end, it is a metric that leads to it, such as the unanswered requests.
     fn series(&self) -> (&'static str, Vec<u32>) {
         let (frames, workload) = (self.run.report.frames.iter(), self.run.settings().workload);
         match (self.harm, workload) {
@@ -150,7 +163,8 @@ impl Side {
 }
 
 impl Comparison {
-    /// Without a `requirement`, it is about the first one that either run misses.
+    /// Compares the run `after` with an earlier one, if given, on the requirement with this index. Without an index, it
+    /// takes the trial's first requirement that either run misses, or else its first requirement.
     #[must_use]
     pub fn new(before: Option<Arc<Run>>, after: Arc<Run>, requirement: Option<usize>) -> Self {
         let before = before.filter(|before| *before != after);
@@ -164,11 +178,14 @@ impl Comparison {
         Self { before: before.as_ref().map(|run| side(run, 0)), after: side(&after, 1) }
     }
 
+    /// The runs to show, each with its title: "Before" and "After", or just "Result".
     fn sides(&self) -> impl Iterator<Item = (&'static str, &Side)> {
         let name = if self.before.is_some() { "After" } else { "Result" };
         self.before.iter().map(|side| ("Before", side)).chain([(name, &self.after)])
     }
 
+    /// The headline of the outcome view: what went wrong, how that changed from the earlier run, or the goal that is
+    /// met.
     #[must_use]
     pub fn headline(&self) -> String {
         let after = &self.after;
@@ -193,7 +210,7 @@ impl Comparison {
         }
     }
 
-    /// The choices that differ between the two designs.
+    /// The indexes of the choices in which the two runs' designs differ. Empty if there is no earlier run.
     fn changed(&self) -> Vec<usize> {
         let (question, key) = (&self.after.run.question, &self.after.run.key);
         self.before
@@ -202,6 +219,8 @@ impl Comparison {
             .collect()
     }
 
+    /// The line under the headline: what the candidate changed between the two runs or, if nothing, the description of
+    /// the trial.
     #[must_use]
     pub fn detail(&self) -> String {
         let change = match self.changed()[..] {
@@ -212,7 +231,8 @@ impl Comparison {
         format!("Two runs with the same load and seed. You changed {change}.")
     }
 
-    /// The cards at a point of the playback, from 0 to 1. `width` is that of a card.
+    /// The result card of each run, the earlier one first, at playback position `progress` (0 to 1). `width` is that of
+    /// one card, in pixels.
     #[must_use]
     pub fn cards(&self, progress: f64, width: f64) -> Vec<OutcomeCard> {
         let changed = self.changed();
@@ -230,17 +250,22 @@ impl Comparison {
         self.sides().map(card).collect()
     }
 
-    /// The most steps that a side has; `None` if the timeline is a chart.
+    /// The number of steps in the longer of the runs' event lists. `None` if either run is about all users together, so
+    /// that the timeline is a chart instead.
     fn step_count(&self) -> Option<usize> {
         self.sides()
             .map(|(_, side)| Some(side.steps().len()).filter(|_| side.subject != Subject::Everyone))
             .try_fold(0, |most, count| Some(count?.max(most)))
     }
 
+    /// How many steps of the event lists are revealed at playback position `progress` (0 to 1); at 1, it is one more
+    /// than there are. `None` if the timeline is a chart.
     fn steps_shown(&self, progress: f64) -> Option<usize> {
         self.step_count().map(|count| (progress * (count + 1) as f64) as usize)
     }
 
+    /// The simulated time that one run's card shows at playback position `progress` (0 to 1). If the timeline lists
+    /// steps, it is that of the last step revealed, until playback ends.
     fn time_of(&self, side: &Side, progress: f64) -> SimTime {
         match self.steps_shown(progress) {
             _ if progress >= 1.0 => side.run.report.end(),
@@ -249,7 +274,7 @@ impl Comparison {
         }
     }
 
-    /// What the timeline shows.
+    /// The caption above the timeline: the metric that it plots, or the record or user whose events it lists.
     #[must_use]
     pub fn timeline_caption(&self) -> String {
         let name = |side: &Side| match side.subject {
@@ -268,7 +293,8 @@ impl Comparison {
         }
     }
 
-    /// For each side, its name and the steps that have happened. Empty if the timeline is a chart.
+    /// For each run, its title and all steps of its event list, marked by whether they have happened at playback
+    /// position `progress` (0 to 1). Empty if the timeline is a chart.
     #[must_use]
     pub fn lanes(&self, progress: f64) -> Vec<(&'static str, Vec<Step>)> {
         let Some(shown) = self.steps_shown(progress) else { return Vec::new() };
@@ -280,7 +306,8 @@ impl Comparison {
         self.sides().map(lane).collect()
     }
 
-    /// The harm of each side over time, on one scale.
+    /// Draws each run's bad outcome over time up to playback position `progress` (0 to 1), one above the other on a
+    /// common scale. The size is in pixels.
     #[must_use]
     pub fn chart(&self, progress: f64, width: f64, height: f64) -> Drawing {
         let (mut drawing, left) = (Drawing::default(), left_margin(width).max(52.0));
@@ -305,7 +332,8 @@ impl Comparison {
         self.step_count().map_or(6.0, |count| (count + 1) as f64 * 0.8)
     }
 
-    /// The ways in which the headline and the picture of the last run disagree with its counts.
+    /// Checks the current run's outcome card against its counts, and returns a message for each inconsistency, or for a
+    /// missing explanation. Empty if all is well.
     pub(super) fn contradictions(&self) -> Vec<String> {
         let side = &self.after;
         let (run, frame) = (&side.run, side.run.report.last());

@@ -8,17 +8,20 @@ use super::outcome::Comparison;
 use super::{Answered, Design, DesignQuestion, LOADS, Pending, Run, RunKey, Runs, USUAL_LOAD, Verdict};
 use crate::Proof;
 
-/// The result of proving a question of format 3.
+/// The result of checking a format 3 question against simulations of its designs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignProof {
+    /// The number of simulations, and the problems that they revealed.
     pub proof: Proof,
-    /// How many designs there are, and how many of them were run in every trial.
+    /// How many distinct designs a candidate can build.
     pub designs: usize,
+    /// How many of the designs were selected to be simulated in every trial.
     pub designs_run: usize,
 }
 
 impl DesignQuestion {
-    /// Calls `each` with every run, and with a line that describes it.
+    /// Simulates the question's designs, or a sample if there are many, and checks its requirements, model answer,
+    /// follow-ups and outcome texts against the results. Calls `each` with every run and a line that describes it.
     pub fn prove(self: &Arc<Self>, mut each: impl FnMut(&Run, String)) -> DesignProof {
         let (all, mut proof) = (self.all_designs(), Proof::default());
         if let Some((place, problem)) = self.first_that_cannot_run(&all) {
@@ -68,6 +71,8 @@ impl DesignQuestion {
         format!("{}{load}: {}", self.trials[key.trial].id, options.join(", "))
     }
 
+    /// Validates every design in every trial at the highest load, without simulating. Returns the name and the error of
+    /// the first invalid combination, or `None` if all are valid.
     fn first_that_cannot_run(&self, all: &[Design]) -> Option<(String, String)> {
         let load = LOADS[LOADS.len() - 1];
         let mut keys =
@@ -76,6 +81,8 @@ impl DesignQuestion {
             .map(|(problem, key)| (self.name_of(&key), problem))
     }
 
+    /// Records a problem in `proof` for each requirement that the model design misses, and for each passage of the
+    /// model answer whose claim the simulation contradicts.
     fn check_claims(&self, runs: Runs<'_>, proof: &mut Proof) -> Result<(), Pending> {
         for (at, it) in self.requirements.iter().enumerate() {
             let run = self.run_for(&self.model(), at, runs)?;
@@ -99,8 +106,8 @@ impl DesignQuestion {
         Ok(())
     }
 
-    /// The requirements that the interviewer raises with a candidate who answers each with the model's option, and the
-    /// design that this leads to.
+    /// Plays through the follow-ups for a design as a candidate who answers each with the model answer's option.
+    /// Returns the indexes of the requirements that were raised, in order, and the final design.
     fn interview(&self, mut design: Design, runs: Runs<'_>) -> Result<(Vec<usize>, Design), Pending> {
         let mut history = Vec::new();
         while let Some(it) = self.next_follow_up(&design, &history, runs)? {
@@ -114,6 +121,8 @@ impl DesignQuestion {
         Ok((history.into_iter().map(|it| it.requirement).collect(), design))
     }
 
+    /// Records a problem in `proof` if the starting design already meets every requirement. If the question has
+    /// follow-ups, also if answering them doesn't fix that design, or if the model design gets the same ones.
     fn check_follow_ups(&self, runs: Runs<'_>, proof: &mut Proof) -> Result<(), Pending> {
         let mut refute = |what: &str| proof.refute("the starting design".to_owned(), what);
         if self.review(&self.start(), runs)?.next.is_none() {
@@ -133,7 +142,7 @@ impl DesignQuestion {
     }
 }
 
-/// The harms of a run that aren't zero.
+/// The run's non-zero counts of bad outcomes as text, such as "oversold = 3, errors = 1", or "no harm".
 fn counts(run: &Run) -> String {
     let all = netsplit_load::application::Harm::ALL.into_iter().filter(|(_, harm, _)| run.harms()[*harm] > 0);
     let parts: Vec<String> = all.map(|(word, harm, _)| format!("{word} = {}", run.harms()[harm])).collect();

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{Design, Words};
 
-/// The version of files that have a design, and of lists that have such a question.
+/// The format version of question files in which the candidate builds a design, and of compiled lists that can hold
+/// such questions.
 pub const DESIGN_FORMAT: u32 = 3;
 
 words! {
@@ -35,7 +36,7 @@ words! {
 }
 
 impl Group {
-    /// What the list says beside the group's name.
+    /// The tagline beside this section's heading in the list of questions, such as "Start here". It may be empty.
     #[must_use]
     pub fn remark(self) -> &'static str {
         match self {
@@ -62,155 +63,194 @@ words! {
     }
 }
 
+/// The design part of a format 3 interview question: what the candidate can choose, the simulated tests, and the
+/// requirements that a design must meet. The prompt, rubric and model answer are in the `Interview` with the same id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DesignQuestion {
-    /// The id of the question whose texts go with it.
+    /// The question's id, which is also that of the `Interview` that has its texts.
     pub id: String,
     pub listing: Listing,
     pub setup: Setup,
+    /// The design decisions that the candidate makes.
     pub choices: Vec<Choice>,
-    /// The first is the one that the candidate designs in.
+    /// The tests, each a load with some faults, that a design is simulated in. The candidate designs in the first.
     pub trials: Vec<Trial>,
-    /// In the order in which the interviewer raises them.
+    /// What a design must achieve, in the order in which the interviewer raises it.
     pub requirements: Vec<Requirement>,
+    /// The default costs of bad outcomes. One that isn't listed has no price.
     pub prices: Vec<HarmPrice>,
+    /// The sketch of the model answer. Only an exercise may lack it.
     pub whiteboard: Option<Whiteboard>,
+    /// The model answer's claims about designs, which simulations verify.
     pub evidence: Vec<Evidence>,
-    /// The estimates that would give the design away, and are asked in the review.
+    /// The indexes of the estimates that are held back until the review, because they would give the design away.
     pub later_estimates: Vec<usize>,
 }
 
-/// A question's card in the list.
+/// What the list of questions shows about a question, and where it puts it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Listing {
+    /// The question in one sentence.
     pub summary: String,
+    /// The seniority of the candidates who are usually asked it.
     pub level: Level,
+    /// How long it takes to work through.
     pub minutes: u32,
     pub topics: Vec<String>,
+    /// Its section of the list.
     pub group: Group,
-    /// Its place within the group.
+    /// Its sort key within that section, lowest first.
     pub order: u32,
 }
 
-/// What all runs of a question have in common.
+/// The base configuration of all of a question's simulations, before a design's options and a trial change it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Setup {
     pub seed: u32,
+    /// When a run ends, unless its trial says otherwise.
     pub until: SimTime,
     /// How many real users each simulated one stands for.
     pub scale: u32,
+    /// The locations of the application servers and their users.
     pub sites: Vec<Site>,
+    /// The replication protocol and settings that each shard runs.
     pub system: System,
+    /// What the old database runs in a migration. `None` if it is the same as the new one.
     pub old_system: Option<System>,
+    /// The settings that differ from their defaults.
     pub changes: Changes,
 }
 
-/// Settings with new values.
+/// Overrides of a simulation's settings, as made by a question's setup, a design option or a trial.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Changes {
+    /// New values for settings of the shards and of what is in front of them, such as the cache and the queue.
     pub load: Vec<(Setting, u64)>,
+    /// New values for settings of the application, such as the number of users.
     pub app: Vec<(AppSetting, u64)>,
+    /// The replication protocol and settings that each shard runs instead. `None` keeps the current ones.
     pub system: Option<System>,
 }
 
-/// Something that the candidate decides.
+/// A design decision that the candidate makes by selecting one of several options, such as the kind of queue.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     pub id: String,
+    /// The component of the request path that it configures.
     pub slot: Slot,
     pub label: String,
-    /// What it decides, to follow "You changed only".
+    /// A noun phrase for what it decides, which completes the sentence "You changed only …".
     pub subject: String,
-    /// It applies only if each of these earlier choices has one of these options.
+    /// The conditions for offering it: each is the index of an earlier choice, with the indexes of the options of which
+    /// one must be selected.
     pub when: Vec<(usize, Vec<u8>)>,
-    /// The only trials that it applies to; all if empty.
+    /// The indexes of the only trials that it applies to. If empty, it applies to all.
     pub trials: Vec<usize>,
-    /// The setting whose values its options are, if they are numbers.
+    /// For a numeric choice, such as the number of shards, the setting that it sets. `None` if its options are named.
     pub counts: Option<Setting>,
     pub options: Vec<DesignOption>,
-    /// The option that the candidate starts with, and that of the model answer.
+    /// The index of the option that the candidate starts with.
     pub start: u8,
+    /// The index of the option that the model answer recommends.
     pub model: u8,
 }
 
+/// One of the options that a candidate can select for a design decision, with the settings that it changes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DesignOption {
     pub id: String,
     pub label: String,
-    /// What it is, without a verdict.
+    /// A neutral description that doesn't say whether the option is good. Empty for a number.
     pub means: String,
-    /// What follows "Asked because you chose".
+    /// The option in words that complete the sentence "Asked because you chose …".
     pub phrase: String,
     pub changes: Changes,
 }
 
-/// A load with some faults.
+/// A test that designs are simulated in: a load, with the faults to inject.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Trial {
     pub id: String,
     pub name: String,
-    /// What happens in it.
+    /// A description of what happens in it.
     pub about: String,
-    /// The text of the button that runs it.
+    /// The label of the button that runs it in a follow-up question.
     pub button: String,
+    /// When its runs end. `None` uses the time in the question's setup.
     pub until: Option<SimTime>,
+    /// Its overrides of the settings, which take precedence over the design's.
     pub changes: Changes,
+    /// The faults to inject, sorted by time.
     pub faults: Vec<(SimTime, Fault)>,
+    /// The nouns and sentences that describe its runs: the question's, with the trial's own overrides.
     pub words: Words,
 }
 
-/// A limit on the harm in one trial, and the follow-up that asks about it.
+/// A goal that a design must meet: a limit on certain bad outcomes in one simulated test. It also has the text of the
+/// follow-up question that asks about it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Requirement {
     pub id: String,
+    /// The lowest seniority level that requires it.
     pub level: Level,
+    /// The index of the trial in which it is judged.
     pub trial: usize,
+    /// The kinds of bad outcome that count against it, the worst first.
     pub harms: Vec<Harm>,
-    /// The limit on the sum of those harms.
+    /// The highest total of those outcomes that still meets it.
     pub at_most: u32,
-    /// The requirement as a sentence, and the verdicts on a run that meets it and on one that doesn't.
+    /// The requirement as a sentence, which is also the headline of a run that meets it.
     pub goal: String,
+    /// The short verdict shown for a run that meets it.
     pub met: String,
+    /// The short verdict shown for a run that misses it.
     pub missed: String,
-    /// The choice that it is mainly about.
+    /// The index of the design choice that it is mainly about.
     pub choice: usize,
-    /// The follow-up's title, its situation and its question. Empty in an exercise.
+    /// The follow-up's title. Like `situation` and `ask`, it may be empty in an exercise, which has no follow-ups.
     pub title: String,
+    /// The situation that the interviewer describes in the follow-up.
     pub situation: String,
+    /// The question that the interviewer then asks.
     pub ask: String,
 }
 
 impl Requirement {
+    /// The total count, in `harms`, of the kinds of bad outcome that this requirement limits.
     #[must_use]
     pub fn harm_in(&self, harms: &Harms) -> u32 {
         self.harms.iter().map(|harm| harms[*harm]).sum()
     }
 
+    /// Whether these counts of bad outcomes are within the requirement's limit. It doesn't consider whether that was
+    /// only luck.
     #[must_use]
     pub fn is_met_by(&self, harms: &Harms) -> bool {
         self.harm_in(harms) <= self.at_most
     }
 
-    /// The first of its harms that has happened.
+    /// The most serious kind of bad outcome that this requirement limits and whose count in `harms` isn't zero, even if
+    /// it is within the limit. `None` if none occurred.
     #[must_use]
     pub fn worst_in(&self, harms: &Harms) -> Option<Harm> {
         self.harms.iter().copied().find(|harm| harms[*harm] > 0)
     }
 }
 
-/// What one case of a harm costs.
+/// What one occurrence of a bad outcome, such as an oversold ticket, costs the business.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct HarmPrice {
     pub harm: Harm,
+    /// One occurrence in the question's own words, shown beside its price.
     pub label: String,
     pub cents: u64,
 }
@@ -219,18 +259,23 @@ pub struct HarmPrice {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Whiteboard {
-    /// Each path has a name and a row of boxes, and each box a name and a note.
+    /// The diagram's request paths. Each has a name and a row of boxes, and each box a name and a note.
     pub paths: Vec<(String, Vec<(String, String)>)>,
+    /// The API, with a line for each call.
     pub api: Vec<String>,
+    /// The data model, with a line for each table.
     pub data: Vec<String>,
 }
 
-/// The run that shows what a passage of the model answer claims.
+/// A claim in the model answer that a design meets or misses a requirement, which a simulation can verify.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Evidence {
+    /// The index of the passage of the model answer that makes the claim.
     pub passage: usize,
     pub design: Design,
+    /// The index of the requirement.
     pub requirement: usize,
+    /// Whether the passage claims that the design meets the requirement, rather than misses it.
     pub is_met: bool,
 }

@@ -5,29 +5,36 @@ use netsplit_load::application::Harm;
 use super::words::{counted, dollars, whole};
 use super::{Design, DesignQuestion, Level, Pending, Runs, USUAL_LOAD, Verdict};
 
+/// A line of a design's review: how the design fared against one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
+    /// The index of the requirement.
     pub requirement: usize,
     pub verdict: Verdict,
-    /// What the run showed.
+    /// What the simulation showed, as a sentence without a full stop.
     pub result: String,
-    /// The harm that the result states, and its count, if the requirement is missed. Its other harms may be the same
-    /// cases again, so they aren't priced.
+    /// The worst bad outcome and its count, if the requirement's limit is exceeded. Only this one is priced, because
+    /// the requirement's other outcomes may count the same cases again.
     pub harm: Option<(Harm, u32)>,
-    /// Whether that harm is also in the first trial, so that this trial's fault isn't its only cause.
+    /// Whether that outcome also exceeds the limit in the question's first trial, so that the faults of this
+    /// requirement's trial aren't its only cause.
     pub is_also_in_first_trial: bool,
 }
 
+/// The assessment of a design: its result for every requirement, and the seniority level that it earns.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Review {
+    /// One row for each requirement, in the question's order.
     pub rows: Vec<ReviewRow>,
-    /// The highest level whose requirements are met, with those of all lower ones.
+    /// The highest level whose requirements are all met, along with those of all lower levels. `None` if even the
+    /// lowest has one that isn't.
     pub level: Option<Level>,
-    /// The next level, and the requirements that it still needs.
+    /// The lowest level that isn't reached, with the indexes of its unmet requirements. `None` if all are met.
     pub next: Option<(Level, Vec<usize>)>,
 }
 
 impl DesignQuestion {
+    /// Judges a design against every requirement at the usual load, and works out the seniority level that it earns.
     pub fn review(&self, design: &Design, runs: Runs<'_>) -> Result<Review, Pending> {
         let row = |requirement: usize| {
             let (it, run) = (&self.requirements[requirement], self.run_for(design, requirement, runs)?);
@@ -59,7 +66,8 @@ impl DesignQuestion {
         Ok(Review { next: next.map(|next| (next, needs(next))), level, rows })
     }
 
-    /// What a row's harm would cost at the question's real size, if it has a price. `cents` gives each price.
+    /// What a review row's bad outcome would cost at the real number of users, formatted in dollars; `cents` gives the
+    /// price of one occurrence. `None` if the row has no such outcome, or it has no price.
     #[must_use]
     pub fn cost(&self, row: &ReviewRow, cents: impl Fn(Harm) -> Option<u64>) -> Option<String> {
         let (harm, count) = row.harm?;
@@ -69,6 +77,7 @@ impl DesignQuestion {
 }
 
 impl Review {
+    /// The review's result in one sentence, such as "Your design holds up at senior level."
     #[must_use]
     pub fn headline(&self) -> String {
         match (self.level, &self.next) {
@@ -86,7 +95,7 @@ impl Review {
 }
 
 impl Level {
-    /// The level within a sentence.
+    /// The level's name as it reads within a sentence, such as "senior level".
     #[must_use]
     pub fn phrase(self) -> &'static str {
         match self {

@@ -8,33 +8,42 @@ use netsplit_sim::base::SimTime;
 
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
 
-/// The loads on offer, in per cent of the question's own.
+/// The loads that a candidate can select, in per cent of the question's own number of users.
 pub const LOADS: [u32; 3] = [50, 100, 200];
+/// The question's own load, in per cent. Requirements are judged at this load.
 pub const USUAL_LOAD: u32 = 100;
 
-/// A shorter run is played in slow motion, and a longer one faster than real time.
+/// The shortest time that a run's playback takes, in seconds. A shorter run is played in slow motion.
 const SCREEN_SECONDS_MIN: f64 = 8.0;
+/// The longest time that a run's playback takes, in seconds. A longer run is played faster than real time.
 pub const SCREEN_SECONDS_MAX: f64 = 12.0;
 
-/// What determines a run. Choices that don't apply have their first option, so that equal runs have equal keys.
+/// Identifies a simulation run of a question by its design, trial and load. Choices that don't take effect are set to
+/// their first option, so that equal runs have equal keys.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct RunKey {
     pub design: Design,
+    /// The index of the trial: the test whose settings and faults the run has.
     pub trial: usize,
+    /// The number of users and readers, in per cent of the question's own.
     pub load: u32,
 }
 
-/// A run that is needed, but hasn't been simulated yet.
+/// The error for a simulation run that is needed but hasn't finished yet. The caller should ask again later.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pending;
 
-/// Looks up a run. The page simulates it in the background meanwhile, and asks again.
+/// A function that looks up a finished simulation run by its key. On the page, it returns `Pending` while the run is
+/// simulated in the background.
 pub type Runs<'r> = &'r dyn Fn(&RunKey) -> Result<Arc<Run>, Pending>;
 
+/// A finished simulation of one design in one trial (a test with a given load and faults). Two runs compare as equal if
+/// their keys do.
 #[derive(Debug)]
 pub struct Run {
     pub question: Arc<DesignQuestion>,
     pub key: RunKey,
+    /// Everything that the simulation recorded.
     pub report: Report,
 }
 
@@ -45,6 +54,8 @@ impl PartialEq for Run {
 }
 
 impl DesignQuestion {
+    /// The key that identifies the run of a design in the trial with this index, at `load` per cent. Choices that don't
+    /// take effect are reset to their first option.
     #[must_use]
     pub fn key(&self, design: &Design, trial: usize, load: u32) -> RunKey {
         let mut applying = Design(vec![0; self.choices.len()]);
@@ -52,7 +63,8 @@ impl DesignQuestion {
         RunKey { design: applying, trial, load }
     }
 
-    /// The setup, changed by the design's options in their order, and then by the trial.
+    /// The full configuration to simulate for a run: the question's setup, overridden by the design's options in their
+    /// order and then by the trial, with the users scaled to the load.
     ///
     /// # Errors
     /// When that combination can't run.
@@ -82,7 +94,8 @@ impl DesignQuestion {
         it.validate().map(|()| it)
     }
 
-    /// The run by which a requirement is judged.
+    /// Looks up the run by which a design is judged against the requirement with this index: that of the requirement's
+    /// trial, at the usual load.
     pub fn run_for(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<Arc<Run>, Pending> {
         runs(&self.key(design, self.requirements[requirement].trial, USUAL_LOAD))
     }
@@ -98,56 +111,63 @@ impl Run {
         Ok(Self { question: question.clone(), key, report })
     }
 
+    /// The count of each kind of bad outcome at the end of the run.
     #[must_use]
     pub fn harms(&self) -> &Harms {
         &self.report.last().harms
     }
 
+    /// The trial (the test with its load and faults) that was simulated.
     #[must_use]
     pub fn trial(&self) -> &Trial {
         &self.question.trials[self.key.trial]
     }
 
+    /// The nouns and sentences that describe this run, such as "buyer" and "ticket".
     pub(super) fn words(&self) -> &Words {
         &self.trial().words
     }
 
+    /// The full configuration that was simulated, with the faults as they happened.
     pub(super) fn app(&self) -> &Application {
         &self.report.application
     }
 
+    /// The application's settings in this run, such as its workload and its number of users.
     pub(super) fn settings(&self) -> &AppSettings {
         &self.report.application.settings
     }
 
-    /// The requirements that are judged in its trial, with their indexes.
+    /// The requirements that are judged in this run's trial, each with its index in the question.
     pub fn requirements(&self) -> impl Iterator<Item = (usize, &Requirement)> {
         self.question.requirements.iter().enumerate().filter(|(_, it)| it.trial == self.key.trial)
     }
 
-    /// How many seconds it takes to play.
+    /// How long the run's playback takes on screen, in seconds.
     #[must_use]
     pub fn screen_seconds(&self) -> f64 {
         (self.report.end().0 as f64 / 1e6).clamp(SCREEN_SECONDS_MIN, SCREEN_SECONDS_MAX)
     }
 
+    /// The index of the run's last frame, which has the final counts.
     pub(super) fn last_index(&self) -> usize {
         self.report.frames.len() - 1
     }
 
-    /// The index of the frame at a point of the playback, from 0 to 1.
+    /// The index of the frame to show at playback position `progress` (0 to 1).
     #[must_use]
     pub fn index_at(&self, progress: f64) -> usize {
         self.report.index_at(SimTime((self.report.end().0 as f64 * progress).round() as u64))
     }
 
-    /// How much of a harm there is, as a sentence without a full stop.
+    /// A sentence without a full stop that gives the count of a bad outcome at a frame: "3 tickets are oversold".
     pub(super) fn sentence(&self, harm: Harm, frame: &Frame) -> String {
         let count = frame.harms[harm];
         self.words().sentence(harm, count, self.records_with(harm, frame))
     }
 
-    /// How many records a harm's cases are spread over. One oversold record may stand for many claims.
+    /// The number of distinct records affected, if the bad outcome is the overselling of individual records, since each
+    /// may have been sold many times. Otherwise just the outcome's count at that frame.
     pub(super) fn records_with(&self, harm: Harm, frame: &Frame) -> u32 {
         let is_per_record = harm == Harm::Oversold && frame.overdrawn == 0 && !self.app().is_fungible();
         if is_per_record { frame.oversold.len() as u32 } else { frame.harms[harm] }

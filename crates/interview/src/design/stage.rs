@@ -17,14 +17,15 @@ use super::Verdict;
 use super::words::{capital, counted, dollars, plural, whole};
 use super::{Requirement, Run, Slot, Strip};
 pub(super) use cells::cells;
-pub use store::{Store, Tile};
+pub use store::{ShardTile, Store};
 
-/// Below this width, the path runs downwards.
+/// Below this width in pixels, the request path is laid out from top to bottom instead of from left to right.
 const NARROW: f64 = 760.0;
-/// What the sheet's padding, and the shortest wire between two cards, take of its width.
+/// The total horizontal padding of the request path diagram, in pixels.
 const PADDING: f64 = 24.0;
+/// The shortest length of the connector between two cards of the request path, in pixels.
 const WIRE: f64 = 27.0;
-/// The last wire is longer, because it has a label.
+/// The length in pixels of the connector that leads to the store, which is longer because it has a label.
 const LAST_WIRE: f64 = 44.0;
 
 /// A drawing with its size in pixels.
@@ -34,20 +35,25 @@ pub struct Picture {
     pub size: (f64, f64),
 }
 
-/// A slot of the path. Empty texts are left out.
+/// The box for one component in the request path diagram, such as the cache or the queue. Empty texts aren't shown.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Card {
+    /// The component that it shows.
     pub slot: Slot,
+    /// Its width in pixels, in the left-to-right layout.
     pub width: f64,
-    /// Whether requests just pass through it.
+    /// Whether it is only a placeholder for a component that the design doesn't have, but could add.
     pub is_empty: bool,
+    /// Whether the component has failed at this moment.
     pub is_down: bool,
-    /// What the design has in it.
+    /// The text beside its title, such as the selected option or the cache's TTL.
     pub subtitle: String,
     /// Two lines in its top right corner.
     pub corner: [String; 2],
     pub picture: Option<Picture>,
+    /// Its main number, such as the cache's hit rate.
     pub figure: String,
+    /// The lines of text at its bottom.
     pub notes: Vec<Phrase>,
 }
 
@@ -57,64 +63,84 @@ impl Card {
         Self { slot, width, is_empty: false, is_down: false, subtitle, corner, picture: None, figure, notes }
     }
 
+    /// A placeholder card for a component that the design doesn't have, but could add.
     fn empty(slot: Slot) -> Self {
         Self { is_empty: true, ..Self::new(slot, 84.0, String::new()) }
     }
 }
 
+/// Everything that the page shows of a running design at one moment: the headline, the diagram of the request path, the
+/// state of the records, and the verdicts so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Stage {
     pub headline: String,
+    /// Whether the request path is laid out from top to bottom, for a narrow screen.
     pub is_narrow: bool,
-    /// In the order of the path, up to the store.
+    /// The components in front of the store, in the order in which a request passes them.
     pub cards: Vec<Card>,
-    /// The requests that reach the store each second.
+    /// The rate of requests that reach the store, as a label such as "1.2k/s".
     pub flow: String,
     pub store: Store,
+    /// The line under the diagram: the legend for `strip`, or the totals so far.
     pub caption: Phrase,
+    /// The row that shows the state of each record.
     pub strip: Strip,
-    /// For each requirement of the trial that can be judged yet, whether it is met, and in what words.
+    /// The verdict and its text for each of the trial's requirements that can be judged by now, the best first and
+    /// without duplicates.
     pub verdicts: Vec<(Verdict, String)>,
 }
 
-/// One moment of a run, and the room that it has.
+/// A run's state at one 100 ms sample, with the layout constraints for drawing the request path at that time.
 #[derive(Clone, Copy)]
 struct Moment<'r> {
     run: &'r Run,
+    /// The index of `frame` and `sample` in the run's report.
     index: usize,
+    /// The state of the application: its users, records and bad outcomes.
     frame: &'r Frame,
+    /// The measurements of the infrastructure: shards, nodes, cache and queue.
     sample: &'r Sample,
+    /// Whether the request path is laid out from top to bottom, for a narrow screen.
     is_narrow: bool,
-    /// The width inside a card of a narrow stage.
+    /// The width inside a card in that narrow layout, in pixels.
     inner_width: f64,
 }
 
 impl Moment<'_> {
-    /// The mean of the last second, per second.
+    /// The rate per second of a count that `of` reads from each sample, averaged over the last second up to this
+    /// moment.
     fn rate(&self, of: impl Fn(&Sample) -> u32) -> u32 {
         let recent = &self.run.report.samples[self.index.saturating_sub(9)..=self.index];
         recent.iter().map(|sample| of(sample)).sum::<u32>() * 10 / recent.len() as u32
     }
 
+    /// The sum of one counter, such as cache hits, from the start of the run up to this moment.
     fn so_far(&self, of: fn(&Counts) -> u32) -> u32 {
         self.run.report.samples[..=self.index].iter().map(|sample| of(&sample.counts)).sum()
     }
 
+    /// Whether the candidate has a choice of named options, not just of a number, for this component of the request
+    /// path in this run.
     fn is_offered(&self, slot: Slot) -> bool {
         self.labels(slot).next().is_some()
     }
 
-    /// The options in a slot that aren't numbers.
+    /// The labels of the options that the design selects for a component of the request path, leaving out numeric
+    /// choices.
     fn labels(&self, slot: Slot) -> impl Iterator<Item = &str> {
         let (question, key) = (&self.run.question, &self.run.key);
         let named = question.in_slot(&key.design, key.trial, slot).filter(|at| question.choices[*at].counts.is_none());
         named.map(|at| question.option(&key.design, at).label.as_str())
     }
 
+    /// The label of the first non-numeric option that the design selects for a component of the request path. Empty if
+    /// there is none.
     fn first_label(&self, slot: Slot) -> String {
         self.labels(slot).next().unwrap_or_default().to_owned()
     }
 
+    /// The diagram's card for the router, which sends each user to a shard. `None` if the candidate has no choice of
+    /// named options for it.
     fn router(&self) -> Option<Card> {
         let mut card = Card::new(Slot::Router, 132.0, self.first_label(Slot::Router));
         card.notes
@@ -122,6 +148,8 @@ impl Moment<'_> {
         self.is_offered(Slot::Router).then_some(card)
     }
 
+    /// The diagram's card for the cache, with its TTL and its hit rate so far. Without a cache, it is a placeholder if
+    /// the candidate can add one, and otherwise `None`.
     fn cache(&self) -> Option<Card> {
         let ttl = self.run.app().load.cache_ttl;
         if ttl.is_zero() {
@@ -134,7 +162,9 @@ impl Moment<'_> {
         Some(card)
     }
 
-    fn coordinator(&self) -> Option<Card> {
+    /// The diagram's card for the coordinator of money transfers: the unfinished transfers in each phase, and its
+    /// commit rate or that it has crashed. `None` unless the workload is transfers.
+    fn coordinator_card(&self) -> Option<Card> {
         let (settings, gauges) = (self.run.settings(), self.sample.gauges);
         if settings.workload != Workload::Transfer {
             return None;
@@ -166,6 +196,8 @@ impl Moment<'_> {
         Some(card)
     }
 
+    /// The line under the request path diagram: the legend for the row of records or, for counts and transfers, the
+    /// totals so far.
     fn caption(&self) -> Phrase {
         let (words, frame) = (self.run.words(), self.frame);
         let (records, served) = (capital(&plural(&words.record, 2)), frame.sum(|it| it.served));
@@ -188,11 +220,13 @@ impl Moment<'_> {
 }
 
 impl Run {
+    /// Lays out what the page shows of this run at the frame `index`, in an area `width` pixels wide: the headline, the
+    /// diagram of the request path, the records and the verdicts so far.
     #[must_use]
     pub fn stage(&self, index: usize, width: f64) -> Stage {
         let (frame, sample, is_narrow) = (&self.report.frames[index], &*self.report.samples[index], width < NARROW);
         let moment = Moment { run: self, index, frame, sample, is_narrow, inner_width: width - 46.0 };
-        let mut cards: Vec<Card> = [Some(moment.clients()), moment.router(), moment.cache(), moment.coordinator()]
+        let mut cards: Vec<Card> = [Some(moment.clients()), moment.router(), moment.cache(), moment.coordinator_card()]
             .into_iter()
             .flatten()
             .collect();

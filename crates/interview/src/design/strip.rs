@@ -5,28 +5,35 @@ use netsplit_view::mechanisms::Tone;
 
 use super::Run;
 
-/// With more records, the strip shows this many of them.
+/// The most records that the row of records shows. The rest are only counted.
 const TICKETS_MAX: u32 = 30;
 
+/// The state of one record, such as a seat, as the page shows it in the row of records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Ticket {
-    /// From 1.
+    /// The record's number as displayed, from 1.
     pub number: u32,
+    /// How many times it has been given out, including a duplicate that its user wasn't told of.
     pub claims: u32,
-    /// `Wait` while it is held, and `Plain` while it is free.
+    /// `Bad` if it is oversold, duplicated, lost or stuck; otherwise `Ok` once it is given out, `Wait` while it is
+    /// reserved, and `Plain` while it is free.
     pub tone: Tone,
+    /// Whether it is highlighted as the record that the outcome card features.
     pub is_marked: bool,
 }
 
+/// The row of records, such as seats, under a run's diagram or outcome, which shows how often each was given out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Strip {
-    /// Empty unless users claim records.
+    /// The records that are shown, in order. Empty unless the workload is one in which users claim records.
     pub tickets: Vec<Ticket>,
     /// How many records aren't shown.
     pub more: u32,
 }
 
 impl Run {
+    /// The row of records, such as seats, with their states at the frame `index`. The record with index `marked` is
+    /// highlighted, and the row is shifted to include it.
     pub(super) fn strip(&self, index: usize, marked: Option<u32>) -> Strip {
         if self.settings().workload != Workload::Claim {
             return Strip::default();

@@ -7,22 +7,26 @@ use netsplit_view::mechanisms::Tone;
 
 use super::{Design, DesignQuestion, Pending, Requirement, Run, Runs};
 
-/// Ordered from worst to best.
+/// Whether a simulation run shows that a design meets a requirement. Ordered from worst to best.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Verdict {
+    /// The bad outcomes exceeded the requirement's limit.
     Missed,
-    /// No harm was done, although the design allows it. It doesn't count as met.
+    /// The run stayed within the limit only through its timing, since the design has a flaw that could break it. It
+    /// doesn't count as met.
     Lucky,
+    /// The run stayed within the limit, and not by luck.
     Met,
 }
 
-/// A flaw that does harm only when the timing is bad.
+/// A design flaw that causes a bad outcome only when the timing is unlucky.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Hazard {
+    /// Two concurrent requests for the same record can both succeed.
     Race,
     /// The store acknowledges a write before it is replicated, and its leader dies.
     Failover,
-    /// The same for the work queue.
+    /// The work queue acknowledges an entry before it is replicated, and the server that has it dies.
     Queue,
     /// A user whose reply is lost can't find out that the write committed.
     LostReply,
@@ -31,11 +35,13 @@ pub(super) enum Hazard {
 }
 
 impl Verdict {
+    /// Whether the requirement counts as met, which a lucky result doesn't.
     #[must_use]
     pub fn is_met(self) -> bool {
         self == Self::Met
     }
 
+    /// The style in which the page shows this verdict: bad, a warning, or good.
     #[must_use]
     pub fn tone(self) -> Tone {
         match self {
@@ -45,23 +51,28 @@ impl Verdict {
         }
     }
 
-    /// Adds the caveat that a lucky result needs. `result` has no full stop.
+    /// Returns `result`, a sentence without a full stop, with ", but only by luck" appended if the verdict is `Lucky`.
     pub(super) fn qualify(self, result: &str) -> String {
         format!("{result}{}", if self == Self::Lucky { ", but only by luck" } else { "" })
     }
 }
 
 impl DesignQuestion {
+    /// The verdict on a design for the requirement with this index, from the run of that requirement's trial at the
+    /// usual load.
     pub fn verdict(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<Verdict, Pending> {
         Ok(self.run_for(design, requirement, runs)?.verdict(&self.requirements[requirement]))
     }
 
+    /// Whether a design meets the requirement with this index, and not just by luck.
     pub fn meets(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<bool, Pending> {
         self.verdict(design, requirement, runs).map(Verdict::is_met)
     }
 }
 
 impl Run {
+    /// Judges the finished run against a requirement: missed if it exceeds the limit, lucky if a design flaw could have
+    /// made it do so, and otherwise met.
     pub(super) fn verdict(&self, requirement: &Requirement) -> Verdict {
         match requirement.is_met_by(self.harms()) {
             false => Verdict::Missed,
@@ -70,7 +81,8 @@ impl Run {
         }
     }
 
-    /// The verdict so far at a frame, with the harm that breaks the requirement or the words for meeting it.
+    /// The verdict on a requirement as of the frame `index`, with a sentence without a full stop that counts the bad
+    /// outcome or says that it is met. Only the last frame can be `Lucky`.
     pub(super) fn result(&self, requirement: &Requirement, index: usize) -> (Verdict, String) {
         let frame = &self.report.frames[index];
         if let Some(harm) = requirement.worst_in(&frame.harms).filter(|_| !requirement.is_met_by(&frame.harms)) {
@@ -83,11 +95,13 @@ impl Run {
         (verdict, verdict.qualify(if is_moot { "No queue to lose" } else { &requirement.met }))
     }
 
+    /// Whether requests pass through a work queue with exactly one worker, which serializes them.
     pub(super) fn has_single_worker(&self) -> bool {
         self.app().load.work_queue && self.app().load.workers == 1
     }
 
-    /// The flaw that could have broken a requirement in this run's trial, whether or not it did.
+    /// The first design flaw that could have broken a requirement in this run's trial, whether or not it did. `None` if
+    /// there is none, or if the workload isn't one in which users claim records.
     pub(super) fn hazard(&self, requirement: &Requirement) -> Option<Hazard> {
         let (app, settings) = (self.app(), self.settings());
         let limits = |harm: Harm| requirement.harms.contains(&harm);
@@ -111,6 +125,7 @@ impl Run {
         present.next().map(|(hazard, _)| hazard).filter(|_| settings.workload == Workload::Claim)
     }
 
+    /// Whether users take or reserve a record with a write that succeeds only if the record is still free.
     pub(super) fn has_conditional_writes(&self) -> bool {
         matches!(self.settings().claim, ClaimMethod::Conditional | ClaimMethod::Hold)
     }

@@ -4,25 +4,32 @@ use netsplit_load::application::Harm;
 use netsplit_view::numbers::format_number;
 use serde::{Deserialize, Serialize};
 
-/// Nouns are singular, and take "s" or "es" in the plural.
+/// The vocabulary in which a question's runs are described, such as "buyer" and "ticket". Nouns are singular, and take
+/// "s" or "es" in the plural.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Words {
+    /// The noun for a user who writes, such as "buyer".
     pub user: String,
+    /// The noun for a user who only reads, such as "visitor".
     pub reader: String,
+    /// The noun for what is claimed or counted, or for an account, such as "ticket".
     pub record: String,
-    /// A claim, as a noun and as a participle, and a record that has none.
+    /// The noun for giving a record to a user, such as "sale".
     pub claim: String,
+    /// The participle for a record that has been given to a user, such as "sold".
     pub claimed: String,
+    /// The adjective for a record that is still available, such as "free".
     pub free: String,
-    /// What a user whose claim was acknowledged has done or got.
+    /// The note under the name of a user who was given a record, such as "paid".
     pub receipt: String,
-    /// What an extra claim leads to.
+    /// The noun for what a surplus sale leads to, such as "refund".
     pub refund: String,
+    /// The noun for a shard, such as "cell".
     pub shard: String,
     /// The names of the first shards, if they aren't just numbered.
     pub shard_names: Vec<String>,
-    /// Templates that replace the usual sentences.
+    /// Templates that replace the default sentence for a kind of bad outcome. The last one for a kind wins.
     pub sentences: Vec<(Harm, String)>,
 }
 
@@ -44,6 +51,7 @@ impl Default for Words {
     }
 }
 
+/// The default template for the sentence that counts a kind of bad outcome, in the syntax of `Words::fill`.
 fn usual_sentence(harm: Harm) -> &'static str {
     match harm {
         Harm::Oversold => "{records} {record} {is|are} oversold",
@@ -61,12 +69,15 @@ fn usual_sentence(harm: Harm) -> &'static str {
 }
 
 impl Words {
+    /// The sentence, without a full stop, that reports `count` cases of a bad outcome affecting `records` records. It
+    /// uses the question's own template if there is one, and is empty if that is invalid.
     pub(super) fn sentence(&self, harm: Harm, count: u32, records: u32) -> String {
         let own = self.sentences.iter().rev().find(|(it, _)| *it == harm).map(|(_, template)| template.as_str());
         self.fill(own.unwrap_or(usual_sentence(harm)), count, records).unwrap_or_default()
     }
 
-    /// Fills in a template. A noun, or a pair such as `{is|are}`, agrees with the number before it.
+    /// Fills in a sentence template, with `count` for `{n}` and `records` for `{records}`. A noun such as `{user}`, or
+    /// a pair such as `{is|are}`, agrees with the number before it.
     ///
     /// # Errors
     /// When the template has an unknown placeholder, or doesn't begin with its number.
@@ -94,15 +105,19 @@ impl Words {
         Ok(text)
     }
 
+    /// The display name of the shard with this index: the question's name for it, or else a numbered one, such as
+    /// "Shard 1" for index 0.
     pub(super) fn shard_name(&self, shard: usize) -> String {
         self.shard_names.get(shard).cloned().unwrap_or_else(|| format!("{} {}", capital(&self.shard), shard + 1))
     }
 }
 
+/// Formats an integer with thousands separators: "2,000".
 pub(super) fn whole(number: u32) -> String {
     format_number(number.into())
 }
 
+/// The form of a noun that goes with `count`, without the number: unchanged for 1, and otherwise with "s" or "es".
 pub(super) fn plural(noun: &str, count: u32) -> String {
     format!(
         "{noun}{}",
@@ -114,12 +129,12 @@ pub(super) fn plural(noun: &str, count: u32) -> String {
     )
 }
 
-/// "1 buyer", "2,000 buyers".
+/// A count followed by the noun in the matching form: "1 buyer", "2,000 buyers".
 pub(super) fn counted(count: u32, noun: &str) -> String {
     format!("{} {}", whole(count), plural(noun, count))
 }
 
-/// "once", "twice", "4 times".
+/// A number of occurrences in words: "once", "twice", "4 times".
 pub(super) fn times(count: u32) -> String {
     match count {
         1 => "once".to_owned(),
@@ -128,6 +143,7 @@ pub(super) fn times(count: u32) -> String {
     }
 }
 
+/// Upper-cases the first letter, if it is ASCII.
 pub(super) fn capital(text: &str) -> String {
     let mut letters = text.chars();
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).collect()
@@ -141,7 +157,7 @@ pub(super) fn lower(text: &str) -> String {
     first.into_iter().chain(letters).collect()
 }
 
-/// Whole dollars, with a proper minus sign.
+/// Formats an amount in cents as whole dollars, rounded away from zero: "$1,200", "−$5".
 pub(super) fn dollars(cents: i64) -> String {
     format!("{}${}", if cents < 0 { "−" } else { "" }, format_number(cents.unsigned_abs().div_ceil(100) as f64))
 }

@@ -17,13 +17,17 @@ use super::{POINT, figures};
 use crate::design::{DESIGN_FORMAT, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing, Whiteboard};
 use crate::{AnyQuestion, Interview, Passage, Scenarios};
 
+/// The keywords for seniority levels in a question file, such as `senior`.
 const LEVEL: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
+/// The keywords for the kinds of bad outcome in a question file, such as `oversold`.
 const HARM: Keywords<Harm> = Keywords { what: "a harm", words: &Harm::ALL };
 
+/// The top-level table of a format 3 question file.
 pub(super) const QUESTION: TableDef<AnyQuestion> =
     TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
-/// The index of the item with an id, or a message that names the nearest one.
+/// The position of `id` among `ids`. If it is missing, the error says that there is no such `what`, and may suggest
+/// another id.
 fn index_of<'i>(what: &str, id: &str, ids: impl Iterator<Item = &'i str> + Clone) -> Result<usize, String> {
     ids.clone().position(|other| other == id).ok_or_else(|| {
         let hint = help(id, ids).map_or(String::new(), |hint| format!(": {hint}"));
@@ -31,7 +35,8 @@ fn index_of<'i>(what: &str, id: &str, ids: impl Iterator<Item = &'i str> + Clone
     })
 }
 
-/// Reports the first entry of a list whose id can't stand in an address, or is taken.
+/// Reports each entry of the TOML array `list` whose id repeats an earlier one, or has characters other than lower-case
+/// letters, digits and hyphens.
 fn check_ids<'i>(form: &mut Form<'_, '_>, list: &str, ids: impl Iterator<Item = &'i str>) {
     let ids: Vec<&str> = ids.collect();
     for (at, id) in ids.iter().enumerate() {
@@ -48,7 +53,8 @@ fn check_ids<'i>(form: &mut Form<'_, '_>, list: &str, ids: impl Iterator<Item = 
     }
 }
 
-/// Resolves each entry of a list. A problem comes with the key that it is about.
+/// Converts the entries of the TOML array `list` with `each`, which gets an entry's index, the entry, and the results
+/// so far. At the first error, it reports the message at the key that the error names, and returns `None`.
 fn resolve<A, B>(
     form: &mut Form<'_, '_>,
     list: &str,
@@ -64,6 +70,8 @@ fn resolve<A, B>(
     Some(resolved)
 }
 
+/// Reads the top-level keys that describe a question in the list of questions, such as `summary` and `level`. `None` if
+/// a required one is missing or invalid.
 fn listing(form: &mut Form<'_, '_>) -> Option<Listing> {
     let summary = form.required("summary", Text { min: 1, max: 100 }, "The question in a sentence, for its card.");
     let level = form.required("level", LEVEL, "Who is usually asked it.");
@@ -86,6 +94,7 @@ fn listing(form: &mut Form<'_, '_>) -> Option<Listing> {
     })
 }
 
+/// Checks that the file declares format 3, and reads and checks the question's `id`. `None` if the id can't be read.
 fn format_and_id(form: &mut Form<'_, '_>) -> Option<String> {
     let _ = form.required("format", Integer { min: DESIGN_FORMAT, max: DESIGN_FORMAT }, "The version of the format.");
     let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews`, this is also the file name.";
@@ -96,6 +105,7 @@ fn format_and_id(form: &mut Form<'_, '_>) -> Option<String> {
     id
 }
 
+/// Reports a problem if a question that isn't an exercise lacks its rubric (`[[point]]`) or its `[whiteboard]`.
 fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     if !is_exercise
         && form.table().is_some_and(|table| !table.contains_key("point") || !table.contains_key("whiteboard"))
@@ -104,6 +114,8 @@ fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     }
 }
 
+/// Reads a format 3 question file, and resolves the ids by which its parts refer to each other. Problems are reported
+/// to `form`, and `None` means that they left nothing to return.
 fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let id = format_and_id(form);
     let title = form.required("title", NAME, "Its display name.");
@@ -174,10 +186,14 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     Some(AnyQuestion { text, design: Some(design) })
 }
 
-/// A requirement's id, whether it is met, and the options that differ from the model design.
+/// What a passage of the model answer claims, as written: a requirement's id, whether it is met, and the ids of each
+/// choice and option in which the passage's design differs from the model design.
 type Claim = (String, bool, Vec<(String, String)>);
+/// A passage of the model answer as parsed, with its claim about a design, if any, still unresolved.
 type WrittenPassage = (Passage, Option<Claim>);
 
+/// Resolves the ids in the claim that the model answer's passage with index `passage` makes. For an unknown id, the
+/// error has the TOML key and a message.
 fn evidence_of(
     question: &DesignQuestion,
     passage: usize,
@@ -194,6 +210,8 @@ fn evidence_of(
     Ok(Evidence { passage, design, requirement, is_met })
 }
 
+/// An `[[answer]]` table: a passage of the model answer, optionally claiming that a design meets or misses a
+/// requirement.
 const PASSAGE: TableDef<WrittenPassage> = TableDef {
     name: "passage of the answer",
     heading: "[[answer]]",
@@ -215,6 +233,7 @@ const PASSAGE: TableDef<WrittenPassage> = TableDef {
     },
 };
 
+/// A `[[price]]` table: what one occurrence of a bad outcome costs.
 const PRICE: TableDef<HarmPrice> = TableDef {
     name: "price of a harm",
     heading: "[[price]]",
@@ -227,6 +246,7 @@ const PRICE: TableDef<HarmPrice> = TableDef {
     },
 };
 
+/// One entry of the whiteboard's `paths`: the name of a request path, and the name and note of each box along it.
 const PATH: TableDef<(String, Vec<(String, String)>)> = TableDef {
     name: "path on the whiteboard",
     heading: "a path",
@@ -242,6 +262,7 @@ const PATH: TableDef<(String, Vec<(String, String)>)> = TableDef {
     },
 };
 
+/// The `[whiteboard]` table: the model answer's diagram, API and data model.
 const WHITEBOARD: TableDef<Whiteboard> = TableDef {
     name: "whiteboard",
     heading: "[whiteboard]",

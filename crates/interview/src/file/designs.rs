@@ -76,7 +76,7 @@ fn child<'a, 's>(item: &'a TomlItem<'s>, list: &str, at: usize) -> Option<&'a To
     item.get_ref().get(list)?.get_ref().get(at)
 }
 
-/// The table `scenario` of an entry, as it is written.
+/// A copy of the unparsed `scenario` table of a TOML entry. Empty if it has none.
 fn scenario_keys<'s>(item: &TomlItem<'s>) -> DeTable<'s> {
     item.get_ref().get("scenario").and_then(|it| it.get_ref().as_table()).cloned().unwrap_or_default()
 }
@@ -86,10 +86,13 @@ fn scenario_keys<'s>(item: &TomlItem<'s>) -> DeTable<'s> {
 struct TaskBuilder<'a, 's> {
     /// The operation, followed by the follow-up if the task is one.
     entries: Vec<TaskSource<'a, 's>>,
+    /// For a follow-up, the index of its operation.
     follows: Option<usize>,
     /// All decisions that the task can refer to. Its runs depend only on those in `decisions`.
     known: Vec<DecisionSource<'a, 's>>,
+    /// The decisions that its runs depend on: those that a follow-up keeps from its operation, and then its own.
     decisions: Vec<DecisionSource<'a, 's>>,
+    /// The ids of the alternatives that select the designs that a follow-up is asked of. If empty, it is asked of all.
     only_if: &'a [String],
 }
 

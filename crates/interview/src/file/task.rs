@@ -24,12 +24,19 @@ pub(super) const IDS: List<Text> = List { of: ID, min: 0, max: 12 };
 /// on.
 #[derive(Clone, Default)]
 pub(super) struct DesignChange {
+    /// The database that replaces the scenario's, if any.
     pub(super) store: Option<System>,
+    /// How a leaderless store resolves conflicts.
     pub(super) conflicts: Option<Conflicts>,
+    /// With `false`, each compare-and-set becomes a read followed by a write.
     pub(super) compare_and_set: Option<bool>,
+    /// Whether requests carry an id, so that the store can deduplicate retries.
     pub(super) request_ids: Option<bool>,
+    /// The number of independent clusters that the users are divided among.
     pub(super) cells: Option<u32>,
+    /// With `false`, the page doesn't name the store's PACELC class.
     pub(super) shows_class: Option<bool>,
+    /// A note shown beside the design's runs.
     pub(super) note: Option<Vec<TextSpan>>,
 }
 
@@ -179,14 +186,18 @@ const PRICE: TableDef<Price> = TableDef {
 pub(super) struct RawTask {
     pub(super) id: String,
     pub(super) name: String,
+    /// What happens in its run; in a follow-up, what the interviewer asks.
     pub(super) about: Vec<TextSpan>,
+    /// The change that applies to all its designs, unless an alternative overrides it.
     pub(super) change: DesignChange,
     pub(super) decisions: Vec<RawDecision>,
+    /// Extra changes for certain designs, each with the ids of the alternatives that select those designs.
     pub(super) combinations: Vec<(Vec<String>, DesignChange)>,
     /// In a follow-up, `None` inherits the rules of its operation.
     pub(super) counting: Option<CountingRules>,
     pub(super) metric_labels: Vec<(BusinessMetric, String)>,
     pub(super) prices: Vec<Price>,
+    /// The outcome texts, each with the ids of the alternatives that select the designs that it applies to.
     pub(super) endings: Vec<(Vec<String>, Ending)>,
 }
 
@@ -280,8 +291,11 @@ pub(super) const OPERATION: TableDef<RawTask> = TableDef {
 #[derive(Clone)]
 pub(super) struct RawFollowUp {
     pub(super) task: RawTask,
+    /// The id of the operation whose design it challenges.
     pub(super) operation: String,
+    /// The ids of the alternatives that select the designs that it is asked of. If empty, it is asked of all.
     pub(super) only_if: Vec<String>,
+    /// The ids of the operation's decisions that its runs depend on. `None` keeps them all.
     pub(super) kept_decisions: Option<Vec<String>>,
 }
 

@@ -184,7 +184,9 @@ struct UnresolvedClaim {
     say: Vec<TextSpan>,
     operation: String,
     class: Class,
+    /// The conflict resolution rule, if the claim names one.
     rule: Option<Conflicts>,
+    /// The number of the follow-up, from 1. `None` for the operation's own run.
     follow_up: Option<u64>,
     counts: Vec<(BusinessMetric, Comparison)>,
 }
@@ -291,6 +293,7 @@ fn follow_ups(
 struct UnresolvedFollowUp {
     ask: Vec<TextSpan>,
     operation: String,
+    /// How many users can get what they ask for, if that differs from the operation's own run.
     places: Option<u64>,
     ends: Vec<EndingV1>,
 }

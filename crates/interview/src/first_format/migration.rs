@@ -40,8 +40,8 @@ impl From<&QuestionV1> for Interview {
 }
 
 impl Interviews {
-    /// Converts compiled questions without simulating them, which would delay the page and add to its first load. PA/EC
-    /// gets today's settings.
+    /// Converts compiled format 1 questions to format 2 without simulating them, which would delay the page and add to
+    /// its first load. PA/EC therefore always gets its linearizable settings.
     pub(crate) fn converted_for_page(first: &QuestionsV1) -> Self {
         let convert = |old: &QuestionV1| Interview::converted(old, &vec![Waiting::Linearizable; old.operations.len()]);
         Self { format: INTERVIEW_FORMAT, questions: first.questions.iter().map(convert).collect() }
@@ -49,7 +49,8 @@ impl Interviews {
 }
 
 impl Interview {
-    /// Converts a question, given what PA/EC stands for in each of its operations.
+    /// Converts a format 1 question to format 2. `waiting` says, for each operation, how its replicas are configured
+    /// when the candidate chooses the PACELC class PA/EC.
     fn converted(old: &QuestionV1, waiting: &[Waiting]) -> Self {
         let (mut decisions, mut of_operation) = (Vec::new(), Vec::new());
         for operation in &old.operations {
@@ -197,7 +198,8 @@ impl QuestionV1 {
         }
     }
 
-    /// What the page says about the settings of a run.
+    /// The caveats shown beside a run: that writes are acknowledged before they are replicated, that it uses a sloppy
+    /// quorum, or that its overlapping quorums aren't linearizable.
     fn notes(&self, turn: RunIdV1, is_quorums_only: bool) -> Vec<Vec<TextSpan>> {
         let alone = "Here a write is acknowledged once one node has it. If that node is lost before it replicates the write, so is the write.";
         let ring = |copies| {

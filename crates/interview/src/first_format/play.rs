@@ -17,10 +17,13 @@ use crate::{Counts, replace_cas_with_read_then_write};
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RunIdV1 {
+    /// The index of the operation.
     pub operation: usize,
+    /// The PACELC class that the candidate chose.
     pub class: Class,
     /// The conflict resolution rule, if both sides of a partition stay available.
     pub rule: Option<Conflicts>,
+    /// The index of the follow-up. `None` for the operation's own run.
     pub follow_up: Option<usize>,
 }
 
@@ -41,12 +44,13 @@ impl QuestionV1 {
         self.scenario_with(turn, self.waiting_in(turn))
     }
 
-    /// The kind of waiting in a run. Finding it out takes simulations, which only PA/EC needs.
+    /// How the replicas are configured if the run's PACELC class is PA/EC, which takes simulations to find out. For any
+    /// other class it makes no difference, and is `Linearizable`.
     fn waiting_in(&self, turn: RunIdV1) -> Waiting {
         if turn.class == PA_EC { self.waiting(turn.operation) } else { Waiting::Linearizable }
     }
 
-    /// The scenario for a run, given what PA/EC stands for.
+    /// The scenario for a run, with `waiting` as the replicas' configuration if its PACELC class is PA/EC.
     pub(super) fn scenario_with(&self, turn: RunIdV1, waiting: Waiting) -> Scenario {
         let base = match turn.follow_up {
             Some(at) => &self.follow_ups[at].scenario,
@@ -76,7 +80,8 @@ impl QuestionV1 {
         self.play_with(turn, self.waiting_in(turn))
     }
 
-    /// Simulates a run, given what PA/EC stands for.
+    /// Simulates a run to its end and counts the outcomes, with `waiting` as the replicas' configuration if its PACELC
+    /// class is PA/EC.
     pub(super) fn play_with(&self, turn: RunIdV1, waiting: Waiting) -> CountedRunV1 {
         let CountedRun { scenario, counts, decided, .. } =
             self.counting(turn.operation, turn.follow_up).play(self.scenario_with(turn, waiting), 1);

@@ -1,6 +1,6 @@
-//! What the choice PA/EC stands for in a format 1 question. Release 0.2.0 ran it with overlapping quorums alone. That isn't
-//! linearizable, so later releases added read repair and a timestamp query, which can change a run's outcome. A file doesn't say which
-//! release it was written for, but its texts describe the runs of one of them.
+//! What the choice PA/EC stands for in a format 1 question. Release 0.2.0 ran it with overlapping quorums alone. That
+//! isn't linearizable, so later releases added read repair and a timestamp query, which can change a run's outcome. A
+//! file doesn't say which release it was written for, but its texts describe the runs of one of them.
 
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_session::lesson::{Scenario, System};
@@ -8,10 +8,11 @@ use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
 use super::{QuestionV1, RunIdV1};
 
-/// The class whose settings have changed.
+/// The PACELC class that stays available during a partition, and otherwise prefers consistency to latency.
 pub(super) const PA_EC: Class = Class::new(OnPartition::Answer, Otherwise::Wait);
 
-/// How leaderless replicas wait in the runs of PA/EC.
+/// The two ways to configure leaderless replicas for the PACELC class PA/EC, either of which a format 1 question's
+/// texts may assume.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Waiting {
     /// Reads write back what they return, and writes ask for the latest timestamp first.
@@ -21,7 +22,8 @@ pub(super) enum Waiting {
 }
 
 impl Waiting {
-    /// Adjusts `scenario`, which is `base` changed to PA/EC.
+    /// Adjusts `scenario`, which is `base` configured for PA/EC. `QuorumsOnly` resets conflict resolution, read repair
+    /// and the timestamp query to those of `base`, or to the defaults; `Linearizable` changes nothing.
     pub(super) fn apply(self, base: &Scenario, scenario: &mut Scenario) {
         let (Self::QuorumsOnly, System::Leaderless(config)) = (self, &mut scenario.system) else { return };
         let LeaderlessConfig { conflicts, read_repair, ask_first, .. } = match &base.system {
@@ -33,8 +35,9 @@ impl Waiting {
 }
 
 impl QuestionV1 {
-    /// The kind of waiting that the texts of an operation and its follow-ups were written for: today's, unless they only
-    /// fit the earlier one. Follow-ups are compared with their operation, so they all get the same.
+    /// Finds out by simulation which configuration of PA/EC the texts of an operation and its follow-ups assume:
+    /// `Linearizable`, unless they only fit `QuorumsOnly`. They all get the same one, because follow-ups are compared
+    /// with their operation.
     pub(super) fn waiting(&self, operation: usize) -> Waiting {
         let mut all = [Waiting::Linearizable, Waiting::QuorumsOnly].into_iter();
         all.find(|waiting| self.texts_fit(operation, *waiting)).unwrap_or(Waiting::Linearizable)

@@ -119,7 +119,7 @@ fn prices(state: State) -> AnyView {
 
 fn matrix(state: State) -> Option<AnyView> {
     let question = state.question();
-    let rows: Result<Vec<MatrixRow>, Pending> = question.matrix(&state.design(), &|key| state.runner.get(key));
+    let rows: Result<Vec<MatrixRow>, Pending> = question.decision_matrix(&state.design(), &|key| state.runner.get(key));
     let cell = |it: MatrixCell| {
         let marks = [(it.is_recommended, "Recommended"), (it.is_chosen, "Your choice")]
             .into_iter()

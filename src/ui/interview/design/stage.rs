@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use netsplit_interview::design::stage::{Card, Stage, Store, Tile};
+use netsplit_interview::design::stage::{Card, ShardTile, Stage, Store};
 use netsplit_interview::design::{Part, Run, Slot, left_margin};
 
 use super::pieces::{button, head, phrase, picture, strip, verdict};
@@ -120,7 +120,7 @@ fn card_view(state: State, card: Card, is_narrow: bool) -> AnyView {
 }
 
 fn store_view(state: State, store: Store) -> AnyView {
-    let tile = |Tile { picture: nodes, name, state, is_row }| {
+    let tile = |ShardTile { picture: nodes, name, state, is_row }| {
         view! { <div class="tile" class:is-row=is_row>{picture(nodes)} <p><b>{name}</b><span>{phrase(state)}</span></p></div> }.into_any()
     };
     let mut tiles: Vec<AnyView> = store.tiles.into_iter().map(tile).collect();

@@ -12,66 +12,89 @@ use crate::design::stage::{Picture, cells};
 use crate::design::words::{capital, dollars, times, whole};
 use crate::design::{Strip, Verdict};
 
+/// A function that reads one number, such as the errors, from the counts of a site's users.
 type SiteCount = fn(&SiteCounts) -> u32;
 
+/// The most users or records that an outcome card lists by name. The rest are only counted.
 const CLAIMANTS_MAX: usize = 4;
-/// What the card's padding and the ticket's stub take of its width.
+/// The pixels of an outcome card's width that its padding and its large figure take, leaving the rest for its body.
 const BESIDE_BODY: f64 = 190.0;
 
+/// An entry in the list on an outcome card: a user who was given the featured record, or a record that the featured
+/// user was charged for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claimant {
-    /// The index of a user's name and colour; `None` for a record.
+    /// The index that selects the user's name and colour; `None` if the entry is a record.
     pub user: Option<usize>,
     pub name: String,
+    /// The text under the name, such as "paid" or "walked away".
     pub note: String,
-    /// Whether it stands for a charge.
+    /// Whether it stands for a charge. `false` for the user who left a record stuck.
     pub(super) is_claim: bool,
 }
 
+/// One bar of the horizontal bar chart on an outcome card.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
     pub label: String,
-    /// From 0 to 1.
+    /// The bar's length as a fraction of the full width, from 0 to 1.
     pub share: f64,
+    /// The bar's value as displayed, such as "12 of 100 failed".
     pub text: String,
+    /// Whether it is highlighted as showing a missed requirement.
     pub is_bad: bool,
 }
 
-/// What is on the ticket beside its stub.
+/// The illustration on an outcome card, beside its large figure.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Body {
+    /// A list of the users who were given one record, or of the records that one user was charged for.
     Claimants {
+        /// The entries that are listed by name.
         shown: Vec<Claimant>,
+        /// How many further entries are left out.
         more: u32,
     },
-    /// With the position of a limit, if there is one.
+    /// A bar chart, with the position of a limit marker, if any, as a fraction of the full width.
     Bars(Vec<Bar>, Option<f64>),
+    /// A drawing: a grid of dots for the users, or of tiles for the shards.
     Picture(Picture),
 }
 
+/// The content of the card that presents one run's result: the verdict on a requirement, a large figure with an
+/// illustration, the cause, and the totals.
 #[derive(Clone, Debug, PartialEq)]
 pub struct OutcomeCard {
+    /// "Before", "After" or "Result".
     pub title: &'static str,
+    /// The run's options for the choices that the candidate changed or, if there are none, the trial's name.
     pub subtitle: String,
     pub verdict: Verdict,
     /// The verdict in a few words.
     pub result: String,
-    /// The three lines of the stub.
+    /// The word above the large figure, such as "Ticket". Empty if the card is about all users together.
     pub label: String,
+    /// The large figure: a record's number, a user's name, or the count of a bad outcome.
     pub figure: String,
+    /// The words under the large figure, such as "sold twice".
     pub caption: String,
     pub body: Body,
-    /// The users that the remark is about, as indexes of their names. Remark and cause are empty until the end.
+    /// The users whose avatars precede `remark`, as indexes for `Claimant::name_of`.
     pub about: Vec<usize>,
+    /// A line on how the users fared. Empty until playback reaches the end.
     pub remark: Phrase,
+    /// Why the bad outcome happened, or why it didn't. Empty until playback reaches the end.
     pub cause: String,
+    /// The run's totals so far, such as "20 tickets, 23 sales".
     pub totals: Phrase,
+    /// A short note beside the totals, such as "3 refunds" or "No errors".
     pub aside: String,
+    /// The row that shows the state of each record, with the featured one marked.
     pub strip: Strip,
 }
 
 impl Claimant {
-    /// The name that goes with an index.
+    /// The display name of the user with this index in an outcome's example: "Alice" for 0, "Bob" for 1, and so on.
     #[must_use]
     pub fn name_of(user: usize) -> &'static str {
         NAMES[user]
@@ -79,6 +102,7 @@ impl Claimant {
 }
 
 impl Side {
+    /// Builds the card that presents this run's result as of the simulated `time`. `width` is the card's, in pixels.
     pub(super) fn card(&self, title: &'static str, subtitle: String, time: SimTime, width: f64) -> OutcomeCard {
         let (run, words, requirement) = (&self.run, self.run.words(), self.requirement());
         let (index, is_over) = (run.report.index_at(time), time >= run.report.end());
@@ -136,7 +160,7 @@ impl Side {
         }
     }
 
-    /// A record's caption and claimants.
+    /// The caption for one record as of `time`, such as "sold twice", and the list of the users who were given it.
     fn record(&self, record: u32, time: SimTime) -> (String, Body) {
         let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
         let so_far = || self.subject.events(run).filter(|it| it.at <= time);
@@ -166,6 +190,8 @@ impl Side {
         (caption, claimants(all.into_iter()))
     }
 
+    /// The illustration of the bad outcome across all users at the frame `index`: bars, or a grid of dots or shards
+    /// that fits in `width` pixels.
     fn everyone(&self, index: usize, width: f64) -> Body {
         let (run, app) = (&self.run, self.run.app());
         let (frame, sample) = (&run.report.frames[index], &run.report.samples[index]);
@@ -232,13 +258,14 @@ impl Side {
         }
     }
 
-    /// The place of a site's users.
+    /// The label for the users of the site with index `at`: the name of their region if they are remote, and otherwise
+    /// the site's own name.
     fn site_name(&self, at: usize) -> String {
         let site = &self.run.app().sites[at];
         site.users_in.as_deref().and_then(region).map_or(site.name.clone(), |it| it.name.to_owned())
     }
 
-    /// The longest wait at each site, against the target.
+    /// A bar chart of the longest wait at each site so far, with a marker at the latency target.
     fn waits(&self, frame: &Frame) -> Body {
         let (run, app) = (&self.run, self.run.app());
         let target = app.settings.target.0 as f64;
@@ -258,6 +285,7 @@ impl Side {
     }
 }
 
+/// An outcome card's list of users or records: the first `CLAIMANTS_MAX` by name, and a count of the rest.
 fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
     let mut shown: Vec<Claimant> = all.collect();
     let more = shown.len().saturating_sub(CLAIMANTS_MAX) as u32;
@@ -265,7 +293,8 @@ fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
     Body::Claimants { shown, more }
 }
 
-/// A dot for each user, or a hundred for everyone. The harmed come first, and even one of them gets a dot.
+/// Draws `all` users as a grid of at most 100 dots that fits in `width` pixels. The share of `harmed` users comes first
+/// and is highlighted, rounded up so that even one of them gets a dot.
 fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     let count = all.clamp(1, 100);
     let bad = (u64::from(harmed) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;

@@ -12,11 +12,12 @@ use super::Side;
 use super::subject::Subject;
 use crate::design::words::{counted, plural, whole};
 
+/// Formats a duration for display: "26 ms", "3.6 s".
 fn length(it: SimDuration) -> String {
     duration(it.0 as f64 / 1e6)
 }
 
-/// A small number as a word.
+/// A count as a word up to five ("no", "one", "two"), and in digits above that.
 pub(super) fn spelled(count: usize) -> String {
     ["no", "one", "two", "three", "four", "five"]
         .get(count)
@@ -24,11 +25,14 @@ pub(super) fn spelled(count: usize) -> String {
 }
 
 impl Side {
+    /// The explanation on the outcome card: what caused the bad outcome if the run exceeded the requirement's limit,
+    /// and otherwise what kept it within that limit.
     pub(super) fn cause(&self) -> String {
         if self.is_harmless() { self.success() + &self.stuck_meanwhile() } else { self.cause_of_harm() }
     }
 
-    /// A sentence to append to a success if holds were left behind, which the strip shows in red.
+    /// A sentence to append to the explanation of a success, if reservations that were never completed left records
+    /// stuck. Otherwise empty.
     fn stuck_meanwhile(&self) -> String {
         let (frame, owners) = (self.run.report.last(), &self.run.report.owners);
         match frame.stuck.iter().any(|it| owners[*it as usize].is_none()) {
@@ -37,7 +41,8 @@ impl Side {
         }
     }
 
-    /// A sentence to append if the strip is red for another reason too: records whose owners were never told.
+    /// A sentence to append if the store assigned several records to users who never got an acknowledgement. Otherwise
+    /// empty.
     fn taken_unawares(&self) -> String {
         let (report, words) = (&self.run.report, self.run.words());
         let was_told = |record: u32, user: u32| {
@@ -55,6 +60,7 @@ impl Side {
         }
     }
 
+    /// Explains why the featured bad outcome, such as overselling or lost writes, happened in this run.
     pub(super) fn cause_of_harm(&self) -> String {
         match (self.harm, self.subject) {
             (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
@@ -85,18 +91,23 @@ impl Side {
         }
     }
 
+    /// The question's plural noun for its records, such as "tickets".
     pub(super) fn records(&self) -> String {
         plural(&self.run.words().record, 2)
     }
 
+    /// Whether an event of this kind happened to the featured record or user. Always `false` if the card is about all
+    /// users together.
     pub(super) fn has_event(&self, kind: RecordEventKind) -> bool {
         self.subject.events(&self.run).any(|it| it.kind == kind)
     }
 
+    /// Whether any fault injected in the run satisfies the predicate.
     pub(super) fn has_fault(&self, is_meant: fn(&Fault) -> bool) -> bool {
         self.run.app().faults.iter().any(|(_, fault)| is_meant(fault))
     }
 
+    /// The name of the site that the run's first site partition cuts off. `None` if no site is cut off.
     pub(super) fn partitioned_site(&self) -> Option<&str> {
         let app = self.run.app();
         app.faults.iter().find_map(|(_, it)| {
@@ -104,15 +115,17 @@ impl Side {
         })
     }
 
+    /// The sum of one counter, such as retries or cache hits, over the whole run.
     pub(super) fn total(&self, of: fn(&netsplit_load::Counts) -> u32) -> u32 {
         self.run.report.samples.iter().map(|sample| of(&sample.counts)).sum()
     }
 
+    /// The longest that any user waited for a first response other than an error, formatted for display: "3.6 s".
     pub(super) fn longest_wait(&self) -> String {
         length(self.run.report.last().sites.iter().map(|it| it.longest_wait).max().unwrap_or_default())
     }
 
-    /// The most requests that one shard got within a second.
+    /// The most requests that any one shard received within one second of the run.
     fn peak(&self) -> u32 {
         let samples = &self.run.report.samples;
         let of_shard = |shard: usize| {
@@ -121,8 +134,9 @@ impl Side {
         (0..samples[0].shards.len()).flat_map(of_shard).max().unwrap_or(0)
     }
 
-    /// Explains a node's queue, if it has grown to a good part of `patience`.
-    pub(super) fn overload(&self, patience: SimDuration) -> Option<String> {
+    /// An explanation that compares the store's peak request rate with a node's capacity. `None` unless the store was
+    /// overloaded: it shed requests, or the wait in a node's queue exceeded half of `patience`.
+    pub(super) fn explain_overload(&self, patience: SimDuration) -> Option<String> {
         let load = &self.run.app().load;
         let capacity = (1_000_000 * u64::from(load.threads) / load.service_time.0) as u32;
         let longest = self.run.node_queues().into_iter().max()?;
@@ -152,13 +166,14 @@ impl Side {
         })
     }
 
-    /// Why more was given out than there is: units that were counted twice, an overdraft, or both.
+    /// Explains why more units were given out than exist: lost updates to the count, a site that served users without
+    /// being able to check it, or both.
     fn beyond_the_limit(&self) -> String {
         let overdraft = (self.run.report.last().overdrawn > 0).then(|| self.overdraft());
         self.lost_updates().into_iter().chain(overdraft).collect::<Vec<_>>().join(" ")
     }
 
-    /// Why a unit of a count was given out more than once, if one was.
+    /// Explains why a unit of a shared count, such as a stock level, was given out more than once. `None` if none was.
     fn lost_updates(&self) -> Option<String> {
         let frame = self.run.report.last();
         let record = frame.oversold.iter().copied().max_by_key(|it| frame.claims[*it as usize])?;
@@ -170,7 +185,7 @@ impl Side {
         })
     }
 
-    /// A sentence to append if some writes took effect although their users got an error.
+    /// A sentence to append if some writes took effect although they were never acknowledged. Otherwise empty.
     pub(super) fn committed_anyway(&self) -> String {
         let (frame, owners) = (self.run.report.last(), &self.run.report.owners);
         let count = match self.run.settings().workload {
@@ -192,6 +207,7 @@ impl Side {
         }
     }
 
+    /// A sentence that says how many requests a site granted without being able to check that any records were left.
     fn overdraft(&self) -> String {
         let (frame, words) = (self.run.report.last(), self.run.words());
         let who = self.partitioned_site().unwrap_or("A site");
@@ -202,6 +218,8 @@ impl Side {
         )
     }
 
+    /// Explains why a charge, an increment or a credit was applied twice: its reply was lost or late, so it was
+    /// retried.
     fn repeated(&self) -> String {
         match self.run.settings().workload {
             Workload::Claim if self.run.app().is_fungible() => format!(
@@ -226,6 +244,7 @@ impl Side {
         }
     }
 
+    /// Explains why acknowledged writes, queue entries or money were lost in this run.
     fn loss(&self) -> String {
         let (app, settings) = (self.run.app(), self.run.settings());
         let merges = matches!(&app.system, System::Leaderless(it) if it.conflicts.is_crdt())
@@ -276,6 +295,8 @@ impl Side {
         text.to_owned()
     }
 
+    /// Explains why a record ended up taken although no user knows that they have it: the reply to a committed write
+    /// never arrived, or a reservation never expired.
     fn stuck(&self) -> String {
         let owner =
             if let Subject::Record(record) = self.subject { self.run.report.owners[record as usize] } else { None };
@@ -283,7 +304,7 @@ impl Side {
             let has_failed =
                 self.subject.events(&self.run).any(|it| Some(it.user) == owner && it.kind == RecordEventKind::Failed);
             let text = match has_failed {
-                true if self.overload(self.run.app().load.timeout).is_some() => {
+                true if self.explain_overload(self.run.app().load.timeout).is_some() => {
                     "The write committed, but the store was overloaded and no reply arrived in time, so its owner was shown an error."
                 }
                 true => "The write committed, but its reply didn’t arrive in time, so its owner was shown an error.",
@@ -303,6 +324,7 @@ impl Side {
         }
     }
 
+    /// Explains why reads returned stale data: a partition, replication lag or the cache.
     fn staleness(&self) -> String {
         let (settings, lag) =
             (self.run.settings(), self.run.report.frames.iter().map(|it| it.lag).max().unwrap_or_default());
@@ -324,9 +346,10 @@ impl Side {
         }
     }
 
+    /// Explains why requests failed or timed out, for example because of overload, a partition or a failover.
     fn errors(&self) -> String {
         let (app, words, elections) = (self.run.app(), self.run.words(), self.total(|it| it.elections));
-        if let Some(overload) = self.overload(app.load.timeout) {
+        if let Some(overload) = self.explain_overload(app.load.timeout) {
             return overload;
         }
         if let Some(site) = self.partitioned_site() {
@@ -375,9 +398,11 @@ impl Side {
         text.to_owned()
     }
 
+    /// Explains why requests missed the latency target: the store was overloaded, or else what they waited for and how
+    /// long the slowest took.
     fn slowness(&self) -> String {
         let (app, target) = (self.run.app(), self.run.settings().target);
-        let reason = match self.overload(target) {
+        let reason = match self.explain_overload(target) {
             Some(overload) => return overload,
             None if self.has_fault(|it| *it == Fault::KillLeader) => "They waited for the failover.",
             None if app.settings.read_replicas > 0 => "They waited for a replica that lags.",
@@ -393,7 +418,7 @@ impl Side {
         }
     }
 
-    /// Whether some wait was long enough to include a trip to another region.
+    /// Whether the longest wait at some site was long enough to include a round trip to another site's region.
     fn has_crossed_regions(&self) -> bool {
         let (app, counts) = (self.run.app(), &self.run.report.last().sites);
         let has_crossed = |(from, to): (usize, usize)| {
@@ -402,6 +427,7 @@ impl Side {
         (0..counts.len()).flat_map(|from| (0..counts.len()).map(move |to| (from, to))).any(has_crossed)
     }
 
+    /// Explains why some users still had no final answer when the run ended.
     fn backlog(&self) -> String {
         let (app, words, frame) = (self.run.app(), self.run.words(), self.run.report.last());
         let workers = counted(app.load.workers, "worker");

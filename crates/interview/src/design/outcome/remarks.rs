@@ -10,7 +10,8 @@ use super::subject::{NAMES, Subject};
 use crate::design::words::{counted, plural, whole};
 
 impl Side {
-    /// A line about the people on the ticket.
+    /// The outcome card's line on how the users fared: who owns the featured record in the end, who was rejected, or
+    /// else a summary for all users. It comes with the indexes of the names of the users whose avatars precede it.
     pub(super) fn remark(&self) -> (Vec<usize>, Phrase) {
         let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
         let Subject::Record(record) = self.subject else { return (Vec::new(), self.summary().into()) };
@@ -66,7 +67,8 @@ impl Side {
         (about, format!("{more}{} rejected{then}.", if losers.len() == 1 { "was" } else { "were" }).into())
     }
 
-    /// How the users fared, in one sentence.
+    /// A sentence that says how many users got a definite answer or, if the card is about reads, how many readers got a
+    /// response.
     fn summary(&self) -> String {
         let (frame, words) = (self.run.report.last(), self.run.words());
         if matches!(self.harm, Harm::Unavailable | Harm::Stale) && self.subject == Subject::Everyone
@@ -84,6 +86,8 @@ impl Side {
         format!("{} of {} got a yes or a no{which}.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
     }
 
+    /// The outcome card's footer at a frame: the totals, such as "20 tickets, 23 sales", and a short note beside them,
+    /// such as "3 refunds".
     pub(super) fn totals(&self, frame: &Frame) -> (Phrase, String) {
         let (app, words) = (self.run.app(), self.run.words());
         let (served, tone) = (frame.sum(|it| it.served), |is_bad: bool| if is_bad { Tone::Bad } else { Tone::Ok });

@@ -7,15 +7,17 @@ use netsplit_sim::protocol::Role;
 use super::Side;
 use super::causes::spelled;
 
-/// An acknowledged claim of the record.
+/// An acknowledged write that gave the record to a user, with when and where it was acknowledged.
 struct Claim {
     at: SimTime,
     shard: u8,
     node: NodeId,
+    /// Whether the user's reservation had already expired.
     is_late: bool,
 }
 
 impl Side {
+    /// Explains why the featured record was given out more than once, as when a seat is sold twice.
     pub(super) fn claimed_again(&self) -> String {
         let app = self.run.app();
         let claims = self.subject.events(&self.run).filter_map(|it| match it.kind {
@@ -44,6 +46,8 @@ impl Side {
         text.to_owned()
     }
 
+    /// Explains why a single shard acknowledged all these `claims` of one record: a race between read and write, a
+    /// failover, or checks of only the local replica. Empty if no known cause fits.
     fn claimed_again_in_one_shard(&self, claims: &[Claim]) -> String {
         let (app, free) = (self.run.app(), &self.run.words().free);
         let mut reads = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::SawFree);

@@ -8,13 +8,18 @@ use super::Side;
 use super::subject::{NAMES, Subject};
 use crate::design::words::{capital, counted, whole};
 
+/// The most steps that the outcome's timeline lists for one run.
 const STEPS_MAX: usize = 6;
 
+/// One entry in the outcome's timeline of what happened to a record or a user, such as "Bob rejected".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     pub text: String,
+    /// Whether it is styled as good, bad, a warning or neutral.
     pub tone: Tone,
+    /// Whether playback has reached it. Until then, the page hides it.
     pub has_happened: bool,
+    /// When it happened in the simulation.
     pub(super) at: SimTime,
 }
 
@@ -25,7 +30,8 @@ impl Step {
 }
 
 impl Side {
-    /// `is_repeat` says whether the same user's claim has been acknowledged before.
+    /// The text and style of the timeline step for an event, whose user is called `name`. `is_repeat` says whether that
+    /// user already had a claim acknowledged.
     fn describe(&self, event: &RecordEvent, name: &str, is_repeat: bool) -> (String, Tone) {
         let (words, report) = (self.run.words(), &self.run.report);
         let is_kept = report.owners[event.record as usize] == Some(event.user);
@@ -54,6 +60,8 @@ impl Side {
         }
     }
 
+    /// What happened to the featured record or user, with the relevant faults, in order and shortened to at most
+    /// `STEPS_MAX` steps. Empty if the card is about all users together.
     pub(super) fn steps(&self) -> Vec<Step> {
         let (run, cast) = (&self.run, self.subject.cast(&self.run));
         let (mut steps, mut claimed) = (Vec::<Step>::new(), Vec::new());
@@ -85,7 +93,8 @@ impl Side {
         steps
     }
 
-    /// Inserts the faults that are part of the story.
+    /// Inserts a step, in time order, for each fault that bears on these steps: a partition, stopped background jobs, a
+    /// leader's death or a cutover.
     fn add_faults(&self, steps: &mut Vec<Step>) {
         let (Some(first), Some(last)) = (steps.first().map(|it| it.at), steps.last().map(|it| it.at)) else { return };
         for &(at, fault) in &self.run.app().faults {
@@ -105,8 +114,8 @@ impl Side {
     }
 }
 
-/// Leaves out reads and rejections, the latest first, and then sums up whatever still doesn't fit. If the story is
-/// about a record that has an `owner`, the errors of other users are left out too.
+/// Cuts a timeline down to `STEPS_MAX` steps. It drops reads, rejections and the errors of users other than the
+/// record's `owner` (if it has one), latest first, and then replaces any excess with "and more".
 fn shorten(steps: &mut Vec<Step>, owner: Option<&str>) {
     let is_bystanders = |text: &str| text.ends_with(": error") && owner.is_some_and(|it| !text.starts_with(it));
     let is_minor =

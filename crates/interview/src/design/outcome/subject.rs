@@ -5,18 +5,24 @@ use netsplit_sim::base::SimTime;
 
 use crate::design::Run;
 
+/// What an outcome card features as its example: one record, one user, or all users together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
+    /// The record, such as a seat, with this index.
     Record(u32),
+    /// The simulated user with this index.
     User(u32),
+    /// No single example: the card shows totals.
     Everyone,
 }
 
+/// The run's earliest event of this kind, for any record or user.
 fn first_event(run: &Run, kind: RecordEventKind) -> Option<&RecordEvent> {
     run.report.events.iter().find(|event| event.kind == kind)
 }
 
-/// The records that a user has been charged for by a time: those they were told of, and at the end all that are theirs.
+/// The indexes of the records that a user has been charged for by `time`: those acknowledged to them, and those that
+/// are theirs in the store although the reply was lost. At the end of the run, it includes all that they own.
 pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
     let own = run.report.events.iter().filter(|it| it.user == user && it.at <= time);
     let is_stored = |record: u32| run.report.owners[record as usize] == Some(user);
@@ -32,7 +38,8 @@ pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
 }
 
 impl Subject {
-    /// The worst case of a harm that has happened.
+    /// Picks the record or user that best illustrates a bad outcome that happened in a run, such as the record that was
+    /// sold most often. `Everyone` if no single example fits.
     pub(super) fn of_harm(run: &Run, harm: Harm) -> Self {
         let (report, frame) = (&run.report, run.report.last());
         let most_claimed = |records: &mut dyn DoubleEndedIterator<Item = u32>| {
@@ -64,7 +71,8 @@ impl Subject {
         record.map_or(Self::Everyone, Self::Record)
     }
 
-    /// The case in which a harm came closest to happening.
+    /// Picks the record or user that came closest to a bad outcome that the run avoided, such as the most contended
+    /// record that was sold just once. `Everyone` if no single example fits.
     pub(super) fn of_success(run: &Run, harm: Harm) -> Self {
         let is_about_records =
             matches!(harm, Harm::Duplicated | Harm::Stuck) || harm == Harm::Oversold && !run.app().is_fungible();
@@ -83,7 +91,8 @@ impl Subject {
         claimed.max_by_key(|it| trouble[*it as usize]).map_or(Self::Everyone, Self::Record)
     }
 
-    /// The same subject in a run without the harm. Users are named separately in each run.
+    /// The example that corresponds to this one in another `run`, which avoided the bad outcome: the same record if
+    /// anyone got it there, and otherwise a comparable record or user.
     pub(super) fn counterpart(self, run: &Run, harm: Harm) -> Self {
         match self {
             Self::User(_) => {
@@ -96,11 +105,13 @@ impl Subject {
         }
     }
 
+    /// The run's events that involve this record or user, in time order. There are none for `Everyone`.
     pub(super) fn events(self, run: &Run) -> impl Iterator<Item = &RecordEvent> {
         run.report.events.iter().filter(move |it| self == Self::Record(it.record) || self == Self::User(it.user))
     }
 
-    /// The users in its story, in the order in which they are named.
+    /// The users in this example who get a display name, in the order of `NAMES`. Those who reserved, got or own the
+    /// record come before those who were only rejected or got an error.
     pub(super) fn cast(self, run: &Run) -> Vec<u32> {
         let has_role = |it: &&RecordEvent| {
             !matches!(it.kind, RecordEventKind::SawFree | RecordEventKind::Rejected | RecordEventKind::Failed)
@@ -118,4 +129,5 @@ impl Subject {
     }
 }
 
+/// The display names for the users in an outcome's example, in the order in which they are assigned.
 pub(super) const NAMES: [&str; 8] = ["Alice", "Bob", "Carol", "Dan", "Erin", "Frank", "Grace", "Hugo"];

@@ -10,6 +10,8 @@ use crate::design::verdict::Hazard;
 use crate::design::words::{counted, whole};
 
 impl Side {
+    /// Explains why the run stayed within the requirement's limit: the mechanism that prevented the bad outcome, that
+    /// it was only luck, or the cause of a tolerated amount.
     pub(super) fn success(&self) -> String {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let text = match (self.harm, settings.workload) {
@@ -67,12 +69,14 @@ impl Side {
         text.to_owned()
     }
 
-    /// A harm that the requirement tolerates still has a cause.
+    /// The explanation for a bad outcome that happened but is tolerated: its count, the requirement's limit, and its
+    /// cause.
     fn within_the_limit(&self) -> String {
         let harm = self.run.sentence(self.harm, self.run.report.last());
         format!("{harm}, within the limit of {}. {}", whole(self.requirement().at_most), self.cause_of_harm())
     }
 
+    /// Explains that the run only met the limit by luck, and names the design flaw that could have broken it.
     fn luck(&self, hazard: Hazard) -> String {
         let words = self.run.words();
         let twice = format!("No {} was {} twice", words.record, words.claimed);
@@ -91,7 +95,8 @@ impl Side {
         format!("{result} in this run. That was luck: {flaw}.")
     }
 
-    /// Why a failover lost nothing, if the trial has one and the harm is about that.
+    /// Explains why the leader's death lost no acknowledged write. `None` unless the trial kills the leader, the card
+    /// is about oversold or lost records, and the store replicates before it acknowledges.
     fn why_failover_is_safe(&self) -> Option<String> {
         let app = self.run.app();
         let is_planned =
@@ -114,7 +119,8 @@ impl Side {
             0 => safe,
             errors => {
                 let users = counted(errors, &self.run.words().user);
-                let from = if self.overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
+                let from =
+                    if self.explain_overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
                 return Some(format!(
                     "{safe} That doesn’t prevent errors, {from} during the failover: {users} got one."
                 ));
@@ -123,7 +129,8 @@ impl Side {
         Some(text.to_owned())
     }
 
-    /// The mechanism that kept claims from being repeated or lost, if the harm is about that.
+    /// Explains the mechanism that kept records from being given out twice, lost or stuck, such as a conditional write
+    /// or request ids. `None` if no known mechanism applies to the featured outcome.
     fn why_claimed_once(&self) -> Option<String> {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let rivals = self.subject.events(&self.run).filter(|it| it.kind == RecordEventKind::Rejected).count();
@@ -178,7 +185,8 @@ impl Side {
         Some(text.to_owned())
     }
 
-    /// Why everyone got a response in time.
+    /// Explains why requests succeeded in time, such as a cache or a queue protecting the store, and adds the longest
+    /// wait unless it is zero.
     fn why_served(&self) -> String {
         let (app, words, overdrawn) = (self.run.app(), self.run.words(), self.run.report.last().overdrawn);
         let (hits, is_lossy) =

@@ -6,8 +6,11 @@ use netsplit_view::load::drawing::{Area, Drawing, circle, cross, rectangle};
 use super::Picture;
 use super::store::is_torn;
 
+/// The space between the tiles of neighbouring shards, in pixels.
 const GAP: f64 = 4.0;
 
+/// Draws all shards as a grid of small tiles, at most `width` pixels wide. A shard with a cut link between its running
+/// nodes is crossed out; any other shows up to three dots for its nodes.
 pub(in crate::design) fn cells(sample: &Sample, width: f64) -> Picture {
     let count = sample.shards.len();
     let columns = count.min(10);

@@ -9,13 +9,16 @@ use super::{Card, Moment, Picture};
 use crate::design::Slot;
 use crate::design::words::whole;
 
+/// The distance between the centres of neighbouring dots on the clients' card, in pixels.
 const PITCH: f64 = 11.2;
 
+/// How many users have arrived at a site so far, counting both writers and readers.
 fn everyone(site: &SiteCounts) -> u32 {
     site.arrived + site.readers
 }
 
-/// Draws `count` dots for a site's users: first those who have got an error, then the others who have arrived.
+/// Draws `count` dots that stand for all of a site's `all` users: first those whose request failed, then the others who
+/// have arrived by `now`, and then those still to come. `place` gives each dot's position.
 fn dots(drawing: &mut Drawing, now: &SiteCounts, all: u32, count: u32, place: impl Fn(u32) -> Point) {
     let share = |users: u32| (u64::from(users) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;
     let arrived = share(everyone(now));
@@ -26,6 +29,8 @@ fn dots(drawing: &mut Drawing, now: &SiteCounts, all: u32, count: u32, place: im
 }
 
 impl Moment<'_> {
+    /// The diagram's card for the clients: their arrival rate, and dots that show how many have arrived or failed so
+    /// far.
     pub(super) fn clients(&self) -> Card {
         let (app, last) = (self.run.app(), self.run.report.last());
         let (arrived, all) = (self.frame.sum(everyone), last.sum(everyone));
@@ -57,7 +62,8 @@ impl Moment<'_> {
         card
     }
 
-    /// A row of dots for each site, named after the place of its users. Returns the size of the picture.
+    /// Draws a labelled group of dots for the users of each site, and marks a site that a partition cuts off. Returns
+    /// the picture's width and height in pixels.
     fn sites(&self, drawing: &mut Drawing) -> (f64, f64) {
         let (app, last) = (self.run.app(), self.run.report.last());
         let (pitch, width) = if self.is_narrow { (16.0, (self.inner_width - 100.0).min(250.0)) } else { (46.0, 109.0) };

@@ -8,20 +8,23 @@ use netsplit_view::load::drawing::{Drawing, Point, circle, distance, line, towar
 
 use super::Picture;
 
-/// How much room a shard gets.
+/// The size and layout in which a shard's nodes are drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Size {
-    /// This wide, with a label for each node.
+    /// This many pixels wide, with a label for each node.
     Large(f64),
+    /// 196 pixels wide, without labels.
     Medium,
+    /// A compact triangle of up to three nodes. More are drawn as in `Row`.
     Small,
+    /// Small nodes in a single horizontal line.
     Row,
 }
 
-/// A node's centre and radius.
+/// The centre and radius of the circle that stands for a node, in pixels.
 type Disc = (Point, f64);
 
-/// The size of the picture, and the discs.
+/// Lays out `count` nodes, and returns the picture's width and height in pixels, and each node's circle.
 fn place(count: usize, size: Size) -> ((f64, f64), Vec<Disc>) {
     let around = |(x, y): Point, reach: Point, radius: f64| {
         let angle = |at: usize| TAU * at as f64 / count as f64;
@@ -54,6 +57,8 @@ fn place(count: usize, size: Size) -> ((f64, f64), Vec<Disc>) {
     }
 }
 
+/// Draws the network links between a shard's nodes, with a cut link as two stubs. With `only_neighbours`, it joins only
+/// adjacent nodes, and leaves out cut links.
 fn links(drawing: &mut Drawing, shard: &ShardSample, discs: &[Disc], only_neighbours: bool) {
     let (mut whole, mut idle, mut stubs) = (String::new(), String::new(), String::new());
     for (one, other) in (0..discs.len()).flat_map(|other| (0..other).map(move |one| (one, other))) {
@@ -78,7 +83,8 @@ fn links(drawing: &mut Drawing, shard: &ShardSample, discs: &[Disc], only_neighb
     drawing.path("mark-failing", stubs);
 }
 
-/// A node without a value shows its name.
+/// Draws a shard's nodes and links, with a crown on each leader. A node shows its entry in `values`, or else its name;
+/// at the large size, `label` gives its caption from its index.
 pub(super) fn draw(
     shard: &ShardSample,
     values: &[Option<String>],

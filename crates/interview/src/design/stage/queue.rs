@@ -9,11 +9,13 @@ use super::{Card, Moment, Picture};
 use crate::design::Slot;
 use crate::design::words::{counted, whole};
 
-/// With more workers, the last ring is replaced by their number.
+/// The most workers that the queue's card draws as progress rings. With more, the last ring shows how many remain.
 const RINGS_MAX: usize = 4;
+/// The height of the queue's picture in the left-to-right layout, in pixels.
 const HEIGHT: f64 = 168.0;
 
-/// A worker's ring, which closes as its work gets done.
+/// Draws a worker as a labelled progress ring. `progress` is how much of its job is done, in per cent, or `None` if it
+/// is idle.
 fn ring(drawing: &mut Drawing, (x, y): Point, radius: f64, name: String, progress: Option<u8>) {
     drawing.path("ring", circle((x, y), radius));
     let angle = TAU * f64::from(progress.unwrap_or(0).min(99)) / 100.0;
@@ -25,7 +27,8 @@ fn ring(drawing: &mut Drawing, (x, y): Point, radius: f64, name: String, progres
 }
 
 impl Moment<'_> {
-    /// Draws the waiting jobs into a trough, and returns how many of them a square stands for.
+    /// Draws the queue's waiting jobs inside the box `trough`, as squares of `side` pixels whose corners are `pitch`
+    /// apart. Returns how many jobs one square stands for.
     fn squares(&self, drawing: &mut Drawing, trough: Area, pitch: f64, side: f64) -> u32 {
         let (columns, rows) = (((trough.width - 10.0) / pitch).max(1.0) as u32, ((trough.height - 8.0) / pitch) as u32);
         let backlog = self.sample.gauges.backlog;
@@ -40,7 +43,8 @@ impl Moment<'_> {
         scale
     }
 
-    /// `room` is the most that the card may take of a wide stage.
+    /// The diagram's card for the work queue, with its backlog and its workers; `room` is the width available, in
+    /// pixels. Without a queue, it is a placeholder if the candidate can add one, and otherwise `None`.
     pub(super) fn queue(&self, room: f64) -> Option<Card> {
         let (load, words, gauges) = (&self.run.app().load, self.run.words(), self.sample.gauges);
         if !load.work_queue {

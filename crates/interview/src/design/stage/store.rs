@@ -12,38 +12,47 @@ use super::{Moment, Picture, cells};
 use crate::design::Slot;
 use crate::design::words::{counted, lower, plural, whole};
 
+/// The minimum width of the store's card, in pixels.
 pub(super) const NARROWEST: f64 = 218.0;
+/// The maximum width of the store's card, in pixels.
 const WIDEST: f64 = 470.0;
-/// With more shards, each gets only a small tile.
+/// The most shards that are each drawn with their own nodes and status. More are summarized in a single grid.
 const TILES_MAX: usize = 4;
-/// From this many waiting requests, a shard's queue is its news.
+/// The number of requests queued at one node from which its shard's status line reports the queue.
 const BACKED_UP: u32 = 20;
 
+/// The panel for one shard on the store's card in the request path diagram: a picture of its nodes, its name and its
+/// status. If there are many shards, a single panel summarizes them all.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Tile {
+pub struct ShardTile {
     pub picture: Picture,
     pub name: String,
+    /// The status line, such as "12 tickets left" or "no leader".
     pub state: Phrase,
-    /// Whether the name and state stand beside the picture, not below it.
+    /// Whether the name and status are beside the picture, not below it.
     pub is_row: bool,
 }
 
+/// The card for the database at the end of the request path diagram, with a panel for each shard.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Store {
+    /// Its width in pixels, in the left-to-right layout.
     pub width: f64,
-    /// The option of its first choice.
+    /// The option selected for the store's first design choice. Empty if there is no such choice.
     pub subtitle: String,
-    /// What the numbers on the nodes are, if there is room to say so.
+    /// The legend for the numbers on the nodes. Empty if there is no room for it, or they show none.
     pub corner: String,
-    pub tiles: Vec<Tile>,
+    pub tiles: Vec<ShardTile>,
+    /// The number of columns in which the tiles are arranged.
     pub columns: usize,
-    /// In a migration, what goes on between the two databases.
+    /// In a migration, the line shown between the old and the new database.
     pub migration: Option<Phrase>,
-    /// The choice of the number of shards, if it can go up.
+    /// The index of the design choice that the "Add a shard" button increases. `None` hides the button: there is no
+    /// such choice, it is at its maximum, or the screen is narrow.
     pub more_shards: Option<usize>,
 }
 
-/// A number in at most four characters.
+/// Formats a number compactly, abbreviating thousands: "950", "1.2k", "12k".
 pub(super) fn short(number: i64) -> String {
     match number {
         ..1_000 => number.to_string(),
@@ -53,6 +62,7 @@ pub(super) fn short(number: i64) -> String {
 }
 
 impl Moment<'_> {
+    /// The diagram's card for the database, with its shards at this moment. `room` is the width available, in pixels.
     pub(super) fn store(&self, room: f64) -> Store {
         let (app, question, key) = (self.run.app(), &self.run.question, &self.run.key);
         let (count, width) = (self.sample.shards.len(), room.clamp(NARROWEST, WIDEST));
@@ -82,7 +92,7 @@ impl Moment<'_> {
                     if failing > 0 { Tone::Bad } else { Tone::Ok },
                 );
                 let name = counted(count as u32, &self.run.words().shard);
-                vec![Tile { picture: cells(self.sample, inner - 16.0), name, state, is_row: false }]
+                vec![ShardTile { picture: cells(self.sample, inner - 16.0), name, state, is_row: false }]
             }
         };
         let first =
@@ -110,6 +120,8 @@ impl Moment<'_> {
         }
     }
 
+    /// The line between the old and the new database: the selected migration method, and how many changes are still in
+    /// transit.
     fn migration(&self) -> Phrase {
         let behind = match self.frame.relay_backlog {
             0 => String::new(),
@@ -118,7 +130,8 @@ impl Moment<'_> {
         Phrase::new("", "Migration", &format!(" · {}{behind}", lower(&self.first_label(Slot::Migration))), Tone::Plain)
     }
 
-    fn tile(&self, at: usize, size: Size) -> Tile {
+    /// The panel for the shard with index `at`: its name, its status, and its nodes drawn at this size.
+    fn tile(&self, at: usize, size: Size) -> ShardTile {
         let (app, words, shard) = (self.run.app(), self.run.words(), &self.sample.shards[at]);
         let (sites, replicas) = (app.node_sites(at as u32), app.settings.read_replicas as usize);
         let label = |slot: usize| match app.settings.regions {
@@ -138,11 +151,12 @@ impl Moment<'_> {
         };
         let values: Vec<Option<String>> = self.frame.values[at].iter().map(|value| value.map(short)).collect();
         let picture = nodes::draw(shard, &values, size, label);
-        Tile { picture, name, state: self.state(at, size), is_row: matches!(size, Size::Small | Size::Row) }
+        ShardTile { picture, name, state: self.shard_status(at, size), is_row: matches!(size, Size::Small | Size::Row) }
     }
 
-    /// The one thing to know about a shard now.
-    fn state(&self, at: usize, size: Size) -> Phrase {
+    /// The status line of the shard with index `at`: its most serious problem at this moment, such as "no leader", or
+    /// else a summary such as "12 tickets left". The smaller sizes get a shorter wording.
+    fn shard_status(&self, at: usize, size: Size) -> Phrase {
         let (app, words, shard) = (self.run.app(), self.run.words(), &self.sample.shards[at]);
         let queued = shard.nodes.iter().map(|node| node.queued).max().unwrap_or(0);
         let has_leaders = app.system_of(at as u32).roles().contains(&netsplit_sim::protocol::Role::Leader);
@@ -187,7 +201,8 @@ impl Moment<'_> {
     }
 }
 
-/// Whether a link between two nodes that are up is cut.
+/// Whether a shard is partitioned internally: a link between two of its running nodes is cut. It may still have a
+/// quorum.
 pub(super) fn is_torn(shard: &ShardSample) -> bool {
     let up = shard.nodes.iter().enumerate().filter(|(_, node)| node.role.is_some());
     let bits: u16 = up.clone().map(|(slot, _)| 2 << slot).sum();

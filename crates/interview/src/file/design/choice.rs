@@ -11,17 +11,21 @@ use crate::design::{Changes, Choice, DesignOption, Slot, Trial};
 use crate::file::shared::NAME;
 use crate::file::task::{ID, IDS};
 
-/// The most combinations that a proof can list.
+/// The most combinations of options that a question may have, because checking it enumerates them all.
 const DESIGNS_MAX: usize = 50_000;
 
-/// A choice whose references are still ids.
+/// A design choice as parsed, whose references to other choices and to trials are still ids.
 #[derive(Clone)]
 pub(super) struct WrittenChoice {
+    /// The choice, with its own `when` and `trials` still empty.
     choice: Choice,
+    /// The id of each earlier choice that it depends on, with the ids of the options of which one must be selected.
     when: Vec<(String, Vec<String>)>,
+    /// The ids of the only trials that it applies to. If empty, it applies to all.
     trials: Vec<String>,
 }
 
+/// One entry of a choice's `option` list: its id, its texts, and the settings that it changes.
 const OPTION: TableDef<DesignOption> = TableDef {
     name: "option",
     heading: "an option",
@@ -37,6 +41,8 @@ const OPTION: TableDef<DesignOption> = TableDef {
     },
 };
 
+/// Builds the option of a numeric choice that sets `setting` to `number`. `label` is the choice's plural noun, from
+/// which it makes a phrase such as "4 workers".
 fn number_option(setting: Setting, label: &str, number: u64) -> DesignOption {
     let noun = label.to_ascii_lowercase();
     let phrase = format!("{number} {}", if number == 1 { noun.trim_end_matches('s') } else { &noun });
@@ -44,6 +50,7 @@ fn number_option(setting: Setting, label: &str, number: u64) -> DesignOption {
     DesignOption { id: number.to_string(), label: number.to_string(), means: String::new(), phrase, changes }
 }
 
+/// A `[[choice]]` table: a design decision, with either named options or a list of numbers for one setting.
 pub(super) const CHOICE: TableDef<WrittenChoice> = TableDef {
     name: "choice",
     heading: "[[choice]]",
@@ -121,13 +128,15 @@ pub(super) const CHOICE: TableDef<WrittenChoice> = TableDef {
     },
 };
 
-/// The indexes of a choice and of some of its options.
+/// Looks up a choice and some of its options by id, and returns their indexes, or a message about an unknown id.
 pub(super) fn find(choices: &[Choice], id: &str, options: &[String]) -> Result<(usize, Vec<u8>), String> {
     let at = index_of("choice", id, choices.iter().map(|it| it.id.as_str()))?;
     let option = |id: &String| Ok(index_of("option", id, choices[at].options.iter().map(|it| it.id.as_str()))? as u8);
     Ok((at, options.iter().map(option).collect::<Result<_, String>>()?))
 }
 
+/// Checks the choices' ids and the limits on their options, and turns their references to earlier choices and to trials
+/// into indexes. Problems are reported to `form`; `None` if a reference is unknown.
 pub(super) fn resolve_choices(
     form: &mut Form<'_, '_>,
     written: Vec<WrittenChoice>,

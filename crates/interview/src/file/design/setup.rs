@@ -9,6 +9,8 @@ use netsplit_sim::base::SimTime;
 use crate::design::{Changes, Setup, Words};
 use crate::file::shared::NAME;
 
+/// Reads the optional keys `load`, `app` and `system`, with which the setup, an option or a trial overrides the
+/// simulation's settings.
 pub(super) fn changes(form: &mut Form<'_, '_>) -> Changes {
     let doc = "Settings of the shards and of what is in front of them. `rate`, `keys` and `placement` have no effect.";
     Changes {
@@ -18,6 +20,7 @@ pub(super) fn changes(form: &mut Form<'_, '_>) -> Changes {
     }
 }
 
+/// The `[setup]` table: the base configuration of all of a question's simulations.
 pub(super) const SETUP: TableDef<Setup> = TableDef {
     name: "setup",
     heading: "[setup]",
@@ -47,17 +50,22 @@ pub(super) const SETUP: TableDef<Setup> = TableDef {
     },
 };
 
+/// An accessor for one word of a question's vocabulary, such as the noun for a user.
 type Noun = fn(&mut Words) -> &mut String;
 
-/// Some words, to replace the usual ones or the question's.
+/// A `words` table as parsed: only the words and sentences that it overrides.
 #[derive(Clone, Default)]
 pub(super) struct WrittenWords {
+    /// Each word that the table sets, as the accessor of its field and the new text.
     nouns: Vec<(Noun, String)>,
+    /// The names of the first shards. `None` keeps the inherited ones.
     shard_names: Option<Vec<String>>,
+    /// The sentence templates that the table sets, by kind of bad outcome.
     sentences: Vec<(Harm, String)>,
 }
 
 impl WrittenWords {
+    /// Returns the vocabulary `words` with these overrides applied.
     pub(super) fn apply_to(&self, mut words: Words) -> Words {
         self.nouns.iter().for_each(|(noun, text)| noun(&mut words).clone_from(text));
         words.shard_names = self.shard_names.clone().unwrap_or(words.shard_names);
@@ -66,6 +74,7 @@ impl WrittenWords {
     }
 }
 
+/// Each single word that a `words` table can set: its key, the accessor of its field, and its documentation.
 const NOUNS: [(&str, Noun, &str); 9] = [
     ("user", |it| &mut it.user, "Someone who writes."),
     ("reader", |it| &mut it.reader, "Someone who only reads."),
@@ -78,6 +87,7 @@ const NOUNS: [(&str, Noun, &str); 9] = [
     ("shard", |it| &mut it.shard, "A shard."),
 ];
 
+/// The `words` table of a question or a trial: its own nouns, shard names, and sentences for bad outcomes.
 pub(super) const WORDS: TableDef<WrittenWords> = TableDef {
     name: "words of a question",
     heading: "`words`",

@@ -11,8 +11,11 @@ use crate::design::{Choice, Requirement, Trial, Words};
 use crate::file::shared::SENTENCE;
 use crate::file::task::ID;
 
+/// The length limits for a short label: a trial's name, or a verdict on a requirement.
 const SHORT: Text = Text { min: 1, max: 32 };
 
+/// A `[[trial]]` table: a test with a load and some faults. Its overrides of the vocabulary are returned beside it, not
+/// yet applied.
 pub(super) const TRIAL: TableDef<(Trial, WrittenWords)> = TableDef {
     name: "trial",
     heading: "[[trial]]",
@@ -41,6 +44,8 @@ pub(super) const TRIAL: TableDef<(Trial, WrittenWords)> = TableDef {
     },
 };
 
+/// Checks the trials' ids, and gives each trial its vocabulary: the defaults, overridden by the question's `words` and
+/// then by its own.
 pub(super) fn resolve_trials(
     form: &mut Form<'_, '_>,
     written: Vec<(Trial, WrittenWords)>,
@@ -51,9 +56,10 @@ pub(super) fn resolve_trials(
     written.into_iter().map(|(trial, own)| Trial { words: own.apply_to(common.clone()), ..trial }).collect()
 }
 
-/// A requirement, with the ids of its trial and its choice.
+/// A requirement as parsed, with the ids of its trial and its design choice, which aren't resolved to indexes yet.
 type WrittenRequirement = (Requirement, String, String);
 
+/// A `[[requirement]]` table: a limit on bad outcomes in one trial, and the text of its follow-up question.
 pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
     name: "requirement",
     heading: "[[requirement]]",
@@ -96,6 +102,9 @@ pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
     },
 };
 
+/// Turns each requirement's trial and choice ids into indexes, and checks that the choice applies to the trial, that
+/// levels don't decrease, that follow-ups have their texts, and that every trial is used. Problems are reported to
+/// `form`, and a problem in a requirement other than its own id gives `None`.
 pub(super) fn resolve_requirements(
     form: &mut Form<'_, '_>,
     written: Vec<WrittenRequirement>,
