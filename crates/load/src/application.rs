@@ -28,10 +28,11 @@ use crate::scenario::as_shard;
 use crate::settings::Placement;
 use crate::{LoadScenario, Settings, Simulation};
 
-/// Across an ocean, a new leader needs several round trips before it can serve requests.
+/// How long each shard runs after its first election, before the simulation starts. Across an ocean, a new leader needs
+/// several round trips before it can serve requests.
 const SETTLE: SimDuration = SimDuration::from_secs(1);
 
-/// A place with application servers, and perhaps with nodes.
+/// A data centre with application servers, and perhaps with database nodes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Site {
@@ -43,7 +44,7 @@ pub struct Site {
 }
 
 impl Site {
-    /// The round trip between a user and the site's servers.
+    /// The network round-trip time between a user and the site's servers. Zero unless both have a known region.
     #[must_use]
     pub fn user_round_trip(&self) -> SimDuration {
         let regions = self.users_in.as_ref().zip(self.region.as_ref());
@@ -55,24 +56,31 @@ impl Site {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Application {
     pub seed: u32,
+    /// When the run ends.
     pub until: SimTime,
+    /// The protocol that the shards run. In a migration, that of the new database.
     pub system: System,
     /// What the first shard runs in a migration, if not `system`.
     pub old_system: Option<System>,
+    /// The settings that it shares with load scenarios, such as timeouts, retries and service times.
     pub load: Settings,
+    /// The settings of the application itself: what its users do, and how it is designed.
     pub settings: AppSettings,
-    /// At least one.
+    /// The data centres, of which there are one to three.
     pub sites: Vec<Site>,
-    /// Sorted by time.
+    /// The faults and other scheduled events, sorted by time.
     pub faults: Vec<(SimTime, Fault)>,
 }
 
 impl Application {
+    /// Whether the application migrates from an old database (shard 0) to a new one (shard 1).
     #[must_use]
     pub fn is_migration(&self) -> bool {
         self.settings.migration != Migration::None
     }
 
+    /// How many shards there are: two in a migration, one for each site with `Regions::PerSite`, and otherwise as many
+    /// as `load` says.
     #[must_use]
     pub fn shards(&self) -> u32 {
         match self.settings.regions {
@@ -82,6 +90,7 @@ impl Application {
         }
     }
 
+    /// How many records or accounts there are. With `Pick::Own`, there is one for each user.
     #[must_use]
     pub fn records(&self) -> u32 {
         if self.settings.pick == Pick::Own { self.settings.users } else { self.settings.records }
@@ -93,13 +102,14 @@ impl Application {
         self.settings.workload == Workload::Claim && self.settings.pick == Pick::Next
     }
 
-    /// Whether each site hands out only the records that it owns.
+    /// Whether the records are divided among the sites, each of which hands out its own share without coordination
+    /// (escrow).
     #[must_use]
     pub fn is_escrow(&self) -> bool {
         self.settings.regions == Regions::PerSite && self.settings.pick == Pick::Next && !self.is_migration()
     }
 
-    /// The site of each node of a shard.
+    /// The index of the site at which each node of a shard is.
     #[must_use]
     pub fn node_sites(&self, shard: u32) -> Vec<u8> {
         let site = |node: u32| match self.settings.regions {
@@ -110,11 +120,13 @@ impl Application {
         (0..self.load.nodes).map(|node| site(node).min(self.sites.len() as u32 - 1) as u8).collect()
     }
 
+    /// The protocol that a shard runs, which can differ from `system` only for the old database of a migration.
     #[must_use]
     pub fn system_of(&self, shard: u32) -> &System {
         self.old_system.as_ref().filter(|_| shard == 0 && self.is_migration()).unwrap_or(&self.system)
     }
 
+    /// Whether the protocol in `system` has a leader, as Raft and primary/backup do.
     #[must_use]
     pub fn has_leaders(&self) -> bool {
         self.system.roles().contains(&Role::Leader)
@@ -131,8 +143,8 @@ impl Application {
         }
     }
 
-    /// If there is a standby as well as read replicas, how long after the primary's death it is promoted. Read replicas
-    /// then never campaign, as with Patroni's `nofailover` tag.
+    /// How long after the primary's death the standby is promoted, so that read replicas never campaign, as with
+    /// Patroni's `nofailover` tag. `None` unless there are automatic failover, read replicas and a standby.
     pub(crate) fn standby_promoted_after(&self) -> Option<SimDuration> {
         let System::Backup(config) = &self.system else { return None };
         let has_standby = self.settings.read_replicas > 0 && self.load.nodes >= self.settings.read_replicas + 2;
@@ -141,13 +153,14 @@ impl Application {
         (has_standby && config.failover == Failover::Automatic).then_some(delay)
     }
 
-    /// The round trip between two sites, if both are in a region.
+    /// The network round-trip time between the sites with these indexes, or `None` unless both are in a region.
     #[must_use]
     pub fn round_trip(&self, one: usize, other: usize) -> Option<SimDuration> {
         round_trip(self.sites[one].region.as_ref()?, self.sites[other].region.as_ref()?)
     }
 
-    /// The scenario that has the shards and everything in front of them, but no calls of its own.
+    /// The load scenario underneath the application: it has the shards and everything in front of them, but generates
+    /// no load of its own.
     pub(crate) fn scenario(&self) -> LoadScenario {
         let settings = Settings {
             rate: 0,
@@ -161,6 +174,8 @@ impl Application {
         LoadScenario { seed: self.seed, ..LoadScenario::new(system, settings, self.until) }
     }
 
+    /// How a shard is deployed: its nodes' sites, the delays between regions, and its protocol, configured for the way
+    /// that the application reads and writes.
     pub(crate) fn layout(&self, shard: u32) -> Layout {
         let AppSettings { workload, counting, read_from, .. } = self.settings;
         // Only an increment can use the store's counter type. Everything else writes plain values.
@@ -207,12 +222,12 @@ impl ApplicationRun {
         Self { simulation: Simulation::of_application(&application), application }
     }
 
-    /// Like [`Simulation::tick`].
+    /// Simulates the next 100 ms. Returns false, and does nothing, once the run is over.
     pub fn tick(&mut self) -> bool {
         self.simulation.tick()
     }
 
-    /// Runs to the end, and judges what the store holds then.
+    /// Runs to the end, checks what the store then holds against what users were told, and returns the report.
     #[must_use]
     pub fn finish(mut self) -> Report {
         while self.tick() {}

@@ -5,29 +5,35 @@ use serde::{Deserialize, Serialize};
 
 use crate::{Measure, Setting, Simulation};
 
+/// An assertion that a metric stays within inclusive bounds when it is computed over the part of a run between `from`
+/// and `until`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Claim {
+    /// What it asserts, in words.
     pub name: String,
     pub measure: Measure,
     pub from: SimTime,
     pub until: SimTime,
-    /// In thousandths of the measure's unit.
+    /// The lower bound, in thousandths of the measure's unit.
     pub at_least: Option<u32>,
+    /// The upper bound, in thousandths of the measure's unit.
     pub at_most: Option<u32>,
-    /// Settings that differ from the scenario's.
+    /// Settings that override the scenario's for the whole run on which it is checked.
     pub with: Vec<(Setting, u64)>,
 }
 
+/// The result of checking an assertion against a run.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Verdict {
+    /// Whether there is a value, and it is within the bounds.
     pub holds: bool,
-    /// `None` if there was nothing to measure, or the run ended too early.
+    /// The measured value. `None` if there was nothing to measure, or the run ended too early.
     pub value: Option<f64>,
 }
 
 impl Claim {
-    /// Judges a run that has the claim's settings.
+    /// Checks the assertion against a run, to which the caller must have applied the settings in `with`.
     #[must_use]
     pub fn judge(&self, run: &Simulation) -> Verdict {
         let value = match self.measure {
@@ -39,7 +45,8 @@ impl Claim {
     }
 }
 
-/// Whether a figure is within bounds that are given in thousandths.
+/// Whether a value is within inclusive bounds that are given in thousandths. A missing lower bound is zero, and a
+/// missing upper bound is infinite.
 pub(crate) fn is_within(value: f64, at_least: Option<u32>, at_most: Option<u32>) -> bool {
     let bound = |milli: Option<u32>, or: f64| milli.map_or(or, |milli| f64::from(milli) / 1e3);
     (bound(at_least, 0.0)..=bound(at_most, f64::INFINITY)).contains(&value)

@@ -1,4 +1,5 @@
-//! A shard's replica group: a hosted world of any protocol, behind one interface. Its clients are the routers, one per site.
+//! A shard's replica group: a hosted world of any protocol, behind one interface. Its clients are the routers, one per
+//! site.
 
 use std::fmt::Debug;
 
@@ -15,66 +16,80 @@ use crate::layout::Layout;
 
 /// The router of the first site, which is the only one unless an application has several.
 pub(crate) const ROUTER: Endpoint = router(0);
+/// A time after every event, which stands for "no event" or "no deadline".
 pub(crate) const NEVER: SimTime = SimTime(u64::MAX);
 
+/// How long a new replica group runs between checks for whether it has elected a leader.
 const WARM_UP_STEP: SimDuration = SimDuration::from_millis(100);
+/// The time at which a new replica group stops waiting for its first leader.
 const WARM_UP_MAX: SimTime = SimTime::from_secs(120);
 
+/// The network endpoint of a site's router, which the nodes see as a client.
 pub(crate) const fn router(site: u8) -> Endpoint {
     Endpoint::Client(ClientId(site))
 }
 
-/// What a message asks of the node that receives it.
+/// The kind of work that a message gives the node that receives it, which decides whether it queues and how long it
+/// takes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Work {
-    Request {
-        id: u32,
-        is_read: bool,
-    },
+    /// A request from a router, with the router's id for it.
+    Request { id: u32, is_read: bool },
     /// A request that another node has passed on.
     Forwarded,
-    /// This many log entries. A heartbeat has none, but must stay behind the entries that were sent before it.
+    /// Replication of this many log entries, or 1 for a snapshot or a replica's part in a quorum read or write. A
+    /// heartbeat has 0, but must stay behind the entries that were sent before it.
     Replication(u32),
-    /// This many keys.
+    /// Repair of this many keys, by hinted handoff, read repair or anti-entropy.
     Repair(u32),
+    /// Any other protocol message, such as a vote or an acknowledgement. It has no service time.
     Control,
 }
 
-/// A message that the simulation has to deal with.
+/// A message that has crossed its link inside a shard, and that the surrounding simulation must handle.
 pub(crate) enum Arrival {
-    /// It is held under this ticket until it is released.
-    AtNode {
-        node: NodeId,
-        ticket: u32,
-        work: Work,
-    },
-    AtRouter {
-        request: u32,
-        reply: Reply,
-    },
+    /// A message has reached a node. The protocol doesn't see it until `Group::release` is called with this ticket.
+    AtNode { node: NodeId, ticket: u32, work: Work },
+    /// The reply to a request has reached a router. A connection reset arrives as `Reply::GaveUp`.
+    AtRouter { request: u32, reply: Reply },
 }
 
-/// What becomes of a held message.
+/// What to do with a message that has been held back at a node.
 #[derive(Clone, Copy)]
 pub(crate) enum Release {
+    /// Delivers it to the node's protocol.
     Process,
+    /// Answers a request with "unavailable" without processing it, and discards any other message.
     Reject,
+    /// Discards it without a reply.
     Drop,
 }
 
+/// A shard's replica group (its nodes and their network), whatever protocol it runs. All times are on the surrounding
+/// simulation's clock.
 pub(crate) trait Group: Debug + Send + Sync {
+    /// Clones the group behind a trait object.
     fn boxed_clone(&self) -> Box<dyn Group>;
+    /// When the group's next event is due, or `NEVER` if it has none.
     fn next_event_at(&mut self) -> SimTime;
-    /// Processes the next event. Messages between nodes are held only if `holds_all`.
+    /// Processes the next event, and returns the message that arrived in it if the caller must handle one. Requests are
+    /// always held back for the caller, but other messages to nodes only if `holds_all`.
     fn step(&mut self, holds_all: bool) -> Option<Arrival>;
+    /// Puts a request on the network, from the router that its id names to a node.
     fn send(&mut self, now: SimTime, to: NodeId, request: Request);
+    /// Delivers, rejects or drops the message that is held back under `ticket`, and frees the ticket for reuse.
     fn release(&mut self, now: SimTime, ticket: u32, how: Release);
+    /// Executes a simulator command, such as a crash or a change to a link.
     fn apply(&mut self, now: SimTime, command: &Command);
-    /// `None` while the node is down.
+    /// A node's role, term and log positions, or `None` while it is down.
     fn observe(&self, node: NodeId) -> Option<Observation>;
+    /// A key's value in a node's local state, read without any messages. `None` if the node is down or lacks the key.
     fn value(&self, node: NodeId, key: &Key) -> Option<Value>;
+    /// Whether the link in this direction isn't cut.
     fn is_link_up(&self, from: Endpoint, to: Endpoint) -> bool;
+    /// Whether a request from the first site's router is still on the network.
     fn has_requests_in_flight(&self) -> bool;
+    /// Whether the group's simulator has stopped at one of its own resource limits.
     fn is_halted(&self) -> bool;
 }
 
@@ -84,7 +99,7 @@ impl Clone for Box<dyn Group> {
     }
 }
 
-/// Starts a group that has already elected its leader at the time `now`.
+/// Creates a replica group that is ready to serve at the time `now`, with its leader, if it has one, already elected.
 pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTime) -> Box<dyn Group> {
     let link = LinkSettings { delay: Distribution::Constant(settings.network_delay), ..LinkSettings::default() };
     let world = WorldConfig {
@@ -104,6 +119,7 @@ pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTim
     }
 }
 
+/// Classifies a Raft message by the work that it gives its receiver.
 fn raft_work(message: &RaftMessage) -> Work {
     match message {
         RaftMessage::Append(append) => Work::Replication(append.entries.len() as u32),
@@ -113,6 +129,7 @@ fn raft_work(message: &RaftMessage) -> Work {
     }
 }
 
+/// Classifies a primary/backup message by the work that it gives its receiver.
 fn backup_work(message: &BackupMessage) -> Work {
     match message {
         BackupMessage::Copy(batch) => Work::Replication(batch.entries.len() as u32),
@@ -121,6 +138,7 @@ fn backup_work(message: &BackupMessage) -> Work {
     }
 }
 
+/// Classifies a message between leaderless replicas by the work that it gives its receiver.
 fn leaderless_work(message: &LeaderlessMessage) -> Work {
     match message {
         LeaderlessMessage::Put { .. } | LeaderlessMessage::Get { .. } => Work::Replication(1),
@@ -131,13 +149,19 @@ fn leaderless_work(message: &LeaderlessMessage) -> Work {
     }
 }
 
+/// The `Group` for protocol `P`: a simulator (`World`) that hands arriving messages to the load simulation instead of
+/// delivering them itself.
 #[derive(Clone, Debug)]
 struct Hosted<P: Protocol> {
     world: World<P>,
+    /// Classifies a message between nodes by the work that it causes.
     work_of: fn(&P::Message) -> Work,
-    /// The world's time minus the simulation's, in wrapping arithmetic, since either may be ahead.
+    /// The world's time minus the simulation's, in microseconds. It uses wrapping arithmetic, since either may be
+    /// ahead.
     offset: u64,
+    /// The messages that have reached a node but haven't been released to it, indexed by ticket.
     held: Vec<Option<Flight<P::Message>>>,
+    /// The unused indexes of `held`.
     free_tickets: Vec<u32>,
 }
 
@@ -145,6 +169,8 @@ impl<P: Protocol> Hosted<P>
 where
     Self: Send + Sync,
 {
+    /// Runs a new world until a node can serve requests (or until `WARM_UP_MAX`), and for `settle` beyond that. Returns
+    /// it as a group whose clock then reads `now`.
     fn warm_up(
         mut world: World<P>,
         work_of: fn(&P::Message) -> Work,
@@ -167,6 +193,7 @@ where
         Box::new(group)
     }
 
+    /// Moves the world's clock forward to the simulation's time `now`, and returns the world.
     fn world_at(&mut self, now: SimTime) -> &mut World<P> {
         self.world.set_time(SimTime(now.0.wrapping_add(self.offset)));
         &mut self.world

@@ -8,7 +8,7 @@ use netsplit_sim::data::{Ring, RingPosition};
 use crate::Settings;
 use crate::settings::Placement;
 
-/// The share of the calls that each key gets.
+/// The probability of each key under the Zipf distribution that the settings give, the most popular first.
 #[must_use]
 pub fn popularity(settings: &Settings) -> Vec<f64> {
     let exponent = -f64::from(settings.zipf) / 1_000.0;
@@ -17,7 +17,7 @@ pub fn popularity(settings: &Settings) -> Vec<f64> {
     weights.into_iter().map(|weight| weight / total).collect()
 }
 
-/// The shard of each key, if there are this many shards.
+/// The index of the shard that stores each key, if there are this many shards.
 #[must_use]
 pub fn owners(settings: &Settings, shards: u32) -> Vec<u8> {
     let hashes = (0..settings.keys).map(|key| RingPosition::of_key(&key.to_le_bytes()));
@@ -31,14 +31,14 @@ pub fn owners(settings: &Settings, shards: u32) -> Vec<u8> {
     }
 }
 
-/// The share of the keys that move when the number of shards changes.
+/// The fraction of the keys, from 0 to 1, that move when the number of shards changes.
 #[must_use]
 pub fn share_moved(settings: &Settings, from: u32, to: u32) -> f64 {
     let moved = owners(settings, from).into_iter().zip(owners(settings, to)).filter(|(old, new)| old != new);
     moved.count() as f64 / f64::from(settings.keys)
 }
 
-/// The share of the calls that each shard gets.
+/// The expected fraction of the traffic, from 0 to 1, that each shard gets, going by its keys' popularity.
 #[must_use]
 pub fn shard_shares(settings: &Settings, shards: u32) -> Vec<f64> {
     let mut shares = vec![0.0; shards as usize];
@@ -48,9 +48,10 @@ pub fn shard_shares(settings: &Settings, shards: u32) -> Vec<f64> {
     shares
 }
 
-/// Maps a random number to a key.
+/// Maps a random number to a key, according to the keys' popularity.
 #[derive(Clone, Debug)]
 pub(crate) enum KeyChooser {
+    /// This many keys, all equally likely.
     Uniform(u32),
     /// For each key, the highest random number that selects it.
     Skewed(Arc<[u64]>),
@@ -68,6 +69,7 @@ impl KeyChooser {
         Self::Skewed(cumulative.collect())
     }
 
+    /// The key that a uniformly distributed 64-bit random number selects.
     pub(crate) fn choose(&self, draw: u64) -> u32 {
         match self {
             Self::Uniform(keys) => range(draw, 0, u64::from(keys - 1)) as u32,

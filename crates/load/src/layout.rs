@@ -6,11 +6,14 @@ use netsplit_sim::sim::LinkRule;
 
 use crate::LoadScenario;
 
+/// How one shard is deployed: its protocol, the sites (data centres) of its nodes, and its link delays.
 #[derive(Clone, Debug)]
 pub(crate) struct Layout {
+    /// The replication protocol and its configuration.
     pub(crate) system: System,
-    /// How many sites send it requests.
+    /// How many sites send it requests, each through its own router.
     pub(crate) sites: usize,
+    /// The index of each node's site.
     pub(crate) node_sites: Vec<u8>,
     /// The links whose delay differs from `network_delay`.
     pub(crate) links: Vec<LinkRule>,
@@ -19,7 +22,7 @@ pub(crate) struct Layout {
 }
 
 impl Layout {
-    /// A shard of a load scenario, which has only one site.
+    /// The layout of a load scenario's shard, whose nodes and router are all at one site.
     pub(crate) fn plain(scenario: &LoadScenario) -> Self {
         Self {
             system: scenario.shard_system(),

@@ -13,43 +13,55 @@ use serde::{Deserialize, Serialize};
 use crate::claim::is_within;
 use crate::{Claim, LoadScenario, Measure, SAMPLE_INTERVAL, Sample, Setting, Window};
 
+/// The format number that marks a compiled lesson as a lesson under load.
 pub const LOAD_LESSON_FORMAT: u32 = 2;
 
-/// How many times faster than real time a run can be played.
+/// The allowed playback speeds, as multiples of real time.
 pub const SPEEDS: [u8; 4] = [1, 2, 5, 10];
 
+/// A compiled lesson whose steps show runs of load scenarios.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LoadLesson {
+    /// The version of the compiled format, which must be `LOAD_LESSON_FORMAT`.
     pub format: u32,
     pub id: String,
     pub title: String,
     pub summary: String,
     pub section: Section,
+    /// How long the lesson takes.
     pub minutes: u8,
     pub level: Level,
     pub objectives: Vec<Vec<TextSpan>>,
+    /// The mistaken beliefs that the lesson addresses.
     pub misconceptions: Vec<Vec<TextSpan>>,
+    /// The ids of the lessons to take first.
     pub prereqs: Vec<String>,
     pub glossary: Vec<GlossaryEntry>,
     pub sources: Vec<Citation>,
     pub topics: Vec<Topic>,
+    /// The scenarios that the steps refer to by index.
     pub scenarios: Vec<LoadScenario>,
     pub steps: Vec<Step>,
 }
 
+/// One step of a lesson: its text, the part of a run that it shows, and what the learner does.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Step {
     pub id: String,
     pub title: String,
+    /// The text that the learner reads.
     pub say: Vec<Block>,
+    /// A text alternative for what the picture shows when the step is done.
     pub alt: String,
     /// Indexes into the lesson's sources.
     pub sources: Vec<usize>,
+    /// Notes for the teacher.
     pub notes: Option<Vec<Block>>,
     pub scene: Scene,
     pub task: Task,
+    /// Assertions that back up what the text says about the run.
     pub claims: Vec<Claim>,
 }
 
@@ -61,9 +73,11 @@ pub struct Scene {
     pub scenario: usize,
     /// Settings that differ from the scenario's throughout.
     pub with: Vec<(Setting, u64)>,
+    /// The simulated time at which the step opens.
     pub start: SimTime,
     /// Where playback stops.
     pub until: SimTime,
+    /// The playback speed, as a multiple of real time.
     pub speed: u8,
 }
 
@@ -71,32 +85,42 @@ pub struct Scene {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Task {
+    /// Answers a multiple-choice question about what the next step will show.
     Predict { question: Vec<TextSpan>, choices: Vec<Choice> },
+    /// Watches the run.
     Run,
+    /// Explains what happened, and then reads the model answer.
     Explain { question: Vec<TextSpan>, model: Vec<Block> },
+    /// Changes settings until the run meets some conditions.
     Goal(Goal),
+    /// Compares runs with different settings.
     Vary(Vec<Variant>),
+    /// Experiments freely.
     Explore,
 }
 
+/// One possible answer to a prediction question.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     pub text: Vec<TextSpan>,
+    /// The feedback for a learner who chooses it.
     pub why: Vec<TextSpan>,
     pub is_right: bool,
     /// Holds at the end of the next step exactly if this is the right answer.
     pub shows: Condition,
 }
 
+/// An exercise in which the learner changes settings until the run's metrics meet some conditions.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Goal {
     /// The settings whose controls the learner gets.
     pub allow: Vec<Setting>,
     pub hints: Vec<Vec<TextSpan>>,
-    /// All of these must hold at once.
+    /// The conditions to meet, which must all hold at once.
     pub reach: Vec<Condition>,
+    /// Values of settings that reach the goal when they are set at the start of the step.
     pub solution: Vec<(Setting, u64)>,
 }
 
@@ -105,31 +129,36 @@ pub struct Goal {
 #[serde(deny_unknown_fields)]
 pub struct Variant {
     pub label: String,
-    /// Shown once it has been watched.
+    /// The text that is shown once this run has been watched.
     pub say: Vec<TextSpan>,
+    /// Settings that hold for the whole run, on top of the step's own.
     pub with: Vec<(Setting, u64)>,
+    /// Assertions that back up what the text says about this run.
     pub claims: Vec<Claim>,
 }
 
-/// Bounds on a figure over the latest part of a run.
+/// Inclusive bounds on a metric over the latest part of a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Condition {
     pub measure: Measure,
-    /// In thousandths of the measure's unit.
+    /// The lower bound, in thousandths of the measure's unit.
     pub at_least: Option<u32>,
+    /// The upper bound, in thousandths of the measure's unit.
     pub at_most: Option<u32>,
+    /// How far back the metric is measured.
     pub over: SimDuration,
 }
 
 impl Condition {
-    /// The figure at the end of a run's samples. `None` if there is nothing to measure.
+    /// The metric over the last `over` of a run's samples. `None` if there is nothing to measure.
     #[must_use]
     pub fn value(self, samples: &[Arc<Sample>]) -> Option<f64> {
         let count = (self.over.0 / SAMPLE_INTERVAL.0).min(samples.len() as u64) as usize;
         Window(&samples[samples.len() - count..]).measure(self.measure)
     }
 
+    /// Whether the metric is within the bounds at the end of these samples. False if there is nothing to measure.
     #[must_use]
     pub fn holds(self, samples: &[Arc<Sample>]) -> bool {
         self.value(samples).is_some_and(|value| is_within(value, self.at_least, self.at_most))
@@ -137,7 +166,8 @@ impl Condition {
 }
 
 impl LoadLesson {
-    /// Whether a file that was fetched can be shown without checking each index again.
+    /// Whether a fetched lesson has the right format and at least one step, and whether each step names an existing
+    /// scenario and overrides its settings only with valid values.
     #[must_use]
     pub fn is_well_formed(&self) -> bool {
         let is_valid = |with: &[(Setting, u64)]| with.iter().all(|(setting, value)| setting.check(*value).is_ok());
@@ -148,7 +178,8 @@ impl LoadLesson {
         self.format == LOAD_LESSON_FORMAT && !self.steps.is_empty() && self.steps.iter().all(is_good)
     }
 
-    /// The scenario of a step, or of one of the runs that it compares.
+    /// The scenario that a step runs, with the step's settings applied. If the step compares several runs, `option`
+    /// adds the settings of one of them.
     #[must_use]
     pub fn scenario(&self, step: usize, option: Option<usize>) -> LoadScenario {
         let step = &self.steps[step];
@@ -158,7 +189,7 @@ impl LoadLesson {
 }
 
 impl Step {
-    /// The runs that it compares, if any.
+    /// The runs that the step compares; empty unless its task is `Vary`.
     #[must_use]
     pub fn variants(&self) -> &[Variant] {
         if let Task::Vary(variants) = &self.task { variants } else { &[] }

@@ -7,11 +7,14 @@ use xxhash_rust::xxh64::xxh64;
 
 use crate::{LoadScenario, Problem};
 
+/// The prefix of a URL fragment that holds a run under load.
 const KEY: &str = "load";
+/// The version of the link format, which follows `KEY` in the fragment.
 const VERSION: &str = "1";
-/// More than a scenario with the most actions needs.
+/// The most Base64 characters that are read from a link, which is more than a scenario with the most actions needs.
 const LETTERS_MAX: usize = 32_000;
 
+/// Why a share link can't be opened.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum LinkError {
     #[error("this link is damaged or truncated: copy the whole link again")]
@@ -22,6 +25,7 @@ pub enum LinkError {
     Invalid(#[from] Problem),
 }
 
+/// The low 32 bits of the bytes' xxHash64, little-endian, which reveal a damaged link.
 fn checksum(bytes: &[u8]) -> [u8; 4] {
     (xxh64(bytes, 0) as u32).to_le_bytes()
 }
@@ -36,8 +40,8 @@ pub fn encode(scenario: &LoadScenario, time: SimTime) -> String {
     format!("{KEY}{VERSION}.{}", base64::encode(&bytes))
 }
 
-/// Reads the run in an address or a fragment, or returns `None` if there is none. Ignores the line breaks and
-/// punctuation that mail and chat programs add.
+/// Reads the scenario and the playback time from a URL or its `#` fragment, or returns `None` if that isn't a link to a
+/// run under load. Ignores the line breaks and punctuation that mail and chat programs add.
 #[must_use]
 pub fn decode(text: &str) -> Option<Result<(LoadScenario, SimTime), LinkError>> {
     let text = netsplit_session::session::link::unescaped(text);
@@ -50,6 +54,7 @@ pub fn decode(text: &str) -> Option<Result<(LoadScenario, SimTime), LinkError>> 
     })
 }
 
+/// Decodes a link's Base64 payload into a validated scenario and a playback time within its run.
 fn read(letters: &str) -> Result<(LoadScenario, SimTime), LinkError> {
     let letters: String = letters.chars().filter(|letter| base64::is_in_alphabet(*letter)).take(LETTERS_MAX).collect();
     let bytes = |from: usize, count: usize| {

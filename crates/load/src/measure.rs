@@ -50,7 +50,7 @@ impl Measure {
     }
 }
 
-/// Consecutive samples.
+/// A run's consecutive samples over some period, from which metrics are computed.
 #[derive(Clone, Copy, Debug)]
 pub struct Window<'a>(pub &'a [Arc<Sample>]);
 
@@ -62,37 +62,44 @@ impl<'a> Window<'a> {
         Self(&samples[index(from.min(until))..index(until)])
     }
 
+    /// The window's length in simulated seconds. An empty window counts as one sample long, so that rates are defined.
     #[must_use]
     pub fn seconds(self) -> f64 {
         (self.0.len().max(1) as u64 * SAMPLE_INTERVAL.0) as f64 / 1e6
     }
 
+    /// The sum of one counter over the window.
     #[must_use]
     pub fn count(self, of: fn(&Counts) -> u32) -> f64 {
         self.0.iter().map(|sample| u64::from(of(&sample.counts))).sum::<u64>() as f64
     }
 
+    /// One counter's average rate over the window, per second.
     #[must_use]
     pub fn rate(self, of: fn(&Counts) -> u32) -> f64 {
         self.count(of) / self.seconds()
     }
 
+    /// The highest value that `of` gives for any sample, or 0 if the window is empty.
     fn peak(self, of: fn(&Sample) -> u32) -> f64 {
         self.0.iter().map(|sample| of(sample)).max().unwrap_or(0).into()
     }
 
+    /// The latency, in microseconds, of each call that succeeded or timed out during the window.
     pub fn latencies(self) -> impl Iterator<Item = u32> + 'a {
         self.0.iter().flat_map(|sample| sample.latencies.iter().copied())
     }
 
-    /// The nearest-rank quantile, in milliseconds.
+    /// The nearest-rank quantile of the latencies, in milliseconds; a `permille` of 990 gives p99. `None` if there are
+    /// no latencies.
     fn quantile(self, permille: u64) -> Option<f64> {
         let mut all: Vec<u32> = self.latencies().collect();
         let rank = (all.len() as u64 * permille).div_ceil(1_000).checked_sub(1)?;
         Some(f64::from(*all.select_nth_unstable(rank as usize).1) / 1e3)
     }
 
-    /// `None` if there is nothing to measure, such as a latency without calls, or if the measure needs an audit.
+    /// Computes a metric over the window. `None` if there is nothing to measure, such as a latency without calls, or if
+    /// the metric comes from the audit after the run.
     #[must_use]
     pub fn measure(self, measure: Measure) -> Option<f64> {
         let ratio = |part: f64, whole: f64| (whole > 0.0).then(|| part / whole);

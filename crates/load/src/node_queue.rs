@@ -12,20 +12,25 @@ use crate::{NodeSample, SAMPLE_INTERVAL, Settings};
 /// A log-normal distribution with a sigma of 1 has this median, relative to its mean: e to the power of -1/2.
 const LOG_NORMAL_MEDIAN: f64 = 0.606_530_659_712_633_4;
 
-/// A message that waits or is being served.
+/// A message that is waiting in a node's queue or being served by one of its threads.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Task {
+    /// The handle with which the message is released to the node's protocol.
     pub(crate) ticket: u32,
     pub(crate) work: Work,
     pub(crate) arrived_at: SimTime,
+    /// When the request's client times out; `NEVER` for messages between nodes.
     pub(crate) deadline: SimTime,
 }
 
+/// The first-in, first-out queue in front of one node, and the pool of threads that serves it.
 #[derive(Clone, Debug)]
 pub(crate) struct NodeQueue {
+    /// The tasks that wait for a thread at normal priority, oldest first.
     waiting: VecDeque<Task>,
-    /// Repair at low priority.
+    /// Low-priority repair tasks, which start only while `waiting` is empty.
     background: VecDeque<Task>,
+    /// The tasks that occupy a thread.
     serving: Vec<Task>,
     /// How many of the waiting tasks are requests.
     pub(crate) requests: u32,
@@ -33,15 +38,18 @@ pub(crate) struct NodeQueue {
     pub(crate) replication: u32,
     /// How many keys are waiting to be repaired, or are being repaired.
     repair_keys: u32,
+    /// No task starts or finishes before this time.
     pub(crate) stalled_until: SimTime,
     /// Counts crashes, which cancel the tasks in service.
     pub(crate) incarnation: u32,
     /// The most time that any request had left on arrival. Whatever has waited longer has expired.
     longest_timeout: SimDuration,
-    /// The threads' busy time since the last sample, up to `counted_until`.
+    /// The threads' total busy time in microseconds, from the last sample up to `counted_until`.
     busy: u64,
     counted_until: SimTime,
+    /// The random numbers for service times.
     service_draws: Draws,
+    /// The random numbers that decide which requests are stragglers.
     straggler_draws: Draws,
 }
 
@@ -64,10 +72,12 @@ impl NodeQueue {
         }
     }
 
+    /// How many tasks are waiting or being served.
     pub(crate) fn len(&self) -> usize {
         self.waiting.len() + self.background.len() + self.serving.len()
     }
 
+    /// Adds a task to the back of the queue, or of the low-priority queue if it is a repair and `repair_last` is on.
     pub(crate) fn push(&mut self, task: Task, settings: &Settings) {
         match task.work {
             Work::Request { .. } => {
@@ -82,7 +92,7 @@ impl NodeQueue {
         if is_background { &mut self.background } else { &mut self.waiting }.push_back(task);
     }
 
-    /// Takes the next task off the queue, if a thread is free for it.
+    /// Takes the next task off the queue. `None` if nothing is waiting, every thread is busy or the node is stalled.
     pub(crate) fn pop(&mut self, now: SimTime, settings: &Settings) -> Option<Task> {
         if now < self.stalled_until || self.serving.len() >= settings.threads as usize {
             return None;
@@ -117,7 +127,7 @@ impl NodeQueue {
         false
     }
 
-    /// Empties the queue after a crash, and returns what was in it.
+    /// Empties the queue and the threads after a crash, ends any stall, and returns the tasks that were removed.
     pub(crate) fn clear(&mut self, now: SimTime) -> Vec<Task> {
         self.count_busy_time(now);
         self.incarnation += 1;
@@ -125,6 +135,7 @@ impl NodeQueue {
         self.serving.drain(..).chain(self.waiting.drain(..)).chain(self.background.drain(..)).collect()
     }
 
+    /// Draws one request's service time, including the extra delay if it is a straggler.
     fn draw_service_time(&mut self, settings: &Settings) -> SimDuration {
         let mean = settings.service_time;
         let distribution = match settings.service_shape {
@@ -140,12 +151,14 @@ impl NodeQueue {
             + if straggles { settings.straggler_delay } else { SimDuration::ZERO }
     }
 
+    /// Adds the threads' busy time up to `now` to `busy`. Must be called before `serving` changes.
     fn count_busy_time(&mut self, now: SimTime) {
         self.busy += now.since(self.counted_until).0 * self.serving.len() as u64;
         self.counted_until = now;
     }
 
-    /// The queue's part of a sample.
+    /// Measures the queue and the threads' utilization since the last sample, and resets the busy time. The fields
+    /// about the protocol and the links are left at their defaults.
     pub(crate) fn sample(&mut self, now: SimTime, settings: &Settings) -> NodeSample {
         self.count_busy_time(now);
         let recent = self.waiting.iter().rev().take_while(|task| task.arrived_at + self.longest_timeout > now);

@@ -9,6 +9,7 @@ use crate::draws::Draws;
 use crate::settings::{Balancing, Placement, Writes};
 use crate::{Action, Break, LoadScenario, Settings, Simulation, Target};
 
+/// How long each randomly generated run lasts, in simulated milliseconds.
 const LENGTH_MS: u32 = 3_000;
 
 words! {
@@ -21,13 +22,15 @@ words! {
 }
 
 impl Subject {
-    /// The safety rules that can be switched off.
+    /// The safety rules that can be switched off in tests of this subject. Sagas have none.
     pub fn rules(self) -> impl Iterator<Item = Break> {
         let subject_of =
             |rule: Break| if rule <= Break::SwitchBeforeCopy { Self::Resharding } else { Self::TwoPhaseCommit };
         Break::ALL.into_iter().map(|(_, rule, _)| rule).filter(move |rule| subject_of(*rule) == self)
     }
 
+    /// Generates the test scenario for a seed: a small Raft cluster with random settings and faults, and with the
+    /// safety rules in `breaks` switched off.
     #[must_use]
     pub fn draw(self, seed: u32, breaks: &[Break]) -> LoadScenario {
         let mut draws = Draws::new(seed, Purpose::FaultPlace, self as u32);
@@ -61,6 +64,7 @@ impl Subject {
         scenario
     }
 
+    /// Generates random settings for a small cluster with few keys, whose writes suit this subject.
     fn draw_settings(self, draws: &mut Draws) -> Settings {
         Settings {
             writes: [Writes::Append, Writes::TwoPhaseCommit, Writes::Saga][self as usize],
@@ -90,15 +94,18 @@ impl Subject {
 }
 
 impl Draws {
+    /// Picks one of the options, each equally likely.
     fn one_of<T: Copy>(&mut self, options: &[T]) -> T {
         options[self.between(0, options.len() as u32 - 1) as usize]
     }
 
+    /// A random duration from `min` to `max` milliseconds, to the microsecond.
     fn millis(&mut self, min: u32, max: u32) -> SimDuration {
         SimDuration(self.between(min * 1_000, max * 1_000).into())
     }
 }
 
+/// Schedules a random fault in a random shard, and a restart or heal of that shard 20 to 800 ms later.
 fn add_fault(scenario: &mut LoadScenario, draws: &mut Draws) {
     let (time, length) = (SimTime::ZERO + draws.millis(0, LENGTH_MS - 800), draws.millis(20, 800));
     let added = scenario.actions_until(time).iter().filter(|(_, action)| *action == Action::AddShard).count() as u32;
@@ -119,7 +126,8 @@ fn add_fault(scenario: &mut LoadScenario, draws: &mut Draws) {
         .add(time + length, if fault == Action::Crash(target) { Action::Restart(shard) } else { Action::Heal(shard) });
 }
 
-/// What went wrong in a finished run of a drawn scenario, if anything.
+/// Describes what went wrong in a finished random test, or returns `None` if it passed. Besides the audit's findings,
+/// it reports a halted run, and stale reads or duplicate writes that the configuration rules out.
 #[must_use]
 pub fn violation(run: &Simulation) -> Option<&'static str> {
     let Some(audit) = run.audit() else { return Some("the run reached a limit") };

@@ -8,21 +8,28 @@ use netsplit_sim::base::{SimDuration, SimTime};
 
 use crate::{LoadScenario, Problem, Sample, Simulation};
 
+/// The simulated time between two checkpoints.
 const CHECKPOINT_INTERVAL: SimDuration = SimDuration::from_secs(5);
-/// Enough for the last 30 seconds.
+/// The most checkpoints that are kept, which is enough for the last 30 seconds.
 const CHECKPOINTS_MAX: usize = 7;
-/// A checkpoint copies the queues, so with long ones there are fewer.
+/// Roughly how many queued items all checkpoints may hold together. A checkpoint copies the queues, so with long ones
+/// fewer are kept, but always at least one.
 const QUEUED_IN_CHECKPOINTS_MAX: usize = 150_000;
 
+/// A simulation whose scenario can be changed in the past, by going back to a checkpoint and simulating again from
+/// there.
 #[derive(Debug)]
 pub struct Replay {
     run: Simulation,
+    /// Copies of the run at recent times, oldest first.
     checkpoints: VecDeque<Simulation>,
     /// The samples from before the last change, which stay valid while the run catches up with it.
     unchanged: Vec<Arc<Sample>>,
 }
 
 impl Replay {
+    /// Validates a scenario and starts its run.
+    ///
     /// # Errors
     /// When the scenario can't run.
     pub fn new(scenario: LoadScenario) -> Result<Self, Problem> {
@@ -30,17 +37,20 @@ impl Replay {
         Ok(Self { run: Simulation::new(scenario), checkpoints: VecDeque::new(), unchanged: Vec::new() })
     }
 
+    /// The underlying simulation. After a change, it may be behind `samples` until it has caught up.
     #[must_use]
     pub fn run(&self) -> &Simulation {
         &self.run
     }
 
+    /// All samples that are valid for the current scenario, including those that the run has yet to catch up with after
+    /// a change.
     #[must_use]
     pub fn samples(&self) -> &[Arc<Sample>] {
         if self.unchanged.len() > self.run.samples().len() { &self.unchanged } else { self.run.samples() }
     }
 
-    /// Like [`Simulation::tick`].
+    /// Simulates the next 100 ms, and saves a checkpoint if one is due. Returns false once the run is over.
     pub fn tick(&mut self) -> bool {
         let has_run = self.run.tick();
         if self.run.samples().len() == self.unchanged.len() {

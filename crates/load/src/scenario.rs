@@ -20,37 +20,47 @@ pub const COMPILED_LIST: &str = "under_load";
 /// How many entries a Raft node applies between snapshots, unless the scenario says.
 const SNAPSHOT_AFTER: u32 = 1_000;
 
+/// Everything that determines a run under load (the cluster, its workload and the scheduled changes), plus the
+/// assertions and the parameter sweep that go with it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LoadScenario {
+    /// The version of the compiled format, which must be `LOAD_FORMAT`.
     pub format: u32,
     pub id: String,
     pub title: String,
     pub summary: String,
     pub seed: u32,
+    /// When the run ends.
     pub until: SimTime,
     /// The protocol that every shard runs.
     pub system: System,
+    /// The settings at the start of the run.
     pub settings: Settings,
-    /// Sorted by time.
+    /// The faults and other changes during the run, sorted by time.
     pub schedule: Vec<(SimTime, Action)>,
+    /// The safety rules that are deliberately switched off.
     pub breaks: Vec<Break>,
+    /// Assertions about the run's metrics.
     pub claims: Vec<Claim>,
+    /// The parameter sweep that comes with the scenario, if any.
     pub sweep: Option<Sweep>,
 }
 
-/// A node of a shard. Shards are counted from 0 here, and from 1 wherever people read them.
+/// The node that a fault hits.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Target {
+    /// The shard's index. Shards are counted from 0 here, and from 1 wherever people read them.
     pub shard: u8,
     /// `None` means the leader at that moment, or n1 if there is none.
     pub node: Option<NodeId>,
 }
 
-/// A change to a run.
+/// A fault, a repair or another change that can be scheduled during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Action {
+    /// Changes a setting to this value, given in the setting's integer encoding.
     Set(Setting, u64),
     /// This many calls arrive at the same instant.
     Burst(u32),
@@ -60,29 +70,32 @@ pub enum Action {
     Partition(Target),
     /// Cuts a node off from the router and from the other nodes.
     Isolate(Target),
-    /// Gives the links from the other nodes to this one a longer delay.
+    /// Sets the delay of the links from the shard's other nodes to this one.
     Lag(Target, SimDuration),
-    /// Makes the links between the router and a shard lose and reorder messages.
-    Degrade {
-        shard: u8,
-        delay: SimDuration,
-        loss_ppm: u32,
-    },
+    /// Makes the links between the router and a shard slow and unreliable. Messages take an extra `delay` on average,
+    /// which reorders them, and `loss_ppm` in a million are lost.
+    Degrade { shard: u8, delay: SimDuration, loss_ppm: u32 },
     /// Restores all links of a shard.
     Heal(u8),
+    /// Crashes a node, which loses its queue and stays down until `Restart`.
     Crash(Target),
     /// Restarts the nodes of a shard that are down.
     Restart(u8),
+    /// Starts another shard, and reshards the keys while the load continues.
     AddShard,
+    /// Empties the cache.
     FlushCache,
-    /// Every worker loses its job and starts again.
+    /// Every worker of the work queue abandons its job and restarts at once. Those jobs are redelivered after the
+    /// visibility timeout.
     CrashWorkers,
+    /// Crashes the coordinator of two-phase commits or sagas, which loses whatever it hasn't logged.
     CrashCoordinator,
+    /// Restarts a crashed coordinator, which finishes the transfers in its log.
     RestartCoordinator,
 }
 
 impl Action {
-    /// The shard that it applies to, and the node if it names one.
+    /// The shard that the action applies to, and the node if it names one. `None` if it isn't aimed at a shard.
     #[must_use]
     pub fn target(self) -> Option<Target> {
         match self {
@@ -115,7 +128,7 @@ words! {
 }
 
 impl LoadScenario {
-    /// A scenario in which nothing happens but the load.
+    /// A scenario with seed 1 and no scheduled changes, in which nothing happens but the load.
     #[must_use]
     pub fn new(system: System, settings: Settings, until: SimTime) -> Self {
         Self {
@@ -178,18 +191,21 @@ impl LoadScenario {
         &self.schedule[..self.schedule.partition_point(|(at, _)| *at <= time)]
     }
 
+    /// Whether the shards' protocol has a leader, as Raft and primary/backup do.
     #[must_use]
     pub fn has_leaders(&self) -> bool {
         self.system.roles().contains(&Role::Leader)
     }
 
-    /// The protocol as the shards run it: logs are compacted, there is no lock service, and leaderless replicas store counters.
+    /// The protocol as the shards run it: logs are compacted, there is no lock service, and leaderless replicas store
+    /// counters.
     pub(crate) fn shard_system(&self) -> System {
         as_shard(&self.system, Conflicts::Counter)
     }
 }
 
-/// A protocol as a shard runs it. Without leaders, every key resolves `conflicts` in the same way.
+/// Adapts a protocol's configuration for use in a shard. Raft gets snapshots and loses its lock service, and a
+/// leaderless store resolves conflicts on every key as `conflicts` says.
 pub(crate) fn as_shard(system: &System, conflicts: Conflicts) -> System {
     let mut system = system.clone();
     match &mut system {

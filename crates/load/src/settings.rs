@@ -1,6 +1,6 @@
 //! Every setting of a load scenario, in one table that files, links, sweeps and the manual all read. Links store a
-//! setting's position and leave out defaults. So no default may change, and a new setting goes at the end, with a default
-//! that leaves existing runs as they are.
+//! setting's position and leave out defaults. So no default may change, and a new setting goes at the end, with a
+//! default that leaves existing runs as they are.
 
 pub(crate) mod choices;
 pub(crate) mod kind;
@@ -13,20 +13,28 @@ pub use kind::Kind;
 use kind::Kind::{Count, Decimal, Duration, Share, Switch};
 use table::settings;
 
+/// The most shards that a run can have, including those added during it.
 pub const SHARDS_MAX: u32 = 50;
+/// One second, in microseconds.
 pub(crate) const SECOND: u64 = 1_000_000;
+/// One minute, in microseconds.
 pub(crate) const MINUTE: u64 = 60 * SECOND;
 
+/// A duration of this many milliseconds.
 pub(crate) const fn ms(millis: u64) -> SimDuration {
     SimDuration::from_millis(millis)
 }
 
-/// How a setting is named and explained.
+/// A setting's names, type and help text.
 #[derive(Clone, Copy, Debug)]
 pub struct Description {
+    /// Its name in scenario files and on the command line.
     pub key: &'static str,
+    /// Its name on the page.
     pub label: &'static str,
+    /// Its type and bounds.
     pub kind: Kind,
+    /// Its help text.
     pub sentence: &'static str,
 }
 
@@ -105,7 +113,7 @@ settings! {
 }
 
 impl Setting {
-    /// Whether it can only be chosen before a run starts.
+    /// Whether the setting can only be chosen before a run starts, and can't change during one.
     #[must_use]
     pub fn is_fixed(self) -> bool {
         use Setting::{Keys, NetworkDelay, Nodes, Placement, Shards, VirtualNodes, WorkQueue, Writes};

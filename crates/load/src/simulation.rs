@@ -33,70 +33,51 @@ use crate::{Break, Counts, LoadScenario, SAMPLE_INTERVAL, Sample, Settings, Wind
 pub use audit::Audit;
 pub use sampling::Halt;
 
+/// A timer in the simulation's own event queue. Messages and protocol timers are in the shards' queues instead.
 #[derive(Clone, Copy, Debug)]
 enum Event {
-    /// Stale if the rate has changed since.
-    CallArrives {
-        generation: u32,
-    },
+    /// The next client call arrives. Ignored if the rate has changed since, which makes `generation` outdated.
+    CallArrives { generation: u32 },
     /// The reply of the cache or of the work queue reaches the client.
-    CallAnswered {
-        call: u32,
-    },
-    CallTimeout {
-        call: u32,
-    },
+    CallAnswered { call: u32 },
+    /// A client gives up on a transfer, or on a read that is blocked by a lock.
+    CallTimeout { call: u32 },
     /// A read that found a lock tries again.
-    ReadAgain {
-        call: u32,
-        key: u32,
-    },
-    Retry {
-        operation: u32,
-    },
-    Hedge {
-        request: u32,
-    },
-    RequestTimeout {
-        request: u32,
-    },
+    ReadAgain { call: u32, key: u32 },
+    /// An operation's backoff ends, so its next attempt is sent.
+    Retry { operation: u32 },
+    /// A read request is due to be hedged, if it is still unanswered.
+    Hedge { request: u32 },
+    /// A request reaches its deadline.
+    RequestTimeout { request: u32 },
+    /// The routers check which nodes they can reach, and which of those leads.
     HealthCheck,
-    Served {
-        shard: u8,
-        node: NodeId,
-        incarnation: u32,
-        ticket: u32,
-    },
-    StallEnds {
-        shard: u8,
-        node: NodeId,
-    },
-    Worked {
-        job: u32,
-        key: u32,
-        incarnation: u32,
-    },
-    JobVisible {
-        job: u32,
-    },
-    Logged {
-        transfer: u32,
-        record: coordinator::LogRecord,
-        incarnation: u32,
-    },
-    ParticipantTimeout {
-        transfer: u32,
-        side: u8,
-    },
+    /// A node's thread finishes the message with this ticket. Ignored if the node has crashed since, which makes
+    /// `incarnation` outdated.
+    Served { shard: u8, node: NodeId, incarnation: u32, ticket: u32 },
+    /// A stalled node's threads may resume.
+    StallEnds { shard: u8, node: NodeId },
+    /// A worker has spent its work time on a job, and is ready to write the result.
+    Worked { job: u32, key: u32, incarnation: u32 },
+    /// A job's visibility timeout expires.
+    JobVisible { job: u32 },
+    /// A record in the coordinator's log becomes durable.
+    Logged { transfer: u32, record: coordinator::LogRecord, incarnation: u32 },
+    /// A prepared participant stops waiting and aborts by itself, which only `Break::ParticipantTimesOut` allows.
+    ParticipantTimeout { transfer: u32, side: u8 },
+    /// An event of the simulated application and its users.
     Application(application::Event),
 }
 
+/// A deterministic run of a load scenario or an application: the shards, everything in front of them, and the metrics
+/// sampled so far. A clone is a checkpoint.
 #[derive(Clone, Debug)]
 pub struct Simulation {
     scenario: Arc<LoadScenario>,
     /// The settings in force now.
     settings: Settings,
     now: SimTime,
+    /// The pending events of everything outside the shards' own simulators.
     events: EventQueue<Event>,
     /// How many of the scheduled actions have been applied.
     actions_applied: usize,
@@ -112,10 +93,14 @@ pub struct Simulation {
     coordinator: coordinator::Coordinator,
     ledger: ledger::Ledger,
     atomicity: atomicity::AtomicityMonitor,
+    /// The state of the simulated application, which is inactive in a load scenario.
     app: application::State,
+    /// The event counters since the last sample.
     counts: Counts,
+    /// The latencies of the calls that succeeded or timed out since the last sample, in microseconds.
     latencies: Vec<u32>,
     samples: Vec<Arc<Sample>>,
+    /// The resource limit that stopped the run early, if any.
     halted: Option<Halt>,
 }
 
@@ -127,6 +112,7 @@ impl Simulation {
         Self::start(scenario, &layouts, application::State::default())
     }
 
+    /// Creates a run at time zero with a shard for each layout, and starts the health checks and the client arrivals.
     fn start(scenario: LoadScenario, layouts: &[Layout], app: application::State) -> Self {
         let (seed, settings) = (scenario.seed, scenario.settings);
         let mut run = Self {
@@ -173,32 +159,36 @@ impl Simulation {
         &self.scenario
     }
 
-    /// Continues with a scenario that differs only from now on.
+    /// Replaces the scenario in mid-run. The new one must differ only in what happens from the current time on.
     pub(crate) fn continue_with(&mut self, scenario: Arc<LoadScenario>) {
         self.scenario = scenario;
     }
 
+    /// The simulated time that the run has reached.
     #[must_use]
     pub fn now(&self) -> SimTime {
         self.now
     }
 
+    /// The metrics so far: one sample for each 100 ms of simulated time, oldest first.
     #[must_use]
     pub fn samples(&self) -> &[Arc<Sample>] {
         &self.samples
     }
 
+    /// The samples between two times, from which metrics can be computed.
     #[must_use]
     pub fn window(&self, from: SimTime, until: SimTime) -> Window<'_> {
         Window::between(&self.samples, from, until)
     }
 
+    /// The resource limit that stopped the run early, or `None` if it hasn't reached one.
     #[must_use]
     pub fn halted(&self) -> Option<Halt> {
         self.halted
     }
 
-    /// Runs for one interval and takes a sample. Returns false, and does nothing, once the run is over.
+    /// Simulates the next 100 ms and takes a sample. Returns false, and does nothing, once the run is over.
     pub fn tick(&mut self) -> bool {
         if self.now >= self.scenario.until || self.halted.is_some() {
             return false;
@@ -214,7 +204,8 @@ impl Simulation {
         true
     }
 
-    /// Processes every event before `end`. At the same instant, shards go first, in their order.
+    /// Processes every event before `end`, and moves the clock there. At the same instant, the shards' events go first,
+    /// in shard order.
     fn advance(&mut self, end: SimTime) {
         loop {
             let (mut shard, mut due) = (0, NEVER);
@@ -239,6 +230,7 @@ impl Simulation {
         self.now = end;
     }
 
+    /// Passes an event that is due to its handler.
     fn dispatch(&mut self, event: Event) {
         match event {
             Event::CallArrives { generation } => self.on_call_arrives(generation),
@@ -259,6 +251,7 @@ impl Simulation {
         }
     }
 
+    /// Processes a shard's next internal event, and handles any message that it brings to a node or a router.
     fn step_shard(&mut self, shard: u8) {
         let Settings { shared_queue, replication_cost, repair_cost, .. } = self.settings;
         let holds_all = shared_queue || !replication_cost.is_zero() || !repair_cost.is_zero();
@@ -269,7 +262,8 @@ impl Simulation {
         }
     }
 
-    /// The only way to change a shard's world, so that `shards_due` stays current.
+    /// Calls `change` with a shard's replica group and the current time, and returns its result. Every change to a
+    /// group must go through here, so that `shards_due` stays current.
     fn with_group<T>(&mut self, shard: u8, change: impl FnOnce(&mut dyn Group, SimTime) -> T) -> T {
         let group = self.shards[usize::from(shard)].group.as_mut();
         let result = change(group, self.now);
@@ -277,16 +271,19 @@ impl Simulation {
         result
     }
 
+    /// Adds a shard that has already held its first election. It doesn't move any keys.
     fn start_shard(&mut self, layout: &Layout) {
         let mut shard = shard::Shard::start(&self.scenario, layout, self.shards.len() as u32, self.now);
         self.shards_due.push(shard.group.next_event_at());
         self.shards.push(shard);
     }
 
+    /// Schedules an event for `delay` from now.
     fn schedule(&mut self, delay: SimDuration, event: Event) {
         self.events.push(self.now + delay, event);
     }
 
+    /// Whether the scenario deliberately switches off this safety rule.
     fn breaks(&self, rule: Break) -> bool {
         self.scenario.breaks.contains(&rule)
     }

@@ -9,49 +9,65 @@ use xxhash_rust::xxh64::xxh64;
 use crate::settings::Kind;
 use crate::{Audit, LoadScenario, Measure, Setting, Simulation};
 
+/// The most values that a sweep's varied setting can take.
 pub const POINTS_MAX: u64 = 100;
+/// The most seeds that a sweep can run for each value.
 pub const SEEDS_MAX: u32 = 10_000;
 
-/// The percentage of its time above which a node counts as saturated.
+/// The utilization above which a node counts as saturated.
 const SATURATED_PERCENT: f64 = 98.0;
 
+/// A parameter sweep: runs of a scenario over a range of values of one setting, with several seeds for each. Each value
+/// is a *point*, and each value of the compared setting is a *series*.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Sweep {
+    /// The setting whose value changes from point to point.
     pub vary: Setting,
+    /// The first value, in the setting's integer encoding, like `to` and `by`.
     pub from: u64,
+    /// The upper bound, which is included if a step lands on it.
     pub to: u64,
+    /// The step between values.
     pub by: u64,
     /// Each point runs the seeds from 1 to this.
     pub seeds: u32,
+    /// A second setting and two values of it, for each of which the whole range is run.
     pub compare: Option<(Setting, [u64; 2])>,
 }
 
 /// Where a run belongs in its sweep.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Position {
+    /// The index of the varied setting's value, from 0.
     pub point: u32,
+    /// The index of the compared setting's value: 0 or 1, and always 0 if nothing is compared.
     pub series: u32,
+    /// The run's seed, from 1.
     pub seed: u32,
 }
 
-/// What a sweep keeps of a run.
+/// The results that a sweep keeps of one run.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Outcome {
-    /// In the order of [`Outcome::MEASURES`].
+    /// The metrics over the whole run, in the order of `Outcome::MEASURES`. `None` where there was nothing to measure.
     pub values: [Option<f64>; 5],
     /// Whether some node was saturated for the whole second half, or the run hit a limit. Its latencies then depend on
     /// the timeout or on the length of the run.
     pub is_unstable: bool,
     /// Whether calls were made in the last five seconds, and none succeeded.
     pub ends_without_goodput: bool,
+    /// The check of the final data; `None` for a halted run or leaderless shards.
     pub audit: Option<Audit>,
+    /// A fingerprint of the run, with which two executions can be compared.
     pub hash: u64,
 }
 
 impl Outcome {
+    /// The metrics that are kept of each run, in the order of `values` and of the CSV columns.
     pub const MEASURES: [Measure; 5] = [Measure::P50, Measure::P99, Measure::Mean, Measure::Goodput, Measure::Failed];
 
+    /// Measures and audits a finished run.
     #[must_use]
     pub fn of(run: &Simulation) -> Self {
         let (whole, late) = (run.window(SimTime::ZERO, run.now()), run.window(SimTime(run.now().0 / 2), run.now()).0);
@@ -71,19 +87,20 @@ impl Outcome {
         }
     }
 
-    /// What the audit found.
+    /// Describes the first guarantee that the audit found broken. `None` if there is none, or the run wasn't audited.
     #[must_use]
     pub fn violation(&self) -> Option<&'static str> {
         self.audit?.violation()
     }
 
+    /// A metric's value over the whole run. `None` if it isn't one of `MEASURES`, or there was nothing to measure.
     #[must_use]
     pub fn get(&self, measure: Measure) -> Option<f64> {
         self.values[Self::MEASURES.iter().position(|other| *other == measure)?]
     }
 }
 
-/// A figure over the seeds of one point.
+/// The minimum, median and maximum of a metric over runs that differ only in their seed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Spread {
     pub lowest: f64,
@@ -92,6 +109,7 @@ pub struct Spread {
 }
 
 impl Spread {
+    /// The minimum, median and maximum of some values, or `None` if there are none.
     #[must_use]
     pub fn of(mut values: Vec<f64>) -> Option<Self> {
         netsplit_sim::base::sort_by(&mut values, f64::total_cmp);
@@ -101,8 +119,11 @@ impl Spread {
 }
 
 impl Sweep {
+    /// How many seeds each value is run with, unless the sweep says otherwise.
     pub const DEFAULT_SEEDS: u32 = 20;
 
+    /// Validates the sweep's range and size, and `scenario` with each combination of values.
+    ///
     /// # Errors
     /// When the sweep is too large, or one of its runs isn't valid.
     pub fn check(&self, scenario: &LoadScenario) -> Result<(), String> {
@@ -131,43 +152,50 @@ impl Sweep {
             .try_for_each(|run| first_seeds.scenario(scenario, run).validate_run().map_err(|it| it.message))
     }
 
+    /// How many values the varied setting takes.
     #[must_use]
     pub fn points(&self) -> u32 {
         ((self.to - self.from) / self.by + 1) as u32
     }
 
+    /// How many times the range is run: 2 if a second setting is compared, and otherwise 1.
     #[must_use]
     pub fn series(&self) -> u32 {
         if self.compare.is_some() { 2 } else { 1 }
     }
 
+    /// The total number of runs, over all values and seeds.
     #[must_use]
     pub fn runs(&self) -> u32 {
         self.points() * self.seeds * self.series()
     }
 
+    /// The varied setting's value at the point with this index, in the setting's integer encoding.
     #[must_use]
     pub fn value(&self, point: u32) -> u64 {
         self.from + self.by * u64::from(point)
     }
 
+    /// Decodes a run's number, counted from 0, into the indexes of its values and its seed.
     #[must_use]
     pub fn position(&self, run: u32) -> Position {
         let pair = run / self.series();
         Position { point: pair / self.seeds, series: run % self.series(), seed: pair % self.seeds + 1 }
     }
 
-    /// The runs of one series at one point, in the order of their seeds.
+    /// The numbers of the runs of one series at one point, in the order of their seeds.
     pub fn runs_at(&self, point: u32, series: u32) -> impl Iterator<Item = u32> {
         (0..self.seeds).map(move |seed| (point * self.seeds + seed) * self.series() + series)
     }
 
+    /// The settings that the run with this number overrides: the varied one, and then the compared one if any.
     fn settings(&self, run: u32) -> Vec<(Setting, u64)> {
         let Position { point, series, .. } = self.position(run);
         let compared = self.compare.map(|(setting, values)| (setting, values[series as usize]));
         [(self.vary, self.value(point))].into_iter().chain(compared).collect()
     }
 
+    /// The scenario of the run with this number: `base` with that run's seed and settings, and without its claims.
     #[must_use]
     pub fn scenario(&self, base: &LoadScenario, run: u32) -> LoadScenario {
         LoadScenario {

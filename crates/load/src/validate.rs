@@ -14,35 +14,47 @@ const OPERATIONS_MAX: u64 = 5_000_000;
 pub enum ProblemSource {
     /// A top-level key of the file.
     Key(&'static str),
+    /// A setting's value at the start of the run.
     Setting(Setting),
     /// An index into the schedule.
     Action(usize),
+    /// An index into the scenario's claims.
     Claim(usize),
 }
 
+/// A validation error: why a scenario can't run, and which part of it is at fault.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{message}")]
 pub struct Problem {
+    /// The part of the scenario that is at fault.
     pub cause: ProblemSource,
     pub message: String,
 }
 
 impl ProblemSource {
+    /// Makes a validation error that blames this part of the scenario.
     fn has(self, message: String) -> Problem {
         Problem { cause: self, message }
     }
 }
 
+/// Returns `message` as an error unless `holds` is true.
 fn require(holds: bool, message: &str) -> Result<(), String> {
     if holds { Ok(()) } else { Err(message.to_owned()) }
 }
 
 impl LoadScenario {
+    /// The latest time at which a run can end.
     pub const UNTIL_MAX: SimTime = SimTime::from_secs(600);
+    /// The most changes that a scenario can schedule.
     pub const ACTIONS_MAX: usize = 500;
+    /// The most requests that one burst can send: its calls times the fan-out.
     pub const BURST_MAX: u32 = 20_000;
+    /// The longest stall or link delay that a fault can cause.
     pub const FAULT_MAX: SimDuration = SimDuration::from_secs(60);
 
+    /// Validates the whole scenario, including its claims and its sweep.
+    ///
     /// # Errors
     /// The first reason why the scenario, one of its claims or its sweep can't run.
     pub fn validate(&self) -> Result<(), Problem> {
@@ -53,6 +65,8 @@ impl LoadScenario {
         self.sweep.iter().try_for_each(|sweep| sweep.check(self)).map_err(|it| ProblemSource::Key("sweep").has(it))
     }
 
+    /// Validates what a single run needs (the settings, protocol, schedule and size), but not the claims or the sweep.
+    ///
     /// # Errors
     /// The first reason why the scenario itself can't run.
     pub fn validate_run(&self) -> Result<(), Problem> {
@@ -93,6 +107,7 @@ impl LoadScenario {
         require(operations <= OPERATIONS_MAX, &message).map_err(|it| ProblemSource::Setting(Setting::Rate).has(it))
     }
 
+    /// Checks that shards can run the scenario's protocol, with its configuration and number of nodes.
     fn check_system(&self) -> Result<(), String> {
         let is_store = matches!(self.system, System::Raft(_) | System::Backup(_) | System::Leaderless(_));
         require(
@@ -106,6 +121,7 @@ impl LoadScenario {
         problems.first().map_or(Ok(()), |(key, problem)| Err(format!("`{key}`: {problem}")))
     }
 
+    /// Checks that the settings are compatible with each other and with the protocol.
     fn check_combination(&self, settings: &Settings) -> Result<(), Problem> {
         let rule =
             |setting, holds, message| require(holds, message).map_err(|it| ProblemSource::Setting(setting).has(it));
@@ -170,6 +186,8 @@ impl LoadScenario {
         }
     }
 
+    /// Checks that an assertion has a valid time range and a bound, that its metric can be measured, and that the
+    /// scenario can run with its settings.
     fn check_claim(&self, claim: &Claim) -> Result<(), String> {
         require(
             claim.from < claim.until && claim.until <= self.until,

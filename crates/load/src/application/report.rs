@@ -27,7 +27,7 @@ words! {
 }
 
 impl Harm {
-    /// Whether it can only be counted when the run is over.
+    /// Whether this harm can only be counted when the run is over.
     #[must_use]
     pub fn is_final(self) -> bool {
         matches!(self, Self::Waiting | Self::Unsold)
@@ -52,19 +52,26 @@ impl IndexMut<Harm> for Harms {
     }
 }
 
-/// The users of one site so far. Repeated requests aren't counted.
+/// Running totals for the users of one site. Duplicates of a user's request aren't counted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SiteCounts {
+    /// The writers (users who don't only read) who have arrived.
     pub arrived: u32,
+    /// Writers who were told that they succeeded.
     pub served: u32,
-    /// Those who got a definite no, or left by themselves.
+    /// Writers who got a definite no, or left by themselves.
     pub rejected: u32,
+    /// Writers whose request ended in an error or a timeout.
     pub errors: u32,
-    /// Those whose acknowledged queue entry was lost.
+    /// Writers whose acknowledged queue entry was lost.
     pub dropped: u32,
+    /// The read-only users who have arrived.
     pub readers: u32,
+    /// Reads that ended in an error or a timeout, including writers' reads of their own record.
     pub failed_reads: u32,
+    /// Reads that missed the user's own write, or a write older than the freshness target.
     pub stale_reads: u32,
+    /// Writers and readers whose first response missed the latency target.
     pub slow: u32,
     /// The longest wait for a first response that wasn't an error.
     pub longest_wait: SimDuration,
@@ -78,97 +85,113 @@ impl SiteCounts {
     }
 }
 
-/// Which database takes the requests.
+/// Which database takes the requests during a migration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MigrationPhase {
+    /// The old one, before the cutover. This is also the phase when there is no migration.
     #[default]
     Old,
+    /// Neither: writes wait until the new database has caught up, while reads still go to the old one.
     Paused,
+    /// Writes alternate between the two, while reads still go to the old one.
     Both,
+    /// The new one, after the cutover.
     New,
 }
 
-/// The application at the end of a sample's interval.
+/// A snapshot of the application's state and running totals, taken at the end of each 100 ms sample.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Frame {
+    /// The damage to the business so far.
     pub harms: Harms,
+    /// The running totals for each site's users.
     pub sites: Vec<SiteCounts>,
     /// For each record, how many claims of it were acknowledged.
     pub claims: Vec<u32>,
-    /// The records that several users were given, that are stuck, and that a user holds.
+    /// The records that were given to more than one user.
     pub oversold: Vec<u32>,
+    /// The records that are taken although no user knows that they have them: an unacknowledged claim, or a reservation
+    /// that will never be freed.
     pub stuck: Vec<u32>,
+    /// The records that are temporarily reserved for a user.
     pub held: Vec<u32>,
     /// The records that users have on top of their first, although they weren't told.
     pub untold_duplicates: Vec<u32>,
-    /// The users who were served without a record.
+    /// How many users were served without a record, under their site's `overdraft` allowance.
     pub overdrawn: u32,
     /// For each shard and node, its free records or its count. `None` if it is down, or has neither.
     pub values: Vec<Vec<Option<i64>>>,
     /// The count in the store, or the sum of all balances in cents.
     pub total: i64,
-    /// For each busy worker, how much of its work is done, in per cent.
+    /// For each queue worker, how much of its job's work time has passed, in per cent, or `None` if it is idle.
     pub workers: Vec<Option<u8>>,
+    /// The site that a partition has cut off from the others, if any.
     pub partitioned_site: Option<u8>,
+    /// Whether the work queue's log is failing over to a new leader.
     pub is_queue_down: bool,
     /// The lag of the read replicas.
     pub lag: SimDuration,
     pub phase: MigrationPhase,
-    /// The changes that are still on their way to the new database.
+    /// How many changes are still on their way to the new database.
     pub relay_backlog: u32,
 }
 
 impl Frame {
-    /// A count over all sites.
+    /// Adds up one of the counters over all sites.
     #[must_use]
     pub fn sum(&self, of: fn(&SiteCounts) -> u32) -> u32 {
         self.sites.iter().map(of).sum()
     }
 
-    /// All acknowledged claims, including duplicates and those without a record.
+    /// How many claims were acknowledged in all, including duplicates and those without a record.
     #[must_use]
     pub fn given_out(&self) -> u32 {
         self.claims.iter().sum::<u32>() + self.overdrawn
     }
 
-    /// The acknowledged claims of records that had been claimed already.
+    /// How many acknowledged claims were for a record that had been claimed already.
     #[must_use]
     pub fn repeats(&self) -> u32 {
         self.claims.iter().map(|count| count.saturating_sub(1)).sum()
     }
 
-    /// The claims that users pay for, including duplicates that they know nothing of.
+    /// How many claims users pay for, including duplicates that they know nothing of.
     #[must_use]
     pub fn charged(&self) -> u32 {
         self.given_out() + self.untold_duplicates.len() as u32
     }
 }
 
+/// What happened to a record, or to a user who was trying to claim it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecordEventKind {
+    /// The user read the record, and found it free.
     SawFree,
+    /// The user's temporary reservation of the record was acknowledged.
     Held,
+    /// The user left instead of paying.
     Abandoned,
+    /// The user's reservation expired without being confirmed.
     Expired,
     /// The claim was acknowledged by this node. It is late if the user's hold had expired.
-    Claimed {
-        shard: u8,
-        node: NodeId,
-        is_late: bool,
-    },
+    Claimed { shard: u8, node: NodeId, is_late: bool },
     /// The user found the record taken, or lost a race for it.
     Rejected,
+    /// The user's write succeeded, but a fault dropped the reply.
     ReplyLost,
-    /// The user got an error.
+    /// The user's request to the store failed or timed out after they had paid.
     Failed,
     /// The user didn't see their own claim.
     StaleRead,
+    /// The claim was copied to the new database of a migration.
     Copied,
+    /// The write of the claim to the new database failed or timed out, and isn't retried.
     CopyFailed,
     /// The backfill replaced a claim in the new database.
     Overwritten,
 }
 
+/// One entry in a record's history: what happened to it, when, and for which user.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct RecordEvent {
     pub at: SimTime,
@@ -178,33 +201,40 @@ pub struct RecordEvent {
 }
 
 impl RecordEvent {
+    /// Whether the event is the acknowledgement of a user's claim to the record.
     #[must_use]
     pub fn is_claim(&self) -> bool {
         matches!(self.kind, RecordEventKind::Claimed { .. })
     }
 }
 
+/// Everything that was recorded about a finished run of an application.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Report {
+    /// The application that ran, with its faults at the times at which they actually happened.
     pub application: Application,
+    /// The cluster's metrics for each 100 ms.
     pub samples: Vec<Arc<Sample>>,
-    /// One for each sample. Only the last has the harms that take an audit of the store.
+    /// A snapshot of the application for each sample. Only the last has the harms that take an audit of the store.
     pub frames: Vec<Frame>,
-    /// In the order of their times.
+    /// The history of all records, in time order.
     pub events: Vec<RecordEvent>,
     /// For each record, the user who has it in the store when the run ends.
     pub owners: Vec<Option<u32>>,
-    /// The records whose acknowledged claim is missing then.
+    /// The records whose acknowledged claim is missing from the store when the run ends.
     pub lost_records: Vec<u32>,
+    /// The resource limit that stopped the run early, if any.
     pub halted: Option<Halt>,
 }
 
 impl Report {
+    /// The snapshot at the end of the run, which has the final totals.
     #[must_use]
     pub fn last(&self) -> &Frame {
         self.frames.last().expect("a run has a sample")
     }
 
+    /// The simulated time at which the run ended.
     #[must_use]
     pub fn end(&self) -> SimTime {
         Self::time_of(self.frames.len() - 1)
@@ -216,7 +246,8 @@ impl Report {
         SimTime((index as u64 + 1) * SAMPLE_INTERVAL.0)
     }
 
-    /// The index of the first sample and frame that include a time.
+    /// The index of the first sample and frame taken at or after `time`, or of the last ones if the run had ended by
+    /// then.
     #[must_use]
     pub fn index_at(&self, time: SimTime) -> usize {
         (time.0.div_ceil(SAMPLE_INTERVAL.0) as usize).clamp(1, self.frames.len()) - 1

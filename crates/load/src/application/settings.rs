@@ -1,4 +1,5 @@
-//! The settings of an application. Compiled questions store a setting's or an option's position, so new ones go at the end.
+//! The settings of an application. Compiled questions store a setting's or an option's position, so new ones go at the
+//! end.
 
 use netsplit_sim::base::SimDuration;
 

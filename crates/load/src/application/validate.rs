@@ -6,10 +6,14 @@ use netsplit_sim::base::SimTime;
 use super::{Application, Counting, Fault, Pick, ReadFrom, Workload};
 use crate::{LoadScenario, SAMPLE_INTERVAL};
 
+/// The most data centres that an application can have.
 const SITES_MAX: usize = 3;
+/// The latest time at which an application's run can end.
 const UNTIL_MAX: SimTime = SimTime::from_secs(60);
 
 impl Application {
+    /// Checks that the application's sites, settings and faults are within the limits and compatible with each other.
+    ///
     /// # Errors
     /// The first reason why it can't run.
     pub fn validate(&self) -> Result<(), String> {

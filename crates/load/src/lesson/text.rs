@@ -1,4 +1,5 @@
-//! The texts of a lesson under load as an ordinary [`Lesson`], so that one piece of code lists, times, words and prints both.
+//! The texts of a lesson under load as an ordinary [`Lesson`], so that one piece of code lists, times, words and prints
+//! both.
 
 use netsplit_session::lesson::{
     self as ordinary, AnswerChoice, ComparisonStart, LESSON_FORMAT, Lesson, LessonStep, MultipleChoice, Origin,
@@ -8,7 +9,8 @@ use netsplit_session::lesson::{
 use super::{Choice, LoadLesson, Step, Task, Variant};
 
 impl LoadLesson {
-    /// Its texts. The result has no scripts or conditions, so it can't be played or proven.
+    /// Converts this to an ordinary lesson with the same texts. The result has no scripts or conditions, so it can't be
+    /// played or proven.
     #[must_use]
     pub fn text(&self) -> Lesson {
         let Self { id, title, summary, section, minutes, level, objectives, misconceptions, .. } = self.clone();
@@ -49,7 +51,7 @@ impl LoadLesson {
 }
 
 impl Step {
-    /// Its texts, as in [`LoadLesson::text`].
+    /// Converts this to an ordinary lesson's step with the same texts, but without scripts or conditions.
     #[must_use]
     pub fn text(&self) -> LessonStep {
         let Self { id, title, say, alt, sources, notes, scene, task, .. } = self.clone();

@@ -1,5 +1,6 @@
 //! The options of the settings that offer a choice. Links store an option's position, so new ones go at the end.
 
+/// Defines an enum for each multiple-choice setting, with every option's keyword, label and help text.
 macro_rules! choices {
     ($($name:ident { $($variant:ident $key:literal $label:literal $sentence:literal;)+ })+) => {$(
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -8,6 +9,7 @@ macro_rules! choices {
         }
 
         impl $name {
+            /// The type of a setting that offers these options.
             pub(crate) const KIND: $crate::settings::Kind = $crate::settings::Kind::Choice(&[
                 $(netsplit_sim::protocol::settings::ChoiceOption { key: $key, name: $label, sentence: $sentence }),+
             ]);
@@ -57,6 +59,7 @@ choices! {
 }
 
 impl Writes {
+    /// Whether each write is a money transfer between two accounts, by two-phase commit or as a saga.
     #[must_use]
     pub fn are_transfers(self) -> bool {
         matches!(self, Self::TwoPhaseCommit | Self::Saga)

@@ -6,20 +6,22 @@ use netsplit_sim::protocol::settings::ChoiceOption;
 /// What a setting's integer stands for, with its lowest and highest value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
+    /// Off (0) or on (1).
     Switch,
-    /// A number of things, with their unit.
+    /// A number of things: its minimum, its maximum and the name of its unit.
     Count(u64, u64, &'static str),
-    /// Microseconds.
+    /// A duration in microseconds, with its minimum and maximum.
     Duration(u64, u64),
-    /// Parts per million.
+    /// A fraction from 0 to 100%, in parts per million.
     Share,
-    /// Thousandths, from zero.
+    /// A decimal number in thousandths, from zero to this maximum.
     Decimal(u64),
     /// An index into the options.
     Choice(&'static [ChoiceOption]),
 }
 
 impl Kind {
+    /// The lowest and the highest valid integer, both included.
     #[must_use]
     pub fn bounds(self) -> (u64, u64) {
         match self {
@@ -43,12 +45,13 @@ impl Kind {
         }
     }
 
+    /// Whether the value is a quantity, as opposed to a switch or one of several options.
     #[must_use]
     pub fn is_number(self) -> bool {
         !matches!(self, Self::Switch | Self::Choice(_))
     }
 
-    /// A value as a keyword, or as a bare number in its unit.
+    /// Formats a value as a keyword (`true`, `best_of_two`), or as a bare number in the unit that people enter it in.
     #[must_use]
     pub fn plain(self, value: u64) -> String {
         match self {
@@ -58,7 +61,7 @@ impl Kind {
         }
     }
 
-    /// A value as people read it.
+    /// Formats a value for display, with its unit: "On", "Best of 2", "10%", "50 calls/s".
     #[must_use]
     pub fn label(self, value: u64) -> String {
         match self {
@@ -71,9 +74,11 @@ impl Kind {
     }
 }
 
-/// A type that a setting can have. `from_integer` is only given values within the setting's bounds.
+/// Converts a setting's value to and from the integer that links and sweeps store.
 pub(crate) trait AsInteger {
+    /// Encodes the value: a duration as microseconds, a switch as 0 or 1, and an option as its index.
     fn to_integer(self) -> u64;
+    /// Decodes an integer, which must be within the setting's bounds.
     fn from_integer(value: u64) -> Self;
 }
 

@@ -1,10 +1,13 @@
 //! Turns a table of settings into a struct of their values, and an enum that names and describes them.
 
+/// Defines an enum of settings and a struct of their values. Each row gives a setting's variant, field, type, default,
+/// `Kind`, label and help text.
 macro_rules! settings {
     (
         $Setting:ident $Settings:ident;
         $($variant:ident $field:ident: $type:ty = $default:expr, $kind:expr, $label:literal, $sentence:literal;)+
     ) => {
+        /// Identifies one setting.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
         #[serde(rename_all = "snake_case")]
         pub enum $Setting {
@@ -14,6 +17,7 @@ macro_rules! settings {
         /// The settings that differ from their defaults, which is how all of them are stored.
         type Changed = Vec<($Setting, u64)>;
 
+        /// A value for every setting.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
         #[serde(try_from = "Changed", into = "Changed")]
         pub struct $Settings {
@@ -26,22 +30,28 @@ macro_rules! settings {
             }
         }
 
+        /// The description of each setting, in the order of the enum's variants.
         const DESCRIPTIONS: &[Description] =
             &[$(Description { key: stringify!($field), label: $label, kind: $kind, sentence: $sentence }),+];
 
         impl $Setting {
+            /// Every setting, in the order of the table.
             pub const ALL: &[Self] = &[$(Self::$variant),+];
 
+            /// The setting's key, label, type and help text.
             #[must_use]
             pub fn describe(self) -> &'static Description {
                 &DESCRIPTIONS[self as usize]
             }
 
+            /// The setting that has this key in files, or `None` if there is none.
             #[must_use]
             pub fn named(key: &str) -> Option<Self> {
                 Self::ALL.iter().copied().find(|setting| setting.describe().key == key)
             }
 
+            /// Checks that a value, in the setting's integer encoding, is within the setting's bounds.
+            ///
             /// # Errors
             /// When the value is out of bounds.
             pub fn check(self, value: u64) -> Result<(), String> {
@@ -55,6 +65,7 @@ macro_rules! settings {
         }
 
         impl $Settings {
+            /// A setting's value, in its integer encoding.
             #[must_use]
             pub fn get(&self, setting: $Setting) -> u64 {
                 match setting {

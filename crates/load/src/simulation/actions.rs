@@ -10,6 +10,7 @@ use crate::layout::Layout;
 use crate::{Action, Setting, Target};
 
 impl Simulation {
+    /// Carries out a fault, a repair or another change at the current time.
     pub(super) fn apply(&mut self, action: Action) {
         if let Some(Target { shard, node }) = action.target() {
             let state = &self.shards[usize::from(shard)];
@@ -31,6 +32,7 @@ impl Simulation {
         }
     }
 
+    /// Changes a setting in mid-run, and updates whatever depends on it, such as the next arrival or the idle threads.
     fn set(&mut self, setting: Setting, value: u64) {
         self.settings.set(setting, value);
         match setting {
@@ -46,6 +48,8 @@ impl Simulation {
         }
     }
 
+    /// Carries out a fault or a repair in one shard. `node` is the node that it hits, and is ignored by actions on the
+    /// whole shard.
     fn apply_to_shard(&mut self, action: Action, shard: u8, node: NodeId) {
         let nodes = self.shards[usize::from(shard)].nodes;
         let others = |node: NodeId| nodes.without(node).iter().map(Endpoint::from);
@@ -77,12 +81,14 @@ impl Simulation {
         self.with_group(shard, |group, now| commands.iter().for_each(|command| group.apply(now, command)));
     }
 
+    /// Stops a node's threads for at least `length`, while its protocol keeps running.
     fn stall(&mut self, shard: u8, node: NodeId, length: SimDuration) {
         let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
         queue.stalled_until = queue.stalled_until.max(self.now + length);
         self.schedule(length, Event::StallEnds { shard, node });
     }
 
+    /// Crashes a node, which loses the messages in its queue and in service.
     fn crash(&mut self, shard: u8, node: NodeId) {
         self.with_group(shard, |group, now| group.apply(now, &Command::Crash { node, keep_some: true }));
         // The world drops what reaches a node that is down, and resets the connections.
@@ -92,7 +98,8 @@ impl Simulation {
     }
 }
 
-/// A link reorders messages only if its delay varies.
+/// A command that sets a link's delay and its loss rate in parts per million. The link reorders messages only if the
+/// delay varies.
 fn set_link(wire: LinkSpec, delay: Distribution, loss_ppm: u32) -> Command {
     let reorder = Some(delay.constant().is_none());
     Command::SetLink {

@@ -21,95 +21,104 @@ use crate::layout::Layout;
 use arrivals::Visit;
 use store::Entry;
 
+/// A timer of the simulated application. A `visit` is the index of one user's request in `State::visits`.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Event {
-    Arrival {
-        visit: u32,
-    },
+    /// A user's request arrives.
+    Arrival { visit: u32 },
+    /// A scheduled fault is due.
     Fault(Fault),
     /// A request that needs no store is answered.
-    Answered {
-        visit: u32,
-        ending: Ending,
-    },
+    Answered { visit: u32, ending: Ending },
     /// The user has paid, or has left.
-    Worked {
-        visit: u32,
-    },
-    HoldExpires {
-        site: u8,
-        record: u32,
-        hold: Entry,
-    },
-    Reload {
-        visit: u32,
-    },
-    Replicated {
-        visit: u32,
-        incarnation: u32,
-    },
+    Worked { visit: u32 },
+    /// A temporary reservation of a record reaches its expiry time.
+    HoldExpires { site: u8, record: u32, hold: Entry },
+    /// A user reads back the record that they have claimed.
+    Reload { visit: u32 },
+    /// The work queue's log has replicated a user's job. Ignored if its leader has failed since `incarnation`.
+    Replicated { visit: u32, incarnation: u32 },
+    /// The work queue's log has a new leader.
     QueueRecovers,
+    /// Each site writes the increments that it has batched in memory.
     Flush,
+    /// The first site takes over the records that a partitioned site last reported as free.
     Reclaim,
-    Relay {
-        record: u32,
-        user: u32,
-    },
-    BackfillWrite {
-        record: u32,
-        entry: Entry,
-    },
+    /// A user's claim is due to be copied to the new database of a migration.
+    Relay { record: u32, user: u32 },
+    /// The backfill writes to the new database what it read earlier from the old one.
+    BackfillWrite { record: u32, entry: Entry },
+    /// The period in which both databases of a migration take writes is over.
     OverlapEnds,
+    /// The standby takes over from the first shard's dead primary.
     PromoteStandby,
 }
 
 /// A user's final answer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Ending {
+    /// The request succeeded.
     Served,
+    /// The user got a definite no, or left without paying.
     Rejected,
+    /// The request failed or timed out.
     Error,
 }
 
-/// The default state belongs to a load scenario, which has no application.
+/// The state of the simulated application and its users. A load scenario has no application, and keeps the default
+/// state.
 #[derive(Clone, Debug, Default)]
 pub(super) struct State {
+    /// Whether this run has an application at all.
     pub(super) is_running: bool,
     pub(super) settings: AppSettings,
-    /// In the order of their arrival.
+    /// Every user request of the run, past and future, in order of arrival. A `visit` is an index into this list.
     visits: Vec<Visit>,
-    /// The round trip from each site to each other one, and to its users.
+    /// The round-trip time from each site to each other one.
     distances: Vec<Vec<SimDuration>>,
+    /// The round-trip time from each site to its users.
     user_distances: Vec<SimDuration>,
+    /// The running totals for each site's users.
     sites: Vec<SiteCounts>,
+    /// The requests to the store that are in progress.
     store: store::Tasks,
     stock: stock::Stock,
     queue: queue::Queue,
+    /// For each site, the increments that it has batched in memory.
     counters: Vec<counting::Counter>,
     migration: migration::Progress,
     faults: faults::Active,
+    /// How long after the primary's death the standby is promoted. `None` leaves any failover to the protocol.
     standby_promoted_after: Option<SimDuration>,
+    /// How many users were rejected after they had paid.
     rejected_late: u32,
+    /// The history of all records so far.
     events: Vec<RecordEvent>,
+    /// A snapshot of the application for each sample so far.
     frames: Vec<Frame>,
 }
 
 impl State {
-    /// Orders the sites by how near they are to one of them, which is itself the nearest.
+    /// A sort key for how far the site `to` is from the site `from`: whether they differ, and then their round-trip
+    /// time.
     pub(super) fn distance(&self, from: u8, to: u8) -> (bool, SimDuration) {
         (from != to, self.distances[usize::from(from)][usize::from(to)])
     }
 
+    /// Whether a saga's steps carry idempotency keys: always in a load scenario, and in an application only with
+    /// `request_ids`.
     pub(super) fn has_idempotent_steps(&self) -> bool {
         !self.is_running || self.settings.request_ids
     }
 
+    /// The state of the user request with this index.
     fn visit(&mut self, visit: u32) -> &mut Visit {
         &mut self.visits[visit as usize]
     }
 }
 
 impl Simulation {
+    /// Creates the run of a validated application at time zero, with its users generated and its faults scheduled.
     pub(crate) fn of_application(application: &Application) -> Self {
         let (scenario, sites) = (application.scenario(), application.sites.len());
         let distances =
@@ -137,10 +146,12 @@ impl Simulation {
         run
     }
 
+    /// Schedules an application event for `delay` from now.
     fn after(&mut self, delay: SimDuration, event: Event) {
         self.schedule(delay, super::Event::Application(event));
     }
 
+    /// Passes an application event that is due to its handler.
     pub(super) fn on_application_event(&mut self, event: Event) {
         match event {
             Event::Arrival { visit } => self.on_user_arrives(visit),
@@ -160,12 +171,15 @@ impl Simulation {
         }
     }
 
+    /// Schedules the arrival of the user request with this index, if there is one.
     fn schedule_arrival_of(&mut self, visit: u32) {
         if let Some(next) = self.app.visits.get(visit as usize) {
             self.after(next.arrives_at.since(self.now), Event::Arrival { visit });
         }
     }
 
+    /// Counts a user's request and starts it as a read, a claim, an increment or a transfer. Also schedules the next
+    /// arrival.
     fn on_user_arrives(&mut self, visit: u32) {
         self.schedule_arrival_of(visit + 1);
         let Visit { site, is_reader, is_repeat, .. } = *self.app.visit(visit);
@@ -180,7 +194,8 @@ impl Simulation {
         }
     }
 
-    /// Transfers are the only calls of an application, one for each visit, and calls are numbered from 1.
+    /// Gives a user the result of their call in the transfer workload, where call n belongs to the user request with
+    /// index n - 1. Does nothing in a load scenario.
     pub(super) fn on_user_call_ended(&mut self, call: u32, result: Result<(), Failure>) {
         let ending = match result {
             _ if !self.app.is_running => return,
@@ -193,12 +208,13 @@ impl Simulation {
         self.end_visit(call - 1, ending);
     }
 
-    /// Answers a user after a round trip within the site, as to the cache.
+    /// Gives a user their final answer after one round trip within the site, as to the cache, without asking the store.
     fn answer_locally(&mut self, visit: u32, ending: Ending) {
         self.after(self.settings.network_delay + self.settings.network_delay, Event::Answered { visit, ending });
     }
 
-    /// Gives a user a response that isn't an error. Only the first one is timed.
+    /// Records that a user has got a response other than an error, which may be provisional. Only the first one is
+    /// measured against the latency target, leaving out the time spent paying.
     fn respond(&mut self, visit: u32) {
         let it = self.app.visit(visit);
         if std::mem::replace(&mut it.has_response, true) || it.is_repeat {
@@ -212,6 +228,8 @@ impl Simulation {
         counts.slow += u32::from(!target.is_zero() && wait > target);
     }
 
+    /// Ends a user's request with its final answer, and counts that outcome. This frees the request's queue worker, and
+    /// may let a waiting cutover proceed.
     fn end_visit(&mut self, visit: u32, ending: Ending) {
         if ending != Ending::Error {
             self.respond(visit);
@@ -232,7 +250,7 @@ impl Simulation {
         self.free_worker(visit);
     }
 
-    /// Records what a visit has just done with its record.
+    /// Adds an event to the history of the record that a user's request is working on.
     fn note(&mut self, visit: u32, kind: RecordEventKind) {
         let Visit { record, user, .. } = *self.app.visit(visit);
         self.app.events.push(RecordEvent { at: self.now, record, user, kind });

@@ -9,8 +9,9 @@ use super::operations::{Operation, Owner, ordered_read};
 use super::two_phase_commit::Account;
 use crate::{Action, Measure, SAMPLE_INTERVAL, Setting};
 
-/// Longer than the longest stall, timeout and backoff together.
+/// How long the audit waits for outstanding work to finish. It exceeds the longest stall, timeout and backoff together.
 const SETTLE_MAX: SimDuration = SimDuration::from_secs(600);
+/// How many keys the audit reads in each batch.
 const READS_AT_ONCE: usize = 5_000;
 
 /// Settings under which any backlog is worked off quickly.
@@ -29,9 +30,12 @@ const CATCH_UP: [(Setting, u64); 12] = [
     (Setting::Workers, 1_000),
 ];
 
+/// The result of checking the store's final data against what the clients were told.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Audit {
+    /// Acknowledged writes that are missing from the final values. With counters, this is a lower bound.
     pub lost_writes: u32,
+    /// How many times writes were applied again. With counters, this is a lower bound.
     pub duplicate_writes: u32,
     /// Transfers that both committed and aborted, plus accounts with a wrong balance.
     pub atomicity_violations: u32,
@@ -42,6 +46,7 @@ pub struct Audit {
 }
 
 impl Audit {
+    /// The value of a metric that comes from the audit. `None` for any other metric, or if the audit couldn't finish.
     #[must_use]
     pub fn measure(&self, measure: Measure) -> Option<f64> {
         match measure {
@@ -53,7 +58,8 @@ impl Audit {
         }
     }
 
-    /// The first guarantee that was broken. Duplicates are none, since retries promise only at-least-once.
+    /// Describes the first guarantee that was broken, or returns `None` if all held. Duplicates don't count, since
+    /// retries promise only at-least-once.
     #[must_use]
     pub fn violation(&self) -> Option<&'static str> {
         let all = [
@@ -67,7 +73,8 @@ impl Audit {
 }
 
 impl Simulation {
-    /// `None` for a halted run, and for leaderless shards, whose replicas need not agree on a final value.
+    /// Checks the data on a copy of the run, after repairing every fault and letting all work finish. `None` for a
+    /// halted run, and for leaderless shards, whose replicas need not agree on a final value.
     #[must_use]
     pub fn audit(&self) -> Option<Audit> {
         (self.scenario.has_leaders() && self.halted.is_none()).then(|| {
@@ -80,6 +87,8 @@ impl Simulation {
         })
     }
 
+    /// Stops the load, repairs every fault, lets all work finish, and reads each key that may have been written into
+    /// `ledger.final_values`. Returns false if some work never finished.
     fn read_final_values(&mut self) -> bool {
         CATCH_UP.into_iter().for_each(|(setting, value)| self.apply(Action::Set(setting, value)));
         for shard in 0..self.shards.len() as u8 {
@@ -98,7 +107,8 @@ impl Simulation {
         })
     }
 
-    /// Runs until nothing is left to do, and returns whether that happened.
+    /// Runs until no work is left and every shard has exactly one leader. Returns false if that takes longer than
+    /// `SETTLE_MAX`.
     fn settle(&mut self) -> bool {
         (0..SETTLE_MAX.0 / SAMPLE_INTERVAL.0).any(|_| {
             self.advance(self.now + SAMPLE_INTERVAL);
@@ -112,6 +122,8 @@ impl Simulation {
         })
     }
 
+    /// Counts the lost and duplicate writes in the values that the audit has read or, for transfers, the atomicity
+    /// violations and leftover locks.
     fn judge_final_values(&self) -> Audit {
         let mut audit = Audit { atomicity_violations: self.atomicity.conflicting_outcomes(), ..Audit::default() };
         for (key, value) in &self.ledger.final_values {

@@ -9,22 +9,25 @@ use netsplit_sim::protocol::{Update, Value};
 use super::Simulation;
 use super::operations::{Answer, Failure, Operation, Owner, Reader};
 
+/// A look-aside cache whose entries expire, but are never evicted for lack of space.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cache {
-    /// Each value, with the time at which it was stored.
+    /// For each cached key, its value (`None` if the store had none) and the time at which it was cached.
     pub(super) entries: BTreeMap<u32, (Option<Value>, SimTime)>,
     /// For each key that is being fetched once for several readers, those readers.
     shared_misses: BTreeMap<u32, Vec<Reader>>,
 }
 
 impl Simulation {
-    /// What the cache has for a key, unless that has expired.
+    /// Looks up a key in the cache. `None` is a miss or an expired entry, and `Some(None)` means that the key's absence
+    /// from the store is cached.
     pub(super) fn cached(&self, key: u32) -> Option<Option<Value>> {
         let (value, stored_at) = self.cache.entries.get(&key)?;
         (self.now < *stored_at + self.settings.cache_ttl).then(|| value.clone())
     }
 
-    /// Returns false if the reader has to ask the store itself.
+    /// Answers a read from the cache or, if misses are coalesced, makes it wait for one shared fetch of the key.
+    /// Returns false if the caller has to read from the store itself.
     pub(super) fn read_from_cache(&mut self, reader: Reader, key: u32) -> bool {
         if self.settings.cache_ttl.is_zero() {
             return false;
@@ -46,6 +49,8 @@ impl Simulation {
         self.settings.cache_coalescing
     }
 
+    /// Handles the result of a coalesced fetch: caches it if it succeeded, and passes it to every read that was
+    /// waiting.
     pub(super) fn on_shared_miss_ended(&mut self, key: u32, result: &Result<Answer, Failure>) {
         self.fill_cache(key, result);
         for reader in self.cache.shared_misses.remove(&key).unwrap_or_default() {
@@ -53,12 +58,14 @@ impl Simulation {
         }
     }
 
+    /// Caches the value that a read returned. Does nothing if the read failed or there is no cache.
     pub(super) fn fill_cache(&mut self, key: u32, result: &Result<Answer, Failure>) {
         if let (Ok(answer), false) = (result, self.settings.cache_ttl.is_zero()) {
             self.cache.entries.insert(key, (answer.value.clone(), self.now));
         }
     }
 
+    /// Removes a key from the cache after a write, but only if `cache_invalidation` is on.
     pub(super) fn invalidate(&mut self, key: u32) {
         if self.settings.cache_invalidation {
             self.cache.entries.remove(&key);

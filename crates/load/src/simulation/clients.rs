@@ -15,22 +15,29 @@ use crate::slots::Slots;
 /// The shortest wait before a read checks a lock again.
 const LOCK_POLL: SimDuration = SimDuration::from_millis(20);
 
+/// A client call in progress: one read, write or transfer as its user sees it, however many requests it takes.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call {
     began_at: SimTime,
     /// How many replies it still needs.
     parts: u32,
+    /// Whether it is a read that has found an account locked by a transaction.
     is_blocked: bool,
 }
 
+/// The open-loop load generator, and the calls that it has in progress.
 #[derive(Clone, Debug)]
 pub(super) struct Clients {
+    /// The calls that haven't ended, by id.
     pub(super) calls: Slots<Call>,
     pub(super) keys: KeyChooser,
-    /// In microseconds, with its fraction, so that rounding doesn't add up to a higher rate.
+    /// When the next call arrives, in microseconds. It keeps its fraction, so that rounding doesn't add up to a higher
+    /// rate.
     next_arrival: f64,
+    /// Counts the changes of the rate, so that an arrival that was scheduled before one can be ignored.
     generation: u32,
     arrival_draws: Draws,
+    /// The random numbers that decide whether a call is a read.
     kind_draws: Draws,
     key_draws: Draws,
 }
@@ -48,19 +55,22 @@ impl Clients {
         }
     }
 
+    /// Picks a random key according to the keys' popularity.
     pub(super) fn draw_key(&mut self) -> u32 {
         self.keys.choose(self.key_draws.next())
     }
 }
 
 impl Simulation {
-    /// Draws the next arrival again after the rate has changed. That is exact, because the process is memoryless.
+    /// Cancels the pending arrival, and draws a new one at the current rate. That is exact, because a Poisson process
+    /// is memoryless.
     pub(super) fn restart_arrivals(&mut self) {
         self.clients.generation += 1;
         self.clients.next_arrival = self.now.0 as f64;
         self.schedule_arrival();
     }
 
+    /// Schedules the next call after an exponentially distributed gap, unless the rate is zero.
     fn schedule_arrival(&mut self) {
         let clients = &mut self.clients;
         if self.settings.rate > 0 {
@@ -70,6 +80,7 @@ impl Simulation {
         }
     }
 
+    /// Starts a client call and schedules the next, unless the rate has changed since this arrival was scheduled.
     pub(super) fn on_call_arrives(&mut self, generation: u32) {
         if generation == self.clients.generation {
             self.start_call();
@@ -77,11 +88,14 @@ impl Simulation {
         }
     }
 
+    /// Starts a client call, which is a read with the probability that the `reads` setting gives.
     pub(super) fn start_call(&mut self) {
         let is_read = self.clients.kind_draws.chance(self.settings.reads);
         self.make_call(is_read);
     }
 
+    /// Starts a client call on random keys: a read of `fan_out` keys, or else one write, queued job or transfer,
+    /// depending on the settings.
     pub(super) fn make_call(&mut self, is_read: bool) {
         self.counts.calls += 1;
         let parts = if is_read { self.settings.fan_out } else { 1 };
@@ -100,6 +114,7 @@ impl Simulation {
         }
     }
 
+    /// Reads one key for a client call, from the cache or else from the store. Does nothing if the call has ended.
     pub(super) fn read(&mut self, call: u32, key: u32) {
         let reader = Reader { call, acknowledged: self.ledger.acknowledged(key) };
         if self.clients.calls.get(call).is_some() && !self.read_from_cache(reader, key) {
@@ -107,6 +122,8 @@ impl Simulation {
         }
     }
 
+    /// Handles the result of reading one key for a client call. A failure ends the call, a locked account is read again
+    /// later, and any other value is checked for staleness and counted as a reply.
     pub(super) fn on_read_ended(&mut self, reader: Reader, key: u32, result: &Result<Answer, Failure>) {
         match result {
             Err(failure) => self.end_call(reader.call, Err(*failure)),
@@ -123,7 +140,8 @@ impl Simulation {
         }
     }
 
-    /// A locked account's balance is unknown until its transaction is decided, so the read waits, longer each time.
+    /// Schedules another read of a locked account, whose balance is unknown until its transaction is decided. The wait
+    /// grows with the call's age, and the first one also starts the call's timeout.
     fn wait_for_lock(&mut self, call: u32, key: u32) {
         let Some(state) = self.clients.calls.get_mut(call) else { return };
         let began_at = state.began_at;
@@ -133,7 +151,8 @@ impl Simulation {
         self.schedule(self.now.since(began_at).max(LOCK_POLL), Event::ReadAgain { call, key });
     }
 
-    /// Starts a call's write, for its client or for a worker. The call's id is its idempotency key.
+    /// Sends a client call's increment or append to the store, on behalf of the client or a queue worker. If
+    /// idempotency keys are on, the call's id is the key.
     pub(super) fn write(&mut self, owner: Owner, call: u32, key: u32) {
         let update = match self.settings.writes {
             Writes::Append => Update::Append(Element::Int(call.into())),
@@ -146,6 +165,8 @@ impl Simulation {
         self.start_operation(Operation { session, ..Operation::new(owner, key, update) });
     }
 
+    /// Records a client's write for later checks, and ends its call. Unless the write was rejected, it also invalidates
+    /// the cached key if `cache_invalidation` is on.
     pub(super) fn on_write_ended(&mut self, call: u32, key: u32, result: Result<(), Failure>) {
         self.ledger.record(key, call, result);
         if result != Err(Failure::Rejected) {
@@ -154,11 +175,12 @@ impl Simulation {
         self.end_call(call, result);
     }
 
-    /// Answers one part of a call after a round trip, without the store.
+    /// Gives a client call one successful reply after a network round trip, as from the cache or the work queue.
     pub(super) fn answer_directly(&mut self, call: u32) {
         self.schedule(self.settings.network_delay + self.settings.network_delay, Event::CallAnswered { call });
     }
 
+    /// Counts one successful reply to a client call, and ends the call if that was the last one it needed.
     pub(super) fn finish_part(&mut self, call: u32) {
         let Some(state) = self.clients.calls.get_mut(call) else { return };
         state.parts -= 1;
@@ -167,6 +189,8 @@ impl Simulation {
         }
     }
 
+    /// Ends a client call and counts its outcome, along with its latency unless it was rejected. Does nothing if it has
+    /// already ended.
     pub(super) fn end_call(&mut self, call: u32, result: Result<(), Failure>) {
         let Some(state) = self.clients.calls.remove(call) else { return };
         match result {

@@ -17,24 +17,35 @@ pub(super) const SIDES: [u8; 2] = [0, 1];
 /// What the coordinator asks of a shard.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Step {
+    /// Two-phase commit: return the account, before the transaction begins.
     Read,
+    /// Two-phase commit: vote yes by locking the account, if it is still as it was read.
     Prepare,
+    /// Two-phase commit: change the balance and unlock the account.
     Commit,
+    /// Two-phase commit: unlock the account without changing its balance.
     Abort,
+    /// Saga: take the amount from the sender.
     Debit,
+    /// Saga: give the amount to the receiver.
     Credit,
+    /// Saga: return the amount to the sender, to compensate for a declined credit.
     Refund,
 }
 
+/// A record about a transfer in the coordinator's durable log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LogRecord {
-    /// The accounts, the amount and what was read.
+    /// The transfer has begun. The record stands for its accounts, its amount and what was read.
     Begin,
+    /// The decision of a two-phase commit to commit.
     Commit,
 }
 
+/// The coordinator's state for an unfinished money transfer between two accounts.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Transfer {
+    /// The keys of the sender's account and of the receiver's.
     pub(super) keys: [u32; 2],
     /// In cents.
     pub(super) amount: i64,
@@ -46,19 +57,25 @@ pub(super) struct Transfer {
     pub(super) logged: Option<LogRecord>,
     /// The step whose replies are awaited; `None` during a log write, and after a crash.
     pub(super) step: Option<Step>,
+    /// How many of the two participants have completed the current phase of a two-phase commit.
     pub(super) replies: u8,
 }
 
 impl Transfer {
+    /// What the transfer adds to one account's balance, in cents: negative for the sender (side 0), and positive for
+    /// the receiver (side 1).
     pub(super) fn change(&self, side: u8) -> i64 {
         if side == 0 { -self.amount } else { self.amount }
     }
 }
 
+/// The single process that drives all transfers, by two-phase commit or as sagas.
 #[derive(Clone, Debug)]
 pub(super) struct Coordinator {
+    /// The unfinished transfers, by the id of their client call.
     pub(super) transfers: BTreeMap<u32, Transfer>,
     pub(super) is_down: bool,
+    /// Counts its crashes, which cancel the log writes in progress.
     incarnation: u32,
     draws: Draws,
 }
@@ -73,6 +90,8 @@ impl Coordinator {
         }
     }
 
+    /// How many unfinished transfers are in the first phase (up to the decision, or the debit), and how many in the
+    /// second (commit or abort, or credit or refund).
     pub(super) fn transfers_by_phase(&self) -> [u32; 2] {
         let is_in_second = |it: &&Transfer| {
             it.logged == Some(LogRecord::Commit)
@@ -82,12 +101,15 @@ impl Coordinator {
         [(self.transfers.len() - second) as u32, second as u32]
     }
 
+    /// The unfinished transfer with this id. Panics if there is none.
     pub(super) fn transfer(&mut self, id: u32) -> &mut Transfer {
         self.transfers.get_mut(&id).expect("the transfer is unfinished")
     }
 }
 
 impl Simulation {
+    /// Starts the client call `id` as a transfer of a random amount from the account `sender` to a random other one.
+    /// The call is rejected if the coordinator is down.
     pub(super) fn start_transfer(&mut self, id: u32, sender: u32) {
         let transfer = Transfer {
             keys: [sender, self.choose_receiver(sender)],
@@ -109,7 +131,8 @@ impl Simulation {
         }
     }
 
-    /// A random account on another shard, or just another account if there is none nearby.
+    /// Picks the receiving account: the first of 64 consecutive keys, from a random one, that is on a different shard
+    /// than the sender's. If none is, it picks the key after the sender's.
     fn choose_receiver(&mut self, sender: u32) -> u32 {
         let (first, keys) = (self.clients.draw_key(), self.settings.keys);
         let shard_of = |key: u32| self.router.locations[key as usize].shard;
@@ -117,12 +140,16 @@ impl Simulation {
         elsewhere.unwrap_or((sender + 1) % keys)
     }
 
+    /// Starts writing a record to the coordinator's log, which takes `log_sync`. Replies to the transfer's previous
+    /// step are ignored from here on.
     pub(super) fn log(&mut self, transfer: u32, record: LogRecord) {
         self.coordinator.transfer(transfer).step = None;
         let incarnation = self.coordinator.incarnation;
         self.schedule(self.settings.log_sync, Event::Logged { transfer, record, incarnation });
     }
 
+    /// Marks a log record as durable, and starts the transfer's next step. Ignored if the coordinator has crashed since
+    /// `incarnation`.
     pub(super) fn on_logged(&mut self, id: u32, record: LogRecord, incarnation: u32) {
         let is_current = incarnation == self.coordinator.incarnation;
         let Some(transfer) = self.coordinator.transfers.get_mut(&id).filter(|_| is_current) else { return };
@@ -136,7 +163,8 @@ impl Simulation {
         }
     }
 
-    /// Handles a shard's answer, or the lack of one.
+    /// Passes a shard's answer to the handler for that step of the transfer; `None` means that the request failed.
+    /// Ignored if the transfer is no longer waiting for that step.
     pub(super) fn on_step_ended(&mut self, id: u32, side: u8, step: Step, answer: Option<Answer>) {
         if self.coordinator.transfers.get(&id).is_none_or(|transfer| transfer.step != Some(step)) {
             return;
@@ -149,7 +177,7 @@ impl Simulation {
         }
     }
 
-    /// Tells the client the outcome, if it is still waiting.
+    /// Records that a transfer has committed or aborted, and tells its client if that is still waiting.
     pub(super) fn announce(&mut self, id: u32, is_committed: bool) {
         if is_committed {
             self.counts.commits += u32::from(self.atomicity.committed(id, self.coordinator.transfer(id)));
@@ -159,7 +187,8 @@ impl Simulation {
         self.end_call(id, if is_committed { Ok(()) } else { Err(Failure::Rejected) });
     }
 
-    /// The requests that the coordinator has sent stay on the network.
+    /// Crashes the coordinator, which stops waiting for replies and forgets every transfer that isn't logged (or all of
+    /// them, without `compensation`). The requests that it has sent stay on the network.
     pub(super) fn crash_coordinator(&mut self) {
         self.coordinator.is_down = true;
         self.coordinator.incarnation += 1;
@@ -170,6 +199,8 @@ impl Simulation {
         self.operations.open.remove_where(|operation| matches!(operation.owner, Owner::Coordinator { .. }));
     }
 
+    /// Restarts the coordinator if it is down, and recovers each logged transfer. A saga runs again from its debit, and
+    /// a two-phase commit commits if that decision was logged and otherwise aborts.
     pub(super) fn restart_coordinator(&mut self) {
         if !std::mem::take(&mut self.coordinator.is_down) {
             return;

@@ -11,21 +11,26 @@ use super::operations::Failure;
 use crate::Settings;
 use crate::settings::Writes;
 
+/// What clients were told about their writes to one key.
 #[derive(Clone, Debug, Default)]
 struct KeyHistory {
+    /// How many writes were acknowledged.
     acknowledged: u32,
+    /// How many writes timed out, and so may or may not have been applied.
     timed_out: u32,
-    /// The acknowledged calls in order, if writes append.
+    /// The ids of the acknowledged calls, in order. Empty unless writes are appends.
     calls: Vec<u32>,
 }
 
+/// The outcomes that clients saw for their writes, against which stale reads and lost or duplicate writes are detected.
 #[derive(Clone, Debug)]
 pub(super) struct Ledger {
     keys: Vec<KeyHistory>,
+    /// Whether writes append to lists instead of incrementing counters.
     appends: bool,
     /// The most calls that may have appended to one key.
     pub(super) longest_list: u32,
-    /// What the audit has read.
+    /// The keys and values that the audit has read back after the run.
     pub(super) final_values: Vec<(u32, Option<Value>)>,
 }
 
@@ -35,6 +40,7 @@ impl Ledger {
         Self { keys, appends: settings.writes == Writes::Append, longest_list: 0, final_values: Vec::new() }
     }
 
+    /// Records the outcome that a client call saw for its write to a key. A rejected write leaves no record.
     pub(super) fn record(&mut self, key: u32, call: u32, result: Result<(), Failure>) {
         let history = &mut self.keys[key as usize];
         history.acknowledged += u32::from(result.is_ok());
@@ -45,11 +51,12 @@ impl Ledger {
         }
     }
 
+    /// How many writes to a key have been acknowledged so far.
     pub(super) fn acknowledged(&self, key: u32) -> u32 {
         self.keys[key as usize].acknowledged
     }
 
-    /// How many writes of a key may have been applied.
+    /// How many writes to a key may have been applied: those that were acknowledged or timed out.
     pub(super) fn possible(&self, key: u32) -> u32 {
         self.acknowledged(key) + self.keys[key as usize].timed_out
     }
@@ -68,7 +75,8 @@ impl Ledger {
         }
     }
 
-    /// How many extra copies of writes a key's final value has.
+    /// How many times writes were applied again, going by a key's final value. It is exact for a list, and a lower
+    /// bound for a counter.
     pub(super) fn duplicates(&self, key: u32, value: Option<&Value>) -> u32 {
         match value {
             Some(Value::Int(applied)) => (*applied as u32).saturating_sub(self.possible(key)),

@@ -11,18 +11,25 @@ use crate::draws::Draws;
 use crate::settings::BackoffJitter;
 use crate::slots::Slots;
 
-/// The price of a retry. The budget is counted in millionths, like the share that each first attempt earns.
+/// What one retry takes from the retry budget. The budget is counted in millionths of a retry, like the share that each
+/// first attempt earns.
 const TOKEN: u32 = 1_000_000;
+/// The most retry budget that can be saved up, which is also what a run starts with.
 const BUDGET_MAX: u32 = 10 * TOKEN;
 
+/// A node's reply to a request that it has executed.
 #[derive(Clone, Debug)]
 pub(super) struct Answer {
+    /// The value that was read. `None` if the key has none, and after a successful write.
     pub(super) value: Option<Value>,
-    /// False if a compare-and-set found another value, which is then `value`.
+    /// False only if a compare-and-set found a different value, which is then in `value`. True for every read and every
+    /// other write.
     pub(super) swapped: bool,
+    /// The node that the router sent the request to.
     pub(super) node: NodeId,
 }
 
+/// How a request, an operation or a client call failed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Failure {
     /// Certainly not applied.
@@ -31,7 +38,7 @@ pub(super) enum Failure {
     TimedOut,
 }
 
-/// A call that is reading a key.
+/// A client call that is reading a key, with what is needed to tell whether the result is stale.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Reader {
     pub(super) call: u32,
@@ -39,45 +46,44 @@ pub(super) struct Reader {
     pub(super) acknowledged: u32,
 }
 
-/// Who waits for an operation.
+/// Who waits for a store operation, which decides how it is retried and where its result goes.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Owner {
+    /// A client call that reads.
     Read(Reader),
     /// The cache, for all readers that share this miss.
     SharedMiss,
-    Write {
-        call: u32,
-    },
-    Worker {
-        job: u32,
-    },
+    /// A client call that writes.
+    Write { call: u32 },
+    /// A worker that writes the result of a job from the work queue.
+    Worker { job: u32 },
+    /// Resharding, which reads a moving key from its old shard.
     CopyRead,
+    /// Resharding, which writes a moving key to its new shard.
     CopyWrite,
-    Coordinator {
-        transfer: u32,
-        side: u8,
-        step: Step,
-    },
+    /// The coordinator, for one step of a transfer on the sender's account (side 0) or the receiver's (side 1).
+    Coordinator { transfer: u32, side: u8, step: Step },
     /// A participant that aborts by itself.
-    Participant {
-        transfer: u32,
-    },
+    Participant { transfer: u32 },
+    /// The audit, which reads a key's final value after the run.
     Audit,
-    Application {
-        task: u32,
-        policy: Policy,
-    },
+    /// The application, for the store request with the id `task`.
+    Application { task: u32, policy: Policy },
 }
 
-/// What happens after a failed attempt.
+/// An operation's retry policy: what happens after a failed attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Policy {
+    /// It fails without a retry.
     GiveUp,
+    /// It is retried as the `retries`, backoff and `retry_budget` settings allow.
     ClientSettings,
+    /// It is retried without limit, with backoff and jitter.
     UntilAnswered,
 }
 
 impl Owner {
+    /// The retry policy for this owner's operations.
     fn policy(self) -> Policy {
         match self {
             Self::Read(_) | Self::SharedMiss | Self::Write { .. } => Policy::ClientSettings,
@@ -88,24 +94,30 @@ impl Owner {
     }
 }
 
+/// A read or write of one key in the store, across all the requests that its retries, hedges and redirects take.
 #[derive(Clone, Debug)]
 pub(super) struct Operation {
     pub(super) owner: Owner,
     pub(super) key: u32,
+    /// What to do with the key, which may also be a read.
     pub(super) update: Update,
-    /// Overrides the routing table.
+    /// Where to send it. `None` means wherever the routing table has `key`.
     pub(super) location: Option<Location>,
     /// The site whose router sends it.
     pub(super) site: u8,
     pub(super) route: Route,
+    /// Its idempotency key, if it has one.
     pub(super) session: Option<SessionStamp>,
+    /// How many attempts have been started, not counting hedges and redirects.
     pub(super) attempts: u16,
-    /// The current attempt's requests that haven't ended.
+    /// How many of the current attempt's requests haven't ended.
     pub(super) unanswered: u8,
+    /// Whether a request of any attempt has timed out, so that the operation may have been applied even if it fails.
     pub(super) has_timed_out: bool,
 }
 
 impl Operation {
+    /// An operation from the first site that uses the routing table and the load balancer, and has no idempotency key.
     pub(super) fn new(owner: Owner, key: u32, update: Update) -> Self {
         Self {
             owner,
@@ -129,9 +141,12 @@ pub(super) fn ordered_read() -> Update {
     Update::CompareAndSet { expect: Some(impossible.clone()), value: impossible }
 }
 
+/// The store operations in progress, and the retry budget that the clients share.
 #[derive(Clone, Debug)]
 pub(super) struct Operations {
+    /// The operations that haven't ended, by id. An operation gets a new id for each retry.
     pub(super) open: Slots<Operation>,
+    /// The remaining retry budget, in millionths of a retry.
     budget: u32,
     backoff_draws: Draws,
 }
@@ -143,6 +158,8 @@ impl Operations {
 }
 
 impl Simulation {
+    /// Registers a store operation and sends its first attempt. A client's operation also adds its share to the retry
+    /// budget.
     pub(super) fn start_operation(&mut self, operation: Operation) {
         if operation.owner.policy() == Policy::ClientSettings {
             self.operations.budget = (self.operations.budget + self.settings.retry_budget).min(BUDGET_MAX);
@@ -151,6 +168,8 @@ impl Simulation {
         self.attempt(id);
     }
 
+    /// Sends an operation's first attempt or a retry, with a fresh timeout. Does nothing if the operation has been
+    /// cancelled.
     pub(super) fn attempt(&mut self, id: u32) {
         let Some(operation) = self.operations.open.get_mut(id) else { return };
         self.counts.retries += u32::from(operation.attempts > 0);
@@ -158,6 +177,8 @@ impl Simulation {
         self.send_request(id, Reason::Attempt, self.now + self.settings.timeout);
     }
 
+    /// Handles the result of one request of the operation `id`. A success ends the operation; after a failure it waits
+    /// for any other unanswered request, and is then retried or fails.
     pub(super) fn on_request_ended(&mut self, id: u32, result: Result<Answer, Failure>) {
         let Some(operation) = self.operations.open.get_mut(id) else { return };
         operation.unanswered -= 1;
@@ -179,7 +200,8 @@ impl Simulation {
         self.end_operation(operation.owner, operation.key, result.map_err(|_| failure));
     }
 
-    /// How to back off, if the operation may be retried. The retry is paid for.
+    /// Decides whether a failed operation is retried, and returns its backoff parameters, or `None` if it must give up.
+    /// A client's retry is charged to the retry budget, if there is one.
     fn allow_retry(&mut self, operation: &Operation) -> Option<Retry> {
         let settings = &self.settings;
         match operation.owner.policy() {
@@ -199,6 +221,7 @@ impl Simulation {
         }
     }
 
+    /// Passes a store operation's final result to whoever was waiting for it.
     fn end_operation(&mut self, owner: Owner, key: u32, result: Result<Answer, Failure>) {
         match (owner, result) {
             (Owner::Read(reader), result) => {

@@ -17,23 +17,28 @@ use super::operations::{Operation, Owner, ordered_read};
 use super::router::Location;
 use crate::{Break, keys};
 
-/// Copies compete with the clients' requests, so only a few run at once.
+/// How many keys move at once. It is small, because copying competes with the clients' requests.
 const CONCURRENT_MOVES: usize = 4;
 
+/// One key's move to another shard, while it is in progress.
 #[derive(Clone, Debug)]
 struct Move {
     to: Location,
+    /// Whether it is still waiting for the key's in-flight writes to end, before the copy starts.
     is_draining: bool,
-    /// The requests that wait for it; `None` if they don't have to.
+    /// The ids of the requests that are held back until the move is done. `None` if `Break::WriteDuringCopy` lets them
+    /// through.
     held: Option<Vec<u32>>,
 }
 
+/// The progress of moving keys to their new shards after a shard has been added.
 #[derive(Clone, Debug)]
 pub(super) struct Resharding {
     /// The number of shards that the current moves lead to.
     planned_for: u32,
-    /// Keys, each with its new shard.
+    /// The keys whose move hasn't started, each with its new shard.
     waiting: VecDeque<(u32, u8)>,
+    /// The moves in progress, by key.
     moving: BTreeMap<u32, Move>,
 }
 
@@ -42,18 +47,20 @@ impl Resharding {
         Self { planned_for: shards, waiting: VecDeque::new(), moving: BTreeMap::new() }
     }
 
+    /// How many keys are moving or waiting to move.
     pub(super) fn keys_left(&self) -> u32 {
         (self.waiting.len() + self.moving.len()) as u32
     }
 
-    /// Holds a request if its key is moving, and returns whether it did.
+    /// Holds a request back until its key has moved, if that key is moving. Returns whether it did.
     pub(super) fn hold(&mut self, key: u32, request: u32) -> bool {
         self.moving.get_mut(&key).and_then(|it| it.held.as_mut()).map(|held| held.push(request)).is_some()
     }
 }
 
 impl Simulation {
-    /// Starts further moves. A shard that was added meanwhile gets its keys once the current moves are done.
+    /// Starts moving further keys, up to `CONCURRENT_MOVES` at once. If shards have been added, it plans their moves
+    /// once the previous plan is complete.
     pub(super) fn continue_resharding(&mut self) {
         let shards = self.shards.len() as u32;
         if self.resharding.keys_left() == 0 && self.resharding.planned_for < shards {
@@ -72,6 +79,8 @@ impl Simulation {
         }
     }
 
+    /// Starts reading a moving key from its old shard, once no write to it is in flight. Does nothing if the key isn't
+    /// waiting for that.
     pub(super) fn copy_if_drained(&mut self, key: u32) {
         let is_drained = self.router.writes_in_flight[key as usize] == 0 || self.breaks(Break::CopyWithoutDraining);
         let Some(state) = self.resharding.moving.get_mut(&key).filter(|it| it.is_draining && is_drained) else {
@@ -83,6 +92,8 @@ impl Simulation {
         self.start_operation(Operation { location, ..Operation::new(Owner::CopyRead, key, read) });
     }
 
+    /// Writes the value that was read from a moving key's old shard to its new one. A key without a value switches over
+    /// at once.
     pub(super) fn on_copy_read(&mut self, key: u32, value: Option<Value>) {
         let Some(value) = value else { return self.switch_shard(key) };
         let update = match self.breaks(Break::CopyOverwrites) {
@@ -96,12 +107,16 @@ impl Simulation {
         }
     }
 
+    /// Switches a key to its new shard, which has acknowledged the copy, unless `Break::SwitchBeforeCopy` has done so
+    /// already.
     pub(super) fn on_copy_written(&mut self, key: u32) {
         if !self.breaks(Break::SwitchBeforeCopy) {
             self.switch_shard(key);
         }
     }
 
+    /// Completes a key's move: updates the routing table, sends the requests that were held back, and starts the next
+    /// move.
     fn switch_shard(&mut self, key: u32) {
         let Move { to, held, .. } = self.resharding.moving.remove(&key).expect("the key is moving");
         self.router.locations[key as usize] = to;

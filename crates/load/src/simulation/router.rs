@@ -15,6 +15,7 @@ use crate::{Settings, keys};
 #[derive(Clone, Debug)]
 pub(super) struct Location {
     pub(super) shard: u8,
+    /// The key's name on that shard, which changes when the key moves.
     pub(super) name: Key,
 }
 
@@ -23,28 +24,34 @@ pub(super) struct Location {
 pub(super) enum Route {
     /// The one that the setting `balancing` chooses.
     Balanced,
-    /// The leader, or else the nearest node.
+    /// The leader that the router knows of, or else the nearest reachable node.
     Leader,
+    /// The reachable node that is nearest to the sender's site.
     Nearest,
-    /// One of the last this many nodes.
+    /// A random reachable read replica. The read replicas are the shard's last nodes, and this is their number.
     ReadReplica(u8),
 }
 
 /// Why a request is sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Reason {
+    /// It is an operation's first attempt or a retry.
     Attempt,
-    /// This node is slow to answer.
+    /// It duplicates a read that this node is slow to answer.
     Hedge(NodeId),
     /// Another node has named the leader.
     Redirect,
 }
 
+/// The router's record of a request that has neither been answered nor timed out.
 #[derive(Clone, Copy, Debug)]
 struct Request {
+    /// The id of the store operation that it is sent for.
     operation: u32,
+    /// The site whose router sends it.
     site: u8,
     reason: Reason,
+    /// When the router got it, which is before any wait for its key to move.
     sent_at: SimTime,
     deadline: SimTime,
     /// The shard and node. `None` while the request is held because its key is moving.
@@ -53,8 +60,10 @@ struct Request {
     writes: Option<u32>,
 }
 
+/// The routing table, and the unanswered requests of all sites.
 #[derive(Clone, Debug)]
 pub(super) struct Router {
+    /// The routing table: where each key is stored.
     pub(super) locations: Vec<Location>,
     /// For each key, the writes that could still be acknowledged.
     pub(super) writes_in_flight: Vec<u32>,
@@ -73,15 +82,18 @@ impl Router {
         }
     }
 
-    /// The deadline that a request carries; `None` if it has passed.
+    /// When a request times out, or `None` if it has already timed out or been answered.
     pub(super) fn deadline(&self, request: u32) -> Option<SimTime> {
         Some(self.requests.get(request)?.deadline)
     }
 
+    /// How many requests have been made since the oldest unanswered one, including it. This measures the table's memory
+    /// use.
     pub(super) fn span(&self) -> usize {
         self.requests.span()
     }
 
+    /// Picks one of the nodes at random, or returns `None` if the set is empty.
     fn pick(&mut self, nodes: NodeSet) -> Option<NodeId> {
         let last = nodes.len().checked_sub(1)?;
         nodes.iter().nth(self.draws.between(0, last as u32) as usize)
@@ -89,11 +101,14 @@ impl Router {
 }
 
 impl Simulation {
+    /// Updates every router's view of which nodes are reachable and which leads, and schedules the next check.
     pub(super) fn on_health_check(&mut self) {
         self.shards.iter_mut().for_each(super::shard::Shard::check_health);
         self.schedule(self.settings.health_check, Event::HealthCheck);
     }
 
+    /// Creates a request for a store operation, starts its timeout and routes it. Does nothing if the operation has
+    /// ended.
     pub(super) fn send_request(&mut self, operation: u32, reason: Reason, deadline: SimTime) {
         let Some(open) = self.operations.open.get_mut(operation) else { return };
         open.unanswered += 1;
@@ -110,7 +125,8 @@ impl Simulation {
         self.route(request);
     }
 
-    /// Puts a request on the network, unless its key is moving.
+    /// Chooses a node for a request and sends it there, scheduling a hedge if one applies. If the key is moving to
+    /// another shard, the request is held back until it has moved.
     pub(super) fn route(&mut self, id: u32) {
         let Some(&Request { operation, site, reason, .. }) = self.router.requests.get(id) else { return };
         let Some(open) = self.operations.open.get(operation) else { return };
@@ -147,6 +163,8 @@ impl Simulation {
         }
     }
 
+    /// Chooses the node of a shard that gets a request from `site`, as `route` says. It falls back to the nearest
+    /// reachable node, which a leaderless shard always uses, and then to n1.
     fn follow_route(&mut self, shard: u8, site: u8, route: Route) -> NodeId {
         let shard = &self.shards[usize::from(shard)];
         let View { healthy, known_leader } = shard.views[usize::from(site)];
@@ -168,6 +186,8 @@ impl Simulation {
         chosen.or(nearest).unwrap_or(NodeId(1))
     }
 
+    /// Chooses the node of a shard that gets a request, according to the `balancing` setting. Writes and redirects go
+    /// to the leader if one is known, and a hedge avoids the slow node.
     fn balance(&mut self, shard: u8, is_read: bool, reason: Reason) -> NodeId {
         let (shard, balancing) = (&self.shards[usize::from(shard)], self.settings.balancing);
         let View { healthy, known_leader } = shard.views[0];
@@ -185,6 +205,7 @@ impl Simulation {
         second.filter(|second| shard.outstanding[second.slot()] < shard.outstanding[first.slot()]).unwrap_or(first)
     }
 
+    /// Sends a read to a second node, if the request `id` is still unanswered and another node is reachable.
     pub(super) fn on_hedge_due(&mut self, id: u32) {
         if let Some(&Request { operation, deadline, to: Some((shard, node)), .. }) = self.router.requests.get(id)
             && !self.shards[usize::from(shard)].views[0].healthy.without(node).is_empty()
@@ -194,6 +215,8 @@ impl Simulation {
         }
     }
 
+    /// Handles a node's reply to the request `id`: follows a redirect to the leader, or passes the result to the
+    /// request's operation. A reply that comes after the timeout, or that a fault is set to lose, is discarded.
     pub(super) fn on_reply(&mut self, id: u32, reply: Reply) {
         if matches!(reply, Reply::Done { swapped: true, .. })
             && let Some(open) = self.router.requests.get(id).and_then(|it| self.operations.open.get(it.operation))
@@ -233,6 +256,7 @@ impl Simulation {
         self.end_request(request, result);
     }
 
+    /// Fails a request as timed out, unless it has been answered.
     pub(super) fn on_request_timeout(&mut self, id: u32) {
         let Some(request) = self.router.requests.remove(id) else { return };
         if let Some((shard, _)) = request.to {
@@ -241,6 +265,8 @@ impl Simulation {
         self.end_request(request, Err(Failure::TimedOut));
     }
 
+    /// Stops counting a request as in flight, which may let its key's move proceed, and passes its result to its
+    /// operation.
     fn end_request(&mut self, request: Request, result: Result<Answer, Failure>) {
         if let Some((shard, node)) = request.to {
             self.shards[usize::from(shard)].outstanding[node.slot()] -= 1;

@@ -13,6 +13,8 @@ use super::operations::{Operation, Owner, ordered_read};
 const STEPS: u32 = 3;
 
 impl Simulation {
+    /// Sends a saga's debit, credit or refund to the account's shard, and retries until it is answered. It carries an
+    /// idempotency key, unless an application has switched those off.
     pub(super) fn start_saga_step(&mut self, id: u32, step: Step) {
         let oldest = self.coordinator.transfers.keys().next().copied().unwrap_or(id);
         let transfer = self.coordinator.transfer(id);
@@ -31,6 +33,8 @@ impl Simulation {
         self.start_operation(Operation { session: self.app.has_idempotent_steps().then_some(session), ..operation });
     }
 
+    /// Continues a saga: the credit follows the debit, and a refund follows a declined credit if `compensation` is on.
+    /// Otherwise the saga ends, as committed only if its credit was applied.
     pub(super) fn on_saga_step_ended(&mut self, id: u32, step: Step, was_applied: bool) {
         match step {
             Step::Debit => self.start_saga_step(id, Step::Credit),
@@ -42,7 +46,8 @@ impl Simulation {
         }
     }
 
-    /// The money that has left one account and not reached another, from the shards' own state.
+    /// The cents that unfinished sagas have taken from one account and not yet added to another, going by the shards'
+    /// own state.
     pub(super) fn money_in_transit(&self) -> i64 {
         self.atomicity
             .money_in_transit(self.coordinator.transfers.values().flat_map(|it| it.keys), |key| self.account(key))

@@ -13,9 +13,13 @@ use crate::group::ROUTER;
 use crate::settings::Writes;
 use crate::{Gauges, NodeSample, Sample, Settings, ShardSample};
 
+/// A run halts when more than this many messages, jobs and transfers are queued or in progress.
 const QUEUED_MAX: usize = 100_000;
+/// A run halts when more than this many requests, or operations, have started since the oldest unfinished one.
 const OPEN_MAX: usize = 300_000;
+/// A run halts when the logs of all nodes together hold an estimated number of entries above this.
 const LOG_ENTRIES_MAX: u64 = 1_000_000;
+/// A run halts when more than this many calls may have appended to one key.
 const LIST_MAX: u32 = 1_000;
 
 /// Why a run stopped early.
@@ -32,6 +36,8 @@ pub enum Halt {
 }
 
 impl Simulation {
+    /// Records the metrics of the interval that has just ended, and resets the counters. It also takes a snapshot of
+    /// any application, and halts the run if it has reached a resource limit.
     pub(super) fn take_sample(&mut self) {
         let mut shards: Box<[ShardSample]> = self
             .shards
@@ -62,18 +68,20 @@ impl Simulation {
         self.halted = self.limit_reached();
     }
 
-    /// An account as its shard has it now. For observers only.
+    /// An account's state at its shard's most up-to-date node. It bypasses the network, so it is for measurements only.
     pub(super) fn account(&self, key: u32) -> Account {
         let location = &self.router.locations[key as usize];
         Account::of(self.shards[usize::from(location.shard)].latest_value(&location.name).as_ref())
     }
 
-    /// Everything that waits at a node, in the work queue or at the coordinator.
+    /// How many messages at the nodes, jobs in the work queue and transfers at the coordinator are waiting or in
+    /// progress.
     pub(crate) fn queued(&self) -> usize {
         let at_nodes: usize = self.shards.iter().flat_map(|shard| &shard.queues).map(|queue| queue.len()).sum();
         at_nodes + self.work_queue.backlog() as usize + self.coordinator.transfers.len()
     }
 
+    /// The first resource limit that the run exceeds, or `None` if it can go on.
     fn limit_reached(&self) -> Option<Halt> {
         let kept_after_applying = match &self.scenario.system {
             System::Raft(config) => config.snapshot_after.map_or(0, u64::from),
@@ -110,6 +118,8 @@ impl Simulation {
 }
 
 impl Shard {
+    /// Measures the shard and resets its counters, and adds 1 to `elections` if it has a leader with a new term. The
+    /// caller has to fill in `locks`.
     fn sample(&mut self, now: SimTime, settings: &Settings, elections: &mut u32) -> ShardSample {
         let leader = self.leaders(self.nodes).max();
         if let Some((term, _)) = leader.filter(|(term, _)| *term > self.sampled_term) {

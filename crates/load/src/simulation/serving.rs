@@ -10,6 +10,8 @@ use crate::group::{NEVER, Release, Work};
 use crate::node_queue::Task;
 
 impl Simulation {
+    /// Handles a message that has reached a node: queues it, or delivers it at once if it needs no thread. A request
+    /// that finds the queue full is rejected.
     pub(super) fn on_arrival_at_node(&mut self, shard: u8, node: NodeId, ticket: u32, work: Work) {
         if !self.must_queue(shard, node, work) {
             return self.release(shard, ticket, Release::Process);
@@ -27,6 +29,8 @@ impl Simulation {
         self.serve(shard, node);
     }
 
+    /// Whether a message has to wait for one of the node's threads, instead of going straight to its protocol. False if
+    /// the node is down.
     fn must_queue(&self, shard: u8, node: NodeId, work: Work) -> bool {
         let (shard, settings) = (&self.shards[usize::from(shard)], &self.settings);
         let Some(seen) = shard.group.observe(node) else { return false };
@@ -46,7 +50,8 @@ impl Simulation {
         }
     }
 
-    /// Gives every free thread of a node a task.
+    /// Starts a node's waiting messages on its free threads. If `drop_expired` is on, it discards the requests whose
+    /// deadline has passed.
     pub(super) fn serve(&mut self, shard: u8, node: NodeId) {
         loop {
             let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
@@ -61,6 +66,8 @@ impl Simulation {
         }
     }
 
+    /// Handles the end of a message's service time: frees its thread, delivers it to the protocol if it is complete,
+    /// and starts the next one. A stall postpones this, and a crash since `incarnation` cancels it.
     pub(super) fn on_served(&mut self, shard: u8, node: NodeId, incarnation: u32, ticket: u32) {
         let queue = &mut self.shards[usize::from(shard)].queues[node.slot()];
         if queue.incarnation != incarnation {
@@ -75,6 +82,7 @@ impl Simulation {
         self.serve(shard, node);
     }
 
+    /// Delivers, rejects or drops the message that a shard is holding back under `ticket`.
     pub(super) fn release(&mut self, shard: u8, ticket: u32, how: Release) {
         self.with_group(shard, |group, now| group.release(now, ticket, how));
     }

@@ -9,7 +9,8 @@ use crate::layout::Layout;
 use crate::node_queue::NodeQueue;
 use crate::{LoadScenario, ShardCounts};
 
-/// Even among nine nodes, n1 is all but certain to win one of this many first elections.
+/// How many seeds are tried to find one with which n1 wins a shard's first election. Even with nine nodes, one of them
+/// is all but certain to work.
 const SEEDS_TRIED: u32 = 200;
 
 /// A shard as one router sees it.
@@ -17,21 +18,27 @@ const SEEDS_TRIED: u32 = 200;
 pub(super) struct View {
     /// The nodes that passed its last health check.
     pub(super) healthy: NodeSet,
+    /// The node that the router believes to be the leader, from its last health check or a later redirect.
     pub(super) known_leader: Option<NodeId>,
 }
 
+/// One shard: its replica group, the queue in front of each node, and what the routers know about it.
 #[derive(Clone, Debug)]
 pub(super) struct Shard {
+    /// The simulated nodes and their network.
     pub(super) group: Box<dyn Group>,
+    /// All of its nodes, including any that are down.
     pub(super) nodes: NodeSet,
     pub(super) queues: Vec<NodeQueue>,
     /// What the router of each site knows.
     pub(super) views: Vec<View>,
     /// The site of each node.
     pub(super) node_sites: Vec<u8>,
+    /// Whether its protocol has a leader, whether or not one is elected at the moment.
     pub(super) has_leaders: bool,
     /// For each node, the router's requests that have neither been answered nor timed out.
     pub(super) outstanding: Vec<u32>,
+    /// The routers' requests to it since the last sample.
     pub(super) counts: ShardCounts,
     /// The term of the latest leader in any sample.
     pub(super) sampled_term: u64,
@@ -47,6 +54,7 @@ impl Shard {
         led_by_n1.unwrap_or_else(next)
     }
 
+    /// Starts a shard with this seed, whichever node then wins the first election, and runs the first health check.
     fn with_seed(scenario: &LoadScenario, layout: &Layout, seed: u32, now: SimTime) -> Self {
         let nodes = scenario.settings.nodes;
         let mut shard = Self {
@@ -65,13 +73,16 @@ impl Shard {
         shard
     }
 
-    /// Those of some nodes that believe that they lead, each after its term.
+    /// The nodes in `among` that believe that they are the leader, as (term, node) pairs. The maximum is the latest
+    /// leader.
     pub(super) fn leaders(&self, among: NodeSet) -> impl Iterator<Item = (u64, NodeId)> {
         among
             .iter()
             .filter_map(|node| Some((self.group.observe(node).filter(|it| it.role == Role::Leader)?.epoch, node)))
     }
 
+    /// Updates each site's view of the shard: which nodes are up and reachable, and which of those is the latest
+    /// leader.
     pub(super) fn check_health(&mut self) {
         for site in 0..self.views.len() {
             let responds = |node: &NodeId| {
@@ -82,7 +93,8 @@ impl Shard {
         }
     }
 
-    /// A key's value at the node that has applied the most. For observers only.
+    /// A key's value at the live node that has applied the most log entries, or `None` if there is no value there. It
+    /// bypasses the network, so it is for measurements only.
     pub(super) fn latest_value(&self, key: &Key) -> Option<Value> {
         let node = self.nodes.iter().max_by_key(|node| self.group.observe(*node).map(|it| it.applied_index))?;
         self.group.value(node, key)

@@ -12,16 +12,19 @@ use super::operations::{Answer, Operation, Owner, ordered_read};
 use super::{Event, Simulation};
 use crate::Break;
 
+/// A bank account as a shard stores it under one key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Account {
+    /// In cents. It starts at zero, and may be negative.
     pub(super) balance: i64,
     /// Grows with every commit and abort, so that no state comes back and a delayed message can't match.
     version: i64,
-    /// The transaction that has prepared it, or 0.
+    /// The id of the transaction that has prepared and so locked it, or 0 if it is unlocked.
     pub(super) lock: u32,
 }
 
 impl Account {
+    /// Decodes a stored value. A missing one is an unlocked account with a zero balance.
     pub(super) fn of(value: Option<&Value>) -> Self {
         match value {
             Some(Value::List(fields)) => match fields[..] {
@@ -36,27 +39,32 @@ impl Account {
         }
     }
 
+    /// Whether a prepared transaction has locked the account.
     pub(super) fn is_locked(self) -> bool {
         self.lock != 0
     }
 
+    /// The same account, locked by the transaction with this id.
     fn locked_by(self, lock: u32) -> Self {
         Self { lock, ..self }
     }
 
+    /// A compare-and-set that replaces the stored account with `new`, if it still equals `self`.
     fn change_to(self, new: Self) -> Update {
         let value = |it: Self| Value::List([it.balance, it.version, it.lock.into()].map(Element::Int).to_vec());
         Update::CompareAndSet { expect: (self != Self::default()).then(|| value(self)), value: value(new) }
     }
 
-    /// Moves on to the next version, unlocked.
+    /// A compare-and-set that unlocks the account, adds `change` cents to its balance and increments its version, if it
+    /// still equals `self`.
     fn release(self, change: i64) -> Update {
         self.change_to(Self { balance: self.balance + change, version: self.version + 1, lock: 0 })
     }
 }
 
 impl Simulation {
-    /// Sends a step to both participants.
+    /// Sends a two-phase commit's read, prepare, commit or abort to both participants. A commit or abort is also
+    /// reported to the client, without waiting for them.
     pub(super) fn start_phase(&mut self, id: u32, step: Step) {
         let transfer = self.coordinator.transfer(id);
         (transfer.step, transfer.replies) = (Some(step), 0);
@@ -78,6 +86,8 @@ impl Simulation {
         }
     }
 
+    /// Sends `update` to one account of a transfer, as the coordinator's `step`. Side 0 is the sender, and side 1 the
+    /// receiver.
     fn ask_participant(&mut self, transfer: u32, side: u8, step: Step, update: Update) {
         let key = self.coordinator.transfer(transfer).keys[usize::from(side)];
         self.start_operation(Operation::new(Owner::Coordinator { transfer, side, step }, key, update));
@@ -90,6 +100,8 @@ impl Simulation {
         usize::from(transfer.replies) == SIDES.len()
     }
 
+    /// Handles the read of one account before a two-phase commit, and logs the transaction once both are read. It
+    /// aborts if the read failed (`None`) or the account is locked.
     pub(super) fn on_account_read(&mut self, id: u32, side: u8, answer: Option<Answer>) {
         let account = answer.map(|answer| Account::of(answer.value.as_ref()));
         // A transaction that finds a lock aborts instead of waiting, so there are no deadlocks.
@@ -106,6 +118,8 @@ impl Simulation {
         }
     }
 
+    /// Handles a participant's vote: aborts on a no, which includes a failed request, and logs the commit after two yes
+    /// votes.
     pub(super) fn on_vote(&mut self, id: u32, side: u8, is_yes: bool) {
         if !is_yes {
             // An abort needs no log record, because recovery aborts whatever has no commit record.
@@ -122,6 +136,8 @@ impl Simulation {
         }
     }
 
+    /// Handles a participant's answer to a commit or abort, and forgets the transfer once both have answered. An abort
+    /// that didn't apply is sent again if the account is, or could still become, locked by this transfer.
     pub(super) fn on_decision_answered(&mut self, id: u32, side: u8, step: Step, answer: &Answer) {
         let (read, current) =
             (self.coordinator.transfer(id).accounts[usize::from(side)], Account::of(answer.value.as_ref()));
@@ -134,6 +150,8 @@ impl Simulation {
         }
     }
 
+    /// Makes a prepared participant abort by itself, if the transfer is unfinished and still has its lock. This is
+    /// unsafe, and happens only with `Break::ParticipantTimesOut`.
     pub(super) fn on_participant_timeout(&mut self, id: u32, side: u8) {
         let Some(transfer) = self.coordinator.transfers.get(&id) else { return };
         let (key, account) = (transfer.keys[usize::from(side)], transfer.accounts[usize::from(side)]);

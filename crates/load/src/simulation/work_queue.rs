@@ -8,16 +8,21 @@ use netsplit_sim::base::{SimDuration, SimTime};
 use super::operations::{Failure, Owner};
 use super::{Event, Simulation};
 
+/// A write that has been accepted into the work queue, for a worker to apply later.
 #[derive(Clone, Copy, Debug)]
 struct Job {
     key: u32,
     enqueued_at: SimTime,
+    /// Whether a worker has received it before, so that another delivery is a redelivery.
     was_delivered: bool,
 }
 
+/// A job queue with at-least-once delivery, and the state of its workers.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WorkQueue {
+    /// The jobs that an idle worker can take, by id.
     visible: BTreeMap<u32, Job>,
+    /// The jobs that have been delivered, and are hidden until they are done or their visibility timeout expires.
     in_progress: BTreeMap<u32, Job>,
     pub(super) busy_workers: u32,
     /// Counts the workers' crashes.
@@ -25,15 +30,17 @@ pub(super) struct WorkQueue {
 }
 
 impl WorkQueue {
+    /// How many jobs are unfinished, whether waiting or in progress.
     pub(super) fn backlog(&self) -> u32 {
         (self.visible.len() + self.in_progress.len()) as u32
     }
 
+    /// Adds a job that writes `key`, without delivering it to a worker yet.
     pub(super) fn push(&mut self, id: u32, key: u32, now: SimTime) {
         self.visible.insert(id, Job { key, enqueued_at: now, was_delivered: false });
     }
 
-    /// Removes the waiting jobs that `is_lost` accepts, and returns them.
+    /// Removes the waiting jobs whose id `is_lost` accepts, and returns their ids. Jobs in progress are kept.
     pub(super) fn lose(&mut self, is_lost: impl Fn(u32) -> bool) -> Vec<u32> {
         self.visible.extract_if(.., |id, _| is_lost(*id)).map(|(id, _)| id).collect()
     }
@@ -43,20 +50,25 @@ impl WorkQueue {
         self.in_progress.remove(&id).or_else(|| self.visible.remove(&id)).is_some()
     }
 
+    /// The unfinished job with the lowest id, and that id. `None` if the queue is empty.
     fn oldest(&self) -> Option<(&u32, &Job)> {
         [&self.visible, &self.in_progress].into_iter().filter_map(BTreeMap::first_key_value).min_by_key(|(id, _)| **id)
     }
 
+    /// The id of the oldest unfinished job, or `None` if the queue is empty.
     pub(super) fn oldest_job(&self) -> Option<u32> {
         self.oldest().map(|(id, _)| *id)
     }
 
+    /// How long ago the oldest unfinished job was enqueued, or zero if the queue is empty.
     pub(super) fn age(&self, now: SimTime) -> SimDuration {
         self.oldest().map_or(SimDuration::ZERO, |(_, job)| now.since(job.enqueued_at))
     }
 }
 
 impl Simulation {
+    /// Puts a client call's write into the work queue and acknowledges it, or rejects the call if the backlog is at its
+    /// limit.
     pub(super) fn enqueue_job(&mut self, call: u32, key: u32) {
         if (1..=self.work_queue.backlog()).contains(&self.settings.backlog_limit) {
             self.counts.shed += 1;
@@ -86,12 +98,16 @@ impl Simulation {
         }
     }
 
+    /// Sends a job's write to the store once its worker has spent the work time, unless the workers have crashed since
+    /// `incarnation`.
     pub(super) fn on_worked(&mut self, job: u32, key: u32, incarnation: u32) {
         if incarnation == self.work_queue.incarnation {
             self.write(Owner::Worker { job }, job, key);
         }
     }
 
+    /// Frees a worker whose write has ended, and removes its job if the write was acknowledged. Otherwise the job is
+    /// redelivered after its visibility timeout.
     pub(super) fn on_job_written(&mut self, job: u32, key: u32, is_acknowledged: bool) {
         self.work_queue.busy_workers -= 1;
         if is_acknowledged {
@@ -101,6 +117,7 @@ impl Simulation {
         self.deliver_jobs();
     }
 
+    /// Makes a job available for redelivery when its visibility timeout expires, unless it is done.
     pub(super) fn on_job_visible(&mut self, id: u32) {
         if let Some(job) = self.work_queue.in_progress.remove(&id) {
             self.work_queue.visible.insert(id, job);
@@ -108,7 +125,8 @@ impl Simulation {
         }
     }
 
-    /// The requests that the workers have sent stay on the network.
+    /// Crashes and restarts all workers, whose jobs are redelivered after the visibility timeout. The requests that
+    /// they have sent stay on the network.
     pub(super) fn crash_workers(&mut self) {
         self.work_queue.incarnation += 1;
         self.work_queue.busy_workers = 0;

@@ -7,10 +7,14 @@ use netsplit_sim::base::{NodeId, SimDuration};
 use super::units::whole;
 use super::{Moment, Topic};
 
+/// One millisecond as a setting's value, which is in microseconds.
 const MS: u64 = 1_000;
+/// One second as a setting's value, which is in microseconds.
 const SECOND: u64 = 1_000_000;
+/// One per cent as a setting's value, which is in parts per million.
 const PERCENT: u64 = 10_000;
 
+/// An input in the side panel that changes one setting. Its values are in the setting's integer encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Control {
     Slider {
@@ -40,7 +44,7 @@ impl Control {
         setting
     }
 
-    /// Whether the user can choose this value with it.
+    /// Whether the user can choose this value with the control.
     #[must_use]
     pub fn offers(self, value: u64) -> bool {
         match self {
@@ -51,46 +55,59 @@ impl Control {
     }
 }
 
+/// A slider from `min` to `max`, both included, in the setting's integer encoding.
 const fn slider(setting: Setting, min: u64, max: u64, step: u64) -> Control {
     Control::Slider { setting, min, max, step }
 }
 
+/// A toggle that sets a setting to zero or to `on`.
 const fn switch(setting: Setting, on: u64, label: &'static str, help: &'static str) -> Control {
     Control::Switch { setting, on, label, help }
 }
 
+/// A row of buttons, one for each of a setting's `values`.
 const fn choice(setting: Setting, values: &'static [u64]) -> Control {
     Control::Choice { setting, values }
 }
 
+/// The slider for the load, from 0 to `max` calls per second.
 const fn load(max: u64, step: u64) -> Control {
     slider(Setting::Rate, 0, max, step)
 }
 
+/// The slider for the number of shards.
 const SHARDS: Control = slider(Setting::Shards, 1, 50, 1);
+/// The choice between hash mod N and consistent hashing.
 const PLACEMENT: Control = choice(Setting::Placement, &[Placement::Modulo as u64, Placement::Ring as u64]);
+/// The choice of how a retry's backoff is randomized.
 const JITTER: Control =
     choice(Setting::Jitter, &[BackoffJitter::None as u64, BackoffJitter::Equal as u64, BackoffJitter::Full as u64]);
+/// The choice of the load balancing policy.
 const BALANCING: Control =
     choice(Setting::Balancing, &[Balancing::Leader as u64, Balancing::Random as u64, Balancing::BestOfTwo as u64]);
+/// The toggle for idempotency keys.
 const IDEMPOTENT: Control = switch(Setting::Idempotent, 1, "Idempotency keys", "The store applies each write once.");
 
-/// The controls of the panel's first section, and the heading and the controls of its second.
+/// The side panel's controls, in two sections.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Controls {
+    /// The controls that cause the trouble, or make it worse.
     pub first: Vec<Control>,
+    /// The heading of the second section; empty if it has none.
     pub heading: &'static str,
+    /// The controls that may help.
     pub second: Vec<Control>,
 }
 
 impl Controls {
+    /// The controls that the panel offers for scenarios on this topic.
     #[must_use]
     pub fn of(topic: Topic) -> Self {
         let (heading, second) = remedies(topic);
         Self { first: conditions(topic), heading, second }
     }
 
-    /// The controls of some settings, in the panel's order.
+    /// Just the controls for the given settings, from both sections, in the panel's order.
     #[must_use]
     pub fn only(self, settings: &[Setting]) -> Vec<Control> {
         self.first.into_iter().chain(self.second).filter(|control| settings.contains(&control.setting())).collect()
@@ -127,7 +144,7 @@ fn conditions(topic: Topic) -> Vec<Control> {
     }
 }
 
-/// The controls that may help, and their heading.
+/// The heading (which may be empty) and the controls for the measures that may relieve a topic's trouble.
 fn remedies(topic: Topic) -> (&'static str, Vec<Control>) {
     match topic {
         Topic::Retries => (
@@ -186,7 +203,7 @@ fn remedies(topic: Topic) -> (&'static str, Vec<Control>) {
     }
 }
 
-/// The button beside the headline.
+/// The button beside the headline: its label, and the fault or repair that it triggers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MainAction {
     pub label: String,

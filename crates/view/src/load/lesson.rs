@@ -9,7 +9,8 @@ use netsplit_sim::base::SimTime;
 
 use super::{Controls, LoadRun, Moment, Topic};
 
-/// The scenario of a step or of one of its options, and what it is about.
+/// The scenario of a lesson's step, or of one of the options that it compares, and the topic that decides how it is
+/// shown.
 #[must_use]
 pub fn lesson_run(lesson: &LoadLesson, step: usize, option: Option<usize>) -> (LoadScenario, Topic) {
     let scenario = lesson.scenario(step, option);
@@ -18,14 +19,15 @@ pub fn lesson_run(lesson: &LoadLesson, step: usize, option: Option<usize>) -> (L
 }
 
 impl Moment {
-    /// Whether the goal of a scene is reached now. Before the scene, the trouble may not have begun.
+    /// Whether all conditions of a lesson's goal hold at this moment. Always false before the scene starts, when the
+    /// trouble may not have begun.
     #[must_use]
     pub fn reaches(&self, goal: &Goal, scene: &Scene) -> bool {
         self.time >= scene.start && goal.reach.iter().all(|condition| condition.holds(&self.samples))
     }
 }
 
-/// What holds, or what is wrong.
+/// The result of one check of a lesson, as a sentence: what was proven (`Ok`), or what is wrong (`Err`).
 type Statement = Result<String, String>;
 
 /// Checks every claim, prediction and goal of a lesson against its runs.
@@ -57,12 +59,13 @@ pub fn prove_lesson(lesson: &LoadLesson) -> Proof {
     proof
 }
 
-/// The runs so far. Most steps of a lesson share a few.
+/// A cache of simulations by scenario, since most steps of a lesson share a few.
 #[derive(Default)]
 struct Runs(Vec<Simulation>);
 
 impl Runs {
-    /// The run of a scenario, simulated at least up to a time.
+    /// The run of a scenario, simulated at least up to `time` or to its end. Fails if the scenario is invalid, or the
+    /// run halts at a limit before then.
     fn until(&mut self, scenario: &LoadScenario, time: SimTime) -> Result<&Simulation, String> {
         scenario.validate_run().map_err(|problem| problem.message)?;
         let at = self.0.iter().position(|run| **run.scenario() == *scenario).unwrap_or_else(|| {
@@ -77,6 +80,7 @@ impl Runs {
         }
     }
 
+    /// Validates an assertion, and checks it against the run of `scenario` with the assertion's own settings.
     fn judge(&mut self, scenario: &LoadScenario, claim: &Claim) -> Statement {
         let claimed = LoadScenario { claims: vec![claim.clone()], ..scenario.clone() };
         claimed.validate().map_err(|problem| format!("“{}”: {problem}", claim.name))?;
@@ -89,6 +93,8 @@ impl Runs {
         }
     }
 
+    /// Checks one answer to a prediction question: its condition must hold in the run at `time` exactly if it is marked
+    /// as right.
     fn decide(&mut self, scenario: &LoadScenario, time: SimTime, choice: &Choice) -> Statement {
         let samples = self.until(scenario, time)?.window(SimTime::ZERO, time).0;
         let (text, kind) = (plain_text(&choice.text), if choice.is_right { "right" } else { "wrong" });
@@ -100,10 +106,13 @@ impl Runs {
     }
 }
 
+/// Formats a measured value for an error message, with one decimal, or as "not measurable" for `None`.
 fn shown(value: Option<f64>) -> String {
     value.map_or("not measurable".to_owned(), |value| format!("{value:.1}"))
 }
 
+/// Checks that a step's goal isn't reached by just waiting, but is reached by its solution, using only controls that
+/// the learner gets.
 fn prove_goal(lesson: &LoadLesson, step: usize, goal: &Goal) -> Statement {
     let ((scenario, topic), scene) = (lesson_run(lesson, step, None), &lesson.steps[step].scene);
     let controls = Controls::of(topic).only(&goal.allow);
@@ -125,6 +134,8 @@ fn prove_goal(lesson: &LoadLesson, step: usize, goal: &Goal) -> Statement {
     Ok(format!("the solution reaches the goal at {time}, and waiting doesn't"))
 }
 
+/// Simulates through a scene, and returns the first time at which the goal's conditions hold, or `None` if they never
+/// do.
 fn first_reached(run: &mut LoadRun, goal: &Goal, scene: &Scene) -> Option<SimTime> {
     let mut times = (scene.start.0..=scene.until.0).step_by(SAMPLE_INTERVAL.0 as usize).map(SimTime);
     times.find(|time| {

@@ -11,17 +11,20 @@ use netsplit_sim::base::SimTime;
 use super::Topic;
 use super::shard::{Health, ShardState};
 
+/// How many samples of metrics a run takes in each simulated second.
 pub(super) const SAMPLES_PER_SECOND: usize = (1_000_000 / SAMPLE_INTERVAL.0) as usize;
 
+/// The simulated time at which a run has taken this many samples.
 pub(super) fn time_of(samples: usize) -> SimTime {
     SimTime(samples as u64 * SAMPLE_INTERVAL.0)
 }
 
+/// Converts microseconds to seconds.
 pub(super) fn seconds(micros: u64) -> f64 {
     micros as f64 / 1e6
 }
 
-/// The last seconds of some samples.
+/// The samples that cover the last `seconds` seconds, or all of them if there are fewer.
 pub(super) fn last(samples: &[Arc<Sample>], seconds: usize) -> Window<'_> {
     Window(&samples[samples.len().saturating_sub(seconds * SAMPLES_PER_SECOND)..])
 }
@@ -37,13 +40,14 @@ pub(super) fn settings_at(scenario: &LoadScenario, time: SimTime) -> Settings {
     settings
 }
 
-/// How many requests one node can serve per second.
+/// How many requests one node can serve per second, given its threads and the mean service time including stragglers.
 pub(super) fn node_capacity(settings: &Settings) -> f64 {
     let straggling = f64::from(settings.stragglers) / 1e6 * seconds(settings.straggler_delay.0);
     f64::from(settings.threads) / (seconds(settings.service_time.0) + straggling)
 }
 
-/// How many requests one shard can serve per second, unless that depends on the mix of requests or on other work.
+/// How many requests one shard can serve per second. `None` if that has no simple formula: for leaderless shards, or
+/// when only some of the requests can go to followers.
 pub(super) fn shard_capacity(scenario: &LoadScenario, settings: &Settings) -> Option<f64> {
     let followers_read = matches!(&scenario.system, System::Raft(it) if it.follower_reads == FollowerReads::Local);
     let nodes = match settings.reads {
@@ -56,10 +60,12 @@ pub(super) fn shard_capacity(scenario: &LoadScenario, settings: &Settings) -> Op
     Some(node_capacity(settings) * f64::from(nodes))
 }
 
-/// The shares of the clients that are in trouble.
+/// The fractions of the clients, from 0 to 1, whose calls fail or are slow.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub(super) struct Affected {
+    /// Those whose calls are rejected or time out.
     pub(super) failing: f64,
+    /// Those whose calls succeed, but slowly.
     pub(super) slow: f64,
 }
 
@@ -71,46 +77,54 @@ impl Affected {
     }
 }
 
+/// A run under load as of one point in time, from which the page derives its picture, texts and figures.
 #[derive(Clone, Debug)]
 pub struct Moment {
     pub topic: Topic,
     pub scenario: Arc<LoadScenario>,
+    /// The settings in force at `time`.
     pub settings: Settings,
     pub time: SimTime,
     /// Whether a narrow stage saves height, as it must above a lesson's text.
     pub is_compact: bool,
     /// The run so far; never empty.
     pub(super) samples: Vec<Arc<Sample>>,
+    /// How each shard has done over the last second.
     pub(super) shards: Vec<ShardState>,
     /// The share of the calls that each shard gets, going by the keys' popularity.
     pub(super) shares: Arc<[f64]>,
+    /// The resource limit that stopped the run, if it stopped at this very moment.
     pub(super) halted: Option<Halt>,
 }
 
 impl Moment {
+    /// The latest sample, which ends at this moment.
     pub(super) fn sample(&self) -> &Sample {
         self.samples.last().expect("a moment has a sample")
     }
 
+    /// The samples of the last `seconds` seconds up to this moment.
     pub(super) fn last(&self, seconds: usize) -> Window<'_> {
         last(&self.samples, seconds)
     }
 
+    /// All samples from the start of the run up to this moment.
     pub(super) fn so_far(&self) -> Window<'_> {
         Window(&self.samples)
     }
 
-    /// A figure over the last second, or zero if there was nothing to measure.
+    /// A metric over the last second, or zero if there was nothing to measure.
     pub(super) fn now(&self, measure: Measure) -> f64 {
         self.last(1).measure(measure).unwrap_or(0.0)
     }
 
-    /// The latest action of some kind that has taken effect, and its time.
+    /// The latest action before this moment that `is_wanted` accepts, and its time. `None` if there was none.
     pub(super) fn latest(&self, is_wanted: impl Fn(Action) -> bool) -> Option<(SimTime, Action)> {
         self.scenario.schedule.iter().rev().copied().find(|(time, action)| *time < self.time && is_wanted(*action))
     }
 
-    /// A shard's share of the calls. While keys move, it is measured.
+    /// A shard's fraction of the traffic, from 0 to 1. It is computed from the keys' popularity, except during
+    /// resharding, when it is measured.
     pub(super) fn share(&self, shard: usize) -> f64 {
         match self.sample().gauges.keys_to_move {
             0 => self.shares[shard],
@@ -118,8 +132,9 @@ impl Moment {
         }
     }
 
-    /// If each call is one request, a client fares as its key's shard does, which gives steady figures. Otherwise the calls of
-    /// the last second are counted.
+    /// The fractions of the clients whose calls fail or are slow. In a scenario about shards where each call is one
+    /// request, a client fares as its key's shard does, which gives steady figures; otherwise the last second's calls
+    /// are counted.
     pub(super) fn affected(&self) -> Affected {
         let it = &self.settings;
         let is_direct = it.fan_out == 1 && it.retries == 0 && it.hedge_after.is_zero();
@@ -140,21 +155,24 @@ impl Moment {
         }
     }
 
-    /// How fast the first shard's queue has grown over the last seconds, in requests per second.
+    /// How fast the first shard's queues have grown over the last three seconds, in requests per second. Negative if
+    /// they are shrinking.
     pub(super) fn queue_growth(&self) -> f64 {
         let window = self.last(3);
         let queued = |sample: &Sample| f64::from(sample.shards[0].nodes.iter().map(|node| node.queued).sum::<u32>());
         (queued(self.sample()) - queued(&window.0[0])) / window.seconds()
     }
 
-    /// The requests per second that the clients send once every attempt fails.
+    /// The requests per second that the clients would send if every attempt failed, given their retries and retry
+    /// budget.
     pub(super) fn storm_rate(&self) -> f64 {
         let Settings { rate, retries, retry_budget, .. } = self.settings;
         let allowed = if retry_budget == 0 { f64::INFINITY } else { f64::from(retry_budget) / 1e6 };
         f64::from(rate) * (1.0 + allowed.min(retries.into()))
     }
 
-    /// Whether the nodes work, but only on requests that their clients have given up.
+    /// Whether the last second had replies but no goodput, because the nodes work only on requests that have timed out.
+    /// False while the node that the router talks to in any shard is stalled.
     #[must_use]
     pub fn is_all_late(&self) -> bool {
         self.now(Measure::Goodput) == 0.0
@@ -162,7 +180,8 @@ impl Moment {
             && self.shards.iter().all(|shard| !shard.front().is_stalled)
     }
 
-    /// Whether retries alone keep an overload going.
+    /// Whether retries alone keep an overload going: every reply is too late, and the load exceeds the capacity only
+    /// because of the retries.
     pub(super) fn is_metastable(&self) -> bool {
         let Some(capacity) = self.capacity() else { return false };
         self.is_all_late()
@@ -172,7 +191,8 @@ impl Moment {
             && self.storm_rate() > capacity
     }
 
-    /// The shard that the user has selected, or else the one that the scenario is about.
+    /// The index of the shard to highlight: the user's choice if there is one. Otherwise it is the first shard that is
+    /// partitioned, targeted by the schedule or unhealthy, in that order of preference, or else 0.
     #[must_use]
     pub fn selected_shard(&self, selected: Option<usize>) -> usize {
         let targeted = || self.scenario.schedule.iter().find_map(|(_, action)| Some(action.target()?.shard.into()));

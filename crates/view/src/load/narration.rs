@@ -10,17 +10,20 @@ use super::units::{counted, duration, percent, whole};
 use super::{Moment, Topic};
 use crate::caption::wording::capitalize;
 
+/// The commentary on a run or a sweep: a headline, and a line of explanation under it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Narration {
     pub headline: String,
     pub detail: String,
 }
 
+/// Makes a `Narration` from its two texts.
 fn say(headline: impl Into<String>, detail: impl Into<String>) -> Narration {
     Narration { headline: headline.into(), detail: detail.into() }
 }
 
 impl Moment {
+    /// The headline and explanation for what is happening at this moment, chosen to suit the scenario's topic.
     #[must_use]
     pub fn narration(&self) -> Narration {
         if let Some(halt) = self.halted {
@@ -41,11 +44,12 @@ impl Moment {
         special.unwrap_or_else(|| if is_sharded { self.about_shards() } else { self.about_queue() })
     }
 
-    /// Whether a skewed load gives a shard well over its even share.
+    /// Whether key popularity is skewed, and gives this shard more than 1.4 times an even share of the traffic.
     pub(super) fn is_hot(&self, shard: usize) -> bool {
         self.settings.zipf > 0 && self.shares.len() > 1 && self.shares[shard] * self.shares.len() as f64 > 1.4
     }
 
+    /// The commentary on a single shard's queue: whether it is stalled, overloaded, shedding load or keeping up.
     fn about_queue(&self) -> Narration {
         let (shard, capacity) = (&self.shards[0], node_capacity(&self.settings));
         let server = if self.scenario.has_leaders() { "leader" } else { "cluster" };
@@ -91,12 +95,14 @@ impl Moment {
         }
     }
 
+    /// A sentence that announces the next scheduled stall, with a leading space. `None` if there is none to come.
     fn coming_stall(&self) -> Option<String> {
         let is_coming = |(time, action): &&(SimTime, Action)| *time >= self.time && matches!(action, Action::Stall(..));
         let (time, _) = self.scenario.schedule.iter().find(is_coming)?;
         Some(format!(" A stall is coming at {}.", duration(seconds(time.0))))
     }
 
+    /// The commentary for when every reply comes after its timeout, which says whether the queue is going to drain.
     fn about_late_replies(&self) -> Narration {
         let spare = self.capacity().unwrap_or(0.0) - self.storm_rate();
         if spare > 0.0 {
@@ -132,6 +138,7 @@ impl Moment {
         }
     }
 
+    /// The commentary on a sharded cluster: what troubles its shards, and what percentage of the clients that affects.
     fn about_shards(&self) -> Narration {
         let (group, count) = (self.topic.group(), self.shards.len() as f64);
         let detail = match (self.topic, self.shards.len()) {
@@ -183,6 +190,8 @@ impl Moment {
         }
     }
 
+    /// The commentary on how many keys have moved since the last shard was added. `None` before one is added, or if the
+    /// moves are done and some shard is unhealthy.
     fn about_resharding(&self) -> Option<Narration> {
         let (added_at, _) = self.latest(|action| action == Action::AddShard)?;
         let moved = Window::between(&self.samples, added_at, self.time).count(|it| it.keys_moved);
@@ -200,6 +209,8 @@ impl Moment {
         }
     }
 
+    /// The commentary on how the calls since the latest burst (a thundering herd) have fared. `None` before the first
+    /// burst.
     fn about_herd(&self) -> Option<Narration> {
         let (time, Action::Burst(calls)) = self.latest(|action| matches!(action, Action::Burst(_)))? else {
             return None;
@@ -225,6 +236,8 @@ impl Moment {
         Some(say(format!("Of {} calls, {} got through{rest}.", whole(calls), whole(served)), detail))
     }
 
+    /// The commentary on elections that are caused by heartbeats queueing behind requests. `None` if the first shard
+    /// has a leader and there has been no election, if it has a real fault, or if `shared_queue` is off.
     fn about_elections(&self) -> Option<Narration> {
         let shard = &self.shards[0];
         let is_healthy = !shard.has_cut_links() && shard.sample.nodes.iter().all(|node| node.role.is_some());
@@ -237,6 +250,8 @@ impl Moment {
         }
     }
 
+    /// The commentary on a replica that is down, or on the longest repair backlog. `None` if all nodes are up and none
+    /// has as much as 0.1 s of repair work.
     fn about_repair(&self) -> Option<Narration> {
         let nodes = || self.sample().shards.iter().flat_map(|shard| shard.nodes.iter().zip(1..));
         if let Some((_, number)) = nodes().find(|(node, _)| node.role.is_none()) {
@@ -255,6 +270,8 @@ impl Moment {
             .then(|| say(format!("n{number} has {} to apply.", counted(node.repair_keys.into(), "repair")), detail))
     }
 
+    /// The commentary on recent stale reads, or else on the median and p99 latency. `None` if there are no recent
+    /// latencies to report.
     fn about_latency(&self) -> Option<Narration> {
         let (it, window) = (&self.settings, self.last(super::timeline::LATENCY_SECONDS));
         let stale = self.so_far().count(|it| it.stale_reads);
@@ -292,6 +309,7 @@ impl Moment {
         Some(say(format!("The median is {}, and p99 is {}.", median?, tail?), detail))
     }
 
+    /// The commentary on a cache stampede if there is one, and otherwise on the hit rate.
     fn about_cache(&self) -> Narration {
         let queued: u32 = self.shards.iter().map(super::shard::ShardState::queued).sum();
         if self.shards.iter().any(|shard| shard.wait >= 0.2) && !self.settings.cache_coalescing {
@@ -309,6 +327,7 @@ impl Moment {
         say(format!("The cache answers {}% of reads.", whole(self.now(Measure::CacheHits))), detail)
     }
 
+    /// The commentary on whether the workers keep up with the work queue, and on any redeliveries.
     fn about_backlog(&self) -> Narration {
         let gauges = self.sample().gauges;
         if gauges.backlog_age.0 < 1_000_000 {
@@ -338,6 +357,7 @@ impl Moment {
         )
     }
 
+    /// The commentary on two-phase commit or sagas: how they work or, while the coordinator is down, what is blocked.
     fn about_transfers(&self) -> Narration {
         let gauges = self.sample().gauges;
         let locks = f64::from(self.sample().shards.iter().map(|shard| shard.locks).sum::<u32>());

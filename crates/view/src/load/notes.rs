@@ -10,16 +10,22 @@ use super::{Moment, Topic};
 use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
+/// One bar of the side panel's comparison chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
     pub label: String,
+    /// The bar's value, as a fraction from 0 to 1.
     pub share: f64,
+    /// Whether it stands for the current settings.
     pub is_current: bool,
 }
 
+/// A small bar chart in the side panel that compares the current settings with alternatives.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bars {
+    /// Empty if it has none.
     pub heading: &'static str,
+    /// What the bars measure.
     pub caption: String,
     pub bars: Vec<Bar>,
 }
@@ -66,11 +72,13 @@ impl Moment {
         }
     }
 
+    /// The fraction of the traffic, from 0 to 1, that the busiest shard gets, going by the keys' popularity.
     fn busiest_share(&self) -> f64 {
         self.shares.iter().copied().fold(0.0, f64::max)
     }
 
-    /// The load that the cluster can just keep up with, where each call is one request and keys are spread evenly.
+    /// The requests per second that the cluster can serve before its busiest shard saturates. `None` if a shard's
+    /// capacity is unknown, or the topic isn't retries, a herd, capacity or elections.
     #[must_use]
     pub fn capacity(&self) -> Option<f64> {
         let is_direct = matches!(self.topic, Topic::Retries | Topic::Herd | Topic::Capacity | Topic::Election);
@@ -78,7 +86,8 @@ impl Moment {
         Some(shard_capacity(&self.scenario, &self.settings).filter(|_| is_direct)? / busiest)
     }
 
-    /// The note in the panel. Its tone is bad if the settings can't work.
+    /// The side panel's note on what follows from the settings, such as the capacity, or `None` if there is nothing to
+    /// say. Its tone is bad if the settings can't work.
     #[must_use]
     pub fn note(&self) -> Option<Phrase> {
         let it = &self.settings;
@@ -133,6 +142,8 @@ impl Moment {
         })
     }
 
+    /// The note that compares the worst-case request rate, with all retries, against `capacity` in requests per second,
+    /// and says whether a retry storm would end.
     fn retry_note(&self, capacity: f64) -> Phrase {
         let (it, storm) = (&self.settings, self.storm_rate());
         let before = match it.retry_budget {
@@ -166,7 +177,9 @@ impl Moment {
 }
 
 impl Bars {
-    /// The comparison at the end of the panel. Placing every key takes a while, so this depends on as little as it can.
+    /// The chart that compares the blast radius for several numbers of cells, or the keys that each placement moves
+    /// when a shard is added; `None` for other topics. Placing every key is slow, so this depends on as little as it
+    /// can.
     #[must_use]
     pub fn of(topic: Topic, settings: &Settings) -> Option<Self> {
         let shards = settings.shards;

@@ -13,11 +13,13 @@ use super::{Moment, Topic};
 /// A change extends the run, so that its effects have this long to show.
 const TIME_AFTER_A_CHANGE: SimDuration = SimDuration::from_secs(60);
 
+/// An interactive run under load: a simulation that the user can change at any time and undo changes to, plus the
+/// history that its timeline shows.
 #[derive(Debug)]
 pub struct LoadRun {
     pub(super) topic: Topic,
     replay: Replay,
-    /// The scenario before each change.
+    /// The undo stack: the scenario before each change, the original first.
     earlier: Vec<LoadScenario>,
     /// For each sample, the health of each shard.
     pub(super) health: Vec<Box<[Health]>>,
@@ -28,6 +30,8 @@ pub struct LoadRun {
 }
 
 impl LoadRun {
+    /// Validates a scenario and starts its run, without simulating anything yet.
+    ///
     /// # Errors
     /// When the scenario can't run.
     pub fn new(scenario: LoadScenario, topic: Topic) -> Result<Self, Problem> {
@@ -35,11 +39,13 @@ impl LoadRun {
         Ok(Self { topic, replay, earlier: Vec::new(), health: Vec::new(), values: Vec::new(), shares: None })
     }
 
+    /// The current scenario, including the user's changes.
     #[must_use]
     pub fn scenario(&self) -> &Arc<LoadScenario> {
         self.replay.run().scenario()
     }
 
+    /// The settings in force at a time, after all changes up to and including it.
     #[must_use]
     pub fn settings_at(&self, time: SimTime) -> Settings {
         settings_at(self.scenario(), time)
@@ -57,7 +63,7 @@ impl LoadRun {
         if self.replay.run().halted().is_some() { self.reached() } else { self.scenario().until }
     }
 
-    /// Simulates one more sample, unless the run has reached `time` or its end. Returns whether it did.
+    /// Simulates the next 100 ms, unless the run has reached `time` or its end. Returns whether it did.
     pub fn step_towards(&mut self, time: SimTime) -> bool {
         if self.reached() >= time || !self.replay.tick() {
             return false;
@@ -75,7 +81,8 @@ impl LoadRun {
         true
     }
 
-    /// The last sample up to a time, or the first if that is later. `None` while the run hasn't got there.
+    /// The state of the run as of the last sample up to `time`, or of the first sample if that is later. `None` if the
+    /// run hasn't been simulated that far.
     pub fn moment(&mut self, time: SimTime) -> Option<Moment> {
         let count = (time.min(self.end()).0 / time_of(1).0).max(1) as usize;
         let samples = self.replay.samples().get(..count)?.to_vec();
@@ -115,7 +122,8 @@ impl LoadRun {
         self.edit(self.scenario().with(&values))
     }
 
-    /// Adds an action. A setting's later changes are dropped, since they would undo this one.
+    /// Schedules an action at `time`, and extends the run to at least a minute after it if the limits allow. A
+    /// setting's later changes are dropped, since they would undo this one.
     ///
     /// # Errors
     /// When the run would be beyond a limit. Nothing has changed then.
@@ -144,6 +152,7 @@ impl LoadRun {
         .collect()
     }
 
+    /// Whether the user has changed a setting in mid-run, at or before `time`.
     #[must_use]
     pub fn has_changes_at(&self, time: SimTime) -> bool {
         !self.changes_at(time).is_empty()
@@ -162,12 +171,15 @@ impl LoadRun {
         !self.earlier.is_empty()
     }
 
+    /// Reverts the user's last change, if there is one.
     pub fn undo(&mut self) {
         if let Some(scenario) = self.earlier.pop() {
             self.switch_to(scenario).expect("it has run before");
         }
     }
 
+    /// Switches to a changed scenario, and saves the current one for undo. Does nothing if they are equal, and fails
+    /// without any change if the new one is invalid.
     fn edit(&mut self, scenario: LoadScenario) -> Result<(), Problem> {
         let before = LoadScenario::clone(self.scenario());
         if scenario != before {
@@ -177,6 +189,8 @@ impl LoadRun {
         Ok(())
     }
 
+    /// Replaces the scenario, and discards the history from the point at which the two runs diverge. The undo stack
+    /// isn't touched.
     fn switch_to(&mut self, scenario: LoadScenario) -> Result<(), Problem> {
         self.replay.change(scenario)?;
         let kept = self.replay.samples().len();

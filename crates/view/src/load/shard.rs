@@ -8,16 +8,19 @@ use super::moment::{node_capacity, seconds};
 use super::units::{duration, percent, whole};
 use crate::mechanisms::Tone;
 
-/// From this many waiting requests per thread, a node counts as backed up. At 80% load, chance makes a queue that long about
-/// one moment in a thousand.
+/// From this many waiting requests per thread, a node counts as backed up. At 80% load, chance makes a queue that long
+/// about one moment in a thousand.
 pub(super) const LONG_QUEUE: f64 = 30.0;
-/// The share of its requests that a failing shard rejects or lets time out.
+/// A shard counts as failing once this fraction of its finished requests are rejected or time out.
 const FAILING: f64 = 0.05;
 
+/// How well a shard has served its requests over the last second, ordered from best to worst.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Health {
     Healthy,
+    /// A node has at least `LONG_QUEUE` requests waiting per thread, but the shard isn't failing.
     Slow,
+    /// At least 5% of its finished requests were rejected or timed out.
     Failing,
 }
 
@@ -31,20 +34,24 @@ pub(super) enum Cause {
     Other,
 }
 
+/// A shard's latest sample, and its health and statistics over a recent window, normally the last second.
 #[derive(Clone, Debug)]
 pub(super) struct ShardState {
     pub(super) sample: ShardSample,
     pub(super) health: Health,
+    /// Whether a node has at least `LONG_QUEUE` requests waiting per thread.
     pub(super) is_backed_up: bool,
+    /// The requests sent to it, per second.
     pub(super) requests: f64,
     /// The share of its finished requests that were rejected or timed out.
     pub(super) failed: f64,
+    /// Whether some requests have finished, and all of them were rejected.
     pub(super) rejects_all: bool,
-    /// The mean latency of the requests that succeeded, in seconds.
+    /// The mean latency of the requests that succeeded, in seconds; `None` if none did.
     pub(super) latency: Option<f64>,
-    /// The share of the time that each node was busy.
+    /// The utilization of each node, from 0 to 1.
     pub(super) busy: Vec<f64>,
-    /// How long a new request waits in the longest queue, in seconds.
+    /// An estimate of how long a new request waits in the longest queue, in seconds.
     pub(super) wait: f64,
 }
 
@@ -83,18 +90,22 @@ impl ShardState {
         &self.sample.nodes[self.sample.contact.slot()]
     }
 
+    /// The utilization of the busiest node, from 0 to 1.
     pub(super) fn busiest(&self) -> f64 {
         self.busy.iter().copied().fold(0.0, f64::max)
     }
 
+    /// How many requests are waiting at all its nodes, including the expired ones.
     pub(super) fn queued(&self) -> u32 {
         self.sample.nodes.iter().map(|node| node.queued).sum()
     }
 
+    /// How many of the requests waiting at its nodes are past their deadline.
     pub(super) fn expired(&self) -> u32 {
         self.sample.nodes.iter().map(|node| node.expired).sum()
     }
 
+    /// Whether any link is cut, between two of its nodes or between a node and the router.
     pub(super) fn has_cut_links(&self) -> bool {
         self.sample.nodes.iter().any(|node| node.cut_links != 0)
     }
@@ -105,6 +116,8 @@ impl ShardState {
         peers > 0 && self.front().cut_links & 1 == 0 && self.front().cut_links.count_ones() == peers
     }
 
+    /// The most likely reason for the shard's trouble: the first that applies of a partition, a stall, overload and a
+    /// crash. It gives an answer even for a healthy shard.
     pub(super) fn cause(&self) -> Cause {
         let nodes = &self.sample.nodes;
         let all = [
@@ -116,7 +129,8 @@ impl ShardState {
         all.into_iter().find_map(|(applies, cause)| applies.then_some(cause)).unwrap_or(Cause::Other)
     }
 
-    /// One line on how it is doing. `is_hot` says that it has the most popular key of a skewed load.
+    /// A one-line status, such as "Stalled: 40 queued". If `is_hot` says that skewed keys give the shard well over an
+    /// even share, overload is labelled "Hot".
     pub(super) fn status(&self, is_hot: bool) -> Phrase {
         let tone = if self.health == Health::Failing { Tone::Bad } else { Tone::Wait };
         let overloaded = if is_hot { "Hot:" } else { "Overloaded:" };

@@ -1,5 +1,5 @@
-//! The stage of a run under load. One leader gets a close-up of its queue, a few shards or replicas get a row each, and many
-//! shards get tiles.
+//! The stage of a run under load. One leader gets a close-up of its queue, a few shards or replicas get a row each, and
+//! many shards get tiles.
 
 mod clients;
 mod close_up;
@@ -20,33 +20,45 @@ use super::{Moment, Topic};
 use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
-/// Below this width, requests flow downwards.
+/// The width in pixels below which the cluster is drawn from top to bottom, instead of from left to right.
 const NARROW: f64 = 700.0;
+/// The most shards that get a row each. More are drawn as tiles.
 const ROWS_MAX: usize = 5;
 
+/// How the main picture of the cluster is arranged.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Layout {
+    /// A single leader's queue in detail, with its retries and replies.
     CloseUp,
+    /// A row for each replica of a single shard.
     Replicas,
+    /// A row for each shard.
     Shards,
+    /// A grid with a small tile for each shard.
     Tiles,
 }
 
-/// The selected shard, as the panel shows it beside tiles.
+/// The side panel's close-up of the selected shard, for when the main picture shows only small tiles.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ShardDetail {
     pub name: String,
+    /// Its health in a few words, such as "Slow" or "Partitioned for 3 s".
     pub state: String,
+    /// Whether `state` is shown as good, bad or a warning.
     pub tone: Tone,
+    /// Its nodes and links.
     pub drawing: Drawing,
+    /// The explanation that goes with the drawing.
     pub text: String,
 }
 
 impl ShardDetail {
+    /// The height of the drawing, in pixels.
     pub const HEIGHT: f64 = 160.0;
 }
 
 impl Moment {
+    /// Chooses how to arrange the picture of the cluster, from the number of shards and the scenario's topic.
     fn layout(&self) -> Layout {
         let has_one_queue = self.scenario.has_leaders() && self.settings.balancing == Balancing::Leader;
         match (self.shards.len(), self.topic) {
@@ -65,7 +77,7 @@ impl Moment {
         self.layout() == Layout::Replicas
     }
 
-    /// The least height that the stage needs at a width.
+    /// The least height that the main picture of the cluster needs at this width, both in pixels.
     #[must_use]
     pub fn stage_height(&self, width: f64) -> f64 {
         let is_narrow = width < NARROW;
@@ -80,6 +92,8 @@ impl Moment {
         }
     }
 
+    /// Draws the main picture of the cluster: clients, router, queues and nodes, with the shard `selected` highlighted.
+    /// It is taller than `height` if it needs more room.
     #[must_use]
     pub fn stage(&self, width: f64, height: f64, selected: usize) -> Drawing {
         let (mut drawing, layout) = (Drawing::default(), self.layout());
@@ -100,11 +114,13 @@ impl Moment {
         drawing
     }
 
+    /// The display name of the shard with this index: "Shard 1" or "Cell 1" for index 0.
     fn shard_name(&self, shard: usize) -> String {
         format!("{} {}", capitalize(self.topic.group()), shard + 1)
     }
 
-    /// `None` unless the stage shows tiles, which are too small to tell what a shard is doing.
+    /// The side panel's close-up of a shard, `width` pixels wide. `None` unless the shard exists and the main picture
+    /// shows tiles, which are too small to tell what it is doing.
     #[must_use]
     pub fn shard_detail(&self, shard: usize, width: f64) -> Option<ShardDetail> {
         let it = self.shards.get(shard).filter(|_| self.layout() == Layout::Tiles)?;

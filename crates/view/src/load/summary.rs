@@ -9,44 +9,54 @@ use super::units::{counted, duration_parts, whole};
 use super::{Moment, Topic};
 use crate::mechanisms::Tone;
 
+/// One statistic in the side panel's summary, formatted for display.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figure {
     pub value: String,
+    /// The text that directly follows the value, including any leading space.
     pub unit: String,
     pub label: &'static str,
+    /// Whether it is highlighted as a problem.
     pub is_bad: bool,
 }
 
 impl Figure {
+    /// A statistic whose value is rounded to a whole number.
     fn number(value: f64, unit: &str, label: &'static str, is_bad: bool) -> Self {
         Self { value: whole(value), unit: unit.to_owned(), label, is_bad }
     }
 
-    /// A count of things that shouldn't happen.
+    /// A count of things that shouldn't happen, which is highlighted as bad unless it is zero.
     fn harm(count: f64, label: &'static str) -> Self {
         Self::number(count, "", label, count > 0.0)
     }
 
+    /// A statistic that shows a duration in a suitable unit, or a dash for `None`.
     fn time(seconds: Option<f64>, label: &'static str) -> Self {
         let (value, unit) = seconds.map_or(("–".to_owned(), ""), duration_parts);
         Self { value, unit: format!(" {unit}"), label, is_bad: false }
     }
 }
 
+/// The overall status and the key statistics at the foot of the side panel.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Summary {
+    /// The status in a few words, such as "Keeping up" or "Metastable failure".
     pub verdict: String,
+    /// Whether the status is shown as good, bad, a warning or neutral.
     pub tone: Tone,
     pub figures: Vec<Figure>,
 }
 
 impl Moment {
+    /// The overall status and the key statistics at this moment.
     #[must_use]
     pub fn summary(&self) -> Summary {
         let (verdict, tone) = self.verdict();
         Summary { verdict, tone, figures: self.figures() }
     }
 
+    /// The cluster's overall status in a few words, such as "Keeping up" or "Calls fail", and the tone to show it in.
     fn verdict(&self) -> (String, Tone) {
         let in_trouble = self.shards.iter().filter(|shard| shard.health != Health::Healthy).count();
         let [failing, slow, _] = self.affected().percentages();
@@ -65,6 +75,7 @@ impl Moment {
         (text.to_owned(), tone)
     }
 
+    /// The two or three statistics that matter most for the scenario's topic.
     fn figures(&self) -> Vec<Figure> {
         let (goodput, failing) = (self.now(Measure::Goodput), self.affected().failing);
         let served = |label| Figure::number(goodput, "/s", label, failing >= 0.5);

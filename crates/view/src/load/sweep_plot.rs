@@ -15,22 +15,25 @@ const CLASSES: [[&str; 5]; 2] = [
     ["second range", "second median", "second median open", "second points", "second label hue"],
 ];
 
+/// The position of one run's dot in a sweep's plot, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Dot {
+    /// The run's number in the sweep, from 0.
     pub run: u32,
     pub x: f64,
     pub y: f64,
 }
 
+/// A sweep's two plots, one above the other, and the positions of their dots for pointer and keyboard selection.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SweepPlot {
     pub drawing: Drawing,
-    /// Those of the upper plot first.
+    /// The dots of the finished runs, those of the upper plot first.
     pub dots: Vec<Dot>,
 }
 
 impl SweepPlot {
-    /// The nearest dot, if it is close enough to be meant.
+    /// The dot nearest to a position, or `None` if there is none within 22 pixels.
     #[must_use]
     pub fn dot_near(&self, x: f64, y: f64) -> Option<Dot> {
         let away = |dot: &Dot| distance((x, y), (dot.x, dot.y));
@@ -41,20 +44,25 @@ impl SweepPlot {
 /// The horizontal axis, which both plots share.
 #[derive(Clone, Copy)]
 struct Axis {
+    /// The x coordinate of its left end.
     left: f64,
     width: f64,
+    /// The varied setting's value at the left end, in its integer encoding.
     from: f64,
+    /// The varied setting's value at the right end.
     to: f64,
 }
 
 impl Axis {
+    /// The x coordinate of a value of the varied setting.
     fn x(self, value: f64) -> f64 {
         self.left + self.width * (value - self.from) / (self.to - self.from)
     }
 }
 
 impl SweepResults {
-    /// `focus` is the point that the headline and the table are about.
+    /// Plots the sweep's two main metrics against the varied setting, at a size in pixels. `focus` is the index of the
+    /// value to highlight, which the headline and the table are about.
     #[must_use]
     pub fn plot(&self, width: f64, height: f64, focus: Option<u32>) -> SweepPlot {
         let (sweep, mut plot) = (&self.sweep, SweepPlot::default());
@@ -90,6 +98,8 @@ impl SweepResults {
         plot
     }
 
+    /// Plots one metric in `area`: its grid, each series' median and range, and a dot for each finished run, which is
+    /// also added to `plot.dots`. The dots are spread up to `scatter` pixels sideways.
     fn draw_measure(&self, plot: &mut SweepPlot, area: Area, axis: Axis, measure: Measure, scatter: f64) {
         let (sweep, drawing) = (&self.sweep, &mut plot.drawing);
         let highest = self.outcomes.iter().flatten().filter_map(|run| run.get(measure)).fold(1.0, f64::max);
@@ -141,6 +151,8 @@ impl SweepResults {
         }
     }
 
+    /// Draws the labels and the title of the horizontal axis below `y`. The value at index `focus` is emphasized, and
+    /// values at which most runs of a series were unstable get an asterisk.
     fn draw_axis(&self, drawing: &mut Drawing, axis: Axis, y: f64, focus: Option<u32>) {
         let (sweep, description) = (&self.sweep, self.sweep.vary.describe());
         let is_unstable = |point: u32| (0..sweep.series()).any(|series| self.is_unstable(point, series));
@@ -161,7 +173,8 @@ impl SweepResults {
         );
     }
 
-    /// A mark for each run, in a row for each series and a block for each point.
+    /// Draws the sweep's progress bar: a mark for each run, coloured once it has finished, in a row for each series and
+    /// a block for each value.
     #[must_use]
     pub fn progress(&self, width: f64) -> Drawing {
         let (sweep, mut drawing) = (&self.sweep, Drawing::default());
@@ -183,6 +196,7 @@ impl SweepResults {
     }
 }
 
+/// Draws the legend of a sweep's plot along its top, in two rows if it is narrow.
 fn draw_legend(drawing: &mut Drawing, width: f64, is_narrow: bool) {
     let left = (width - 872.0).max(-70.0) / 2.0 + 226.0;
     let [dot, median, range, open] = match is_narrow {

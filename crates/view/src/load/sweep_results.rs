@@ -10,23 +10,27 @@ use super::moment::{seconds, shard_capacity};
 use super::units::{counted, duration, percent, round_step, whole};
 use super::{Narration, Topic};
 
+/// A parameter sweep and the results of its runs so far. A *point* is the index of a value of the varied setting, and a
+/// *series* that of a value of the compared one.
 #[derive(Clone, Debug)]
 pub struct SweepResults {
     pub scenario: Arc<LoadScenario>,
     pub sweep: Sweep,
-    /// By the number of the run.
+    /// The result of each run, by its number; `None` until it has finished.
     pub outcomes: Vec<Option<Outcome>>,
 }
 
-/// The figures of one point, with a column for each series.
+/// A table of a sweep's metrics at one value of the varied setting, with a column for each compared value.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SweepTable {
     pub title: String,
+    /// The column headings. If nothing is compared, there is a single empty one.
     pub columns: Vec<String>,
+    /// Each row's label and cells.
     pub rows: Vec<(String, Vec<String>)>,
 }
 
-/// A measure's short name and its unit.
+/// The short name and the unit of a metric that sweeps plot. Anything but p50 and p99 is taken to be goodput.
 pub(super) fn name_and_unit(measure: Measure) -> (&'static str, &'static str) {
     match measure {
         Measure::P50 => ("p50", "ms"),
@@ -35,6 +39,7 @@ pub(super) fn name_and_unit(measure: Measure) -> (&'static str, &'static str) {
     }
 }
 
+/// Formats a metric's value with its unit: goodput per second, and anything else as a latency given in milliseconds.
 pub(super) fn with_unit(measure: Measure, value: f64) -> String {
     if measure == Measure::Goodput { whole(value) + "/s" } else { duration(value / 1e3) }
 }
@@ -43,6 +48,8 @@ impl SweepResults {
     /// The most runs that the page plots. The command line has no such limit.
     pub const RUNS_MAX: u32 = 4_000;
 
+    /// Validates a sweep, and starts its results with no run finished.
+    ///
     /// # Errors
     /// Why the sweep can't run.
     pub fn new(scenario: Arc<LoadScenario>, sweep: Sweep) -> Result<Self, String> {
@@ -54,7 +61,8 @@ impl SweepResults {
         Ok(Self { scenario, sweep, outcomes: vec![None; sweep.runs() as usize] })
     }
 
-    /// A sweep of a setting around the scenario's own value.
+    /// A default sweep of the setting `vary`, in at most about ten round steps up to roughly one and a half times the
+    /// scenario's own value.
     #[must_use]
     pub fn suggestion(scenario: &LoadScenario, vary: Setting) -> Sweep {
         let (kind, own) = (vary.describe().kind, scenario.settings.get(vary));
@@ -88,29 +96,36 @@ impl SweepResults {
         }
     }
 
+    /// How many runs have finished.
     #[must_use]
     pub fn finished(&self) -> usize {
         self.outcomes.iter().flatten().count()
     }
 
+    /// The results of the finished runs at one value of the varied setting (`point`) and one of the compared setting
+    /// (`series`).
     pub(super) fn at(&self, point: u32, series: u32) -> impl Iterator<Item = &Outcome> {
         self.sweep.runs_at(point, series).filter_map(|run| self.outcomes[run as usize].as_ref())
     }
 
+    /// Whether every run at this value of the varied setting has finished, in all series.
     pub(super) fn is_complete(&self, point: u32) -> bool {
         (0..self.sweep.series()).all(|series| self.at(point, series).count() == self.sweep.seeds as usize)
     }
 
-    /// Whether most runs of a series were overloaded at a point.
+    /// Whether more than half of a series' finished runs at a point saturated a node or halted at a limit.
     pub(super) fn is_unstable(&self, point: u32, series: u32) -> bool {
         2 * self.at(point, series).filter(|run| run.is_unstable).count() > self.at(point, series).count()
     }
 
+    /// The minimum, median and maximum of a metric over a series' finished runs at a point. `None` if none of them has
+    /// a value.
     pub(super) fn spread(&self, point: u32, series: u32, measure: Measure) -> Option<Spread> {
         Spread::of(self.at(point, series).filter_map(|run| run.get(measure)).collect())
     }
 
-    /// The load that saturates the cluster, if the load is varied and that is the same for every run.
+    /// The load that saturates the cluster, in calls per second. `None` unless the load is varied, each call is one
+    /// request to a single shard, and the capacity is known and the same in every series.
     pub(super) fn capacity(&self) -> Option<f64> {
         let of_series = |series: u32| {
             let run = self.sweep.scenario(&self.scenario, series);
@@ -122,7 +137,8 @@ impl SweepResults {
             .filter(|first| self.sweep.vary == Setting::Rate && of_series(self.sweep.series() - 1) == Some(*first))
     }
 
-    /// The last complete point that isn't overloaded in every series, or else the last complete one.
+    /// The index of the value to feature by default: the highest whose runs have all finished and that is stable in
+    /// some series, or else the highest whose runs have all finished. `None` if there is none yet.
     #[must_use]
     pub fn main_point(&self) -> Option<u32> {
         let mut complete = (0..self.sweep.points()).rev().filter(|point| self.is_complete(*point));
@@ -130,7 +146,7 @@ impl SweepResults {
         complete.clone().find(is_stable).or_else(|| complete.next())
     }
 
-    /// The varied setting at a point: "240 calls/s", "shards = 4".
+    /// A label for the varied setting's value at a point: "240 calls/s", "4 shards".
     #[must_use]
     pub fn point_name(&self, point: u32) -> String {
         let (description, value) = (self.sweep.vary.describe(), self.sweep.value(point));
@@ -147,6 +163,7 @@ impl SweepResults {
         self.sweep.compare.map_or(String::new(), |(setting, values)| Self::value_name(setting, values[series as usize]))
     }
 
+    /// Formats a setting's value for display, as "Off" where zero disables the feature.
     #[must_use]
     pub fn value_name(setting: Setting, value: u64) -> String {
         use Setting::{BacklogLimit, Backoff, CacheTtl, HedgeAfter, QueueLimit, RetryBudget};
@@ -156,6 +173,8 @@ impl SweepResults {
         }
     }
 
+    /// The headline and explanation for the main metric's median at a point, and for how the compared setting changes
+    /// it. It gives a placeholder if `point` is `None` or lacks results.
     #[must_use]
     pub fn narration(&self, point: Option<u32>) -> Narration {
         let measure = self.measures()[0];
@@ -199,6 +218,8 @@ impl SweepResults {
         Narration { headline: format!("At {place}, {name} {change}."), detail }
     }
 
+    /// The table for one value of the varied setting: the medians of both plotted metrics, and the range of the main
+    /// one.
     #[must_use]
     pub fn table(&self, point: u32) -> SweepTable {
         let [main, other] = self.measures();
@@ -218,7 +239,7 @@ impl SweepResults {
         }
     }
 
-    /// The title and the lines that describe one finished run.
+    /// The title and the lines that describe the run with this number. Empty if it hasn't finished.
     #[must_use]
     pub fn describe(&self, run: u32) -> Vec<String> {
         let (position, Some(Some(outcome))) = (self.sweep.position(run), self.outcomes.get(run as usize)) else {

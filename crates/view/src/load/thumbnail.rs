@@ -11,15 +11,17 @@ use super::stage::queue;
 use super::{LoadRun, Moment};
 use crate::thumbnail::SIZE;
 
+/// The most queues that a thumbnail draws as rows. With more shards than this, it draws tiles.
 const ROWS_MAX: usize = 5;
-/// How long after its last event a scenario has made its point.
+/// How long after a scenario's last scheduled action the search for its worst moment goes on.
 const AFTERMATH: SimDuration = SimDuration::from_secs(8);
 
-/// A queue in front of a node.
+/// One row of a thumbnail: a queue, and the shard or replica that serves it.
 struct Row {
-    /// All that wait, and the expired ones among them.
+    /// How many requests and jobs are waiting, and how many of those have expired.
     queued: [u32; 2],
     health: Health,
+    /// Whether its disc is drawn as a leader: the replica is one, or the shard has one and isn't split by a partition.
     has_leader: bool,
 }
 
@@ -31,7 +33,8 @@ impl LoadRun {
         (last_event + AFTERMATH).min(self.end())
     }
 
-    /// The moment so far with the most failing shards, and then the most waiting work.
+    /// Draws a small picture of the worst moment so far: the one with the most failing shards, and then the most
+    /// waiting work. `None` if nothing has been simulated yet.
     pub fn thumbnail(&mut self) -> Option<Drawing> {
         let whole = self.moment(self.reached())?;
         let waiting = |it: &Sample| it.nodes().map(|node| node.queued).sum::<u32>() + it.gauges.backlog;
@@ -65,6 +68,7 @@ fn rows(moment: &Moment) -> Vec<Row> {
     moment.shards.iter().map(row).collect()
 }
 
+/// Draws a thumbnail's rows, each as a queue that leads to a node.
 fn draw_rows(drawing: &mut Drawing, rows: &[Row]) {
     let (width, height) = (f64::from(SIZE.0), f64::from(SIZE.1));
     let pitch = ((height - 12.0) / rows.len() as f64).min(52.0);
@@ -85,6 +89,7 @@ fn draw_rows(drawing: &mut Drawing, rows: &[Row]) {
     }
 }
 
+/// Draws a thumbnail of many shards as a grid of tiles, ten to a row, coloured by their health.
 fn draw_tiles(drawing: &mut Drawing, moment: &Moment) {
     let rows = moment.shards.len().div_ceil(10) as f64;
     let (left, top) = (f64::from(SIZE.0) / 2.0 - 95.0, f64::from(SIZE.1) / 2.0 - rows * 8.5);

@@ -14,26 +14,27 @@ use super::{LoadRun, Moment, Topic};
 use crate::caption::wording::capitalize;
 use crate::mechanisms::Tone;
 
-/// Percentiles need more calls than one second has.
+/// How many of the latest seconds the latency percentiles cover. One second has too few calls.
 pub(super) const LATENCY_SECONDS: usize = 5;
-/// The axis shows at least this much of a run, and grows with it after that.
+/// The time axis covers at least this much, unless the whole run is shorter, and grows with the run after that.
 const SHORTEST_AXIS: SimTime = SimTime::from_secs(36);
-/// Beyond this many shards, the healthy ones share a lane.
+/// The most lanes that the timeline has. With more shards, those of little interest share the last one.
 const LANES_MAX: usize = 4;
 
-/// The room to the left and to the right of the time axis: of a chart, and of lanes.
+/// The left and right margins of the time axis in pixels: first for a chart, and then for a lane per shard.
 pub const TIMELINE_MARGINS: [[f64; 2]; 2] = [[40.0, 76.0], [72.0, 12.0]];
 
-/// What a topic plots over time.
+/// The definition of the timeline's line chart: which metrics a topic plots over time.
 pub(super) struct Chart {
     title: &'static str,
-    /// The name, measure and class of each line.
+    /// The name, metric and CSS classes of each line.
     lines: &'static [(&'static str, Measure, &'static str)],
+    /// Formats a line's current value, with its unit.
     label: fn(f64) -> String,
 }
 
 impl Chart {
-    /// `None` for the topics that have lanes instead.
+    /// The chart for a topic, or `None` if its timeline has a lane for each shard instead.
     pub(super) fn of(topic: Topic, settings: &Settings) -> Option<Self> {
         let (title, lines, label): (_, &[_], fn(f64) -> String) = match topic {
             Topic::Shards | Topic::Cells | Topic::Resharding => return None,
@@ -59,7 +60,7 @@ impl Chart {
         Some(Self { title, lines, label })
     }
 
-    /// The value of each line at the end of some samples.
+    /// The value of each line at the end of some samples; `None` where there is nothing to measure.
     pub(super) fn values(&self, samples: &[Arc<Sample>]) -> Vec<Option<f64>> {
         let window = |measure: Measure| match measure {
             Measure::P50 | Measure::P99 => last(samples, LATENCY_SECONDS),
@@ -74,11 +75,14 @@ impl Chart {
 /// Maps times to positions in the plot.
 #[derive(Clone, Copy)]
 struct Axis {
+    /// The area in which the data is drawn.
     plot: Area,
+    /// The time at the right edge, in seconds.
     end: f64,
 }
 
 impl Axis {
+    /// The x coordinate of a time. Times after the end of the axis map to its right edge.
     fn x(self, seconds: f64) -> f64 {
         self.plot.x + self.plot.width * (seconds / self.end).min(1.0)
     }
@@ -91,10 +95,13 @@ impl LoadRun {
         self.reached().max(SHORTEST_AXIS.min(self.end()))
     }
 
+    /// Whether the timeline shows each shard's health in a lane, instead of a line chart.
     fn has_lanes(&self) -> bool {
         self.topic.is_about_shards()
     }
 
+    /// Draws the timeline of the run so far: its chart or lanes, its events, and the playhead at `moment`. The size is
+    /// in pixels.
     #[must_use]
     pub fn timeline(&self, moment: &Moment, width: f64, height: f64) -> Drawing {
         let [left, right] = TIMELINE_MARGINS[usize::from(self.has_lanes())];
@@ -119,6 +126,8 @@ impl LoadRun {
         drawing
     }
 
+    /// Draws the timeline's line chart, with its title, grid and any capacity line, and labels each line with its value
+    /// at `moment`.
     fn draw_chart(&self, drawing: &mut Drawing, chart: &Chart, moment: &Moment, axis: Axis) {
         let (plot, capacity, now) = (axis.plot, moment.capacity(), chart.values(&moment.samples));
         let highest = self.values.iter().chain([&now]).flatten().flatten().copied().chain(capacity).fold(1.0, f64::max);
@@ -175,8 +184,8 @@ impl LoadRun {
         }
     }
 
-    /// The notes of a retry storm's chart, with their classes and centres: one in the goodput before it, and one where that
-    /// goodput is missing. Each needs room below the lines.
+    /// The annotations of a retry storm's chart that have room, as (CSS classes, centre x, text): one in the goodput
+    /// before the storm, and one where that goodput is missing. `None` for other topics, or if the capacity is unknown.
     fn chart_notes(&self, moment: &Moment, axis: Axis) -> Option<Vec<(&'static str, f64, &'static str)>> {
         let capacity = moment.capacity().filter(|_| self.topic == Topic::Retries)?;
         let line_of = |values: &Vec<Option<f64>>, at: usize| values[at].unwrap_or(0.0) / capacity;
@@ -192,7 +201,8 @@ impl LoadRun {
         Some(note("good centre", [1, healthy], "Goodput: replies in time").into_iter().chain(storm).collect())
     }
 
-    /// The name and the shards of each lane.
+    /// The label and the shard indexes of each lane of the timeline. With many shards, only a few that were added,
+    /// targeted by a fault or unhealthy get their own, and the rest share one.
     fn lanes(&self) -> Vec<(String, Vec<usize>)> {
         let count = self.health.last().map_or(0, |shards| shards.len());
         let own = |shard: usize| (format!("{} {}", capitalize(self.topic.group()), shard + 1), vec![shard]);
@@ -214,6 +224,7 @@ impl LoadRun {
         notable.into_iter().map(own).chain([(name, others)]).collect()
     }
 
+    /// Draws the timeline's lanes, each coloured over time by the worst health among its shards.
     fn draw_lanes(&self, drawing: &mut Drawing, axis: Axis) {
         let (plot, lanes) = (axis.plot, self.lanes());
         let pitch = (plot.height - 4.0) / lanes.len().max(1) as f64;
@@ -241,7 +252,8 @@ impl LoadRun {
         }
     }
 
-    /// Marks every action that has happened. Where labels would overlap, a stall's stays, and then the one nearest to the playhead.
+    /// Marks every action so far on the timeline. Where labels would overlap, a stall's has priority, and then the one
+    /// nearest to the playhead.
     fn draw_events(&self, drawing: &mut Drawing, moment: &Moment, axis: Axis, width: f64) {
         let plot = axis.plot;
         let mut events = self.scenario().actions_until(self.reached()).to_vec();
@@ -275,6 +287,7 @@ impl LoadRun {
     }
 }
 
+/// The short label that marks an action on the timeline, such as "Crash" or "Cache flushed".
 fn event_label(action: Action, topic: Topic) -> String {
     match action {
         Action::Set(Setting::Zipf, 1..) => "One key turns hot".to_owned(),

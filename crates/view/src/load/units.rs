@@ -2,12 +2,12 @@
 
 use crate::numbers::format_number;
 
-/// A whole number with thousands separators.
+/// Rounds a number to an integer, and formats it with thousands separators.
 pub fn whole(number: f64) -> String {
     format_number(number.round())
 }
 
-/// "1 cell", "50 cells".
+/// Formats a rounded count with its noun, which gets an "s" unless the count is 1: "1 cell", "50 cells".
 pub fn counted(count: f64, noun: &str) -> String {
     format!("{} {noun}{}", whole(count), if count.round() == 1.0 { "" } else { "s" })
 }
@@ -27,6 +27,7 @@ pub fn duration_parts(seconds: f64) -> (String, &'static str) {
     }
 }
 
+/// Formats a duration, rounded and in a suitable unit: "26 ms", "3.6 s", "4 min".
 pub fn duration(seconds: f64) -> String {
     let (number, unit) = duration_parts(seconds);
     format!("{number} {unit}")

@@ -8,32 +8,43 @@ use crate::application::{Application, Pick};
 use crate::draws::Draws;
 use crate::keys::KeyChooser;
 
-/// Keeps these draws apart from those of a load scenario's calls.
+/// The number of the random stream for writers; readers use the next. It keeps both apart from the stream of a load
+/// scenario's arrivals.
 const STREAM: u32 = 100;
+/// The denominator of shares that are given in parts per million.
 const MILLION: u64 = 1_000_000;
 
 /// One request of a user, from its arrival to its final answer.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Visit {
+    /// The user's number. Writers and readers are numbered separately, each from 0.
     pub(super) user: u32,
+    /// The index of the site at which it arrives.
     pub(super) site: u8,
     pub(super) arrives_at: SimTime,
+    /// Whether the user only reads.
     pub(super) is_reader: bool,
     /// Whether it is a duplicate of the same user's earlier request.
     pub(super) is_repeat: bool,
+    /// How long the user takes to pay, before the claim is written.
     pub(super) work_time: SimDuration,
+    /// Whether the user leaves at the end of the work time instead of paying.
     pub(super) abandons: bool,
     /// The record that it wants, or is trying now.
     pub(super) record: u32,
-    /// What it last saw in that record, or its own hold.
+    /// What it last saw in that record, or its own reservation. A conditional write expects this entry.
     pub(super) seen: Entry,
     /// The shard that has the record.
     pub(super) shard: u8,
     /// Whether it has gone to the old database of a migration, and hasn't ended.
     pub(super) is_at_old_database: bool,
+    /// When the user began to pay, or `None` before that.
     pub(super) work_began_at: Option<SimTime>,
+    /// Whether the work time is over, even if the user then left.
     pub(super) has_paid: bool,
+    /// Whether the user has had a response other than an error, which may have been provisional.
     pub(super) has_response: bool,
+    /// Whether it has had its final answer, or was lost from the work queue.
     pub(super) is_done: bool,
 }
 
@@ -44,6 +55,8 @@ fn is_among(index: u32, share: u32) -> bool {
     up_to(index + 1) > up_to(index)
 }
 
+/// The site at which the user with this number arrives. The last site gets `last_site_share` of the users if that is
+/// set, and the rest are spread round-robin.
 fn site_of(index: u32, application: &Application) -> u8 {
     let (sites, share) = (application.sites.len() as u32, application.settings.last_site_share);
     let before = (u64::from(index) * u64::from(share) / MILLION) as u32;
@@ -54,6 +67,8 @@ fn site_of(index: u32, application: &Application) -> u8 {
     }
 }
 
+/// Generates every user request of a run from the application's seed, including readers and duplicates, sorted by
+/// arrival time.
 pub(super) fn draw(application: &Application, load: &Settings) -> Vec<Visit> {
     let (settings, sites, records) = (&application.settings, application.sites.len() as u32, application.records());
     let (popular, mut visits) = (KeyChooser::new(load), Vec::new());

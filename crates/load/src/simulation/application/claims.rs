@@ -11,7 +11,8 @@ use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
 
 impl Simulation {
-    /// Sends a new request to the queue or the store, unless the cache can turn it down.
+    /// Accepts a user's request to claim a record: rejects it if the cache says that it can't succeed, and otherwise
+    /// queues or starts it.
     pub(super) fn admit(&mut self, visit: u32) {
         if self.is_known_to_be_taken(visit) {
             self.answer_locally(visit, Ending::Rejected);
@@ -22,6 +23,8 @@ impl Simulation {
         }
     }
 
+    /// Chooses a record for a user's request and tries to claim it. The request waits instead if a migration's cutover
+    /// has paused writes.
     pub(super) fn start_claim(&mut self, visit: u32) {
         let (pick, wanted) = (self.app.settings.pick, self.app.visit(visit).record);
         if self.waits_for_cutover(visit) {
@@ -39,6 +42,8 @@ impl Simulation {
         }
     }
 
+    /// Starts a user's attempt to claim one record. If `looks_first`, it reads the record to see whether it is free;
+    /// otherwise it assumes so.
     fn try_record(&mut self, visit: u32, record: u32, looks_first: bool) {
         let site = self.app.visit(visit).site;
         let shard = self.choose_database(visit).unwrap_or_else(|| self.app.stock.home(site, record));
@@ -47,12 +52,15 @@ impl Simulation {
         if looks_first { self.ask_for(visit, Purpose::Look { visit }, Update::Read) } else { self.take(visit) }
     }
 
-    /// Makes a request about a visit's record.
+    /// Sends a read or write of the record that a user's request is working on, from that user's site. `purpose`
+    /// selects the handler of the result.
     pub(super) fn ask_for(&mut self, visit: u32, purpose: Purpose, update: Update) {
         let Visit { site, shard, record, .. } = *self.app.visit(visit);
         self.ask(purpose, site, self.location(shard, record), update);
     }
 
+    /// Handles the read that precedes a claim: goes ahead if the record is free, and otherwise tries another or rejects
+    /// the user. `None` means that the read failed.
     pub(super) fn on_looked(&mut self, visit: u32, answer: Option<Answer>) {
         let Some(answer) = answer else { return self.fail(visit) };
         let entry = Entry::of(answer.value.as_ref());
@@ -68,7 +76,8 @@ impl Simulation {
         self.take(visit);
     }
 
-    /// Goes on with a record that seems free.
+    /// Takes the next step in claiming a record that seems free: reserves it, lets the user pay, or writes the claim,
+    /// depending on the claim method and on whether they have paid.
     fn take(&mut self, visit: u32) {
         let Visit { user, seen, has_paid, .. } = *self.app.visit(visit);
         match self.app.settings.claim {
@@ -81,6 +90,7 @@ impl Simulation {
         }
     }
 
+    /// Starts the user's payment, which is simulated as a delay of their work time.
     pub(super) fn pay(&mut self, visit: u32) {
         let it = self.app.visit(visit);
         it.work_began_at = Some(self.now);
@@ -88,6 +98,8 @@ impl Simulation {
         self.after(work_time, Event::Worked { visit });
     }
 
+    /// Continues when a user's payment time is over: they abandon the request, confirm their reservation or write their
+    /// claim.
     pub(super) fn on_paid(&mut self, visit: u32) {
         let is_held = self.app.settings.claim == ClaimMethod::Hold;
         self.app.visit(visit).has_paid = true;
@@ -101,6 +113,7 @@ impl Simulation {
         }
     }
 
+    /// Handles the result of a user's write to claim a record: success, a conflict, or a failure if `answer` is `None`.
     pub(super) fn on_claim_answered(&mut self, visit: u32, answer: Option<Answer>) {
         match answer {
             Some(answer) if self.is_own_claim(visit, &answer) => self.succeed(visit, &answer),
@@ -109,7 +122,8 @@ impl Simulation {
         }
     }
 
-    /// Whether a write succeeded, or a retry has found that an earlier attempt did.
+    /// Whether a user's write to claim a record succeeded, or a retry has recognized by its request ID that an earlier
+    /// attempt did.
     pub(super) fn is_own_claim(&self, visit: u32, answer: &Answer) -> bool {
         let Visit { user, is_repeat, .. } = self.app.visits[visit as usize];
         let is_recognized =
@@ -117,7 +131,8 @@ impl Simulation {
         answer.swapped || is_recognized && !is_repeat
     }
 
-    /// A conditional write has found something other than it expected.
+    /// Handles a conditional write that found an unexpected entry: tries again if the record is still free, and
+    /// otherwise tries another or rejects the user.
     pub(super) fn on_conflict(&mut self, visit: u32, answer: &Answer) {
         let entry = Entry::of(answer.value.as_ref());
         if self.is_free(entry) {
@@ -128,7 +143,8 @@ impl Simulation {
         self.move_on(visit, answer, false);
     }
 
-    /// Leaves a record that is taken, for the next one if there is any.
+    /// Marks a user's current record as taken, and tries another, reading it first if `looks_first`. If there is no
+    /// other, it caches `answer` and rejects the user.
     fn move_on(&mut self, visit: u32, answer: &Answer, looks_first: bool) {
         let Visit { site, record, .. } = *self.app.visit(visit);
         self.app.stock.set_taken(site, record, true);
@@ -139,12 +155,15 @@ impl Simulation {
         self.reject(visit);
     }
 
+    /// Ends a user's request with a definite no, which also counts as a late rejection if they have spent time paying.
     pub(super) fn reject(&mut self, visit: u32) {
         let Visit { has_paid, work_time, is_repeat, .. } = *self.app.visit(visit);
         self.app.rejected_late += u32::from(has_paid && !work_time.is_zero() && !is_repeat);
         self.end_visit(visit, Ending::Rejected);
     }
 
+    /// Records that a user's claim was acknowledged, and ends their request as served. It also triggers what follows a
+    /// claim: a pending leader crash, the copy to a new database, and the user's read-back.
     pub(super) fn succeed(&mut self, visit: u32, answer: &Answer) {
         let Visit { user, site, record, shard, seen, is_repeat, .. } = *self.app.visit(visit);
         // What a retry recognizes may be the write of its duplicate, which has the same ID and was counted then.
@@ -166,6 +185,8 @@ impl Simulation {
         self.end_visit(visit, Ending::Served);
     }
 
+    /// Ends a user's request after the store failed to answer it: with an error, or as served if the site's overdraft
+    /// allows. With `Pick::Next`, the record is offered to others again.
     pub(super) fn fail(&mut self, visit: u32) {
         let Visit { site, record, has_paid, .. } = *self.app.visit(visit);
         if has_paid {
@@ -178,13 +199,15 @@ impl Simulation {
         self.end_visit(visit, ending);
     }
 
-    /// A site has no record left that it may hand out.
+    /// Answers a user whose site has no record left to hand out. They are rejected, unless the site is cut off from the
+    /// others and its overdraft allows serving them anyway.
     fn run_out(&mut self, visit: u32) {
         let site = self.app.visit(visit).site;
         let is_served = self.is_cut_off_from_stock(site) && self.draw_on_overdraft(site);
         self.answer_locally(visit, if is_served { Ending::Served } else { Ending::Rejected });
     }
 
+    /// Uses up one unit of a site's allowance for serving users without a record. Returns false if none is left.
     fn draw_on_overdraft(&mut self, site: u8) -> bool {
         let overdrawn = &mut self.app.stock.overdrawn[usize::from(site)];
         let is_allowed = *overdrawn < self.app.settings.overdraft;

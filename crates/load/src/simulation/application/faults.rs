@@ -15,32 +15,41 @@ use crate::simulation::operations::Owner;
 use crate::simulation::shard::Shard;
 use crate::{Action, SAMPLE_INTERVAL, Target};
 
+/// The node that is promoted when the primary dies, in a shard that also has read replicas.
 const STANDBY: NodeId = NodeId(2);
 
+/// The state of the faults that have been injected into an application's run.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Active {
+    /// How many more replies to successful writes will be dropped.
     replies_to_lose: u32,
-    /// Whether the first shard's leader dies after its next claim, and when it did.
+    /// Whether the first shard's leader will be killed right after it acknowledges its next claim.
     is_leader_doomed: bool,
+    /// When the leader was killed after a claim, if it was.
     leader_died_at: Option<SimTime>,
+    /// The site that a partition has cut off from the others, if any.
     pub(super) partitioned_site: Option<u8>,
+    /// Whether the background job that frees expired reservations has been killed.
     pub(super) is_sweeper_dead: bool,
-    /// The lag of the read replicas, and how long the batch job still has to work.
+    /// The current replication lag of the read replicas.
     pub(super) lag: SimDuration,
+    /// How long the batch job still has to work.
     batch_work: SimDuration,
 }
 
-/// Changes the links from one node to some others.
+/// The commands that apply `patch` to the one-way links from one node to some others.
 fn patch_links(from: NodeId, to: impl Iterator<Item = NodeId>, patch: &LinkPatch) -> Vec<Command> {
     let others = to.filter(|node| *node != from);
     others.map(|node| Command::SetLink { wire: LinkSpec::one_way(from, node), patch: patch.clone() }).collect()
 }
 
+/// A change to a link that sets a constant delay and leaves everything else as it is.
 fn delay_of(delay: SimDuration) -> LinkPatch {
     LinkPatch { delay: Some(Distribution::Constant(delay)), ..LinkPatch::default() }
 }
 
 impl Simulation {
+    /// Carries out one of an application's faults or other scheduled events at the current time.
     pub(super) fn inject(&mut self, fault: Fault) {
         let sites = self.app.sites.len() as u8;
         match fault {
@@ -96,6 +105,7 @@ impl Simulation {
         }
     }
 
+    /// Orders the first shard's standby to take over as primary, unless it is down.
     pub(super) fn promote_standby(&mut self) {
         let promote = Command::Order { node: Some(STANDBY), order: AdminCommand::Transfer { to: STANDBY } };
         self.with_group(0, |group, now| {
@@ -105,7 +115,8 @@ impl Simulation {
         });
     }
 
-    /// Read replicas keep a lag of their own.
+    /// Sets the delay of the links from each shard's leader (or n1) to its other nodes, except the read replicas, which
+    /// keep a lag of their own.
     fn delay_replication(&mut self, delay: SimDuration) {
         let read_replicas = self.app.settings.read_replicas as usize;
         self.command_shards(|_, shard| {
@@ -114,7 +125,8 @@ impl Simulation {
         });
     }
 
-    /// A shard has just acknowledged a claim.
+    /// Triggers a pending `Fault::KillLeaderAfterClaim`, given the shard and node that have just acknowledged a claim.
+    /// Only the first shard triggers it and, if that is leaderless, only n1.
     pub(super) fn kill_leader_if_doomed(&mut self, shard: u8, node: NodeId) {
         let is_first = self.shards[0].has_leaders || node == NodeId(1);
         if shard == 0 && is_first && std::mem::take(&mut self.app.faults.is_leader_doomed) {
@@ -123,7 +135,8 @@ impl Simulation {
         }
     }
 
-    /// The planned faults, at the times at which they happened.
+    /// The planned faults in time order, with `KillLeaderAfterClaim` replaced by a `KillLeader` at the time at which it
+    /// struck, or left out if it never did.
     pub(super) fn faults_as_they_happened(&self, planned: &[(SimTime, Fault)]) -> Vec<(SimTime, Fault)> {
         let timed = planned.iter().copied().filter(|(_, fault)| *fault != Fault::KillLeaderAfterClaim);
         let mut all: Vec<_> = timed.chain(self.app.faults.leader_died_at.map(|at| (at, Fault::KillLeader))).collect();
@@ -131,6 +144,7 @@ impl Simulation {
         all
     }
 
+    /// Executes on every shard the simulator commands that `commands_for` returns for its index and state.
     fn command_shards(&mut self, commands_for: impl Fn(u8, &Shard) -> Vec<Command>) {
         for shard in 0..self.shards.len() as u8 {
             let commands = commands_for(shard, &self.shards[usize::from(shard)]);
@@ -138,8 +152,8 @@ impl Simulation {
         }
     }
 
-    /// Whether the reply to a write that has succeeded is one of those that get lost. They are the replies that would
-    /// complete a user's request or a batch.
+    /// Decides whether `Fault::LoseReplies` drops the reply to a successful write and, if so, uses up one of its
+    /// losses. It drops only replies that would complete a user's request or a batch.
     pub(in crate::simulation) fn loses_reply(&mut self, owner: Owner) -> bool {
         let visit = match owner {
             _ if self.app.faults.replies_to_lose == 0 => return false,
@@ -158,6 +172,8 @@ impl Simulation {
         true
     }
 
+    /// Sets the delay of the links from each shard's other nodes to its read replicas. Does nothing if there are no
+    /// read replicas.
     pub(super) fn set_replica_lag(&mut self, lag: SimDuration) {
         let count = self.app.settings.read_replicas as usize;
         if count > 0 && lag != self.app.faults.lag {
@@ -170,7 +186,8 @@ impl Simulation {
         }
     }
 
-    /// While the batch job works, the replicas fall behind by a second each second. Otherwise they catch up as fast.
+    /// Advances the batch job and the read replicas' lag by one sample interval. While the job works, the lag grows by
+    /// a second each second; while it is paused or done, the lag shrinks as fast, down to `replica_lag`.
     pub(super) fn advance_batch_job(&mut self) {
         let (Active { lag, batch_work, .. }, settings) = (self.app.faults.clone(), self.app.settings);
         let is_paused = !settings.lag_limit.is_zero() && lag >= settings.lag_limit;

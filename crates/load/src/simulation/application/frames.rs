@@ -14,7 +14,8 @@ use crate::application::{
 use crate::simulation::Simulation;
 use crate::simulation::shard::Shard;
 
-/// The node whose data counts: the latest leader or, without leaders, the first node that is up.
+/// The node whose data is taken as a shard's true state: the latest leader or, in a leaderless shard, the first node
+/// that is up. `None` if there is no such node.
 fn authority(shard: &Shard) -> Option<NodeId> {
     match shard.has_leaders {
         true => shard.leaders(shard.nodes).max().map(|(_, node)| node),
@@ -22,7 +23,8 @@ fn authority(shard: &Shard) -> Option<NodeId> {
     }
 }
 
-/// During an election, the nodes may still show a hold that was confirmed. If that claim survived, the hold never expired.
+/// Removes each `Expired` event that follows the same user's claim to the record, if that user owns it in the end. Such
+/// events arise during an election, when nodes may still show a reservation that was confirmed.
 fn forget_confirmed_expiries(events: &mut Vec<RecordEvent>, owners: &[Option<u32>]) {
     let mut confirmed = BTreeSet::new();
     events.retain(|it| {
@@ -34,8 +36,8 @@ fn forget_confirmed_expiries(events: &mut Vec<RecordEvent>, owners: &[Option<u32
 }
 
 impl Simulation {
-    /// What a shard holds for a record. `None` during an election, when that is undecided. If all its nodes are gone,
-    /// so is the record's entry.
+    /// What a shard holds for a record, looked up without any messages. `None` while it is between leaders, and
+    /// `Absent` if all its nodes are down.
     pub(super) fn stored(&self, shard: u8, record: u32) -> Option<Entry> {
         let (shard, name) = (&self.shards[usize::from(shard)], &self.app.stock.names[record as usize]);
         let is_gone = || shard.nodes.iter().all(|node| shard.group.observe(node).is_none());
@@ -45,11 +47,15 @@ impl Simulation {
         }
     }
 
+    /// What the store holds for each record, on the shard that is its source of truth. `None` where that shard is
+    /// between leaders.
     fn entries(&self) -> Vec<Option<Entry>> {
         let shard = |record: u32| self.database_for_reads().unwrap_or_else(|| self.app.stock.home(0, record));
         (0..self.app.stock.len()).map(|record| self.stored(shard(record), record)).collect()
     }
 
+    /// Records a snapshot of the application's state and of the harm so far, and advances any batch job by one
+    /// interval. Does nothing in a load scenario.
     pub(in crate::simulation) fn take_frame(&mut self) {
         if !self.app.is_running {
             return;
@@ -90,11 +96,14 @@ impl Simulation {
         self.advance_batch_job();
     }
 
+    /// The count as one node of the first shard has it: the shared counter, or the sum of all sites' running totals.
     fn count_at(&self, node: NodeId) -> i64 {
         let value = |site: u8| number(self.shards[0].group.value(node, &Self::count_location(site).name).as_ref());
         (0..self.app.sites.len() as u8).map(value).sum()
     }
 
+    /// For each node of the shard with index `at`, how many free records it has, or its value of the count. `None` for
+    /// a node that is down or has neither.
     fn node_values(&self, at: u8, shard: &Shard) -> Vec<Option<i64>> {
         let (app, site) = (&self.app, shard.node_sites[0]);
         let is_here = |record: &u32| self.database_for_reads().is_some() || app.stock.home(site, *record) == at;
@@ -111,11 +120,14 @@ impl Simulation {
         shard.nodes.iter().map(value).collect()
     }
 
-    /// Whether a user has got a final answer. Only asked about the few users whom the store has but who weren't told.
+    /// Whether every write request of a user, including any duplicate, has ended. It scans all requests, so it suits
+    /// only a few users.
     fn has_left(&self, user: u32) -> bool {
         self.app.visits.iter().filter(|it| it.user == user && !it.is_reader).all(|it| it.is_done)
     }
 
+    /// Fills in the snapshot's claims and its oversold, duplicated, reserved and stuck records, by comparing the store
+    /// with what users were told.
     fn observe_records(&self, frame: &mut Frame) {
         let (stock, expiry) = (&self.app.stock, self.app.settings.hold_expiry);
         // The records that users have in the store, although they weren't told.
@@ -156,6 +168,8 @@ impl Simulation {
         frame.harms[Harm::Stuck] = frame.stuck.len() as u32;
     }
 
+    /// Turns a finished run into its report, after adding to the last snapshot the harms that only the store's final
+    /// state reveals.
     pub(crate) fn into_report(mut self, mut application: Application) -> Report {
         application.faults = self.faults_as_they_happened(&application.faults);
         let mut frame = self.app.frames.pop().expect("a run has a frame");
@@ -181,13 +195,15 @@ impl Simulation {
         Report { application, samples: self.samples, frames, events, owners, lost_records, halted: self.halted }
     }
 
+    /// Whether any live node stores the row that a user adds when the count is kept as one row per user.
     fn has_row(&self, user: u32) -> bool {
         let location = self.row_location(user);
         let shard = &self.shards[usize::from(location.shard)];
         shard.nodes.iter().any(|node| shard.group.value(node, &location.name).is_some())
     }
 
-    /// Adds the harms that show only at the end, and returns each record's owner and the records whose claim is lost.
+    /// Adds the lost claims and unsold records to the final snapshot's harms. Returns each record's owner in the store,
+    /// and the records whose acknowledged claim is lost.
     fn audit_records(&self, frame: &mut Frame) -> (Vec<Option<u32>>, Vec<u32>) {
         let (entries, stock) = (self.entries(), &self.app.stock);
         let is_free = |record: &u32| entries[*record as usize].is_some_and(|entry| self.is_free(entry));

@@ -8,6 +8,8 @@ use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
 
 impl Simulation {
+    /// Tries to reserve a user's current record for `hold_time` with a conditional write, and schedules the expiry if
+    /// reservations expire.
     pub(super) fn hold(&mut self, visit: u32) {
         let Visit { user, seen, .. } = *self.app.visit(visit);
         let hold = Entry::Held { user, until: self.now + self.app.settings.hold_time };
@@ -19,6 +21,8 @@ impl Simulation {
         }
     }
 
+    /// Handles the result of reserving a record: on success, the user gets a response and starts to pay. `None` means
+    /// that the write failed.
     pub(super) fn on_hold_answered(&mut self, visit: u32, hold: Entry, answer: Option<Answer>) {
         let Some(answer) = answer else { return self.fail(visit) };
         let is_recognized = self.app.settings.request_ids && Entry::of(answer.value.as_ref()) == hold;
@@ -34,6 +38,8 @@ impl Simulation {
         self.pay(visit);
     }
 
+    /// Sends the write that turns a user's reservation into a claim. With `checks_hold`, it succeeds only if the
+    /// reservation is still there.
     pub(super) fn confirm(&mut self, visit: u32) {
         let Visit { user, seen, .. } = *self.app.visit(visit);
         let claim = Entry::Claimed { user };
@@ -41,6 +47,8 @@ impl Simulation {
         self.ask_for(visit, Purpose::Confirm { visit }, update);
     }
 
+    /// Ends a user's request with the result of confirming their reservation: served, rejected because the reservation
+    /// is gone, or failed if `answer` is `None`.
     pub(super) fn on_confirmation_answered(&mut self, visit: u32, answer: Option<Answer>) {
         match answer {
             Some(answer) if self.is_own_claim(visit, &answer) => self.succeed(visit, &answer),
@@ -52,8 +60,9 @@ impl Simulation {
         }
     }
 
-    /// The sweeper and the search for free records both query the store for expired holds. That query is left out: the
-    /// hold is looked up here, and only the writes that follow are simulated.
+    /// Frees a record whose reservation has expired, if a node still stores that: through the sweeper's write, unless
+    /// the sweeper is dead, or by offering it to users again. The query for expired reservations isn't simulated, only
+    /// the writes that follow it.
     pub(super) fn on_hold_expires(&mut self, site: u8, record: u32, hold: Entry) {
         let shard = self.app.stock.home(site, record);
         let Entry::Held { user, .. } = hold else { return };
@@ -72,11 +81,13 @@ impl Simulation {
         }
     }
 
+    /// Whether any node of a shard has exactly this entry for a record. It bypasses the network.
     fn is_stored_anywhere(&self, shard: u8, record: u32, entry: Entry) -> bool {
         let (state, name) = (&self.shards[usize::from(shard)], &self.app.stock.names[record as usize]);
         state.nodes.iter().any(|node| Entry::of(state.group.value(node, name).as_ref()) == entry)
     }
 
+    /// Offers a record to users again, if the sweeper's write has cleared its expired reservation.
     pub(super) fn on_swept(&mut self, record: u32, answer: Option<Answer>) {
         if answer.is_some_and(|it| it.swapped) {
             self.app.stock.release(record);

@@ -11,22 +11,29 @@ use super::{Ending, Event};
 use crate::application::QueueKind;
 use crate::simulation::Simulation;
 
+/// How long the work queue's log takes to replicate an entry.
 const REPLICATION: SimDuration = SimDuration::from_millis(20);
+/// How long the work queue's log is without a leader after its leader dies.
 const FAILOVER: SimDuration = SimDuration::from_millis(500);
+/// How many web servers share an in-memory queue, so that a crash loses one in this many waiting jobs.
 const WEB_SERVERS: u32 = 4;
 
+/// What an application adds to the work queue: the replication and failover of its log, and each worker's current job.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Queue {
     /// The jobs that only the log's leader has or, while there is none, that producers hold back.
     unreplicated: BTreeSet<u32>,
     /// Counts the leader's failures.
     incarnation: u32,
+    /// Whether the log is waiting for a new leader.
     pub(super) is_down: bool,
-    /// The visit that each worker is busy with.
+    /// The user request that each worker is busy with, or `None` if it is idle.
     pub(super) workers: Vec<Option<u32>>,
 }
 
 impl Simulation {
+    /// Submits a user's request to the work queue. An in-memory queue takes it at once; a log has to replicate it
+    /// first, though with `LeaderAck` the user is acknowledged before that.
     pub(super) fn enqueue(&mut self, visit: u32) {
         if self.app.settings.queue == QueueKind::Memory {
             return self.offer_to_workers(visit);
@@ -41,6 +48,8 @@ impl Simulation {
         self.after(REPLICATION, Event::Replicated { visit, incarnation: self.app.queue.incarnation });
     }
 
+    /// Passes a job that the queue's log has replicated on to the workers, unless the log's leader has failed since
+    /// `incarnation`.
     pub(super) fn on_job_replicated(&mut self, visit: u32, incarnation: u32) {
         if incarnation == self.app.queue.incarnation {
             self.app.queue.unreplicated.remove(&visit);
@@ -48,12 +57,16 @@ impl Simulation {
         }
     }
 
+    /// Makes a user's queued request available to the workers, and acknowledges it to the user if that hasn't happened
+    /// yet.
     fn offer_to_workers(&mut self, visit: u32) {
         self.respond(visit);
         self.work_queue.push(visit, 0, self.now);
         self.deliver_jobs();
     }
 
+    /// Assigns a user's queued request to an idle worker, which starts claiming a record unless the cache says that
+    /// this can't succeed.
     pub(in crate::simulation) fn on_job_delivered(&mut self, visit: u32) {
         let workers = &mut self.app.queue.workers;
         workers.resize(self.settings.workers as usize, None);
@@ -65,6 +78,8 @@ impl Simulation {
         }
     }
 
+    /// Completes the queued job of a user's request, and gives its worker the next one. Does nothing if no worker has
+    /// that request.
     pub(super) fn free_worker(&mut self, visit: u32) {
         let Some(job) = self.app.queue.workers.iter_mut().find(|job| **job == Some(visit)) else { return };
         *job = None;
@@ -73,6 +88,9 @@ impl Simulation {
         self.deliver_jobs();
     }
 
+    /// Crashes a server of the work queue, if there is a queue, and counts the users whose jobs are lost. An in-memory
+    /// queue loses one web server's waiting jobs; a log fails over, and loses those that were acknowledged but not
+    /// replicated.
     pub(super) fn kill_queue(&mut self) {
         let lost = match self.app.settings.queue {
             _ if !self.settings.work_queue => return,
@@ -92,6 +110,7 @@ impl Simulation {
         }
     }
 
+    /// Ends the failover of the queue's log, and resubmits the jobs that hadn't been acknowledged.
     pub(super) fn on_queue_recovers(&mut self) {
         self.app.queue.is_down = false;
         std::mem::take(&mut self.app.queue.unreplicated).into_iter().for_each(|visit| self.enqueue(visit));

@@ -10,7 +10,8 @@ use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
 
 impl Simulation {
-    /// The key of a record in its site's cache. The key after the last record says that all are taken.
+    /// The key of a record in a site's part of the cache. One past the last record gives the key that says that all are
+    /// taken.
     fn cache_key(&self, site: u8, record: u32) -> u32 {
         u32::from(site) * (self.app.stock.len() + 1) + record
     }
@@ -22,6 +23,8 @@ impl Simulation {
         self.cache_key(site, if is_particular { record } else { self.app.stock.len() })
     }
 
+    /// Looks up a key in the cache and counts the hit or miss, where a value that `is_useful` refuses is a miss. `None`
+    /// means a miss or no cache, and `Some(None)` a cached absence.
     fn look_up(&mut self, key: u32, is_useful: impl Fn(&Self, Option<&Value>) -> bool) -> Option<Option<Value>> {
         if self.settings.cache_ttl.is_zero() {
             return None;
@@ -32,15 +35,19 @@ impl Simulation {
         found
     }
 
-    /// The cache may turn a user down, but never decides that a record is free.
+    /// Whether the site's cache says that the record a user wants is taken or, if any will do, that all are. False
+    /// doesn't mean that a record is free, which only the store decides.
     pub(super) fn is_known_to_be_taken(&mut self, visit: u32) -> bool {
         self.look_up(self.wanted_key(visit), |run, value| !run.is_free(Entry::of(value))).is_some()
     }
 
+    /// Caches the store's answer that what a user wanted is taken, so that the site can reject later users without
+    /// asking again.
     pub(super) fn remember_as_taken(&mut self, visit: u32, answer: &Answer) {
         self.fill_cache(self.wanted_key(visit), &Ok(answer.clone()));
     }
 
+    /// Serves a read-only user: reads their record or the count from the site's cache, or else from the store.
     pub(super) fn browse(&mut self, visit: u32) {
         let is_count = self.app.settings.workload == Workload::Count;
         let it = self.app.visit(visit);
@@ -54,6 +61,8 @@ impl Simulation {
         self.ask_for(visit, Purpose::Browse { visit }, Update::Read);
     }
 
+    /// Ends a read-only user's request with the store's answer, which is checked for staleness and cached. `None` means
+    /// that the read failed.
     pub(super) fn on_browsed(&mut self, visit: u32, answer: Option<Answer>) {
         let Some(answer) = answer else { return self.end_visit(visit, Ending::Error) };
         let Visit { site, record, .. } = *self.app.visit(visit);
@@ -62,6 +71,8 @@ impl Simulation {
         self.end_visit(visit, Ending::Served);
     }
 
+    /// Counts a stale read if `value` shows no claim, although one was acknowledged more than `freshness` before the
+    /// reader arrived.
     fn judge_read(&mut self, visit: u32, value: Option<&Value>) {
         let Visit { site, record, arrives_at, .. } = *self.app.visit(visit);
         let claimed_at = self.app.stock.first_claimed_at[record as usize];
@@ -70,10 +81,14 @@ impl Simulation {
         self.app.sites[usize::from(site)].stale_reads += u32::from(is_stale);
     }
 
+    /// Reads back the record that a user has just claimed, bypassing the cache, to see whether they can read their own
+    /// write.
     pub(super) fn reload(&mut self, visit: u32) {
         self.ask_for(visit, Purpose::Reload { visit, is_at_leader: false }, Update::Read);
     }
 
+    /// Handles a user's read of the record that they have just claimed; `None` means that it failed. If the record
+    /// isn't claimed, the read is repeated once at the leader with `read_your_writes`, and otherwise counts as stale.
     pub(super) fn on_reloaded(&mut self, visit: u32, is_at_leader: bool, answer: Option<Answer>) {
         let site = usize::from(self.app.visit(visit).site);
         match answer.map(|it| Entry::of(it.value.as_ref())) {

@@ -14,24 +14,24 @@ use crate::simulation::operations::{Answer, Failure, Operation, Owner, Policy};
 use crate::simulation::router::{Location, Route};
 use crate::slots::Slots;
 
+/// What the store holds for a record that users can claim.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::simulation) enum Entry {
     /// Never written, which also means free.
     #[default]
     Absent,
+    /// Explicitly marked as free, as after an expired reservation has been cleared.
     Free,
-    Held {
-        user: u32,
-        until: SimTime,
-    },
-    Claimed {
-        user: u32,
-    },
+    /// Temporarily reserved for a user while they pay, with an expiry time.
+    Held { user: u32, until: SimTime },
+    /// Belongs to a user for good.
+    Claimed { user: u32 },
     /// Another shard has taken the record over.
     Moved,
 }
 
 impl Entry {
+    /// Decodes a record's stored value. A missing value is `Absent`.
     pub(super) fn of(value: Option<&Value>) -> Self {
         match value {
             Some(Value::Int(0)) => Self::Free,
@@ -47,6 +47,7 @@ impl Entry {
         }
     }
 
+    /// Encodes the entry for the store. `Absent` has no encoding of its own, and becomes `Free`.
     fn value(self) -> Value {
         match self {
             Self::Absent | Self::Free => Value::Int(0),
@@ -56,59 +57,83 @@ impl Entry {
         }
     }
 
+    /// An unconditional write of this entry.
     pub(super) fn write(self) -> Update {
         Update::Write(self.value())
     }
 
-    /// Writes this entry if the record still holds `expected`.
+    /// A compare-and-set that writes this entry only if the record still holds `expected`.
     pub(super) fn replacing(self, expected: Self) -> Update {
         Update::CompareAndSet { expect: (expected != Self::Absent).then(|| expected.value()), value: self.value() }
     }
 }
 
-/// Why a request is made.
+/// Why the application makes a request to the store, which decides its routing, its retries and the handler of its
+/// result. A `visit` is the index of the user request that it serves.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Purpose {
+    /// Reads a record to see whether it is free, before claiming it.
     Look { visit: u32 },
+    /// Writes a user's claim to a record.
     Claim { visit: u32 },
+    /// Reserves a record while its user pays.
     Hold { visit: u32, hold: Entry },
+    /// Turns a user's reservation into a claim.
     Confirm { visit: u32 },
+    /// Frees a record whose reservation has expired.
     Sweep { record: u32 },
+    /// Marks a record as moved on its old shard, so that the site `to` can take it over.
     Move { record: u32, to: u8 },
+    /// Reads for a user who only reads.
     Browse { visit: u32 },
+    /// Reads back a record that the user has just claimed. `is_at_leader` marks the second try, after a stale read.
     Reload { visit: u32, is_at_leader: bool },
+    /// Reads the count, in order to write it back increased by one.
     ReadCount { visit: u32 },
+    /// Writes one user's addition to the count.
     Count { visit: u32 },
+    /// Writes a site's batch of `amount` increments.
     Flush { amount: u32 },
+    /// Copies a user's claim to the new database of a migration.
     Copy { record: u32, user: u32 },
+    /// Reads a record from the old database, for the backfill.
     BackfillRead { record: u32 },
+    /// Writes a backfilled record to the new database.
     BackfillWrite,
 }
 
+/// One of the application's requests to the store, while it is in progress.
 #[derive(Clone, Debug)]
 struct Task {
     purpose: Purpose,
+    /// The site that sends it.
     site: u8,
     location: Location,
     update: Update,
-    /// For a condition that is checked locally: how often that has begun, and whether the write has been sent.
+    /// For a compare-and-set on a leaderless shard, which is emulated by a read and then a write: the number of the
+    /// attempt, and whether it has reached the write. `None` for any other request.
     local_check: Option<(u32, bool)>,
 }
 
+/// The application's requests to the store that are in progress.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Tasks {
     open: Slots<Task>,
-    /// For each site, shard and key, the tasks that check a condition locally. The first has its turn.
+    /// For each site, shard and key, the queue of emulated compare-and-sets. Only the first is running, which makes
+    /// each atomic within its site.
     turns: BTreeMap<(u8, u8, Key), VecDeque<u32>>,
 }
 
 impl Tasks {
+    /// Why the store request with this id was made, or `None` if it has ended.
     pub(super) fn purpose(&self, task: u32) -> Option<Purpose> {
         Some(self.open.get(task)?.purpose)
     }
 }
 
 impl Simulation {
+    /// Starts a read or write in the store from a site, whose result goes to the handler for `purpose`. On a leaderless
+    /// shard, a compare-and-set first waits for the site's earlier ones on the same key.
     pub(super) fn ask(&mut self, purpose: Purpose, site: u8, location: Location, update: Update) {
         let is_conditional = matches!(update, Update::CompareAndSet { .. });
         let is_local = is_conditional && !self.shards[usize::from(location.shard)].has_leaders;
@@ -125,6 +150,8 @@ impl Simulation {
         self.send_task(id);
     }
 
+    /// Sends the application's store request `id` to the router or, for an emulated compare-and-set, whichever of its
+    /// read and its write is next.
     fn send_task(&mut self, id: u32) {
         let Task { purpose, site, location, update, local_check } =
             self.app.store.open.get(id).expect("the task is open").clone();
@@ -143,6 +170,7 @@ impl Simulation {
         self.start_operation(Operation { location: Some(location), site, route, ..operation });
     }
 
+    /// The retry policy for a store request with this purpose.
     fn policy_of(&self, purpose: Purpose) -> Policy {
         match purpose {
             Purpose::Copy { .. } if self.has_relay() => Policy::UntilAnswered,
@@ -154,6 +182,8 @@ impl Simulation {
         }
     }
 
+    /// Which node serves users' reads: as `read_from` says, or the leader while `fallback` is on and the replicas' lag
+    /// exceeds `freshness`.
     fn read_route(&self) -> Route {
         let settings = &self.app.settings;
         match settings.read_from {
@@ -164,6 +194,8 @@ impl Simulation {
         }
     }
 
+    /// Handles the result of the application's store request `id`. An emulated compare-and-set may go on to its write
+    /// or start over; otherwise the request ends, and its handler gets the result.
     pub(in crate::simulation) fn on_task_ended(&mut self, id: u32, mut result: Result<Answer, Failure>) {
         let task = self.app.store.open.get_mut(id).expect("the task is open");
         if let (Some((checks, is_writing)), Update::CompareAndSet { expect, .. }) = (task.local_check, &task.update) {
@@ -188,6 +220,8 @@ impl Simulation {
         self.on_answer(task.purpose, task.site, result.ok());
     }
 
+    /// Passes the result of a store request from `site` to the handler for its purpose. `None` means that it was
+    /// rejected or timed out.
     fn on_answer(&mut self, purpose: Purpose, site: u8, answer: Option<Answer>) {
         match purpose {
             Purpose::Look { visit } => self.on_looked(visit, answer),

@@ -15,7 +15,8 @@ pub(super) fn narrow_height(moment: &Moment) -> f64 {
     coordinator + if moment.is_compact { 36.0 } else { 196.0 }
 }
 
-/// Draws any coordinator on the trunk of a narrow stage, which starts at `exit`. Returns what [`draw_with_router`] does.
+/// In the narrow layout, draws any coordinator beside the line that leads down from `exit` to the shards. Returns
+/// `exit`, and the area that is left for the shards.
 fn leave_downwards(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, exit: Point) -> (Point, Area) {
     let top = narrow_height(moment);
     let rest = Area::new(22.0, top, whole_stage.width - 22.5, whole_stage.height - top);
@@ -27,14 +28,15 @@ fn leave_downwards(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, ex
     (exit, rest)
 }
 
-/// Draws the card and its title.
+/// Draws the background of the clients' card, with the title "Clients" and a subtitle.
 pub(super) fn card(drawing: &mut Drawing, card: Area, subtitle: String) {
     drawing.path("lifted", rectangle(card, 14.0));
     drawing.text("title", (card.x + 14.0, card.y + 26.0), "Clients");
     drawing.text("mute", (card.x + 14.0, card.y + 45.0), subtitle);
 }
 
-/// The mark of one client. Each kind has a shape of its own.
+/// SVG path data for one client's marker, about `size` pixels in radius: a square for kind 0 (failing), a diamond for 1
+/// (slow or retrying), and otherwise a circle.
 fn mark(kind: usize, (x, y): Point, size: f64) -> String {
     match kind {
         0 => rectangle(Area::new(x - size, y - size, 2.0 * size, 2.0 * size), 1.0),
@@ -43,7 +45,8 @@ fn mark(kind: usize, (x, y): Point, size: f64) -> String {
     }
 }
 
-/// Draws a mark for each of `kinds` in rows, and a legend entry for each kind that has a label.
+/// Draws a grid with a marker for each client in `kinds`: 0 is failing, 1 slow or retrying, and 2 unaffected. Each kind
+/// that has a label gets a legend entry, starting at `legend`.
 pub(super) fn marks(
     drawing: &mut Drawing,
     grid: Area,
@@ -70,7 +73,8 @@ pub(super) fn marks(
     }
 }
 
-/// The name of what stands between the clients and the shards, and a line about it.
+/// The title and subtitle of the box between the clients and the shards, which is the work queue, the cache or the
+/// router.
 fn router(moment: &Moment) -> (&'static str, String) {
     let (it, gauges) = (&moment.settings, moment.sample().gauges);
     if it.work_queue {
@@ -89,7 +93,8 @@ fn router(moment: &Moment) -> (&'static str, String) {
     ("Router", rule.to_owned())
 }
 
-/// Draws the clients as one line. Returns what [`draw_with_router`] does.
+/// Draws the clients as a one-line bar with their rate and how many fail or are slow. Returns the point from which
+/// requests leave it, and the area that is left for the shards.
 pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: Area) -> (Point, Area) {
     let (width, [failing, slow, _]) = (whole_stage.width, moment.affected().percentages());
     drawing.path("lifted", rectangle(Area::new(0.5, 0.5, width - 1.0, 28.0), 10.0));

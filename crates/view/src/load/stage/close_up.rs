@@ -8,19 +8,25 @@ use crate::load::drawing::{Area, Drawing, Phrase, Point, arrowhead, bent_line, l
 use crate::load::units::{counted, percent, whole};
 use crate::mechanisms::Tone;
 
+/// How many markers stand for the clients in the close-up.
 const CLIENTS: usize = 60;
+/// The caption that explains the numbers on the nodes.
 const NODE_NUMBERS: &str = "Nodes count applied log entries";
 
+/// The least height of the close-up of a leader's queue, in pixels.
 pub(super) fn height(is_narrow: bool) -> f64 {
     if is_narrow { 520.0 } else { 352.0 }
 }
 
+/// Draws the close-up of a single shard: the clients, the leader's queue, the nodes, and the flows of retries and
+/// replies.
 pub(super) fn draw(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, is_narrow: bool) {
     let sheet = whole_stage.grown(-0.5);
     drawing.path("sheet", rectangle(sheet, 20.0));
     if is_narrow { draw_narrow(drawing, moment, sheet) } else { draw_wide(drawing, moment, sheet) }
 }
 
+/// Draws the close-up from left to right on the background area `sheet`: clients, queue, nodes.
 fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     let (shard, width, middle) = (&moment.shards[0], sheet.right(), sheet.middle() + 2.0);
     let card = Area::new(12.0, middle - 102.0, 148.0, 204.0);
@@ -47,6 +53,7 @@ fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     drawing.text("mute end", (width - 16.0, sheet.bottom() - 10.0), NODE_NUMBERS);
 }
 
+/// Draws the close-up from top to bottom on the background area `sheet`: clients, queue, nodes.
 fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     let (shard, width) = (&moment.shards[0], sheet.right());
     let card = Area::new(12.0, 12.0, width - 24.0, 100.0);
@@ -68,7 +75,8 @@ fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     drawing.text("mute centre", (width / 2.0, 506.0), NODE_NUMBERS);
 }
 
-/// The share of the marks that are retrying is the share of the last second's requests that were retries.
+/// Draws the clients' card with a grid of markers. The fraction marked as retrying is the fraction of the last second's
+/// requests that were retries.
 fn draw_clients(drawing: &mut Drawing, moment: &Moment, card: Area, grid: Area, legend: Point) {
     clients::card(drawing, card, format!("{} new calls/s", whole(moment.settings.rate.into())));
     let share = moment.last(1).rate(|it| it.retries) / moment.now(Measure::Requests).max(1.0);
@@ -78,6 +86,8 @@ fn draw_clients(drawing: &mut Drawing, moment: &Moment, card: Area, grid: Area, 
     clients::marks(drawing, grid, 10, &kinds, legend, [None, Some("retrying".into()), Some("first attempt".into())]);
 }
 
+/// Draws the first shard's queue in `area`, with its length and trend above it and, if any requests have expired,
+/// brackets below it. The labels end at the x coordinate `right`.
 fn draw_queue(drawing: &mut Drawing, moment: &Moment, area: Area, right: f64) {
     let shard = &moment.shards[0];
     let (queued, expired) = (shard.queued(), shard.expired());
@@ -113,6 +123,7 @@ fn draw_queue(drawing: &mut Drawing, moment: &Moment, area: Area, right: f64) {
     drawing.text("mute end", (end.min(right) - 2.0, y + 38.0), "their clients have timed out");
 }
 
+/// Draws the arrow along `route` from the queue back to the clients, animated if there were retries in the last second.
 fn draw_retries(drawing: &mut Drawing, moment: &Moment, route: &[Point]) {
     let is_active = moment.last(1).count(|it| it.retries) > 0.0;
     let head = arrowhead(route[route.len() - 2], route[route.len() - 1]);
@@ -120,6 +131,7 @@ fn draw_retries(drawing: &mut Drawing, moment: &Moment, route: &[Point]) {
     drawing.path("loop moving", if is_active { bent_line(route) } else { String::new() });
 }
 
+/// The label of the retry arrow: the retries per second and, if `has_room`, what causes them.
 fn retries(moment: &Moment, has_room: bool) -> Phrase {
     let window = moment.last(1);
     let rate = window.rate(|it| it.retries);
@@ -136,6 +148,7 @@ fn retries(moment: &Moment, has_room: bool) -> Phrase {
     Phrase::new(&cause, &format!("{} retries/s", whole(rate)), "", Tone::Wait)
 }
 
+/// The label under the leader: "Stalled", or the utilization of the shard's busiest node.
 fn activity(moment: &Moment) -> Phrase {
     match moment.shards[0].front().is_stalled {
         true => Phrase::new("", "Stalled", "", Tone::Bad),
@@ -143,6 +156,7 @@ fn activity(moment: &Moment) -> Phrase {
     }
 }
 
+/// The label of the reply arrow: the replies per second, and whether they are in time or requests are being rejected.
 fn replies(moment: &Moment) -> Phrase {
     let window = moment.last(1);
     let (in_time, late, shed) =

@@ -9,10 +9,11 @@ use crate::load::shard::ShardState;
 /// A node's centre and radius.
 pub(super) type Disc = (Point, f64);
 
-/// From this radius, a disc has room for a number above its name.
+/// The radius in pixels from which a node's disc has room for a number above its name.
 const LARGE: f64 = 26.0;
 
-/// The disc of each node, by its slot. Two followers sit in opposite corners of `behind`, and more form a column.
+/// The centre and radius of each node, in node order. The node that the router talks to gets `front`; two others sit in
+/// opposite corners of `behind`, and more form a column there, shrunk from `radius` to fit.
 pub(super) fn place(shard: &ShardState, front: Disc, behind: Area, radius: f64) -> Vec<Disc> {
     let count = shard.sample.nodes.len() - 1;
     let radius = if count > 2 { radius.min(behind.height / count as f64 / 2.0 - 1.0).max(1.5) } else { radius };
@@ -26,7 +27,8 @@ pub(super) fn place(shard: &ShardState, front: Disc, behind: Area, radius: f64) 
     discs
 }
 
-/// The links of the front node and those between neighbouring followers: the slots of both ends, and whether it is cut.
+/// The links to draw, as the indexes of both nodes and whether the link is cut. They join the router's contact node to
+/// every other node, and each of those to its neighbours.
 pub(super) fn links(shard: &ShardState) -> Vec<(usize, usize, bool)> {
     let (nodes, front) = (&shard.sample.nodes, shard.sample.contact.slot());
     let followers: Vec<usize> = (0..nodes.len()).filter(|slot| *slot != front).collect();
@@ -34,7 +36,8 @@ pub(super) fn links(shard: &ShardState) -> Vec<(usize, usize, bool)> {
     pairs.map(|(one, other)| (one, other, nodes[one].cut_links >> (other + 1) & 1 == 1)).collect()
 }
 
-/// The two edges of a tear down an area.
+/// The left and right edges of the jagged vertical tear that depicts a partition. They run down `area`, `gap` pixels
+/// apart and centred on `x`.
 pub(super) fn tear(x: f64, area: Area, gap: f64) -> [Vec<Point>; 2] {
     let steps = (area.height / 13.0) as usize;
     let edge = |shift: f64| {
@@ -46,7 +49,8 @@ pub(super) fn tear(x: f64, area: Area, gap: f64) -> [Vec<Point>; 2] {
     [edge(-gap / 2.0), edge(gap / 2.0)]
 }
 
-/// Draws a shard on `sheet`, which a partition tears.
+/// Draws a shard's nodes and links: the node that the router talks to at `front`, and the others in `behind`. A
+/// partition between them is drawn as a tear across the background area `sheet`.
 pub(super) fn draw(drawing: &mut Drawing, shard: &ShardState, front: Disc, behind: Area, radius: f64, sheet: Area) {
     let discs = place(shard, front, behind, radius);
     let (mut whole, mut idle, mut stubs) = (String::new(), String::new(), String::new());
@@ -82,6 +86,8 @@ pub(super) fn draw(drawing: &mut Drawing, shard: &ShardState, front: Disc, behin
     }
 }
 
+/// Draws the node with index `slot` as a disc, with a badge if it leads. As far as there is room, it shows the node's
+/// name and how many log entries it has applied.
 pub(super) fn draw_node(drawing: &mut Drawing, node: &NodeSample, slot: usize, ((x, y), radius): Disc) {
     let (name, is_down) = (format!("n{}", slot + 1), node.role.is_none());
     drawing.path(

@@ -8,11 +8,14 @@ use crate::load::units::{counted, whole};
 use crate::mechanisms::Tone;
 use crate::numbers::format_number;
 
+/// The height of the coordinator's card in the wide layout, in pixels.
 pub(super) const CARD_HEIGHT: f64 = 116.0;
+/// The height of the coordinator's one-line bar in the narrow layout, in pixels.
 pub(super) const BAR_HEIGHT: f64 = 28.0;
+/// The distance between the centres of neighbouring dots, in pixels.
 const DOT_PITCH: f64 = 12.0;
 
-/// What the transfers in each phase are called, and how many there are.
+/// For each of the two phases of a transfer, a label such as "3 preparing", and the number of transfers in it.
 fn phases(moment: &Moment) -> [(String, u32); 2] {
     let names = match moment.settings.writes {
         Writes::Saga => ["to debit", "debited"],
@@ -22,7 +25,7 @@ fn phases(moment: &Moment) -> [(String, u32); 2] {
     [0, 1].map(|at| (format!("{} {}", whole(counts[at].into()), names[at]), counts[at]))
 }
 
-/// The money that sagas have debited and not yet credited, if there is any.
+/// A label for the dollars that sagas have debited and not yet credited or refunded, or `None` if there are none.
 fn in_transit(moment: &Moment) -> Option<String> {
     let cents = moment.sample().gauges.cents_in_transit;
     (cents > 0).then(|| format!("${} in transit", format_number(f64::from(cents) / 100.0)))
@@ -41,6 +44,7 @@ fn dots(drawing: &mut Drawing, class: &'static str, row: Area, count: u32) {
     drawing.path(class, (0..shown).map(dot).collect());
 }
 
+/// Draws the coordinator as a card, with a dot for each unfinished transfer: by phase, or in one row if it has crashed.
 pub(super) fn draw_card(drawing: &mut Drawing, moment: &Moment, card: Area) {
     let (x, abandoned) = (card.x + 10.0, abandoned(moment));
     let row = |y: f64| Area::new(x, card.y + y, card.width - 20.0, 10.0);
@@ -59,7 +63,7 @@ pub(super) fn draw_card(drawing: &mut Drawing, moment: &Moment, card: Area) {
     }
 }
 
-/// The same in one line, for a narrow stage.
+/// Draws the coordinator and its unfinished transfers as one line of text, for the narrow layout.
 pub(super) fn draw_bar(drawing: &mut Drawing, moment: &Moment, bar: Area) {
     let (y, abandoned) = (bar.middle() + 4.5, abandoned(moment));
     drawing.path(if abandoned.is_some() { "down" } else { "lifted" }, rectangle(bar, 10.0));

@@ -3,18 +3,21 @@
 use crate::load::drawing::{Area, Drawing, rectangle};
 use crate::load::units::round_step;
 
+/// The most squares that one queue is drawn with. In a longer queue, each stands for several requests.
 const SQUARES_MAX: usize = 150;
 
-/// Where the squares went.
+/// The scale and extent of a queue's squares as drawn, for placing labels around them.
 pub(in crate::load) struct Filled {
     /// How many requests one square stands for.
     pub(super) scale: f64,
-    /// The left end of all squares, and of the hollow ones.
+    /// The x coordinate of the left end of all squares.
     pub(super) start: f64,
+    /// The x coordinate of the left end of the hollow squares, which are the expired requests.
     pub(super) expired_start: f64,
 }
 
-/// Draws `queued` requests in `rows` rows. The oldest, which are the `expired` ones, are nearest to the node.
+/// Draws `queued` requests as squares in `rows` rows, filling `inside` from the right, and returns their scale and
+/// extent. The `expired` ones among them are hollow and rightmost, and the rest get the CSS class `class`.
 pub(in crate::load) fn draw(
     drawing: &mut Drawing,
     inside: Area,

@@ -11,9 +11,12 @@ use crate::load::shard::{Health, LONG_QUEUE};
 use crate::load::units::{counted, duration, percent, whole};
 use crate::mechanisms::Tone;
 
+/// The space between neighbouring rows, in pixels.
 const GAP: f64 = 8.0;
+/// The greatest height of a row, in pixels.
 const TALLEST: f64 = 105.0;
 
+/// The least height that this many rows of shards or replicas need, in pixels.
 pub(super) fn height(rows: usize, is_narrow: bool, is_compact: bool) -> f64 {
     let row = match (is_narrow, is_compact) {
         (true, true) => 72.0,
@@ -23,7 +26,7 @@ pub(super) fn height(rows: usize, is_narrow: bool, is_compact: bool) -> f64 {
     rows as f64 * (row + GAP) - GAP + 1.0
 }
 
-/// The rows' areas, in the middle of the room that they have.
+/// The areas of `count` rows of equal height, from the top down, centred vertically in `room`.
 fn areas(room: Area, count: usize, is_narrow: bool) -> impl Iterator<Item = Area> {
     let room = if is_narrow { room } else { Area { x: room.x + 40.0, width: room.width - 40.0, ..room } };
     let height = ((room.height + GAP) / count as f64 - GAP).min(TALLEST);
@@ -31,18 +34,20 @@ fn areas(room: Area, count: usize, is_narrow: bool) -> impl Iterator<Item = Area
     (0..count).map(move |at| Area { y: top + at as f64 * (height + GAP), height, ..room })
 }
 
-/// What a row shows, apart from its nodes.
+/// What the row of a shard or a replica shows, apart from its nodes.
 struct Row {
     title: Phrase,
     status: Phrase,
     health: Health,
-    /// All waiting requests, and the expired ones among them.
+    /// How many requests are waiting, and how many of those have expired.
     queued: [u32; 2],
+    /// Whether every request is being rejected, which explains an empty queue.
     rejects_all: bool,
 }
 
 impl Row {
-    /// Draws it with `nodes` pixels left free on the right.
+    /// Draws the row's title, queue and status in `area`, and the line to it from the router at `exit`. It leaves
+    /// `nodes` pixels free on the right, for the nodes.
     fn draw(self, drawing: &mut Drawing, exit: Point, area: Area, nodes: f64, is_narrow: bool) {
         let entry = (area.x, area.middle());
         // The rows of a narrow stage share one trunk, so only the branch may show a row's health.
@@ -73,6 +78,8 @@ impl Row {
     }
 }
 
+/// Draws a row for each shard in `room`, with its queue, its nodes and a line from the router at `exit`. If there are
+/// several, they are clickable, and the `selected` one is outlined.
 pub(super) fn draw_shards(
     drawing: &mut Drawing,
     moment: &Moment,
@@ -126,6 +133,8 @@ pub(super) fn draw_shards(
     }
 }
 
+/// Draws a row for each replica of the first shard in `room`, with its queue, its status and a line from the router at
+/// `exit`.
 pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Area, is_narrow: bool) {
     let shard = &moment.shards[0];
     for ((slot, node), area) in

@@ -9,24 +9,33 @@ use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Point, bent_line, circle, cross, line, rectangle};
 use crate::load::shard::{Health, ShardState};
 
+/// The space between neighbouring tiles, in pixels.
 const GAP: f64 = 6.0;
+/// The height of the legend under the tiles, in pixels.
 const LEGEND: f64 = 38.0;
+/// The least height of a tile, in pixels.
 const SHORTEST: f64 = 64.0;
 
-/// The classes of a tile's paths, from the bottom up. All tiles share one path of each, which keeps 50 of them cheap to draw.
+/// The CSS classes of a tile's paths, from back to front. All tiles share one path of each, which keeps 50 of them
+/// cheap to draw.
 const LAYERS: [&str; 10] =
     ["sheet", "torn", "wire idle", "mark-calm", "mark-leader", "disc down", "lane", "mark-line", "mark-slow", "cross"];
 
+/// How many columns the grid of `count` tiles has at this width: as many as fit, up to 10, or up to 5 for at most 25
+/// tiles in the wide layout.
 fn columns(count: usize, width: f64, is_narrow: bool) -> usize {
     let fitting = ((width + GAP) / (44.0 + GAP)) as usize;
     fitting.clamp(1, if count <= 25 && !is_narrow { 5 } else { 10 })
 }
 
+/// The least height of a grid of `count` tiles and its legend, in pixels.
 pub(super) fn height(count: usize, stage_width: f64, is_narrow: bool) -> f64 {
     let width = stage_width - if is_narrow { 22.5 } else { 310.5 };
     count.div_ceil(columns(count, width, is_narrow)) as f64 * (SHORTEST + GAP) + LEGEND
 }
 
+/// Draws a tile for each shard in `room`, with a legend and a line from the router at `exit`. The tiles are clickable,
+/// and the `selected` one is outlined.
 pub(super) fn draw(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Area, selected: usize, is_narrow: bool) {
     let count = moment.shards.len();
     let columns = columns(count, room.width, is_narrow);
@@ -83,6 +92,8 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Ar
     }
 }
 
+/// Draws one shard's tile: its nodes, its links, and a utilization bar or, if it is failing, a cross. Each shape goes
+/// to `add` as a CSS class and SVG path data.
 fn draw_tile(add: &mut impl FnMut(&'static str, String), shard: &ShardState, tile: Area) {
     add("sheet", rectangle(tile, 8.0));
     let (centre, middle) = (tile.x + tile.width / 2.0, tile.middle() + 4.0);
