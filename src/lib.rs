@@ -1,7 +1,7 @@
 //! Netsplit: a deterministic simulation of replication protocols, consistency checkers, and runs that can be steered and replayed.
 //!
-//! This crate is the library's only supported entry point. It re-exports the engine's crates under the paths that have been
-//! released. Items marked `#[doc(hidden)]` are shared between those crates or belong to the page, and may change at any time.
+//! This crate is the library's only supported entry point. Whatever it exports keeps working in later versions. It has the five
+//! protocols that it was released with: a file or link that uses a later feature gives an error.
 
 #![cfg_attr(
     feature = "ui",
@@ -11,59 +11,40 @@
     )
 )]
 
-pub use netsplit_sim::{base, data};
-#[doc(hidden)]
-pub use netsplit_view as view;
-pub use {netsplit_interview as interview, netsplit_swarm as swarm};
+pub use netsplit_released::{base, check, data, family, lesson, protocol, session, sim, swarm};
 
 #[cfg(feature = "ui")]
 #[doc(hidden)]
 pub mod ui;
 
-/// The protocol families, each with its node and its monitors.
-pub mod family {
-    pub use netsplit_protocols::{backup, clocked, leaderless, raft, redlock};
-}
-
-/// The interface of a node, client requests, settings, and the protocols themselves.
-pub mod protocol {
-    pub use netsplit_protocols::backup::node as backup;
-    pub use netsplit_protocols::clocked::node as clocked;
-    pub use netsplit_protocols::leaderless::node as leaderless;
-    pub use netsplit_protocols::raft::node as raft;
-    pub use netsplit_protocols::redlock::node as redlock;
+/// System design interview questions of formats 1 and 2, in which each design is a scenario.
+#[expect(deprecated, reason = "former names stay exported")]
+pub mod interview {
+    pub use netsplit_interview::{
+        Alternative, AnswerClaim, Attempt, BusinessMetric, BusinessNeed, Card, ClarifyingQuestion, CountedRun,
+        CountedRunV1, CountingRules, Counts, Criterion, Decision, DesignRun, DotGrid, Ending, EndingV1, Estimate,
+        ExclusiveItem, Finding, FollowUp, HasCards, INTERVIEW_FORMAT, Interview, InterviewPhase, Interviews, LEVELS,
+        NEEDS, OperationV1, Passage, Price, Proof, QUESTION_FORMAT, QuestionV1, QuestionsV1, RUBRIC, RubricPoint,
+        RunId, RunIdV1, SCREEN_TIME_MAX, Scenarios, Service, SimulatedUser, Task, UserOutcome, ValueTrail, WaitChart,
+        anki, best_keyword_match, format_number, number_in, prove, replace_cas_with_read_then_write, sentence_with,
+    };
     #[doc(hidden)]
-    pub use netsplit_sim::protocol::pacelc as class;
-    pub use netsplit_sim::protocol::*;
-}
+    pub use netsplit_interview::{
+        Claimed, Clarify, Count, Counting, Dots, End, Fate, Need, ON_SCREEN, Operation, Part, Person, Play, Played,
+        Point, Question, Questions, Row, Run, Thing, Turn, Waits, grouped, look_then_write, with_most,
+    };
 
-/// The simulated world: event queue, network, disks, clocks, faults, clients and trace.
-pub mod sim {
-    #[doc(hidden)]
-    pub use netsplit_sim::sim::fault_plan as plan;
-    pub use netsplit_sim::sim::*;
-}
-
-/// Consistency checkers for client histories, and monitors for the protocols' invariants.
-pub mod check {
-    pub use netsplit_check::*;
-    #[doc(hidden)]
-    pub use netsplit_protocols::Watched;
-    pub use netsplit_protocols::leaderless::monitors as leaderless;
-    pub use netsplit_protocols::raft::monitors as raft;
-    pub use netsplit_protocols::{Invariants, Monitored};
-}
-
-/// Scenarios and lessons, and the parsers of their files.
-pub mod lesson {
+    /// The authors' format for questions.
     #[cfg(feature = "cli")]
-    pub use netsplit_format as format;
-    pub use netsplit_session::lesson::*;
-}
+    pub mod file {
+        #[doc(hidden)]
+        pub use netsplit_interview::file::Written;
+        pub use netsplit_interview::file::{ParsedQuestion, parse, tables};
+    }
 
-/// A run that the user steers: checkpoints, seeking, branches, undo and share links.
-pub mod session {
-    #[doc(hidden)]
-    pub use netsplit_session::session::pacelc as place;
-    pub use netsplit_session::session::*;
+    /// The authors' format for questions of format 1.
+    #[cfg(feature = "cli")]
+    pub mod format {
+        pub use netsplit_interview::format::{parse, tables};
+    }
 }

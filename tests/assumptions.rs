@@ -8,7 +8,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Consistency, Facts, Invariant, Undecided, Verdict};
+use netsplit_check::{Consistency, Invariant, Undecided, Verdict};
 use netsplit_protocols::leaderless::node as leaderless;
 use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
 use netsplit_session::lesson::{Scenario, System};

@@ -5,7 +5,7 @@
 use std::path::Path;
 use std::process::Command as Program;
 
-use netsplit_check::{Consistency, Facts};
+use netsplit_check::Consistency;
 use netsplit_protocols::raft::node::{LockService, RaftConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::Session;

@@ -5,14 +5,14 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 
 /// The trace hash of each bundled scenario with its own seed, by id and by the number of its store.
 fn hashes() -> BTreeMap<String, String> {
     let mut hashes = BTreeMap::new();
     for scenario in netsplit_test_assets::scenarios() {
         for (number, store) in scenario.per_store().iter().enumerate() {
-            let mut cluster = Cluster::new(store, store.seed);
+            let mut cluster = start_world(store, store.seed);
             cluster.advance(store.until);
             hashes.insert(format!("{}\t{number}", scenario.id), format!("{:016x}", cluster.trace_hash()));
         }

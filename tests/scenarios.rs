@@ -5,9 +5,9 @@
 use std::collections::BTreeSet;
 use std::fs;
 
-use netsplit_check::Facts;
+use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::{Literal, Predicate, Quantifier, Scenario};
-use netsplit_session::session::{Cluster, Session, run_scenario};
+use netsplit_session::session::{Session, run_scenario, start_world};
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::scenarios;
 use netsplit_test_support::{assert_golden, root};
@@ -39,7 +39,7 @@ fn page_benchmarks_have_the_advertised_number_of_messages_in_flight() {
         let scenario = netsplit_format::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"));
         let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
         session.seek(SimTime::from_secs(90));
-        let Cluster::Raft(world) = session.cluster() else { panic!("{id} runs Raft") };
+        let Some(world) = session.cluster().downcast::<Raft>() else { panic!("{id} runs Raft") };
         let under_way = world.flights().count();
         assert!((count..count + count / 10).contains(&under_way), "{id}: {under_way}");
     }
@@ -123,7 +123,7 @@ fn summaries_match_the_outcomes_that_clients_get() {
         if !rejected && !timed_out {
             continue;
         }
-        let mut cluster = Cluster::new(&scenario, scenario.seed);
+        let mut cluster = start_world(&scenario, scenario.seed);
         cluster.advance(scenario.until);
         let told = cluster.tally(None);
         assert!(!rejected || told.failed > 0, "{}: no request is rejected: {}", scenario.id, scenario.summary);

@@ -4,7 +4,7 @@
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_protocols::raft::node::RaftConfig;
 use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{AnyWorld, Session, SessionOptions, start_world};
 use netsplit_sim::base::{Distribution, Purpose, SimDuration, SimTime, Stream, StreamId, range};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{ClientConfig, MemoryLimit, Mix, Pace, ValueKind, Workload, WorldConfig};
@@ -94,16 +94,20 @@ pub(crate) fn stocked(keys: u32) -> Scenario {
 }
 
 /// Runs a cluster up to `until`, recording its trace and hash.
-pub(crate) fn run(scenario: &Scenario, until: SimTime) -> Cluster {
-    let mut cluster = Cluster::new(scenario, 1);
+pub(crate) fn run(scenario: &Scenario, until: SimTime) -> Box<dyn AnyWorld> {
+    let mut cluster = start_world(scenario, 1);
     cluster.advance(until);
     cluster
 }
 
 /// A session that has run for ten minutes.
 pub(crate) fn long_session(scenario: &Scenario) -> Session {
-    let mut session =
-        Session::with_memory_limit(scenario, 1, MemoryLimit::NATIVE).expect("the measured scenario can run");
+    let mut session = Session::with_options(
+        scenario,
+        1,
+        SessionOptions { memory_limit: MemoryLimit::NATIVE, ..SessionOptions::default() },
+    )
+    .expect("the measured scenario can run");
     session.advance(SEEK_SPAN);
     session
 }

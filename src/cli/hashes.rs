@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::TRACE_HASH_NAME;
 use serde::Serialize;
@@ -65,7 +65,7 @@ pub(super) fn run(arguments: &HashesArguments) -> Result<bool, Failure> {
 /// end; they do not change the hash.
 fn hash(scenario: &Scenario, seed: u32) -> Result<RunHash, Failure> {
     const SLICES: u64 = 64;
-    let mut cluster = Cluster::new(scenario, seed);
+    let mut cluster = start_world(scenario, seed);
     for slice in 1..=SLICES {
         interrupt::check()?;
         let until = u128::from(scenario.until.0) * u128::from(slice) / u128::from(SLICES);
@@ -80,6 +80,6 @@ fn hash(scenario: &Scenario, seed: u32) -> Result<RunHash, Failure> {
         seed,
         trace_hash: format!("{:016x}", cluster.trace_hash()),
         events: cluster.now().events,
-        records: cluster.records(),
+        records: cluster.record_count(),
     })
 }

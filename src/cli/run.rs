@@ -5,10 +5,9 @@ use std::path::{Path, PathBuf};
 
 use netsplit_check::{Dialect, History};
 use netsplit_session::lesson::{Scenario, Stores};
-use netsplit_session::session::{RunRecord, Visit, run_with};
+use netsplit_session::session::{AnyRecord, AnyWorld, RunRecord, run_with};
 use netsplit_sim::base::{RecordId, SimTime};
-use netsplit_sim::protocol::Protocol;
-use netsplit_sim::sim::{Command, Kind, World};
+use netsplit_sim::sim::{Command, Kind};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -107,7 +106,7 @@ fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArgum
             if !switched_off.is_empty() {
                 write_line(out, &json!({ "rules_switched_off": switched_off }))?;
             }
-            report.cluster.visit(WriteTrace(out))
+            write_trace(&*report.cluster, out)
         })?;
     }
     if let Some(path) = &arguments.history {
@@ -123,7 +122,7 @@ fn run_store(scenario: &Scenario, saved: Option<RunRecord>, arguments: &RunArgum
             write_history(&history, arguments.dialect.into(), clients, out)
         })?;
     }
-    let commands = report.cluster.visit(ReadCommands);
+    let commands = commands_in(&*report.cluster);
     let summary = Summary::new(scenario, seed, until, &report, &history, &commands);
     let summary = if is_saved { summary.for_saved_run(course.divergence) } else { summary };
     Ok(summary)
@@ -157,19 +156,13 @@ fn print(scenario: &Scenario, summaries: &[Summary], is_json: bool) -> Result<()
     Ok(())
 }
 
-/// A visitor that collects the commands in a world's trace, each with its time.
-struct ReadCommands;
-
-impl Visit for ReadCommands {
-    type Out = Vec<(SimTime, Command)>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        let command = |record: netsplit_sim::sim::TraceRecord<P>| match record.kind {
-            Kind::Command(command) => Some((record.moment.time, command)),
-            _ => None,
-        };
-        world.trace().iter().filter_map(command).collect()
-    }
+/// The commands in a cluster's trace, each with its time.
+fn commands_in(cluster: &dyn AnyWorld) -> Vec<(SimTime, Command)> {
+    let command = |record: AnyRecord| match record.kind {
+        Kind::Command(command) => Some((record.moment.time, command)),
+        _ => None,
+    };
+    cluster.records().filter_map(command).collect()
 }
 
 /// A trace record as a line of JSON.
@@ -186,8 +179,7 @@ struct TraceLine {
 }
 
 /// Splits an enum value into its variant's name and its content, so that a reader can search for a kind.
-fn kind_and_data(kind: &impl Serialize) -> Result<(String, Value), Failure> {
-    let value = serde_json::to_value(kind).map_err(std::io::Error::from)?;
+fn kind_and_data(value: Value) -> (String, Value) {
     let (name, data) = match value {
         Value::Object(map) => map.into_iter().next().unwrap_or_default(),
         Value::String(name) => (name, Value::Null),
@@ -200,33 +192,28 @@ fn kind_and_data(kind: &impl Serialize) -> Result<(String, Value), Failure> {
         }
         kind.push(letter.to_ascii_lowercase());
     }
-    Ok((kind, data))
+    (kind, data)
 }
 
-/// A visitor that writes a world's trace as JSON lines.
-struct WriteTrace<'o>(&'o mut dyn Write);
-
-impl Visit for WriteTrace<'_> {
-    type Out = Result<(), Failure>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        for (at, record) in world.trace().iter().enumerate() {
-            if at.is_multiple_of(LINES_PER_INTERRUPT_CHECK) {
-                interrupt::check()?;
-            }
-            let (kind, data) = kind_and_data(&record.kind)?;
-            let line = TraceLine {
-                id: record.id.0,
-                cause: record.cause.map(|RecordId(cause)| cause),
-                time_us: record.moment.time.0,
-                event: record.moment.events,
-                kind,
-                data,
-            };
-            write_line(self.0, &line)?;
+/// Writes a cluster's trace as JSON lines.
+fn write_trace(cluster: &dyn AnyWorld, out: &mut dyn Write) -> Result<(), Failure> {
+    for (at, record) in cluster.records_as_json().enumerate() {
+        if at.is_multiple_of(LINES_PER_INTERRUPT_CHECK) {
+            interrupt::check()?;
         }
-        Ok(())
+        let record = record.map_err(std::io::Error::from)?;
+        let (kind, data) = kind_and_data(record.kind);
+        let line = TraceLine {
+            id: record.id.0,
+            cause: record.cause.map(|RecordId(cause)| cause),
+            time_us: record.moment.time.0,
+            event: record.moment.events,
+            kind,
+            data,
+        };
+        write_line(out, &line)?;
     }
+    Ok(())
 }
 
 /// Writes the history of client operations as JSON lines, in the given dialect.

@@ -18,7 +18,6 @@ use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::stage::{RulesOff, Stage};
 use crate::ui::time_labels;
 pub(crate) use open_comparison::{ComparisonButton, ComparisonDialog, compare_with_contrasting_class};
-use std::mem::discriminant;
 
 /// The stage of the main run. If a comparison run is open, each of the two has a card of its own.
 #[component]
@@ -196,6 +195,7 @@ fn remedy_tradeoffs(run_state: RunState, remedy: &Remedy) -> impl IntoView + use
 fn find_divergence(first: RunState, second: RunState) -> Option<Divergence> {
     let (own, beside) = (first.scenario()?, second.scenario()?);
     let are_databases = own.story.is_of_database() && own.id != beside.id;
+    let is_unrelated = are_databases || own.system.name() != beside.system.name();
     first
         .with_playback(|one| {
             second.with_playback(|other| {
@@ -203,7 +203,6 @@ fn find_divergence(first: RunState, second: RunState) -> Option<Divergence> {
                 let difference = one.first_difference(other)?;
                 let line =
                     describe_record(other, difference.record).or_else(|| describe_record(one, difference.record));
-                let is_unrelated = are_databases || discriminant(one) != discriminant(other);
                 Some(Divergence { difference, description: line.unwrap_or_default(), is_unrelated })
             })
         })

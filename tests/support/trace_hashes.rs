@@ -3,7 +3,7 @@
 
 use netsplit_protocols::raft::node::{FollowerReads, RaftConfig, ReadPath};
 use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Value};
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
@@ -123,7 +123,7 @@ fn everything(name: &str, nodes: u8) -> Scenario {
 
 /// The hash of a run that advances to its end in one call.
 pub(crate) fn straight(run: &Run) -> u64 {
-    let mut cluster = Cluster::new(&run.scenario, run.seed);
+    let mut cluster = start_world(&run.scenario, run.seed);
     cluster.advance(END);
     cluster.trace_hash()
 }

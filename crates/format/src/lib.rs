@@ -122,7 +122,7 @@ pub fn extension_tables(guide: SchemaBuilder, alike: &[(&str, &str)]) -> String 
 fn decode_source<'s>(source: &'s [u8], file: &str, what: &str) -> Result<&'s str, Problems> {
     if source.len() > SOURCE_MAX {
         let message = format!("this {what} file has {} bytes, but the limit is {SOURCE_MAX}", source.len());
-        return Err(Problems::new(file, "", vec![Problem { span: 0..0, message, help: None }]));
+        return Err(Problems::of_whole_file(file, &message));
     }
     str::from_utf8(source).map_err(|error| {
         let at = error.valid_up_to();

@@ -43,6 +43,13 @@ const SHOWN_MAX: usize = 50;
 const EXCERPT_CHARS: usize = 100;
 
 impl Problems {
+    /// One problem that has no position in its file.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn of_whole_file(file: &str, message: &str) -> Self {
+        Self::new(file, "", vec![Problem { span: 0..0, message: message.to_owned(), help: None }])
+    }
+
     /// Sorts and deduplicates a file's problems, and finds each one's line and column in `source`.
     pub(crate) fn new(file: &str, source: &str, mut problems: Vec<Problem>) -> Self {
         netsplit_sim::base::sort_by_key(&mut problems, |problem| (problem.span.start, problem.span.end));

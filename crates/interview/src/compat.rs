@@ -8,7 +8,7 @@ pub(crate) mod root {
         crate::format_number(number)
     }
     #[deprecated = "renamed to `replace_cas_with_read_then_write`"]
-    pub fn look_then_write(scenario: &mut netsplit_session::lesson::Scenario) {
+    pub fn look_then_write(scenario: &mut netsplit_released::lesson::Scenario) {
         crate::replace_cas_with_read_then_write(scenario)
     }
     #[deprecated = "renamed to `best_keyword_match`"]

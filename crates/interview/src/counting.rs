@@ -2,12 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_check::{Datum, Facts, Model, Observed, Setup, staleness};
-use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Cluster, Visit};
+use netsplit_check::{Datum, Model, Observed, Setup, staleness};
+use netsplit_released::Frozen;
+use netsplit_released::lesson::Scenario;
+use netsplit_session::session::{AnyWorld, Session, SessionError, start_world};
 use netsplit_sim::base::{ClientId, OpId, RecordId, SimDuration, SimTime};
-use netsplit_sim::protocol::{Element, Key, Protocol, Update, Value};
-use netsplit_sim::sim::{ClientConfig, Kind, Outcome, Workload, World};
+use netsplit_sim::protocol::{Element, Key, Update, Value};
+use netsplit_sim::sim::{ClientConfig, Kind, Outcome, Workload};
 use netsplit_view::trace_index::{OperationSpan, TraceIndex};
 use serde::{Deserialize, Serialize};
 
@@ -104,14 +105,14 @@ impl CountingRules {
     #[must_use]
     pub fn play(&self, scenario: Scenario, cells: u32) -> CountedRun {
         let (cluster, trace_index) = run(&scenario, scenario.seed);
-        let mut people = self.collect_users(&scenario, &cluster, &trace_index);
+        let mut people = self.collect_users(&scenario, &*cluster, &trace_index);
         let mut calm = scenario.clone();
         calm.world.schedule.clear();
         for cell in 1..cells {
             let (cluster, trace_index) = run(&calm, scenario.seed.wrapping_add(cell));
-            people.extend(self.collect_users(&calm, &cluster, &trace_index));
+            people.extend(self.collect_users(&calm, &*cluster, &trace_index));
         }
-        let things = self.collect_items(&scenario, &cluster, &people);
+        let things = self.collect_items(&scenario, &*cluster, &people);
         let last = people.iter().map(|it| it.left.unwrap_or(scenario.until)).max().unwrap_or_default();
         let is_told_late = self.sum.is_some() || things.iter().any(|thing| thing.is_stuck);
         let decided = if is_told_late { scenario.until } else { last };
@@ -126,7 +127,7 @@ impl CountingRules {
             counts.stale = cluster.stale_reads();
         }
         if let Some(key) = &self.sum {
-            let (lost, twice) = missing_and_extra(key, &played.scenario, &cluster, &trace_index);
+            let (lost, twice) = missing_and_extra(key, &played.scenario, &*cluster, &trace_index);
             (counts.lost, counts.twice) = (lost, counts.twice + twice);
         }
         played.counts = counts;
@@ -140,8 +141,13 @@ impl CountingRules {
 
     /// The users of a finished run with their outcomes: one for each scripted client, or for each virtual user of a
     /// pool.
-    fn collect_users(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> Vec<SimulatedUser> {
-        let (causes, stale) = (cluster.visit(Causes), self.stale_reads(scenario, cluster, trace_index));
+    fn collect_users(
+        &self,
+        scenario: &Scenario,
+        cluster: &dyn AnyWorld,
+        trace_index: &TraceIndex,
+    ) -> Vec<SimulatedUser> {
+        let (causes, stale) = (causes_of_operations(cluster), self.stale_reads(scenario, cluster, trace_index));
         let mut people = Vec::new();
         for (slot, client) in scenario.world.clients.iter().enumerate().filter(|(slot, it)| self.is_user(*slot, it)) {
             let Some(workload) = client.workload.as_ref().filter(|it| !it.errand.is_empty()) else { continue };
@@ -190,7 +196,7 @@ impl CountingRules {
     }
 
     /// The reads whose value had been overwritten: for longer than the freshness target, if there is one.
-    fn stale_reads(&self, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> BTreeSet<OpId> {
+    fn stale_reads(&self, scenario: &Scenario, cluster: &dyn AnyWorld, trace_index: &TraceIndex) -> BTreeSet<OpId> {
         let mut setup = Setup::new(Model::Any);
         setup.data = scenario.world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();
         let reads = staleness(&Observed::from_history(&cluster.history()), &setup).stale.into_iter();
@@ -200,7 +206,12 @@ impl CountingRules {
 
     /// The run's single-owner items, such as seats, each marked as stuck if most replicas show it taken but no user
     /// owns it.
-    fn collect_items(&self, scenario: &Scenario, cluster: &Cluster, people: &[SimulatedUser]) -> Vec<ExclusiveItem> {
+    fn collect_items(
+        &self,
+        scenario: &Scenario,
+        cluster: &dyn AnyWorld,
+        people: &[SimulatedUser],
+    ) -> Vec<ExclusiveItem> {
         let Some(begins) = &self.things else { return Vec::new() };
         let had: BTreeSet<&Key> = people.iter().flat_map(|it| &it.has).collect();
         let thing = |(key, first): &(Key, Value)| {
@@ -214,6 +225,15 @@ impl CountingRules {
 }
 
 impl CountedRun {
+    /// A session of the same run before its first event, to show it on the stage.
+    ///
+    /// # Errors
+    /// When its scenario cannot run.
+    #[doc(hidden)]
+    pub fn start_session(&self) -> Result<Session, SessionError> {
+        Session::new(&self.scenario.up(), self.scenario.seed)
+    }
+
     /// The outcome counts, such as users served or turned away, as far as they are known at simulated time `now`.
     #[must_use]
     pub fn counts_at(&self, now: SimTime) -> Counts {
@@ -254,27 +274,21 @@ impl CountedRun {
 }
 
 /// Simulates a scenario to its end, and returns the final cluster and an index of its trace.
-fn run(scenario: &Scenario, seed: u32) -> (Cluster, TraceIndex) {
-    let mut cluster = Cluster::new(scenario, seed);
+fn run(scenario: &Scenario, seed: u32) -> (Box<dyn AnyWorld>, TraceIndex) {
+    let mut cluster = start_world(&scenario.up(), seed);
     cluster.advance(scenario.until);
     let mut trace_index = TraceIndex::new();
-    trace_index.catch_up(&cluster);
+    trace_index.catch_up(&*cluster);
     (cluster, trace_index)
 }
 
-/// A visitor that maps each client operation to the trace record that caused it, where one did.
-struct Causes;
-
-impl Visit for Causes {
-    type Out = BTreeMap<OpId, RecordId>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        let caused = world.trace().iter().filter_map(|record| match record.kind {
-            Kind::Invoked { op, .. } => Some((op, record.cause?)),
-            _ => None,
-        });
-        caused.collect()
-    }
+/// Maps each client operation to the trace record that caused it, where one did.
+fn causes_of_operations(cluster: &dyn AnyWorld) -> BTreeMap<OpId, RecordId> {
+    let caused = cluster.records().filter_map(|record| match record.kind {
+        Kind::Invoked { op, .. } => Some((op, record.cause?)),
+        _ => None,
+    });
+    caused.collect()
 }
 
 /// Groups the operations (`bars`) of a client shared by many virtual users by user: an operation caused by the end of
@@ -296,7 +310,7 @@ fn group_by_user<'c>(
 
 /// How many acknowledged updates a counter or set is missing in the end, and by how much a counter exceeds the sum of
 /// all requested increments.
-fn missing_and_extra(key: &Key, scenario: &Scenario, cluster: &Cluster, trace_index: &TraceIndex) -> (u64, u64) {
+fn missing_and_extra(key: &Key, scenario: &Scenario, cluster: &dyn AnyWorld, trace_index: &TraceIndex) -> (u64, u64) {
     let of_key = || trace_index.operations().iter().filter(|bar| bar.operation.key == *key);
     let by = |bar: &OperationSpan| if let Update::Add(by) = bar.operation.update { by } else { 0 };
     let number = |value: &Value| if let Value::Int(it) = value { *it } else { 0 };

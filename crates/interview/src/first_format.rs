@@ -14,8 +14,9 @@ pub use proof::prove;
 pub use rubric::{Criterion, LEVELS, RUBRIC};
 
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_released::lesson::Scenario;
+use netsplit_session::lesson::Comparison;
 use netsplit_session::lesson::text::{Block, TextSpan};
-use netsplit_session::lesson::{Comparison, Scenario};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use serde::{Deserialize, Serialize};

@@ -1,7 +1,6 @@
 //! Proves a question by running every design with every follow-up, and checking that the page's text for each run is
 //! true.
 
-use netsplit_session::session::Session;
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::readings::ReadingsTracker;
@@ -110,7 +109,7 @@ impl Interview {
 
 /// Replays a run, and returns whether the page would show an acknowledged write as lost at its end.
 fn loses_a_write(played: &CountedRun) -> bool {
-    Session::new(&played.scenario, played.scenario.seed).is_ok_and(|session| {
+    played.start_session().is_ok_and(|session| {
         let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
         playback.seek(played.playback_range().1);
         ReadingsTracker::default().at_cursor(&playback).has_lost_writes()

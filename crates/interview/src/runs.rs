@@ -1,7 +1,7 @@
 //! The runs of a question: one for each design of each task.
 
+use netsplit_released::lesson::{Scenario, System};
 use netsplit_session::lesson::text::TextSpan;
-use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{ClientConfig, UserAction};

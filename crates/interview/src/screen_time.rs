@@ -1,7 +1,7 @@
 //! Paces a run so that it fits a fixed time on screen. Most of the time goes to intervals in which users are waiting,
 //! and the repetitive parts between them pass quickly.
 
-use netsplit_session::lesson::Scenario;
+use netsplit_released::lesson::Scenario;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
 use netsplit_view::pace::{ScreenTime, TimedSegment};

@@ -1,9 +1,9 @@
 //! Services that each own some keys, and the history of those keys' values, for questions about transfers between
 //! services.
 
-use netsplit_check::Facts;
-use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_released::Frozen;
+use netsplit_released::lesson::Scenario;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_view::trace_index::TraceIndex;
@@ -62,7 +62,7 @@ pub(super) fn value_trails(services: &[Service], scenario: &Scenario, trace_inde
         .filter_map(|bar| Some((bar.ended.as_ref()?.0.at, bar.attempts.last()?.to, &bar.operation.key)))
         .collect();
     netsplit_sim::base::sort(&mut changes);
-    let mut cluster = Cluster::new(scenario, scenario.seed);
+    let mut cluster = start_world(&scenario.up(), scenario.seed);
     for (at, node, key) in changes {
         cluster.advance(at);
         let Some(row) = rows.iter_mut().find(|row| row.key == *key) else { continue };

@@ -5,17 +5,17 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Completion, Datum, Facts, History, Observed, OpRequest, OpResponse};
+use netsplit_check::{Completion, Datum, Observed, OpRequest, OpResponse};
 use netsplit_interview::{
     BusinessMetric, Interview, Interviews, QuestionV1, QuestionsV1, RunId, RunIdV1, file, format, prove,
 };
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_session::lesson::System;
+use netsplit_released::Frozen;
+use netsplit_released::lesson::System;
 use netsplit_session::lesson::packed::unpack;
-use netsplit_session::session::{Cluster, Session, Visit};
+use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise, Protocol, Value};
-use netsplit_sim::sim::World;
+use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise, Value};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
 use netsplit_view::readings::ReadingsTracker;
@@ -43,17 +43,6 @@ fn every_choice_matches_its_description() {
     }
 }
 
-/// Extracts the client history from a world of any protocol.
-struct ClientHistory;
-
-impl Visit for ClientHistory {
-    type Out = Observed;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Observed {
-        Observed::from_history(&History::from_trace(world.trace().iter()))
-    }
-}
-
 /// What is in a set.
 fn members(value: Value) -> Vec<Datum> {
     if let Value::List(list) = value { list.iter().map(Datum::from).collect() } else { Vec::new() }
@@ -64,9 +53,9 @@ fn members(value: Value) -> Vec<Datum> {
 fn by_hand(question: &QuestionV1, turn: RunIdV1) -> BTreeMap<BusinessMetric, u64> {
     let operation = &question.operations[turn.operation];
     let scenario = question.scenario(turn);
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
+    let mut cluster = start_world(&scenario.up(), scenario.seed);
     cluster.advance(scenario.until);
-    let history = cluster.visit(ClientHistory);
+    let history = Observed::from_history(&cluster.history());
     let mut counts: BTreeMap<BusinessMetric, u64> = BTreeMap::new();
     let mut add = |count, by| *counts.entry(count).or_default() += by;
     for person in &operation.people {
@@ -175,7 +164,7 @@ fn the_readings_report_every_lost_increment() {
         let mut scenario = question.scenario(turn);
         for seed in 1..=10 {
             scenario.seed = seed;
-            let session = Session::new(&scenario, seed).expect("it can run");
+            let session = Session::new(&scenario.up(), seed).expect("it can run");
             let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
             playback.seek(scenario.until);
             let told = ReadingsTracker::default()
@@ -204,9 +193,9 @@ fn a_script_ends_at_a_failed_step() {
     let drawn = String::from_utf8_lossy(&source).replacen("start = \"8s\"", "start = \"8s\"\nevery = \"1s\"", 1);
     let refused = netsplit_format::parse(drawn.as_bytes(), "late", None).expect_err("a pace beside an errand");
     assert!(refused.to_string().contains("has no effect with `errand`"), "{refused}");
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
+    let mut cluster = start_world(&scenario, scenario.seed);
     cluster.advance(SimTime::from_secs(12));
-    let history = cluster.visit(ClientHistory);
+    let history = Observed::from_history(&cluster.history());
     let of_ann: Vec<&OpRequest> = history.ops().iter().filter(|op| op.session == 0).map(|op| &op.ask).collect();
     assert!(
         matches!(of_ann.as_slice(), [OpRequest::CompareAndSet { .. }]),

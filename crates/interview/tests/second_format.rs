@@ -8,7 +8,6 @@ use std::path::PathBuf;
 use netsplit_interview::{
     Attempt, BusinessMetric, Interview, InterviewPhase, Interviews, NEEDS, QuestionList, RunId, SCREEN_TIME_MAX, file,
 };
-use netsplit_session::session::Session;
 use netsplit_test_support::{files_in, root};
 use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
@@ -58,7 +57,7 @@ fn slow_every_run_is_over_within_its_time_on_screen() {
         for id in question.runs() {
             let played = question.play(id);
             let (begins, ends) = played.playback_range();
-            let session = Session::new(&played.scenario, played.scenario.seed).expect("it can run");
+            let session = played.start_session().expect("it can run");
             let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
             playback.seek(begins);
             playback.set_schedule(played.parts(), Vec::new());

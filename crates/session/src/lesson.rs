@@ -5,6 +5,7 @@ mod catalogue;
 mod change;
 mod claim;
 mod compiled;
+mod defaults;
 mod distance;
 #[doc(hidden)]
 pub mod editions;
@@ -47,6 +48,3 @@ pub use story::{FollowUpLink, LinkTarget, PredictionChoice, Story, StoryPredicti
 pub use system::{Configures, System};
 pub use topic::{COURSES, Topic};
 pub use watcher::{ClaimMonitor, ClaimVerdict};
-
-#[doc(hidden)]
-pub use crate::compat::lesson::*;

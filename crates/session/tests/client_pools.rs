@@ -1,11 +1,11 @@
 //! Client pools: each virtual user runs the script, a queue limits how many run at once, and a rejected step undoes the
 //! earlier ones.
 
-use netsplit_check::{Facts, RecordedOp};
+use netsplit_check::RecordedOp;
 use netsplit_format as format;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::packed::{pack, unpack};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::Value;
 
@@ -27,10 +27,10 @@ fn scenario(workload: &str, commands: &str) -> Scenario {
     format::parse(source.as_bytes(), "crowd", None).unwrap_or_else(|problems| panic!("{problems}"))
 }
 
-fn run(workload: &str, commands: &str) -> (Cluster, Vec<RecordedOp>) {
+fn run(workload: &str, commands: &str) -> (Box<dyn AnyWorld>, Vec<RecordedOp>) {
     let scenario = scenario(workload, commands);
     assert_eq!(unpack::<Scenario>(&pack(&scenario)).as_ref(), Ok(&scenario), "a link holds it");
-    let mut cluster = Cluster::new(&scenario, 1);
+    let mut cluster = start_world(&scenario, 1);
     cluster.advance(scenario.until);
     let operations = cluster.history().operations().to_vec();
     (cluster, operations)

@@ -1,22 +1,8 @@
 //! The cost of distance: a write waits for the nearest majority, and a single-replica read for the nearest replica.
 
-use netsplit_check::History;
 use netsplit_format as format;
 use netsplit_session::lesson::round_trip;
-use netsplit_session::session::{Visit, run_scenario};
-use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::Protocol;
-use netsplit_sim::sim::World;
-
-struct Latencies;
-
-impl Visit for Latencies {
-    type Out = Vec<SimDuration>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        History::from_trace(world.trace().iter()).latencies(world.now().time)
-    }
-}
+use netsplit_session::session::run_scenario;
 
 /// The median latency in milliseconds for a client in the same region as node `beside`.
 fn median(regions: &[&str], beside: usize, system: &str, mix: &str) -> f64 {
@@ -32,7 +18,7 @@ fn median(regions: &[&str], beside: usize, system: &str, mix: &str) -> f64 {
     let scenario = format::parse((source + transfer).as_bytes(), "far", None).unwrap_or_else(|found| panic!("{found}"));
     let report = run_scenario(&scenario, 1, scenario.until, |_| true);
     assert!(report.is_safe(), "{:?}", report.broken);
-    let all = report.cluster.visit(Latencies);
+    let all = report.cluster.history().latencies(report.end.time);
     assert!(all.len() > 50, "{} operations", all.len());
     all[all.len() / 2].0 as f64 / 1_000.0
 }

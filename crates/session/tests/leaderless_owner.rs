@@ -1,7 +1,6 @@
 //! Keys with a single owner: only the owner accepts their writes, and orders them in a way that no clock change or
 //! crash can reverse. In these scenarios, n3 owns the key `price`.
 
-use netsplit_check::Facts;
 use netsplit_format::parse;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::run_scenario;

@@ -4,7 +4,9 @@
 use netsplit_protocols::Invariants;
 use netsplit_protocols::raft::node::RaftConfig;
 use netsplit_session::lesson::{SCENARIO_FORMAT, Scenario, System};
-use netsplit_session::session::{CheckpointSpacing, Cluster, Ensemble, RunRecord, ScenarioRef, Session, SessionError};
+use netsplit_session::session::{
+    AnyWorld, CheckpointSpacing, Ensemble, RunRecord, ScenarioRef, Session, SessionError, SessionOptions, start_world,
+};
 use netsplit_sim::base::{ClientId, Distribution, Moment, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::fault_plan::{FaultKinds, FaultPlan};
@@ -43,19 +45,19 @@ fn session(seed: u32) -> Session {
 
 /// The trace hash of a run that executes the record's commands and only ever moves forward.
 fn plain_hash(record: &RunRecord) -> u64 {
-    let mut cluster = Cluster::new(&scenario(), record.seed);
+    let mut cluster = start_world(&scenario(), record.seed);
     let mut invariants = Invariants::default();
     for (moment, command) in &record.commands[..record.applied as usize] {
-        advance_to(&mut cluster, *moment, &mut invariants);
+        advance_to(&mut *cluster, *moment, &mut invariants);
         cluster.apply(command).expect("the record's commands can be carried out");
     }
-    advance_to(&mut cluster, record.at, &mut invariants);
+    advance_to(&mut *cluster, record.at, &mut invariants);
     assert!(invariants.broken().is_empty(), "{:#?}", invariants.broken());
     cluster.trace_hash()
 }
 
 /// Event by event, under the monitors of the system.
-fn advance_to(cluster: &mut Cluster, moment: Moment, invariants: &mut Invariants) {
+fn advance_to(cluster: &mut dyn AnyWorld, moment: Moment, invariants: &mut Invariants) {
     while cluster.now().events < moment.events && cluster.step_until(moment.time) {
         cluster.check_invariants(invariants);
     }
@@ -242,7 +244,8 @@ fn a_hostile_moment_neither_panics_nor_hangs() {
 #[test]
 fn a_long_run_thins_its_checkpoints_out() {
     let spacing = CheckpointSpacing { events: 10, most: 16 };
-    let mut session = Session::with_spacing(&scenario(), 1, spacing).expect("the scenario can run");
+    let mut session = Session::with_options(&scenario(), 1, SessionOptions { spacing, ..SessionOptions::default() })
+        .expect("the scenario can run");
     session.advance(SimTime::from_secs(8));
     assert!(session.checkpoints() <= 16, "{} checkpoints", session.checkpoints());
     let hash = session.trace_hash();
@@ -351,7 +354,7 @@ proptest! {
         actions in proptest::collection::vec(any_action(), 1..25),
     ) {
         let spacing = CheckpointSpacing { events, most };
-        let mut session = Session::with_spacing(&scenario(), seed, spacing).expect("the scenario can run");
+        let mut session = Session::with_options(&scenario(), seed, SessionOptions { spacing, ..SessionOptions::default() }).expect("the scenario can run");
         for action in &actions {
             act(&mut session, action);
             let record = record(&session);

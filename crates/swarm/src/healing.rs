@@ -2,7 +2,7 @@
 //! failure is reduced, those commands and all later ones stay, and nothing may be left broken.
 
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{Distribution, Drift, NodeId, NodeSet, SimDuration, SimTime, sort_by_key};
 use netsplit_sim::sim::fault_plan::Baseline;
 use netsplit_sim::sim::{Command, LinkPatch, LinkSettings, LinkSpec};
@@ -60,16 +60,16 @@ pub(crate) fn has_time_to_recover(scenario: &Scenario, recovery_time: SimDuratio
 /// Advances a clone of the cluster in steps until `unmet` reports nothing. Returns what is still unmet at `until`, if
 /// anything.
 pub(crate) fn run_until_converged<T>(
-    cluster: &Cluster,
+    cluster: &dyn AnyWorld,
     step: SimDuration,
     until: SimTime,
-    unmet: impl Fn(&Cluster) -> Option<T>,
+    unmet: impl Fn(&dyn AnyWorld) -> Option<T>,
 ) -> Option<T> {
     let mut found = unmet(cluster)?;
-    let mut cluster = cluster.clone();
+    let mut cluster = cluster.clone_world();
     while cluster.now().time < until && cluster.halted().is_none() {
         cluster.advance((cluster.now().time + step).min(until));
-        found = unmet(&cluster)?;
+        found = unmet(&*cluster)?;
     }
     Some(found)
 }

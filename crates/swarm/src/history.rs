@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_check::{
-    Completion, Datum, Facts, History, Model, Observed, OpRequest, OpResponse, Setup, Verdict, linearizable,
+    Completion, Datum, History, Model, Observed, OpRequest, OpResponse, Setup, Verdict, linearizable,
 };
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::RunReport;
@@ -57,7 +57,7 @@ pub(crate) fn judge(scenario: &Scenario, report: &RunReport, history: &History) 
 
 /// A key's value on the node that has applied the most entries.
 fn final_value(report: &RunReport, key: &Key) -> Datum {
-    let cluster = &report.cluster;
+    let cluster = &*report.cluster;
     let applied = |node| cluster.observation(node).map(|observation| (observation.applied_index, node));
     let values = cluster.nodes().into_iter().filter_map(applied).max().and_then(|(_, node)| cluster.values(node, key));
     values.map_or(Datum::Nil, |values| Datum::siblings(&values))

@@ -24,9 +24,6 @@ pub(crate) use trial::{ConfigTemplate, Fuzzable};
 pub use trial::{Trial, draw_for, draw_like, fingerprint_of, try_scenario};
 pub use verdict::{Failure, FailureKind};
 
-#[doc(hidden)]
-pub use crate::compat::root::*;
-
 /// The name of the client that tests for progress once all faults are healed.
 pub(crate) const PROBE: &str = "Probe";
 

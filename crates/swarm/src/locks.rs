@@ -2,7 +2,7 @@
 //! faults. The lock and fencing invariants must hold after every event, and where the storage checks tokens the history
 //! must be that of a fenced lock. After healing, every node must be reachable and a new client must get the lock.
 
-use netsplit_check::{Consistency, Facts, Invariant, RecordedOp};
+use netsplit_check::{Consistency, Invariant, RecordedOp};
 use netsplit_session::lesson::{Claim, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System};
 use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};

@@ -1,7 +1,6 @@
 //! Reducing swarm failures of every kind: the reduced scenario fails for the same reason as the original. Faults that
 //! were healed stay healed, and with every rule enabled nothing fails.
 
-use netsplit_check::Facts;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::run_scenario;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};

@@ -16,10 +16,9 @@ pub(crate) use stale_and_lost::{is_outdated, is_still_served, lost_writes, lost_
 pub use stale_and_lost::{is_stale_read, misses_an_addition};
 
 use netsplit_session::lesson::ScriptAction;
-use netsplit_session::session::Visit;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
-use netsplit_sim::protocol::{LockOp, Protocol, Update, Value};
-use netsplit_sim::sim::{Command, Outcome, World};
+use netsplit_sim::protocol::{LockOp, Update, Value};
+use netsplit_sim::sim::{Command, Outcome};
 
 use crate::describe::Names;
 use crate::lessons::prediction::CardPrediction;
@@ -185,19 +184,9 @@ pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: See
             ..ClientCardContent::blank(client, names.client(client))
         })
     };
-    let all = playback.session().cluster().visit(ListWorkloads).into_iter();
+    let clients = playback.session().cluster().clients().into_iter();
+    let all = clients.map(|(id, client)| (id, client.config.workload.as_ref().map(|_| client.is_running)));
     all.filter(|(client, _)| seen_by.can_see((*client).into())).map(card).collect()
-}
-
-/// Lists the clients, each with whether its workload is running if it has one.
-struct ListWorkloads;
-
-impl Visit for ListWorkloads {
-    type Out = Vec<(ClientId, Option<bool>)>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        world.clients().map(|(id, client)| (id, client.config.workload.as_ref().map(|_| client.is_running))).collect()
-    }
 }
 
 /// Builds the cards from the run at the playback position.

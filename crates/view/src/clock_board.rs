@@ -2,13 +2,12 @@
 //! the timestamps that the node has assigned. The axis moves with true time, so bars stay put while timestamps drift
 //! left. A write waits until its timestamp has left the bar (commit wait).
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::Key;
 
-use crate::ProtocolView;
 use crate::describe::format_duration;
+use crate::run_view::view_of;
 use crate::stage::SeenBy;
 
 /// The data of the chart that shows each node's clock uncertainty as a bar on a shared time axis, at one moment. Times
@@ -71,8 +70,8 @@ impl ClockBoard {
     /// The clock chart at the cluster's current time, from the viewpoint `seen_by`. `None` if the protocol doesn't
     /// track clock uncertainty.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
-        with_world!(cluster, world => ProtocolView::clock_board(world, seen_by))
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
+        view_of(cluster).clock_board(seen_by)
     }
 
     /// Builds the clock chart. The axis extends at least `least` each way, and grows in steps of 1, 2, 3 and 5 so that

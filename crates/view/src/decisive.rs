@@ -1,12 +1,11 @@
 //! Describes the decisive moment that a lesson points to: when it was, what happened, and where on the stage.
 //! Independent of the lesson format.
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{Endpoint, OpId, RecordId, SimTime};
-use netsplit_sim::sim::{Kind, World};
+use netsplit_sim::sim::{Kind, Record};
 
-use super::describe::{Describer, Vocabulary};
+use super::describe::describe_record;
 
 /// A moment in a run that a lesson draws attention to.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,45 +33,32 @@ pub enum MomentSubject {
 /// When a trace record happened, what it says in words, and what to highlight for it. `None` if the run has no such
 /// record.
 #[must_use]
-pub fn describe_moment(cluster: &Cluster, record: RecordId) -> Option<DecisiveMoment> {
-    with_world!(cluster, world => describe_record(world, record))
-}
-
-/// Describes the first effect of a simulator event, from this record on, skipping timers and disk writes. `None` if it
-/// has no other effect.
-#[must_use]
-pub fn first_effect(cluster: &Cluster, record: RecordId) -> Option<DecisiveMoment> {
-    with_world!(cluster, world => {
-        let event = world.trace().get(record)?.moment;
-        let records = (record.0..).map(RecordId).map_while(|id| Some((id, world.trace().get(id)?)));
-        let mut records = records.take_while(|(_, record)| record.moment == event);
-        let is_internal =
-            |kind: &_| matches!(kind, Kind::TimerFired { .. } | Kind::Persisting { .. } | Kind::Persisted { .. });
-        records.find(|(_, record)| !is_internal(&record.kind)).and_then(|(id, _)| describe_record(world, id))
-    })
-}
-
-/// When a trace record happened, what it says in words, and what to highlight for it. `None` if there is no such
-/// record.
-fn describe_record<P: Vocabulary>(world: &World<P>, id: RecordId) -> Option<DecisiveMoment> {
-    let trace = world.trace();
-    let record = trace.get(id)?;
-    let words = Describer::new(world.config(), trace).line(&record);
-    let about = match record.kind {
+pub fn describe_moment(cluster: &dyn AnyWorld, id: RecordId) -> Option<DecisiveMoment> {
+    let record_at = |id: RecordId| cluster.records_from(id).next();
+    let record = record_at(id)?;
+    let subject = match record.kind {
         Kind::Dropped { from, to, .. } => message_subject(record.cause, from, to),
         // A node or client got no response: point to the last message that was dropped.
-        Kind::WaitingFor { party, ref drops, .. } => match drops.last().and_then(|drop| trace.get(*drop)) {
-            Some(drop) => match drop.kind {
-                Kind::Dropped { from, to, .. } => message_subject(drop.cause, from, to),
-                _ => MomentSubject::Endpoint(party),
-            },
-            None => MomentSubject::Endpoint(party),
+        Kind::WaitingFor { party, ref drops, .. } => match drops.last().copied().and_then(record_at) {
+            Some(Record { kind: Kind::Dropped { from, to, .. }, cause, .. }) => message_subject(cause, from, to),
+            _ => MomentSubject::Endpoint(party),
         },
         Kind::Ended { op, .. } => MomentSubject::Operation(op),
         Kind::Stopped { node, .. } => MomentSubject::Endpoint(node.into()),
         _ => MomentSubject::Cluster,
     };
-    Some(DecisiveMoment { at: record.moment.time, description: words, subject: about })
+    Some(DecisiveMoment { at: record.moment.time, description: describe_record(cluster, id)?, subject })
+}
+
+/// Describes the first effect of a simulator event, from this record on, skipping timers and disk writes. `None` if it
+/// has no other effect.
+#[must_use]
+pub fn first_effect(cluster: &dyn AnyWorld, record: RecordId) -> Option<DecisiveMoment> {
+    let event = cluster.records_from(record).next()?.moment;
+    let is_internal =
+        |kind: &_| matches!(kind, Kind::TimerFired { .. } | Kind::Persisting { .. } | Kind::Persisted { .. });
+    let effect = cluster.records_from(record).take_while(|it| it.moment == event).find(|it| !is_internal(&it.kind))?;
+    describe_moment(cluster, effect.id)
 }
 
 /// What to highlight for a message: the message itself if the record of its sending is known, otherwise its sender.

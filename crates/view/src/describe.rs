@@ -21,11 +21,12 @@ pub use operations::{format_values, unquoted, with_key_labels};
 pub(crate) use raft::admin_rejection_reason;
 
 pub(crate) use names_and_numbers::{count, round_to_ms};
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, Endpoint, NodeSet, OpId, RecordId, TimerId, WaitId};
 use netsplit_sim::protocol::{Operation, Protocol};
-use netsplit_sim::sim::{AttemptEnd, DropReason, Kind, Outcome, Trace, TraceRecord, World, WorldConfig};
+use netsplit_sim::sim::{AttemptEnd, DropReason, Kind, Outcome, Trace, TraceRecord, WorldConfig};
+
+use crate::run_view::view_of;
 
 /// A value that can be described in words.
 pub trait Describe {
@@ -48,14 +49,8 @@ pub trait Vocabulary: Protocol<Message: Describe, Note: Describe> {
 
 /// Describes one record of a cluster's trace in one line. `None` if the trace does not reach that far.
 #[must_use]
-pub fn describe_record(cluster: &Cluster, record: RecordId) -> Option<String> {
-    with_world!(cluster, world => describe_record_in(world, record))
-}
-
-/// Describes one record of a world's trace in one line. `None` if the trace does not reach that far.
-fn describe_record_in<P: Vocabulary>(world: &World<P>, record: RecordId) -> Option<String> {
-    let record = world.trace().get(record)?;
-    Some(Describer::new(world.config(), world.trace()).line(&record))
+pub fn describe_record(cluster: &dyn AnyWorld, record: RecordId) -> Option<String> {
+    view_of(cluster).describe_record(record)
 }
 
 /// Turns the trace records of one run into lines of plain English.

@@ -7,7 +7,7 @@ mod drawing;
 pub use drawing::{RingLabel, Tick, arc, polar_point};
 
 use netsplit_protocols::leaderless::node::Leaderless;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::data::RingPosition;
 use netsplit_sim::protocol::Key;
@@ -63,8 +63,8 @@ pub enum PreferenceRole {
 /// A key's preference list as `node` sees it. `key` defaults to the key on display. `None` if there is no hash ring,
 /// the node is down, or there is no key yet.
 #[must_use]
-pub fn preference_list(cluster: &Cluster, node: NodeId, key: Option<&Key>) -> Option<PreferenceList> {
-    let Cluster::Leaderless(world) = cluster else { return None };
+pub fn preference_list(cluster: &dyn AnyWorld, node: NodeId, key: Option<&Key>) -> Option<PreferenceList> {
+    let world = cluster.downcast::<Leaderless>()?;
     let replica = world.node(node)?.process()?;
     let mut keys: Vec<Key> = Vec::new();
     for (_, slot) in world.nodes() {

@@ -11,14 +11,13 @@ pub(crate) mod machine;
 pub(crate) mod message;
 mod operation;
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
 use netsplit_sim::sim::World;
 
 use crate::ProtocolView;
+use crate::run_view::view_of;
 use crate::stage::SeenBy;
-use crate::terms::Terms;
 use crate::trace_index::TraceIndex;
 pub(crate) use context::InspectContext;
 pub use logs::{LogSlot, LogTable, LogTableRow};
@@ -92,7 +91,7 @@ pub struct CausalStep {
 
 /// The inspector page for a target at the cluster's current time. `None` if the target doesn't exist then.
 #[must_use]
-pub fn inspect(cluster: &Cluster, trace_index: &TraceIndex, target: InspectTarget) -> Option<InspectorPage> {
+pub fn inspect(cluster: &dyn AnyWorld, trace_index: &TraceIndex, target: InspectTarget) -> Option<InspectorPage> {
     inspect_as(SeenBy::Observer, cluster, trace_index, target)
 }
 
@@ -101,7 +100,7 @@ pub fn inspect(cluster: &Cluster, trace_index: &TraceIndex, target: InspectTarge
 #[must_use]
 pub fn inspect_as(
     seen_by: SeenBy,
-    cluster: &Cluster,
+    cluster: &dyn AnyWorld,
     trace_index: &TraceIndex,
     target: InspectTarget,
 ) -> Option<InspectorPage> {
@@ -116,9 +115,8 @@ pub fn inspect_as(
         // No participant can know the state of a link or of a message in flight.
         InspectTarget::Link(..) | InspectTarget::Message(_) => false,
     };
-    let mut page =
-        is_known.then(|| with_world!(cluster, world => build_page(world, trace_index, target, is_observer)))??;
-    let terms = Terms::of_cluster(cluster);
+    let mut page = is_known.then(|| view_of(cluster).inspect(trace_index, target, is_observer))??;
+    let terms = view_of(cluster).terms();
     page.title = terms.reword(&page.title);
     for row in page.sections.iter_mut().flat_map(|section| &mut section.rows) {
         row.name = terms.reword(&row.name);
@@ -128,7 +126,7 @@ pub fn inspect_as(
 
 /// The inspector page for any target. A node's page depends on its protocol. `is_observer` selects the omniscient
 /// viewpoint rather than a node's or client's.
-fn build_page<P: ProtocolView>(
+pub(crate) fn build_page<P: ProtocolView>(
     world: &World<P>,
     trace_index: &TraceIndex,
     target: InspectTarget,

@@ -8,7 +8,6 @@ pub(crate) mod wording;
 pub use storage::{StaleSave, StorageFrame};
 pub(crate) use storage::{storage_node_frame, storage_page};
 
-use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, LockPolicy};
 use netsplit_sim::sim::{ClientView, World};
@@ -16,6 +15,7 @@ use netsplit_sim::sim::{ClientView, World};
 use crate::ProtocolView;
 use crate::describe::{Names, list};
 use crate::playback::Playback;
+use crate::run_view::view_of;
 use crate::stage::{DiscContent, DiscItem, Hue, SeenBy, StageFrame};
 use crate::trace_index::OperationSpan;
 
@@ -95,11 +95,11 @@ impl LockFrame {
     /// The state of the distributed lock at the playback position. `None` if the run doesn't use locks.
     #[must_use]
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Option<Self> {
-        with_world!(playback.session().cluster(), world => Self::from_world(world, playback, seen_by))
+        view_of(playback.session().cluster()).lock_frame(playback, seen_by)
     }
 
     /// The state of the distributed lock as `seen_by` sees it, for any protocol. `None` if the run doesn't use locks.
-    fn from_world<P: ProtocolView>(world: &World<P>, playback: &Playback, seen_by: SeenBy) -> Option<Self> {
+    pub(crate) fn from_world<P: ProtocolView>(world: &World<P>, playback: &Playback, seen_by: SeenBy) -> Option<Self> {
         let (terms, now, names) = (P::locks(world.protocol())?, world.now().time, Names::new(world.config()));
         let lock = active_key(playback, false)?;
         let server_state = P::lock_holder(world, &lock);
@@ -191,7 +191,6 @@ fn active_key(playback: &Playback, is_file: bool) -> Option<Key> {
 /// Shows on each node the fencing token that it has for the lock, and on the storage server the token of the saved
 /// file, coloured by owner.
 pub(crate) fn show_tokens(frame: &mut StageFrame, playback: &Playback) {
-    use netsplit_check::Facts;
     let Some(lock) = &frame.lock else { return };
     let (cluster, keys) = (playback.session().cluster(), [active_key(playback, false), active_key(playback, true)]);
     for node in frame.nodes.iter_mut().filter(|node| !node.is_hidden) {

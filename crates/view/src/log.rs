@@ -3,13 +3,13 @@
 
 use std::collections::VecDeque;
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{Endpoint, RecordId, SimTime};
 use netsplit_sim::sim::{Kind, Location, TraceRecord, World};
 
 use crate::describe::{Describer, Vocabulary};
 use crate::inspector::InspectTarget;
+use crate::run_view::view_of;
 use crate::stage::SeenBy;
 use crate::terms::Terms;
 use crate::trace_index::TraceIndex;
@@ -87,13 +87,13 @@ pub struct EventLog {
 impl EventLog {
     /// Brings the log up to the cluster's current moment. `revision` changes whenever anything but the passing of time
     /// has changed the run; the log is then rebuilt.
-    pub fn update(&mut self, cluster: &Cluster, trace_index: &TraceIndex, filter: LogFilter, revision: u32) {
-        let seen = cluster.records();
+    pub fn update(&mut self, cluster: &dyn AnyWorld, trace_index: &TraceIndex, filter: LogFilter, revision: u32) {
+        let seen = cluster.record_count();
         if self.filter != filter || self.revision != Some(revision) || seen < self.through {
             let from = seen.saturating_sub(MAX_LOOKBACK);
             *self = Self { filter, revision: Some(revision), from, through: from, lines: VecDeque::new() };
         }
-        with_world!(cluster, world => self.read_new_records(world, trace_index, Terms::of_cluster(cluster)));
+        view_of(cluster).log_new_records(self, trace_index);
     }
 
     /// The lines, oldest first.
@@ -108,7 +108,7 @@ impl EventLog {
     }
 
     /// Appends a line for each unread trace record that matches the filter, dropping the oldest beyond `MAX_LINES`.
-    fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex, terms: Terms) {
+    pub(crate) fn read_new_records<P: Vocabulary>(&mut self, world: &World<P>, trace_index: &TraceIndex, terms: Terms) {
         let describer = Describer::new(world.config(), world.trace());
         for record in world.trace().iter_from(RecordId(self.through)) {
             if !self.matches_filter(&record, world, trace_index) {

@@ -1,11 +1,10 @@
 //! The Raft board next to the stage, as plain values: each node's term, vote, election timeout and log. It is used by
 //! the lessons on elections and replication.
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 
-use crate::ProtocolView;
+use crate::run_view::view_of;
 use crate::stage::SeenBy;
 
 /// The number of log entries shown per node. The window ends at the end of the longest log.
@@ -75,7 +74,7 @@ impl LogBoard {
     /// The panel with each node's term, vote and log at the cluster's current time. `None` if the protocol has no
     /// elections or log.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
-        with_world!(cluster, world => ProtocolView::log_board(world, seen_by))
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
+        view_of(cluster).log_board(seen_by)
     }
 }

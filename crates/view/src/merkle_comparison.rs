@@ -8,7 +8,7 @@ pub use drawing::{TreeDiagram, TreeVertex};
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessMessage};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, RecordId, SimTime};
 use netsplit_sim::data::{Branch, MerkleTree};
 use netsplit_sim::protocol::Key;
@@ -78,11 +78,11 @@ pub struct SyncedKey {
 /// The last Merkle tree comparison that found a difference, else the last one, at a node or between the ends of a link.
 #[must_use]
 pub fn latest_comparison(
-    cluster: &Cluster,
+    cluster: &dyn AnyWorld,
     trace_index: &TraceIndex,
     target: InspectTarget,
 ) -> Option<MerkleComparison> {
-    let Cluster::Leaderless(world) = cluster else { return None };
+    let world = cluster.downcast::<Leaderless>()?;
     let seen = world.trace().len();
     let all = trace_index.messages();
     let all = &all[..all.partition_point(|span| span.message.0 < seen)];

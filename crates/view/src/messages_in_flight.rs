@@ -5,9 +5,9 @@ mod labels;
 
 pub use labels::{LabelTone, MessageLabel};
 
-use netsplit_session::session::Visit;
+use netsplit_session::session::AnyFlight;
 use netsplit_sim::base::{Endpoint, OpId, RecordId, SimTime};
-use netsplit_sim::sim::{DropReason, Flight, World};
+use netsplit_sim::sim::DropReason;
 
 use crate::layout::Layout;
 use crate::pace::{MAX_PIXELS_PER_SECOND, ScreenTime};
@@ -113,7 +113,8 @@ impl MessageAnimations {
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let session = playback.session();
         let now = session.now().time;
-        let flights = session.cluster().visit(ListFlights);
+        let mut flights = session.cluster().flights();
+        netsplit_sim::base::sort_by_key(&mut flights, |flight| flight.message);
         let trace_index = playback.trace_index();
         // While playback is paused, every message in flight can be seen.
         let rate = playback.pace().rate_at(playback.screen()).filter(|_| playback.is_playing());
@@ -187,36 +188,9 @@ impl MessageAnimations {
     }
 }
 
-/// The part of a message in flight that does not depend on the protocol.
-struct FlightInfo {
-    message: RecordId,
-    from: Endpoint,
-    to: Endpoint,
-    sent_at: SimTime,
-    arrives_at: SimTime,
-}
-
-/// A visitor that lists the messages in flight, for any protocol.
-struct ListFlights;
-
-impl Visit for ListFlights {
-    type Out = Vec<FlightInfo>;
-
-    fn visit<P: netsplit_sim::protocol::Protocol>(self, world: &World<P>) -> Vec<FlightInfo> {
-        let mut all: Vec<FlightInfo> = world.flights().map(flight_info).collect();
-        netsplit_sim::base::sort_by_key(&mut all, |flight| flight.message);
-        all
-    }
-}
-
-fn flight_info<M>(flight: &Flight<M>) -> FlightInfo {
-    let Flight { message, from, to, sent_at, arrives_at, .. } = *flight;
-    FlightInfo { message, from, to, sent_at, arrives_at }
-}
-
 /// The animation state of a message in flight at `now`. `rate` is the playback rate, in simulated microseconds per
 /// second.
-fn flying_message(flight: &FlightInfo, span: &MessageSpan, (now, rate): (SimTime, f32)) -> Option<FlyingMessage> {
+fn flying_message(flight: &AnyFlight, span: &MessageSpan, (now, rate): (SimTime, f32)) -> Option<FlyingMessage> {
     let length = flight.arrives_at.since(flight.sent_at).0.max(1);
     let progress = now.since(flight.sent_at).0 as f32 / length as f32;
     let (from, to, kind) = (flight.from, flight.to, span.kind);

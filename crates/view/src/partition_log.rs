@@ -1,7 +1,7 @@
 //! A Kafka topic partition: each broker's log by offset, and each leader's in-sync replicas and high watermark.
 
 use netsplit_protocols::backup::node::{Backup, Entry, EntryContent, Terminology};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Update;
 
@@ -50,8 +50,8 @@ fn record_text(entry: &Entry) -> String {
 impl PartitionLog {
     /// `None` unless the cluster uses Kafka's terminology.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Option<Self> {
-        let Cluster::Backup(world) = cluster else { return None };
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
+        let world = cluster.downcast::<Backup>()?;
         (world.protocol().options().terminology == Terminology::Kafka).then_some(())?;
         let visible = || {
             world

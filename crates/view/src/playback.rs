@@ -149,13 +149,13 @@ impl Playback {
     /// The number of trace records before the playback position.
     #[must_use]
     pub fn records_at_cursor(&self) -> u64 {
-        self.session.cluster().records()
+        self.session.cluster().record_count()
     }
 
     /// The number of records that may be shown: those up to the furthest point that this branch has reached.
     #[must_use]
     pub fn known_records(&self) -> u64 {
-        self.session.furthest().records()
+        self.session.furthest().world().record_count()
     }
 
     /// The invariant violations up to the playback position.

@@ -18,6 +18,7 @@ use super::mechanisms::RivalryKind;
 use super::partition_preview::AvailabilityRule;
 use super::readings::RunPrefix;
 use super::stage::{NodeFrame, SeenBy};
+use super::terms::Terms;
 use super::trace_index::{Indexable, TracedEntry};
 
 /// A protocol family whose runs can be displayed.
@@ -34,6 +35,11 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
     /// The replicas that a write sent to `contact` waits for before it is acknowledged. `None` if no node would accept
     /// it.
     fn write_quorum(world: &World<Self>, contact: NodeId) -> Option<WriteQuorum>;
+
+    /// What the simulated database calls its roles.
+    fn terms(_: &World<Self>) -> Terms {
+        Terms::CONSENSUS
+    }
 
     /// The newest membership that any node knows.
     fn membership(_: &World<Self>) -> Option<Configuration> {
@@ -69,6 +75,16 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
     /// What a leader that has been superseded can still do. Only the clients' history can tell split brain.
     fn superseded_leader(_: &World<Self>, _: NodeId) -> RivalryKind {
         RivalryKind::Zombie
+    }
+
+    /// Whether a node still has the leader's role, but has stopped serving because its lease has expired.
+    fn is_fenced(_: &World<Self>, _: NodeId) -> bool {
+        false
+    }
+
+    /// The writes that a superseded leader has applied and the newest leader lacks. They are lost when the old one rejoins.
+    fn diverged_writes(_: &World<Self>) -> Vec<OpId> {
+        Vec::new()
     }
 
     /// The reasons why a key is not guaranteed to be linearizable, given the settings and the operations so far. One

@@ -36,7 +36,7 @@ pub use traffic::{Leaders, TrafficRate};
 pub use violations::{ViolatedInvariant, Violations};
 
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::Outcome;
 
@@ -175,7 +175,7 @@ impl ReadingsTracker {
 /// The part of a run up to the playback position (the cursor), on which measurements are taken.
 #[derive(Clone, Copy)]
 pub(crate) struct RunPrefix<'a> {
-    pub(crate) cluster: &'a Cluster,
+    pub(crate) cluster: &'a dyn AnyWorld,
     pub(crate) trace_index: &'a TraceIndex,
     pub(crate) scenario: &'a Scenario,
     /// The number of trace records before the cursor.

@@ -6,14 +6,13 @@ mod stale_share;
 
 pub use stale_share::expected_stale_percent;
 
-use netsplit_protocols::backup::node::Backup;
-use netsplit_session::session::Cluster;
 use netsplit_sim::base::{OpId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
 use crate::client_cards::{is_still_served, lost_writes};
 use crate::playback::Playback;
 use crate::readings::{DurationStats, LinearizabilityResult, Readings};
+use crate::run_view::view_of;
 use crate::trace_index::KeyEventKind;
 
 /// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
@@ -171,17 +170,9 @@ fn is_served(playback: &Playback, op: OpId) -> bool {
 
 /// Counts the acknowledged writes that an older primary holds and the newest one doesn't.
 fn writes_at_risk(playback: &Playback) -> usize {
-    let Cluster::Backup(world) = playback.session().cluster() else { return 0 };
-    let primaries = || world.nodes().filter_map(|(_, slot)| slot.process()).filter(|node| node.leadership().is_some());
-    let Some(newest) = primaries().max_by_key(|node| node.epoch()) else { return 0 };
     let is_acknowledged = |op: &OpId| {
         let end = playback.trace_index().operation(*op).and_then(|write| write.ended.as_ref());
         matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
     };
-    let diverged = |old: &Backup| {
-        let common =
-            old.log().iter().zip(newest.log().iter()).take_while(|(one, other)| one.epoch == other.epoch).count();
-        old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)).filter(is_acknowledged).count()
-    };
-    primaries().filter(|node| node.epoch() < newest.epoch()).map(diverged).sum()
+    view_of(playback.session().cluster()).diverged_writes().into_iter().filter(is_acknowledged).count()
 }

@@ -8,7 +8,7 @@ mod latest_request;
 mod links;
 pub(crate) mod nodes;
 mod overlap;
-mod partition;
+pub(crate) mod partition;
 mod screen_reader_summary;
 #[cfg(test)]
 mod tests;
@@ -35,8 +35,7 @@ pub use versions::{
 pub(crate) use versions::{format_version_vector, key_in_view, notation_legends};
 
 use netsplit_protocols::raft::node::Configuration;
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::World;
 
@@ -45,6 +44,7 @@ use crate::locks::{LockFrame, show_tokens};
 use crate::map::MapFrame;
 use crate::mechanisms::{Mechanisms, show_mechanisms};
 use crate::playback::Playback;
+use crate::run_view::view_of;
 use crate::sides::Side;
 use crate::terms::Terms;
 use crate::{ProtocolView, partition_preview};
@@ -106,8 +106,9 @@ pub struct StageFrame {
 impl StageFrame {
     /// The cluster diagram at the cluster's current moment, as `seen_by` sees it.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster, seen_by: SeenBy) -> Self {
-        Self { terms: Terms::of_cluster(cluster), ..with_world!(cluster, world => Self::from_world(world, seen_by)) }
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Self {
+        let view = view_of(cluster);
+        Self { terms: view.terms(), ..view.stage_frame(seen_by) }
     }
 
     /// The cluster diagram at the playback position, including what only the run's history can show: conflicting
@@ -138,7 +139,7 @@ impl StageFrame {
     }
 
     /// The cluster diagram as `seen_by` sees it, built from the current state of any protocol's simulation.
-    fn from_world<P: ProtocolView>(world: &World<P>, seen_by: SeenBy) -> Self {
+    pub(crate) fn from_world<P: ProtocolView>(world: &World<P>, seen_by: SeenBy) -> Self {
         let mut nodes = P::node_frames(world, seen_by);
         if let Some(members) = P::membership(world).filter(|_| seen_by == SeenBy::Observer) {
             for node in nodes.iter_mut().filter(|node| node.role != DisplayRole::Storage) {
@@ -199,18 +200,24 @@ impl StageFrame {
 /// The sides of the partition, or an empty list if there is none. All code that distinguishes sides calls this, so that
 /// they are in the same order everywhere.
 #[must_use]
-pub fn partition_sides(cluster: &Cluster) -> Vec<Side> {
-    with_world!(cluster, world => partition::find_sides(world))
+pub fn partition_sides(cluster: &dyn AnyWorld) -> Vec<Side> {
+    view_of(cluster).sides()
 }
 
 /// The newest membership configuration that any node knows. `None` in systems without one.
 #[must_use]
-pub fn membership(cluster: &Cluster) -> Option<Configuration> {
-    with_world!(cluster, world => ProtocolView::membership(world))
+pub fn membership(cluster: &dyn AnyWorld) -> Option<Configuration> {
+    view_of(cluster).membership()
 }
 
 /// The node that an operator should promote, if there is no leader and failover is manual.
 #[must_use]
-pub fn failover_candidate(cluster: &Cluster) -> Option<NodeId> {
-    with_world!(cluster, world => ProtocolView::promotion_candidate(world))
+pub fn failover_candidate(cluster: &dyn AnyWorld) -> Option<NodeId> {
+    view_of(cluster).promotion_candidate()
+}
+
+/// Whether a node still has the leader's role, but has stopped serving because its lease has expired.
+#[must_use]
+pub fn is_fenced(cluster: &dyn AnyWorld, node: NodeId) -> bool {
+    view_of(cluster).is_fenced(node)
 }

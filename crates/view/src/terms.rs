@@ -3,7 +3,6 @@
 
 use netsplit_protocols::backup::node::{BackupConfig, Terminology};
 use netsplit_session::lesson::System;
-use netsplit_session::session::Cluster;
 
 use crate::caption::wording::capitalize;
 
@@ -30,11 +29,7 @@ impl Terms {
         if let System::Backup(config) = system { Self::of_backup(config) } else { Self::CONSENSUS }
     }
 
-    pub(crate) fn of_cluster(cluster: &Cluster) -> Self {
-        if let Cluster::Backup(world) = cluster { Self::of_backup(world.protocol()) } else { Self::CONSENSUS }
-    }
-
-    fn of_backup(config: &BackupConfig) -> Self {
+    pub(crate) fn of_backup(config: &BackupConfig) -> Self {
         let (leader, follower, epoch) = match config.options().terminology {
             Terminology::Kafka => ("leader", "follower", "epoch"),
             Terminology::MongoDb => ("primary", "secondary", "term"),

@@ -36,15 +36,17 @@ pub(crate) use replicas::conflicts::{VersionConflict, joined, plain_versions};
 pub(crate) use replicas::set_updates::shows_update;
 pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
 
-use indexer::Indexer;
-use logs::LogModel;
 use std::collections::BTreeSet;
 use std::sync::Arc;
+
+use netsplit_session::session::AnyWorld;
+
+use crate::run_view::view_of;
+use indexer::Indexer;
+use logs::LogModel;
 pub(crate) use summary::Indexable;
 use tables::Tables;
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::sim::{Site, TraceCursor, World};
 
@@ -92,7 +94,7 @@ impl TraceIndex {
 
     /// The index of a whole run that isn't drawn. It forgets finished messages and routine events, because they would take
     /// more memory than the run itself.
-    pub(crate) fn for_report(cluster: &Cluster) -> Self {
+    pub(crate) fn for_report(cluster: &dyn AnyWorld) -> Self {
         let mut index = Self { is_for_report: true, ..Self::default() };
         index.catch_up(cluster);
         index
@@ -100,8 +102,8 @@ impl TraceIndex {
 
     /// Indexes the records added to the trace since the last call. The cluster must belong to the same run, or to a
     /// branch whose fork point this index was truncated to.
-    pub fn catch_up(&mut self, cluster: &Cluster) {
-        with_world!(cluster, world => self.index_new_records(world));
+    pub fn catch_up(&mut self, cluster: &dyn AnyWorld) {
+        view_of(cluster).index_new_records(self);
     }
 
     /// Truncates the index to its first `records` records, for a branch that forks there. Spans started by a later
@@ -117,7 +119,7 @@ impl TraceIndex {
         self.halted_at = None;
     }
 
-    fn index_new_records<P: Indexable>(&mut self, world: &World<P>) {
+    pub(crate) fn index_new_records<P: Indexable>(&mut self, world: &World<P>) {
         let trace = world.trace();
         self.is_primary_backup = P::IS_PRIMARY_BACKUP;
         let mut reported_events = 0;

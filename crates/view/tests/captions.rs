@@ -8,7 +8,7 @@ use std::path::Path;
 
 use netsplit_check::InvariantBroken;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Cluster, Session, run_scenario};
+use netsplit_session::session::{AnyWorld, Session, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 use netsplit_sim::sim::{Command, WorldConfig};
 use netsplit_view::caption::{CaptionSubject, Rank, TimedCaption, WORDS_MAX, candidates, latest_at, transcript};
@@ -28,16 +28,16 @@ struct CaptionedRun {
 
 fn story(scenario: &Scenario) -> CaptionedRun {
     let report = run_scenario(scenario, scenario.seed, scenario.until, |_| true);
-    story_of(&report.cluster, report.broken, scenario.until)
+    story_of(&*report.cluster, report.broken, scenario.until)
 }
 
-fn story_of(cluster: &Cluster, broken: Vec<InvariantBroken>, until: SimTime) -> CaptionedRun {
+fn story_of(cluster: &dyn AnyWorld, broken: Vec<InvariantBroken>, until: SimTime) -> CaptionedRun {
     let mut pace = Pace::new(Speed::Story { skip_quiet: true }, SimTime::ZERO);
     // The world goes on beyond the scenario's end, as on the stage, so that its last moments can be planned.
-    let mut beyond = cluster.clone();
+    let mut beyond = cluster.clone_world();
     let later = SimTime(until.0 + 12_000_000);
     beyond.advance(later);
-    pace.plan(&build_index(&beyond), later);
+    pace.plan(&build_index(&*beyond), later);
     CaptionedRun { index: build_index(cluster), config: cluster.config().clone(), broken, pace, until }
 }
 

@@ -1,5 +1,6 @@
 //! How the client apps behave in a run that was switched to the PACELC class PC/EC.
 
+use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::{Scenario, packed};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
@@ -40,7 +41,7 @@ impl AppSession {
     /// later.
     fn use_app(&mut self, client: ClientId, kind: AppKind, action: AppAction) -> AppStatus {
         let app = |session: &Session| {
-            let (cluster, seen) = (session.cluster(), session.cluster().records());
+            let (cluster, seen) = (session.cluster(), session.cluster().record_count());
             let apps = client_apps(session.scenario(), &build_index(cluster), seen, SeenBy::Observer);
             apps.into_iter().find(|app| (app.client, app.kind) == (client, kind)).expect("it has the app")
         };
@@ -90,7 +91,9 @@ fn the_majoritys_apps_work_and_the_minoritys_do_not() {
     run.use_app(ANN, AppKind::Cart, AppAction::Refresh);
     let cluster = run.0.cluster();
     assert_eq!(
-        cluster.as_raft().map(|world| world.clients().find(|(id, _)| *id == ANN).and_then(|(_, it)| it.last.cloned())),
+        cluster
+            .downcast::<Raft>()
+            .map(|world| world.clients().find(|(id, _)| *id == ANN).and_then(|(_, it)| it.last.cloned())),
         Some(Some(Outcome::Ok { values: vec![cart(&["book", "lamp"])], swapped: true }))
     );
 }

@@ -1,15 +1,15 @@
 //! The clock board: how it shows commit wait, a wrong error bound and drift, and what a single node can know.
 
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
 use netsplit_view::clock_board::{ClockBoard, ClockInterval, TimestampKind};
 use netsplit_view::stage::SeenBy;
 
 fn board_as(seen_by: SeenBy, id: &str, ms: u64) -> Option<ClockBoard> {
     let scenario = netsplit_test_assets::scenario(id);
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
+    let mut cluster = start_world(&scenario, scenario.seed);
     cluster.advance(SimTime::from_millis(ms));
-    ClockBoard::from_cluster(&cluster, seen_by)
+    ClockBoard::from_cluster(&*cluster, seen_by)
 }
 
 fn board(id: &str, ms: u64) -> ClockBoard {

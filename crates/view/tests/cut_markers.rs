@@ -1,5 +1,6 @@
 //! Dropped messages: each falls from the point where it was dropped, and a link reports what broke it.
 
+use netsplit_protocols::raft::node::Raft;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Protocol, Role};
@@ -24,7 +25,7 @@ fn text(pieces: &[Inline]) -> String {
 
 /// The leader, whose heartbeats get dropped wherever something is broken.
 fn leader(session: &Session) -> NodeId {
-    let world = session.cluster().as_raft().expect("it is a run of Raft");
+    let world = session.cluster().downcast::<Raft>().expect("it is a run of Raft");
     let leads = |node: &NodeId| {
         let process = world.node(*node).and_then(|slot| slot.process());
         process.is_some_and(|process| process.observe().role == Role::Leader)
@@ -93,7 +94,7 @@ fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
     assert_eq!(at, SimTime::from_millis(1_000));
     assert!(words.contains(&leader.to_string()) && words.contains(&other.to_string()), "{words}");
     let knows = build_index(session.cluster());
-    let dead = knows.last_dropped_between(session.cluster().records(), ends).expect("heartbeats died there");
+    let dead = knows.last_dropped_between(session.cluster().record_count(), ends).expect("heartbeats died there");
     let sheet = inspect(session.cluster(), &knows, target).expect("there is such a link");
     let named = sheet.sections.iter().flat_map(|group| &group.rows).flat_map(|row| &row.value);
     let named =

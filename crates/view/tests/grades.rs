@@ -5,7 +5,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Consistency, Facts, Verdict};
+use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{OpId, SimTime};

@@ -1,7 +1,7 @@
 //! The headline of the readings, on real runs: it names the worst thing that has happened, and is never positive while
 //! a write is lost.
 
-use netsplit_check::{Consistency, Facts, Verdict};
+use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};

@@ -1,6 +1,6 @@
 //! The incidents of whole runs, which the command line reports, against the page's figures and the history checker.
 
-use netsplit_check::{Consistency, Facts};
+use netsplit_check::Consistency;
 use netsplit_session::session::Session;
 use netsplit_sim::protocol::Update;
 use netsplit_view::pace::Speed;
@@ -22,7 +22,7 @@ fn slow_the_page_counts_the_same_lost_writes_and_all_that_the_checker_finds() {
         playback.seek(scenario.until);
         let score = Score::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback));
         let cluster = run_to_end(&scenario);
-        let lost = RunIncidents::find(&scenario, &cluster, scenario.until).lost_writes;
+        let lost = RunIncidents::find(&scenario, &*cluster, scenario.until).lost_writes;
         let counted = score.lost_writes.count..=score.lost_writes.count + score.writes_at_risk;
         assert!(counted.contains(&lost.len()), "{}: {score:?} against {lost:?}", scenario.id);
 

@@ -41,7 +41,7 @@ fn targets(session: &Session, trace_index: &TraceIndex) -> Vec<InspectTarget> {
     if config.nodes > 1 {
         all.push(InspectTarget::Link(Endpoint::Node(NodeId(1)), Endpoint::Node(NodeId(2))));
     }
-    let seen = session.cluster().records();
+    let seen = session.cluster().record_count();
     let messages = trace_index.messages().iter().filter(|crossing| crossing.message.0 < seen);
     all.extend(messages.rev().step_by(17).take(20).map(|crossing| InspectTarget::Message(crossing.message)));
     let operations = trace_index.operations().iter().filter(|bar| bar.record.0 < seen);
@@ -52,7 +52,7 @@ fn targets(session: &Session, trace_index: &TraceIndex) -> Vec<InspectTarget> {
 #[test]
 fn slow_everything_can_be_inspected_and_the_future_is_not_revealed() {
     for scenario in scenarios() {
-        let knows_all = build_index(&run_to_end(&scenario));
+        let knows_all = build_index(&*run_to_end(&scenario));
         for part in [30, 80] {
             let session = at(&scenario, scenario.until.0 / 1_000 * part / 100);
             let cluster = session.cluster();
@@ -111,7 +111,7 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
 #[test]
 fn reading_the_log_incrementally_equals_reading_it_at_once() {
     let scenario = scenario("zombie-leader");
-    let knows = build_index(&run_to_end(&scenario));
+    let knows = build_index(&*run_to_end(&scenario));
     let filters = [
         LogFilter::default(),
         LogFilter { with_routine: true, ..LogFilter::default() },
@@ -195,9 +195,9 @@ fn a_versions_clock_is_written_as_on_the_stage_and_explained() {
 fn merges_are_listed_with_the_acknowledged_writes_they_discard() {
     let scenario = scenario("lww-skew");
     let cluster = run_to_end(&scenario);
-    let knows = build_index(&cluster);
+    let knows = build_index(&*cluster);
     let it = knows.merges().iter().find(|it| !it.undoes.is_empty()).expect("a write is thrown away");
-    let sheet = inspect(&cluster, &knows, InspectTarget::Node(it.node)).expect("it is there");
+    let sheet = inspect(&*cluster, &knows, InspectTarget::Node(it.node)).expect("it is there");
     let all = rows(&sheet, "Versions received, and what happened to them");
     let broken = all.iter().find(|row| row.contains(" Lost: ")).expect("the loss is told");
     assert!(broken.contains("dropped") && broken.ends_with("although it was acknowledged."), "{all:?}");

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use netsplit_check::{Consistency, Facts, Verdict};
+use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::OpId;
 use netsplit_view::readings::RunIncidents;
@@ -66,7 +66,7 @@ fn losses(conflicts: &str, update: DrawUpdate, can_wipe: bool) -> Vec<(u32, [BTr
         let cluster = run_to_end(&scenario);
         let (verdict, history) = (cluster.verdict(Consistency::AcknowledgedWrites), cluster.history());
         let found = verdict.violation().into_iter().flat_map(|it| it.against.iter().chain([&it.operation]));
-        let counted = RunIncidents::find(&scenario, &cluster, scenario.until).lost_writes;
+        let counted = RunIncidents::find(&scenario, &*cluster, scenario.until).lost_writes;
         let sets =
             [counted.iter().map(|write| write.op).collect(), found.map(|at| history.operations()[*at].id).collect()];
         (!matches!(verdict, Verdict::Undecided(_))).then_some((seed, sets))
@@ -114,7 +114,7 @@ fn slow_a_crdt_that_keeps_its_disks_loses_nothing() {
     for (conflicts, update) in [("set", TOGGLE), ("counter", ADD), ("siblings", WRITE)] {
         for seed in 0..200 {
             let scenario = random_run(conflicts, update, false, seed);
-            let lost = RunIncidents::find(&scenario, &run_to_end(&scenario), scenario.until).lost_writes;
+            let lost = RunIncidents::find(&scenario, &*run_to_end(&scenario), scenario.until).lost_writes;
             assert_eq!(lost, [], "{conflicts}, seed {seed}");
         }
     }

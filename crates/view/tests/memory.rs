@@ -5,9 +5,10 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;
 
-use netsplit_check::{Consistency, Facts};
+use netsplit_check::Consistency;
+use netsplit_released::Frozen;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{BranchId, Cluster, Session, run_scenario};
+use netsplit_session::session::{BranchId, Session, SessionOptions, run_scenario, start_world};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, MemoryLimit, MemoryUsage};
 use netsplit_test_support::{files_in, root};
@@ -92,7 +93,8 @@ fn shape((_, nodes, system, workload): (&str, u8, &str, &str)) -> Scenario {
 const SMALL: MemoryLimit = MemoryLimit { bytes: MemoryLimit::PAGE.bytes / 4, ..MemoryLimit::PAGE };
 
 fn session(scenario: &Scenario) -> Session {
-    Session::with_memory_limit(scenario, scenario.seed, SMALL).expect("it can run")
+    Session::with_options(scenario, scenario.seed, SessionOptions { memory_limit: SMALL, ..SessionOptions::default() })
+        .expect("it can run")
 }
 
 /// Plays at top speed, with the statistics shown, until playback stops.
@@ -136,13 +138,13 @@ fn slow_a_checked_run_uses_no_more_than_is_estimated() {
     let mut too_large = Vec::new();
     for row in SHAPES {
         let scenario = shape(row);
-        let mut cluster = Cluster::new(&scenario, scenario.seed);
+        let mut cluster = start_world(&scenario, scenario.seed);
         cluster.limit_memory(MemoryLimit { bytes: 10_000_000, usage: MemoryUsage::Checked });
         cluster.advance(scenario.until);
         let (estimate, peak) = peak_of(|| {
             let report = run_scenario(&scenario, scenario.seed, cluster.now().time, |_| true);
             let _history = report.cluster.history();
-            let _incidents = RunIncidents::find(&scenario, &report.cluster, report.end.time);
+            let _incidents = RunIncidents::find(&scenario, &*report.cluster, report.end.time);
             report.cluster.satisfies(Consistency::Regular);
             report.cluster.footprint().bytes(MemoryUsage::Checked)
         });
@@ -203,7 +205,7 @@ fn slow_every_scenario_and_interview_fits_into_the_page() {
     for path in files_in("crates/interview/tests/format-2", "toml") {
         let source = std::fs::read(path).expect("it can be read");
         let question = netsplit_interview::file::parse(&source, "question", None).expect("it is valid").to_interview();
-        all.extend(question.runs().map(|id| question.scenario(id)));
+        all.extend(question.runs().map(|id| question.scenario(id).up()));
     }
     let mut sizes: Vec<(u64, &str)> =
         all.iter().map(|it| (run_to_end(it).footprint().bytes(MemoryUsage::Shown), it.id.as_str())).collect();

@@ -45,7 +45,7 @@ fn messages_move_along_a_link_at_constant_speed() {
     const STEPS: u8 = 40;
     let mut wires = 0;
     for scenario in scenarios() {
-        let frame = StageFrame::from_cluster(&run_to_end(&scenario), SeenBy::Observer);
+        let frame = StageFrame::from_cluster(&*run_to_end(&scenario), SeenBy::Observer);
         let layout = LayoutInput::from_frame(&frame).layout(REFERENCE_STAGE, &[]);
         for wire in layout.clients.iter().filter_map(|client| client.curve) {
             // On a map, a client may be so close to a node that the link is nothing but its bend.

@@ -2,7 +2,7 @@
 //! how the trace is fed in.
 
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command};
@@ -57,9 +57,9 @@ fn seconds(from: ScreenTime, to: ScreenTime) -> f64 {
 #[test]
 fn a_commit_takes_about_four_seconds() {
     let mut scenario = teaching(2_000);
-    let leader = leader(&build_index(&run_to_end(&scenario)));
+    let leader = leader(&build_index(&*run_to_end(&scenario)));
     scenario.world.schedule.push((SimTime::from_millis(3_030), write(leader)));
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let bar = &told.operations()[0];
     let (ended, _) = bar.ended.as_ref().expect("it ends");
@@ -74,7 +74,7 @@ fn a_commit_takes_about_four_seconds() {
 fn a_partition_shows_an_unknown_outcome_within_fifteen_seconds() {
     for timeout in [1_000, 1_500, 2_000] {
         let mut scenario = teaching(timeout);
-        let leader = leader(&build_index(&run_to_end(&scenario)));
+        let leader = leader(&build_index(&*run_to_end(&scenario)));
         let mut sides: Vec<Vec<_>> = vec![vec![leader.into(), ClientId(0).into()], Vec::new()];
         for node in (1..=5).map(NodeId).filter(|node| *node != leader) {
             let side = usize::from(sides[0].len() >= 3);
@@ -83,7 +83,7 @@ fn a_partition_shows_an_unknown_outcome_within_fifteen_seconds() {
         let cut_at = SimTime::from_millis(3_000);
         scenario.world.schedule.push((cut_at, Command::Partition { groups: sides }));
         scenario.world.schedule.push((SimTime::from_millis(3_200), write(leader)));
-        let told = build_index(&run_to_end(&scenario));
+        let told = build_index(&*run_to_end(&scenario));
         let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
         let (ended, _) = told.operations()[0].ended.as_ref().expect("it ends");
         let took = seconds(pace.screen_at(cut_at), pace.screen_at(ended.at));
@@ -106,7 +106,7 @@ fn on_screen(told: &TraceIndex, pace: &Pace) -> Vec<(u64, String)> {
 #[test]
 fn a_deep_merkle_tree_comparison_takes_a_few_seconds() {
     let scenario = scenario("cart-union");
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let is_of = |kind, from: SimTime| told.messages().iter().find(move |it| it.kind == kind && it.sent_at > from);
     let healed = SimTime::from_millis(1_500);
@@ -121,7 +121,7 @@ fn a_deep_merkle_tree_comparison_takes_a_few_seconds() {
 #[test]
 fn slow_no_message_that_matters_flits_by_in_any_scenario() {
     for scenario in scenarios() {
-        let told = build_index(&run_to_end(&scenario));
+        let told = build_index(&*run_to_end(&scenario));
         let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
         let shown = on_screen(&told, &pace);
         let wrong = shown.iter().find(|(screen, _)| (120_000..600_000).contains(screen));
@@ -138,11 +138,11 @@ fn slow_no_message_that_matters_flits_by_in_any_scenario() {
 #[test]
 fn in_a_teaching_network_messages_last_between_six_tenths_and_one_and_a_half_seconds() {
     let mut scenario = teaching(2_000);
-    let leader = leader(&build_index(&run_to_end(&scenario)));
+    let leader = leader(&build_index(&*run_to_end(&scenario)));
     for ms in [3_030, 4_500, 6_000] {
         scenario.world.schedule.push((SimTime::from_millis(ms), write(leader)));
     }
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::from_millis(2_500), scenario.until);
     let mut shown: Vec<u64> = on_screen(&told, &pace).into_iter().map(|(screen, _)| screen).collect();
     shown.sort_unstable();
@@ -167,14 +167,14 @@ fn a_plan_does_not_depend_on_how_it_was_fed_and_never_changes() {
         let parts = vec![part(third, 3), part(SimTime(third.0 * 2), 5)];
         for (from, parts) in [(SimTime::ZERO, Vec::new()), (third, Vec::new()), (SimTime::ZERO, parts)] {
             let mut at_once = Pace::new(STORY, from).with_segments(parts.clone());
-            at_once.plan(&build_index(&run_to_end(&scenario)), scenario.until);
-            let mut cluster = Cluster::new(&scenario, scenario.seed);
+            at_once.plan(&build_index(&*run_to_end(&scenario)), scenario.until);
+            let mut cluster = start_world(&scenario, scenario.seed);
             let (mut told, mut pace) = (TraceIndex::new(), Pace::new(STORY, from).with_segments(parts));
             let mut last = (ScreenTime(0), from);
             for step in 1..=97 {
                 let known = SimTime(scenario.until.0 * step / 97);
                 cluster.advance(known);
-                told.catch_up(&cluster);
+                told.catch_up(&*cluster);
                 pace.plan(&told, known);
                 assert_eq!(pace.sim_at(last.0), last.1, "{id}: what was planned has changed");
                 last = pace.planned_through();
@@ -191,7 +191,7 @@ fn a_plan_does_not_depend_on_how_it_was_fed_and_never_changes() {
 #[test]
 fn key_moments_are_held_and_skipped_idle_time_is_reported() {
     let scenario = scenario("zombie-leader");
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let through = pace.planned_through().1;
     let partition = SimTime::from_secs(1);
@@ -206,7 +206,7 @@ fn key_moments_are_held_and_skipped_idle_time_is_reported() {
 fn without_skipping_idle_time_plays_at_the_preceding_pace() {
     let mut scenario = teaching(1_000);
     scenario.until = SimTime::from_secs(4);
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let slow = planned(&told, Speed::Story { skip_quiet: false }, SimTime::ZERO, scenario.until);
     let quick = planned(&told, STORY, SimTime::ZERO, scenario.until);
     let (slow_end, quick_end) = (slow.planned_through(), quick.planned_through());
@@ -217,7 +217,7 @@ fn without_skipping_idle_time_plays_at_the_preceding_pace() {
 #[test]
 fn a_message_that_is_on_its_way_where_the_plan_begins_is_shown_from_there() {
     let scenario = teaching(1_000);
-    let told = build_index(&run_to_end(&scenario));
+    let told = build_index(&*run_to_end(&scenario));
     let asks = told.messages().iter().find(|span| span.is_foreground()).expect("an election");
     let end = asks.end.filter(|end| end.how == MessageOutcome::Delivered).expect("it arrives").at;
     let from = SimTime(asks.sent_at.0.midpoint(end.0));

@@ -1,7 +1,8 @@
 //! The inspector's diagrams over whole runs: they show exactly what was decided and sent.
 
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{AnyWorld, Session};
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::Key;
 use netsplit_view::hash_ring::{PreferenceRole, preference_list};
@@ -24,16 +25,16 @@ fn the_preference_list_starts_with_the_keys_home_replicas() {
     let mut looked = 0;
     for scenario in scenarios().into_iter().filter(|it| matches!(it.system, System::Leaderless(_))) {
         let cluster = run_to_end(&scenario);
-        let Cluster::Leaderless(world) = &cluster else { panic!("{} is leaderless", scenario.id) };
+        let Some(world) = cluster.downcast::<Leaderless>() else { panic!("{} is leaderless", scenario.id) };
         for (node, slot) in world.nodes() {
-            let it = preference_list(&cluster, node, None);
+            let it = preference_list(&*cluster, node, None);
             let Some(replica) = slot.process() else {
                 assert_eq!(it, None, "{}: {node} does not run", scenario.id);
                 continue;
             };
             let it = it.unwrap_or_else(|| panic!("{}: {node} has a ring", scenario.id));
             for key in &it.selectable_keys {
-                let it = preference_list(&cluster, node, Some(key)).expect("a key that is offered can be asked about");
+                let it = preference_list(&*cluster, node, Some(key)).expect("a key that is offered can be asked about");
                 let home = it.entries.iter().filter_map(|stop| match stop.role {
                     PreferenceRole::Replica(number) => Some((number, stop.node)),
                     _ => None,
@@ -52,7 +53,7 @@ fn the_preference_list_starts_with_the_keys_home_replicas() {
         }
     }
     assert!(looked > 60, "{looked} keys were looked at");
-    assert_eq!(preference_list(&run_to_end(&scenario("zombie-leader")), NodeId(1), None), None, "Raft has no ring");
+    assert_eq!(preference_list(&*run_to_end(&scenario("zombie-leader")), NodeId(1), None), None, "Raft has no ring");
 }
 
 #[test]
@@ -61,7 +62,7 @@ fn a_fallback_node_is_shown_with_the_replica_it_replaces() {
     let mut told = false;
     for ms in (0..scenario.until.0 / 1_000).step_by(100) {
         let (session, _) = at(&scenario, ms);
-        let Cluster::Leaderless(world) = session.cluster() else { panic!("it is leaderless") };
+        let Some(world) = session.cluster().downcast::<Leaderless>() else { panic!("it is leaderless") };
         for (node, slot) in world.nodes() {
             let Some(replica) = slot.process() else { continue };
             let Some(it) = preference_list(session.cluster(), node, None) else { continue };
@@ -111,7 +112,7 @@ fn a_merkle_comparison_is_shown_down_to_the_differing_key() {
 #[test]
 fn a_comparison_in_progress_shows_only_what_was_sent() {
     let scenario = scenario("compare-trees");
-    let all = build_index(&run_to_end(&scenario));
+    let all = build_index(&*run_to_end(&scenario));
     let mut states = Vec::new();
     let news = all.messages().iter().find(|it| it.kind == MessageKind::MerkleDiff && it.is_foreground());
     let news = news.expect("trees differ").sent_at;
@@ -153,21 +154,21 @@ fn trees_that_are_equal_are_compared_at_the_root_alone() {
 #[test]
 fn only_the_observer_sees_how_far_a_clock_is_off() {
     let skewed = run_to_end(&scenario("lww-skew"));
-    let dials = |cluster: &Cluster, seen_by| {
+    let dials = |cluster: &dyn AnyWorld, seen_by| {
         let frame = StageFrame::from_cluster(cluster, seen_by);
         frame.nodes.iter().map(|node| node.clock_skew.map(|clock| clock.ahead_ms)).collect::<Vec<_>>()
     };
-    let seen = dials(&skewed, SeenBy::Observer);
+    let seen = dials(&*skewed, SeenBy::Observer);
     let (right, off): (Vec<i64>, Vec<i64>) =
         seen.iter().map(|ahead| ahead.expect("all have one")).partition(|it| *it == 0);
     assert!(!right.is_empty() && !off.is_empty(), "some are right and some are not: {seen:?}");
     for node in (1..=seen.len() as u8).map(NodeId) {
         assert!(
-            dials(&skewed, SeenBy::Node(node)).iter().all(Option::is_none),
+            dials(&*skewed, SeenBy::Node(node)).iter().all(Option::is_none),
             "{node} knows of no clock what it is worth"
         );
     }
-    let right = dials(&run_to_end(&scenario("home")), SeenBy::Observer);
+    let right = dials(&*run_to_end(&scenario("home")), SeenBy::Observer);
     assert!(right.iter().all(Option::is_none), "where all are right there is nothing to see");
 }
 

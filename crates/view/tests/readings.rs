@@ -1,7 +1,7 @@
 //! The readings over whole runs: at any moment they match a check of the whole history up to it, however the cursor got
 //! there.
 
-use netsplit_check::{Consistency, Facts, Undecided, Verdict};
+use netsplit_check::{Consistency, Undecided, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};

@@ -4,10 +4,11 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Consistency, Facts, Verdict};
+use netsplit_check::{Consistency, Verdict};
 use netsplit_protocols::leaderless::monitors::divergence;
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{NodeId, OpId, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise, Update};
 use netsplit_sim::sim::{Command, NodeStatus};
@@ -64,7 +65,7 @@ fn leaderless_runs() -> Vec<Scenario> {
 
 fn index_and_captions(scenario: &Scenario) -> (TraceIndex, Vec<Caption>) {
     let cluster = run_to_end(scenario);
-    let trace_index = build_index(&cluster);
+    let trace_index = build_index(&*cluster);
     let captions = candidates(&trace_index, &Names::new(cluster.config()), &[]);
     (trace_index, captions)
 }
@@ -139,7 +140,7 @@ fn writes_described_as_acknowledged_were_acknowledged_by_then() {
                 }
                 ReplicaEvent::LastCopyLost { op } => {
                     assert!(was_acknowledged(&trace_index, *op, event), "{}: {it:?}", scenario.id);
-                    let mut cluster = Cluster::new(scenario, scenario.seed);
+                    let mut cluster = start_world(scenario, scenario.seed);
                     cluster.advance(scenario.until);
                     let bar = trace_index.operation(*op).expect("it is there");
                     if let Update::Write(value) = &bar.operation.update {
@@ -161,9 +162,9 @@ fn writes_described_as_acknowledged_were_acknowledged_by_then() {
 fn slow_the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
     for scenario in &leaderless_runs() {
         let whole = index_and_captions(scenario).0;
-        let mut cluster = Cluster::new(scenario, scenario.seed);
+        let mut cluster = start_world(scenario, scenario.seed);
         cluster.advance(SimTime(scenario.until.0 / 2));
-        let half = build_index(&cluster);
+        let half = build_index(&*cluster);
         assert_eq!(half.key_events(), &whole.key_events()[..half.key_events().len()], "{}", scenario.id);
     }
 }
@@ -206,7 +207,7 @@ fn slow_stale_reads_are_told_where_registers_are_not_regular() {
     let mut irregular = 0;
     for scenario in &leaderless_runs() {
         let cluster = run_to_end(scenario);
-        let stale = replica_events(&build_index(&cluster))
+        let stale = replica_events(&build_index(&*cluster))
             .filter(|(_, it)| matches!(it, ReplicaEvent::StaleRead { .. }))
             .count();
         match cluster.verdict(Consistency::Regular) {
@@ -230,7 +231,7 @@ fn slow_the_readings_report_convergence_exactly_when_the_disks_agree() {
             let mut playback = Playback::new(session, Speed::Story { skip_quiet: true });
             playback.seek(SimTime(scenario.until.0 * step / 8));
             let cluster = playback.session().cluster();
-            let Cluster::Leaderless(world) = cluster else { continue };
+            let Some(world) = cluster.downcast::<Leaderless>() else { continue };
             let is_up = |node| cluster.status(node) == Some(NodeStatus::Up);
             if !cluster.nodes().into_iter().all(is_up) {
                 continue;
@@ -285,7 +286,7 @@ fn a_write_is_reported_as_lost_exactly_when_a_crash_removes_it_from_all_disks() 
     let (mut told_lost, mut untold, mut kept) = (0, 0, 0);
     for scenario in (0..400).map(power_fails) {
         let cluster = run_to_end(&scenario);
-        let trace_index = build_index(&cluster);
+        let trace_index = build_index(&*cluster);
         let write = &trace_index.operations()[0];
         let Update::Write(value) = &write.operation.update else { panic!("Alice writes first") };
         let is_held = cluster.nodes().into_iter().any(|node| cluster.holds(node, &write.operation.key, value));

@@ -2,10 +2,9 @@
 
 use std::sync::Arc;
 
-use netsplit_check::Facts;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Cluster, Replay, Session};
+use netsplit_session::session::{Replay, Session, start_world};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Class, Operation, Otherwise, Update, Value};
 use netsplit_sim::sim::{Command, Contact, Outcome};
@@ -282,7 +281,7 @@ fn a_scenario_on_another_database_runs_as_released() {
         if let Some(raft) = changed.system.as_raft_mut() {
             raft.options_mut().waits_for_leader = false;
         }
-        let mut cluster = Cluster::new(&changed, changed.seed);
+        let mut cluster = start_world(&changed, changed.seed);
         cluster.advance(SimTime::from_secs(10));
         assert_eq!(cluster.trace_hash(), hash, "{id}");
     }

@@ -1,6 +1,6 @@
 //! Each database's own words and marks: its roles, Patroni's lease, and Kafka's log.
 
-use netsplit_session::session::Cluster;
+use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::known_systems;
 use netsplit_view::marks::role_pills;
@@ -8,9 +8,9 @@ use netsplit_view::partition_log::PartitionLog;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 /// A database in its partition, which lasts from 3 s to 11 s.
-fn cluster_at(id: &str, ms: u64) -> Cluster {
+fn cluster_at(id: &str, ms: u64) -> Box<dyn AnyWorld> {
     let scenario = known_systems().iter().find(|it| it.id == id).expect("it is bundled").partition_scenario();
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
+    let mut cluster = start_world(&scenario, scenario.seed);
     cluster.advance(SimTime::from_millis(ms));
     cluster
 }
@@ -18,7 +18,7 @@ fn cluster_at(id: &str, ms: u64) -> Cluster {
 #[test]
 fn texts_use_the_words_of_the_database() {
     let text = "Primary; two primaries and their backups in an epoch";
-    let reworded = |id| StageFrame::from_cluster(&cluster_at(id, 0), SeenBy::Observer).terms.reword(text);
+    let reworded = |id| StageFrame::from_cluster(&*cluster_at(id, 0), SeenBy::Observer).terms.reword(text);
     assert_eq!(reworded("kafka"), "Leader; two leaders and their followers in an epoch");
     assert_eq!(reworded("mongodb"), "Primary; two primaries and their secondaries in a term");
     assert_eq!(reworded("postgresql"), "Primary; two primaries and their standbys in an epoch");
@@ -28,7 +28,7 @@ fn texts_use_the_words_of_the_database() {
 #[test]
 fn an_isolated_primary_counts_its_lease_down() {
     let detail = |id, ms| {
-        let frame = StageFrame::from_cluster(&cluster_at(id, ms), SeenBy::Observer);
+        let frame = StageFrame::from_cluster(&*cluster_at(id, ms), SeenBy::Observer);
         role_pills(&frame, true, true, SimTime::from_millis(ms)).remove(0).detail
     };
     assert_eq!(
@@ -40,7 +40,7 @@ fn an_isolated_primary_counts_its_lease_down() {
 
 #[test]
 fn an_isolated_kafka_leader_keeps_its_isr_and_high_watermark_and_truncates_after_the_heal() {
-    let log = |id, ms| PartitionLog::from_cluster(&cluster_at(id, ms), SeenBy::Observer).map(|it| it.brokers);
+    let log = |id, ms| PartitionLog::from_cluster(&*cluster_at(id, ms), SeenBy::Observer).map(|it| it.brokers);
     let record = |text: &str, is_committed| (text.to_owned(), is_committed);
     let during = log("kafka", 10_900).expect("it has a log");
     assert_eq!(during[0].records, [record("6", true), record("7", false), record("8", false), record("9", false)]);

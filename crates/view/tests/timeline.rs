@@ -2,7 +2,7 @@
 //! the cursor never jumps.
 
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
 use netsplit_sim::sim::Command;
 use netsplit_view::describe::Names;
@@ -87,9 +87,9 @@ fn slow_while_an_outcome_is_hidden_the_future_makes_no_difference() {
         };
         assert_eq!(cable(&blind, true), cable(&seeing, true), "{}", scenario.id);
         // A trace index that has read ahead reveals no more than one that ends here.
-        let mut cluster = Cluster::new(&scenario, scenario.seed);
+        let mut cluster = start_world(&scenario, scenario.seed);
         cluster.advance(time);
-        let short = build_index(&cluster);
+        let short = build_index(&*cluster);
         let sight = TimelineInput::from_playback(&blind, SeenBy::Observer, true);
         assert_eq!(
             Timeline::lay_out(&TimelineInput { trace_index: &short, ..sight }, SIZES[0], &measure),
@@ -122,7 +122,7 @@ fn during_playback_the_cursor_advances_without_jumps() {
 fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
     for id in ["zombie-leader", "minority-cut", "lossy-network", "slow-disk", "paused-leader"] {
         let scenario = scenario(id);
-        let told = build_index(&run_to_end(&scenario));
+        let told = build_index(&*run_to_end(&scenario));
         let names = Names::new(&scenario.world);
         let (known, through) = (told.record_count(), scenario.until);
         let sight = TimelineInput {
@@ -165,7 +165,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
 fn a_node_sees_only_its_own_sends_and_receipts() {
     let mut hidden = 0;
     for scenario in scenarios() {
-        let told = build_index(&run_to_end(&scenario));
+        let told = build_index(&*run_to_end(&scenario));
         let names = Names::new(&scenario.world);
         let (known, through, eyes) = (told.record_count(), scenario.until, NodeId(2));
         let window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 1.0, scroll_left: 0.0 };
@@ -199,11 +199,11 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
 #[test]
 fn a_moment_is_told_in_words() {
     let scenario = scenario("zombie-leader");
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
-    let told = build_index(&run_to_end(&scenario));
+    let mut cluster = start_world(&scenario, scenario.seed);
+    let told = build_index(&*run_to_end(&scenario));
     let mut at = |ms| {
         cluster.advance(SimTime::from_millis(ms));
-        slider_value_text(&told, SimTime::from_millis(ms), cluster.records())
+        slider_value_text(&told, SimTime::from_millis(ms), cluster.record_count())
     };
     assert_eq!(at(10), "0.010 s, nobody leads");
     assert_eq!(at(900), "0.900 s, n1 leads term 2");
@@ -268,7 +268,7 @@ fn a_strand_is_dashed_exactly_while_its_node_is() {
 fn a_write_that_is_in_flight_at_the_heal_colours_its_side() {
     for id in ["show-lww-merge", "show-zombie-leader"] {
         let scenario = scenario(id);
-        let index = build_index(&run_to_end(&scenario));
+        let index = build_index(&*run_to_end(&scenario));
         let is_bobs = |it: &&OperationSpan| it.client == ClientId(1) && !it.operation.update.is_read();
         let write = index.operations().iter().rfind(is_bobs).expect("Bob writes");
         let copy = index.messages().iter().find(|it| it.carried_write == Some(write.op) && it.from.node().is_some());

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::raft::node::{Command as Entry, Raft};
 use netsplit_session::lesson::System;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::{Endpoint, NodeSet, RecordId, SimTime};
 use netsplit_sim::protocol::Role;
 use netsplit_sim::sim::{Command, LinkHealth, NodeStatus, World};
@@ -12,8 +12,8 @@ use netsplit_view::trace_index::{
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 
-fn raft(cluster: &Cluster) -> &World<Raft> {
-    cluster.as_raft().expect("these are runs of Raft")
+fn raft(cluster: &dyn AnyWorld) -> &World<Raft> {
+    cluster.downcast::<Raft>().expect("these are runs of Raft")
 }
 
 fn entry(index: u64, entry: &netsplit_protocols::raft::node::Entry) -> TracedEntry {
@@ -31,7 +31,7 @@ fn entry(index: u64, entry: &netsplit_protocols::raft::node::Entry) -> TracedEnt
 }
 
 /// Asserts that the indexed logs, terms, roles, links, processes and messages match the world at this moment.
-fn must_agree(trace_index: &TraceIndex, cluster: &Cluster, what: &str) {
+fn must_agree(trace_index: &TraceIndex, cluster: &dyn AnyWorld, what: &str) {
     let world = raft(cluster);
     let at = format!("{what} at {}", world.now());
     for (node, slot) in world.nodes() {
@@ -78,12 +78,12 @@ fn must_agree(trace_index: &TraceIndex, cluster: &Cluster, what: &str) {
 #[test]
 fn the_index_matches_the_world() {
     for scenario in scenarios().into_iter().filter(|scenario| matches!(scenario.system, System::Raft(_))) {
-        let mut cluster = Cluster::new(&scenario, scenario.seed);
+        let mut cluster = start_world(&scenario, scenario.seed);
         let mut told = TraceIndex::new();
         for step in 1..=40 {
             cluster.advance(SimTime(scenario.until.0 * step / 40));
-            told.catch_up(&cluster);
-            must_agree(&told, &cluster, &scenario.id);
+            told.catch_up(&*cluster);
+            must_agree(&told, &*cluster, &scenario.id);
         }
     }
 }
@@ -93,22 +93,22 @@ fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
     for id in ["zombie-leader", "random-faults", "flapping-link", "crash-and-return", "broken-membership"] {
         let scenario = scenario(id);
         let first = run_to_end(&scenario);
-        let mut branch = Cluster::new(&scenario, scenario.seed);
+        let mut branch = start_world(&scenario, scenario.seed);
         for tenth in 1..=9 {
             branch.advance(SimTime(scenario.until.0 * tenth / 10));
             let mut other = branch.clone();
-            let at = other.records();
+            let at = other.record_count();
             other.apply(&Command::Isolate(Endpoint::Node(netsplit_sim::base::NodeId(1)))).expect("there is an n1");
             other.advance(scenario.until);
-            let mut cut = build_index(&first);
+            let mut cut = build_index(&*first);
             cut.truncate(at);
             assert!(cut.record_count() <= at);
             must_hold_nothing_of(&cut, RecordId(at));
-            cut.catch_up(&other);
-            must_be_equal(&cut, &build_index(&other));
+            cut.catch_up(&*other);
+            must_be_equal(&cut, &build_index(&*other));
             cut.truncate(at);
-            cut.catch_up(&first);
-            must_be_equal(&cut, &build_index(&first));
+            cut.catch_up(&*first);
+            must_be_equal(&cut, &build_index(&*first));
         }
     }
 }
@@ -117,21 +117,21 @@ fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
 fn slow_indexes_of_random_branches_equal_fresh_ones() {
     let scenario = scenario("random-faults");
     for seed in 1..=16_u32 {
-        let mut first = Cluster::new(&scenario, seed);
+        let mut first = start_world(&scenario, seed);
         first.advance(scenario.until);
-        let target = u64::from(seed).wrapping_mul(2_654_435_761) % first.records();
-        let mut branch = Cluster::new(&scenario, seed);
-        while branch.records() < target && branch.step_until(scenario.until) {}
-        let at = branch.records();
+        let target = u64::from(seed).wrapping_mul(2_654_435_761) % first.record_count();
+        let mut branch = start_world(&scenario, seed);
+        while branch.record_count() < target && branch.step_until(scenario.until) {}
+        let at = branch.record_count();
         let node = netsplit_sim::base::NodeId(seed as u8 % 3 + 1);
         branch.apply(&Command::Crash { node, keep_some: true }).expect("there are three nodes");
         branch.apply(&Command::HealAll).expect("it can always be asked");
         branch.advance(scenario.until);
-        let mut cut = build_index(&first);
+        let mut cut = build_index(&*first);
         cut.truncate(at);
-        cut.catch_up(&branch);
-        must_be_equal(&cut, &build_index(&branch));
-        must_agree(&cut, &branch, "a branch");
+        cut.catch_up(&*branch);
+        must_be_equal(&cut, &build_index(&*branch));
+        must_agree(&cut, &*branch, "a branch");
     }
 }
 
@@ -160,17 +160,17 @@ fn must_be_equal(one: &TraceIndex, other: &TraceIndex) {
 #[test]
 fn incremental_indexing_gives_the_same_result() {
     let scenario = scenario("random-faults");
-    let mut cluster = Cluster::new(&scenario, scenario.seed);
+    let mut cluster = start_world(&scenario, scenario.seed);
     let mut told = TraceIndex::new();
     while cluster.step_until(scenario.until) {
-        told.catch_up(&cluster);
+        told.catch_up(&*cluster);
     }
-    must_be_equal(&told, &build_index(&cluster));
+    must_be_equal(&told, &build_index(&*cluster));
 }
 
 #[test]
 fn heartbeats_stay_in_the_background_and_elections_do_not() {
-    let told = build_index(&run_to_end(&scenario("three-nodes-quiet")));
+    let told = build_index(&*run_to_end(&scenario("three-nodes-quiet")));
     let count = |kind, is_foreground| {
         let all = told.messages().iter().filter(|it| it.kind == kind && it.is_foreground() == is_foreground);
         all.count()
@@ -184,7 +184,7 @@ fn heartbeats_stay_in_the_background_and_elections_do_not() {
 
 #[test]
 fn the_zombie_leader_loses_two_unacknowledged_entries() {
-    let told = build_index(&run_to_end(&scenario("zombie-leader")));
+    let told = build_index(&*run_to_end(&scenario("zombie-leader")));
     let of_n1: Vec<_> = told.losses().iter().filter(|loss| loss.node.0 == 1).collect();
     assert_eq!(of_n1.iter().map(|loss| loss.entries.len()).sum::<usize>(), 2);
     let cells = || told.losses().iter().flat_map(|loss| &loss.entries);
@@ -204,7 +204,7 @@ fn the_zombie_leader_loses_two_unacknowledged_entries() {
 
 #[test]
 fn an_acknowledged_write_that_is_overwritten_is_a_broken_promise() {
-    let told = build_index(&run_to_end(&scenario("broken-early-acknowledgement")));
+    let told = build_index(&*run_to_end(&scenario("broken-early-acknowledgement")));
     assert!(told.losses().iter().flat_map(|loss| &loss.entries).any(|lost| lost.is_lost_acked_write()));
 }
 
@@ -214,7 +214,7 @@ fn slow_no_safe_scenario_loses_an_acknowledged_write() {
         if scenario.id.starts_with("broken-") || scenario.id.starts_with("hostile-") {
             continue;
         }
-        let told = build_index(&run_to_end(&scenario));
+        let told = build_index(&*run_to_end(&scenario));
         let lost = told.losses().iter().flat_map(|loss| &loss.entries).find(|lost| lost.is_lost_acked_write());
         assert!(lost.is_none(), "{}: {lost:?}", scenario.id);
     }

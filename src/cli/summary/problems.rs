@@ -5,7 +5,7 @@ use std::fmt;
 
 use netsplit_check::{History, error_keyword};
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::LockOp;
 use netsplit_sim::sim::Outcome;
@@ -39,7 +39,7 @@ struct Incident {
 impl Problems {
     pub(super) fn new(
         scenario: &Scenario,
-        cluster: &Cluster,
+        cluster: &dyn AnyWorld,
         end: SimTime,
         history: &History,
         costs: &CostReport,

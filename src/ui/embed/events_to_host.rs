@@ -249,8 +249,8 @@ fn report_events(scene: Scene) {
             log.try_update_value(|(log, told)| {
                 let cluster = playback.session().cluster();
                 log.update(cluster, playback.trace_index(), LogFilter::default(), clock.revision);
-                let from = if *told == 0 { cluster.records() } else { *told };
-                *told = cluster.records().max(1);
+                let from = if *told == 0 { cluster.record_count() } else { *told };
+                *told = cluster.record_count().max(1);
                 log.lines().filter(|line| line.record.0 >= from).cloned().collect::<Vec<_>>()
             })
         });

@@ -3,7 +3,7 @@
 use netsplit_load::sweep::Outcome;
 use netsplit_load::{LoadScenario, Simulation};
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Session;
+use netsplit_session::session::{Session, SessionOptions};
 use netsplit_sim::sim::MemoryLimit;
 use serde::{Deserialize, Serialize};
 
@@ -55,7 +55,11 @@ impl Running {
     pub(super) fn start(job: Job) -> Self {
         match job {
             Job::UnderLoad(scenario) => Self::UnderLoad(Box::new(Simulation::new(*scenario))),
-            Job::Traced(scenario, seed) => match Session::with_memory_limit(&scenario, seed, MemoryLimit::default()) {
+            Job::Traced(scenario, seed) => match Session::with_options(
+                &scenario,
+                seed,
+                SessionOptions { memory_limit: MemoryLimit::default(), ..SessionOptions::default() },
+            ) {
                 Ok(session) => Self::Traced(Box::new(session)),
                 Err(error) => Self::Refused(format!("“{}” cannot be run: {error}", scenario.title)),
             },

@@ -5,7 +5,7 @@ use std::fs;
 
 use netsplit_format as format;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::SimTime;
 use proptest::prelude::*;
 
@@ -28,7 +28,7 @@ fn examine(source: &[u8]) -> Option<Scenario> {
             let back: Scenario = serde_json::from_str(&compiled).expect("what was compiled reads back");
             assert_eq!(back, scenario);
             assert!(scenario.problems().is_empty());
-            let mut cluster = Cluster::new(&scenario, scenario.seed);
+            let mut cluster = start_world(&scenario, scenario.seed);
             let until = scenario.until.min(SimTime::from_secs(12));
             for _ in 0..300 {
                 cluster.step_until(until);
@@ -192,7 +192,7 @@ proptest! {
         if let Ok(scenario) = serde_json::from_value::<Scenario>(compiled)
             && scenario.problems().is_empty()
         {
-            let mut cluster = Cluster::new(&scenario, scenario.seed);
+            let mut cluster = start_world(&scenario, scenario.seed);
             for _ in 0..300 {
                 cluster.step_until(scenario.until);
             }

@@ -2,8 +2,8 @@
 //! applying the changes of each chosen alternative.
 
 use netsplit_format::keys::{Form, TomlItem};
+use netsplit_released::lesson::{Scenario, System};
 use netsplit_session::lesson::text::TextSpan;
-use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::sim::Command;
 use toml::de::{DeTable, DeValue};
 

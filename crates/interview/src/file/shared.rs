@@ -7,7 +7,9 @@ use netsplit_format::kinds::Text;
 use netsplit_format::locate::problems_of;
 use netsplit_format::reader::FileReader;
 use netsplit_format::schema_model::{SchemaBuilder, SchemaType};
-use netsplit_session::lesson::{Comparison, Scenario};
+use netsplit_released::Frozen;
+use netsplit_released::lesson::Scenario;
+use netsplit_session::lesson::Comparison;
 use toml::de::DeTable;
 
 use crate::{BusinessMetric, Card};
@@ -64,7 +66,7 @@ pub(crate) const CARD: TableDef<Card> = TableDef {
 };
 
 /// A scenario written inside an interview question: the keys of a scenario file but `id`, `title` and `summary`.
-const INLINE_SCENARIO: TableDef<Scenario> = TableDef {
+const INLINE_SCENARIO: TableDef<<Scenario as Frozen>::Engine> = TableDef {
     name: "scenario of a question",
     heading: "[operation.scenario]",
     doc: "The keys of a scenario file but `id`, `title` and `summary`.",
@@ -77,7 +79,11 @@ pub(crate) fn scenario(table: &DeTable<'_>, at: std::ops::Range<usize>, reader: 
     reader.names = FileReader::new(None).names;
     let scenario = INLINE_SCENARIO.read_table(table, at.clone(), reader)?;
     reader.problems.extend(problems_of(&scenario, table, &at));
-    Some(scenario)
+    let released = Scenario::down(&scenario);
+    if released.is_none() {
+        reader.problem(at, "this scenario uses a feature that questions of formats 1 and 2 don't have");
+    }
+    released
 }
 
 /// A partial scenario table, which is only validated after it is merged with others.

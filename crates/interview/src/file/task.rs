@@ -8,7 +8,8 @@ use netsplit_format::operation::KEY;
 use netsplit_format::system::KeywordIndex;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::leaderless::node::settings::CONFLICTS;
-use netsplit_session::lesson::System;
+use netsplit_released::Frozen;
+use netsplit_released::lesson::System;
 use netsplit_session::lesson::text::TextSpan;
 use netsplit_sim::protocol::Key;
 
@@ -64,7 +65,11 @@ fn read_change(form: &mut Form<'_, '_>, scenario: &'static str) -> (DesignChange
         Paragraph { words: 60 },
         "A note shown beside its runs, such as where the model differs from the product.",
     );
-    let (store, about) = known.map(|it| (it.system, (it.name, it.setup))).unzip();
+    let (store, about) = known.map(|it| (System::down(&it.system), (it.name, it.setup))).unzip();
+    if store == Some(None) {
+        form.problem("store", "this database's protocol isn't available in questions of format 2");
+    }
+    let store = store.flatten();
     let conflicts = conflicts.map(|at| Conflicts::ALL[at]);
     (DesignChange { store, conflicts, compare_and_set, request_ids, cells, shows_class, note }, about)
 }

@@ -11,8 +11,9 @@ use netsplit_format::system::KeywordIndex;
 use netsplit_format::{Problems, extension_tables, parse_table};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::leaderless::node::settings::CONFLICTS;
+use netsplit_released::lesson::Scenario;
+use netsplit_session::lesson::Comparison;
 use netsplit_session::lesson::text::TextSpan;
-use netsplit_session::lesson::{Comparison, Scenario};
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use toml::de::{DeTable, DeValue};
 

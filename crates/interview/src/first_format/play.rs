@@ -1,7 +1,8 @@
 //! One run of a format 1 question: an operation with the candidate's choice, optionally as changed by a follow-up.
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_session::lesson::{Scenario, System};
+use netsplit_released::lesson::{Scenario, System};
+use netsplit_released::{Frozen, back};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::protocol::{Class, Otherwise};
 use netsplit_sim::sim::Command;
@@ -56,7 +57,7 @@ impl QuestionV1 {
             Some(at) => &self.follow_ups[at].scenario,
             None => &self.operations[turn.operation].scenario,
         };
-        let mut scenario = with_class(turn.class, base, &[]);
+        let mut scenario: Scenario = back(with_class(turn.class, &base.up(), &[]));
         if turn.class == PA_EC {
             waiting.apply(base, &mut scenario);
         }
@@ -70,8 +71,9 @@ impl QuestionV1 {
         }
         let commands = scenario.world.schedule.iter();
         let commands: Vec<_> = commands.map(|(_, command)| (Moment::default(), command.clone())).collect();
+        let mut scenario = scenario.up();
         reassign_cut_off_clients(&mut scenario, &commands);
-        scenario
+        back(scenario)
     }
 
     /// Simulates a run to its end, and counts the outcomes.

@@ -3,7 +3,7 @@
 //! file doesn't say which release it was written for, but its texts describe the runs of one of them.
 
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
-use netsplit_session::lesson::{Scenario, System};
+use netsplit_released::lesson::{Scenario, System};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 
 use super::{QuestionV1, RunIdV1};

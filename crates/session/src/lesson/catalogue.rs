@@ -8,7 +8,7 @@ use super::LinkTarget;
 pub const INDEX_FORMAT: u32 = 1;
 
 /// The index file that the page fetches: all built-in scenarios, the featured ones, and common questions.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScenarioIndex {
     /// The format version: [`INDEX_FORMAT`].
     pub format: u32,
@@ -23,7 +23,7 @@ pub struct ScenarioIndex {
 }
 
 /// A common question in a user's own words, with the scenario, lesson or system that answers it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CommonQuestion {
     /// The text of the question.
     pub ask: String,
@@ -50,7 +50,7 @@ impl CommonQuestion {
 }
 
 /// A scenario in the index.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ScenarioEntry {
     /// The id in links.
     pub id: String,
@@ -85,14 +85,14 @@ impl ScenarioEntry {
 }
 
 /// A titled group of related scenarios in the gallery.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GalleryGroup {
     pub title: String,
     pub cards: Vec<GalleryCard>,
 }
 
 /// A featured scenario in the gallery.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GalleryCard {
     /// The scenario's id.
     pub scenario: String,

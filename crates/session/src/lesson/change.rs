@@ -74,7 +74,7 @@ pub enum ScriptAction {
 }
 
 /// A wait that ends when a condition holds or a time limit is reached.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WaitUntil {
     /// The condition; without one, the limit alone decides.

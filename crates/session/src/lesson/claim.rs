@@ -15,7 +15,7 @@ pub use fact::{ClaimedOutcome, Comparison, Fact, FactContext, ProcessState, high
 pub use names::FactSubjects;
 
 /// An assertion about a simulation run: a condition that must hold always, sometimes, eventually or never in a period.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Claim {
     /// The claim in words.

@@ -12,7 +12,7 @@ use super::topic::Topic;
 pub const LESSON_FORMAT: u32 = 1;
 
 /// A guided lesson as the page fetches it: its description, the scenario that it simulates, and its steps.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Lesson {
     /// The format version: [`LESSON_FORMAT`].
@@ -112,7 +112,7 @@ impl Lesson {
 pub const LESSON_INDEX_FORMAT: u32 = 1;
 
 /// The catalogue of all lessons in one file: `index.json` beside the lessons.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonIndex {
     /// The format version: [`LESSON_INDEX_FORMAT`].
@@ -122,7 +122,7 @@ pub struct LessonIndex {
 }
 
 /// A lesson in the catalogue.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonEntry {
     pub id: String,

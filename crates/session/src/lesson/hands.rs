@@ -7,9 +7,6 @@ use netsplit_sim::sim::Command;
 use super::scenario::Scenario;
 use super::step::Tool;
 
-#[doc(hidden)]
-pub use crate::compat::lesson_hands::*;
-
 /// A small demo app with its own operations, selected by the name of a key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum AppKind {

@@ -105,7 +105,7 @@ impl KnownSystem {
 
 /// A well-known database, with the PACELC class and latencies that were measured by simulating it when its file was
 /// compiled.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct MeasuredSystem {
     pub system: KnownSystem,
     /// The measured PACELC class. `None` for a single node.

@@ -14,7 +14,7 @@ use super::text::{Block, TextSpan};
 pub use kinds::{RunMode, StepActivity, StepProperties};
 
 /// One step of a lesson: its text, the tools that the learner may use, what happens in it, and when it is done.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct LessonStep {
     /// The id within the lesson, for links.
@@ -146,7 +146,7 @@ words! {
 
 /// What the learner does in a step, with the data for it. Add new kinds at the end. The compiler then points out what
 /// else must handle them.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StepKind {
     /// Predicts what will happen; the next step shows it.
@@ -197,11 +197,12 @@ pub enum StepKind {
         second: Box<Variant>,
     },
     /// Does anything with the lesson's run.
+    #[default]
     Explore,
 }
 
 /// A question with choices, of which one is right.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct MultipleChoice {
     pub text: Vec<TextSpan>,
@@ -210,7 +211,7 @@ pub struct MultipleChoice {
 }
 
 /// One answer to a multiple-choice question.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AnswerChoice {
     pub text: Vec<TextSpan>,
@@ -222,7 +223,7 @@ pub struct AnswerChoice {
 }
 
 /// The common starting point of the runs that a lesson step compares.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ComparisonStart {
     /// The moment of the lesson's run.
@@ -245,7 +246,7 @@ pub enum Origin {
 }
 
 /// One of the alternative runs that a lesson step compares: its changed settings, its script and when it ends.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Variant {
     /// The name to show.

@@ -11,7 +11,7 @@ use super::scenario::Scenario;
 use super::system::System;
 
 /// The data stores of a scenario that runs several independent databases on the same nodes and network.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Stores {
     /// The name of the first store, whose system, data, operations and claims are those of the scenario itself.
@@ -21,7 +21,7 @@ pub struct Stores {
 
 /// An additional database in a scenario, which shares the first one's nodes and network but has its own protocol and
 /// data.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ExtraStore {
     pub name: String,

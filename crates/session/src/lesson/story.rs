@@ -39,7 +39,7 @@ impl Story {
 }
 
 /// A question that asks the user to predict the outcome before the run shows it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct StoryPrediction {
     /// When playback pauses for the user's answer.
@@ -62,7 +62,7 @@ pub struct StoryPrediction {
 }
 
 /// One answer to a prediction question, with the condition on the run that makes it the right one.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct PredictionChoice {
     /// The text of the answer.
@@ -76,7 +76,7 @@ pub struct PredictionChoice {
 }
 
 /// A link to another scenario, lesson or database, offered when a narrated run ends.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct FollowUpLink {
     /// The text of the link.
@@ -86,7 +86,7 @@ pub struct FollowUpLink {
 }
 
 /// What a link on the page opens: a scenario, a lesson, or one, two or all well-known databases.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LinkTarget {
     /// The scenario with this id.
@@ -98,5 +98,6 @@ pub enum LinkTarget {
     /// Two databases during the same partition, side by side.
     Systems([String; 2]),
     /// The page of all databases.
+    #[default]
     Databases,
 }

@@ -2,9 +2,6 @@
 
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)]
-pub use crate::compat::lesson_text::*;
-
 /// A block of lesson text: a paragraph, a list, or the separator before the text that appears once a step is done.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]

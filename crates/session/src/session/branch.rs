@@ -5,8 +5,8 @@ use std::sync::Arc;
 use netsplit_sim::base::Moment;
 use netsplit_sim::sim::{Command, MemoryUsage};
 
+use super::Run;
 use super::checkpoints::{BranchPosition, Checkpoints};
-use super::cluster::Cluster;
 
 /// Identifies a branch within a session. The first branch is 0.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -23,7 +23,7 @@ pub struct Branch {
     /// The furthest position to which it was ever run.
     pub(super) furthest: BranchPosition,
     /// The world at the furthest position, cached when the cursor moves back from there.
-    pub(super) head: Option<Arc<Cluster>>,
+    pub(super) head: Option<Arc<dyn Run>>,
     /// The position of the run when it left this branch.
     pub(super) left_at: BranchPosition,
 }
@@ -60,7 +60,7 @@ impl Branch {
 
     /// An upper estimate of the memory that its worlds take, as if it shared nothing with other branches.
     pub(super) fn bytes(&self) -> u64 {
-        let latest = self.head.as_deref().unwrap_or_else(|| self.checkpoints.latest());
+        let latest = self.head.as_deref().unwrap_or_else(|| self.checkpoints.latest()).world();
         latest.footprint().bytes(MemoryUsage::Checked) + latest.checkpoint_bytes() * self.checkpoints.len() as u64
     }
 

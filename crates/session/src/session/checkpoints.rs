@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use netsplit_sim::base::Moment;
 
-use super::cluster::Cluster;
+use super::Run;
 
 /// A position of a run on its branch: the moment, and how many of the branch's commands have been carried out.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,13 +34,13 @@ impl Default for CheckpointSpacing {
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
     spacing: CheckpointSpacing,
-    list: Vec<(BranchPosition, Arc<Cluster>)>,
+    list: Vec<(BranchPosition, Arc<dyn Run>)>,
 }
 
 impl Checkpoints {
-    pub(super) fn new(spacing: CheckpointSpacing, start: &Cluster) -> Self {
+    pub(super) fn new(spacing: CheckpointSpacing, start: &dyn Run) -> Self {
         let spacing = CheckpointSpacing { events: spacing.events.max(1), most: spacing.most.max(2) };
-        Self { spacing, list: vec![(BranchPosition::default(), Arc::new(start.clone()))] }
+        Self { spacing, list: vec![(BranchPosition::default(), start.boxed_clone().into())] }
     }
 
     /// The number of events at which the next checkpoint is due.
@@ -50,12 +50,12 @@ impl Checkpoints {
     }
 
     /// Keeps a checkpoint if one is due.
-    pub(super) fn save_if_due(&mut self, position: BranchPosition, cluster: &Cluster) {
+    pub(super) fn save_if_due(&mut self, position: BranchPosition, run: &dyn Run) {
         if position.moment.events < self.due_at() {
             return;
         }
-        self.list.push((position, Arc::new(cluster.clone())));
-        if self.list.len() > self.spacing.most.min(cluster.checkpoints_max(0)) {
+        self.list.push((position, run.boxed_clone().into()));
+        if self.list.len() > self.spacing.most.min(run.world().checkpoints_max(0)) {
             self.thin_out();
         }
     }
@@ -71,17 +71,17 @@ impl Checkpoints {
     }
 
     /// The latest checkpoint that is not after a position.
-    pub(super) fn before(&self, position: BranchPosition) -> (BranchPosition, &Cluster) {
+    pub(super) fn before(&self, position: BranchPosition) -> (BranchPosition, &dyn Run) {
         let after = self.list.partition_point(|(at, _)| *at <= position);
-        let (at, cluster) = &self.list[after.max(1) - 1];
-        (*at, cluster)
+        let (at, run) = &self.list[after.max(1) - 1];
+        (*at, &**run)
     }
 
     /// The latest checkpoint with fewer than `events` events; the start of the run if there is none.
-    pub(super) fn before_event(&self, events: u64) -> (BranchPosition, &Cluster) {
+    pub(super) fn before_event(&self, events: u64) -> (BranchPosition, &dyn Run) {
         let after = self.list.partition_point(|(at, _)| at.moment.events < events);
-        let (at, cluster) = &self.list[after.max(1) - 1];
-        (*at, cluster)
+        let (at, run) = &self.list[after.max(1) - 1];
+        (*at, &**run)
     }
 
     /// The checkpoints up to a position, to be shared with another branch.
@@ -91,7 +91,7 @@ impl Checkpoints {
     }
 
     /// The world at the latest checkpoint.
-    pub(super) fn latest(&self) -> &Cluster {
+    pub(super) fn latest(&self) -> &dyn Run {
         self.before_event(u64::MAX).1
     }
 

@@ -1,12 +1,10 @@
 //! Several runs side by side on one clock: comparison runs with the same seed and one difference, or two protocols
 //! under the same faults.
 
-use netsplit_protocols::families;
 use netsplit_sim::base::{RecordId, SimTime};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::World;
 
-use super::cluster::Cluster;
 use super::steering::Session;
 
 /// Several simulation runs that advance and seek together, for a side-by-side comparison.
@@ -56,29 +54,14 @@ impl Ensemble {
     }
 }
 
-macro_rules! differences {
-    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        impl Cluster {
-            /// The first record in which this run differs from another; the end of the shorter trace is a difference too. Runs
-            /// of two protocols differ from the first record on.
-            #[must_use]
-            pub fn first_difference(&self, other: &Self) -> Option<Difference> {
-                match (self, other) {
-                    $((Self::$Family(first), Self::$Family(second)) => first_difference(first, second),)+
-                    _ => {
-                        let start = Some(SimTime::ZERO);
-                        Some(Difference { record: RecordId(0), first: start, second: start })
-                    }
-                }
-            }
-        }
-    };
+impl Difference {
+    /// The difference between runs of two protocols, which have nothing in common.
+    pub(super) const AT_START: Self =
+        Self { record: RecordId(0), first: Some(SimTime::ZERO), second: Some(SimTime::ZERO) };
 }
 
-families!(differences);
-
 /// The first trace record in which two runs of the same protocol differ; `None` if their traces are equal.
-fn first_difference<P: Protocol>(first: &World<P>, second: &World<P>) -> Option<Difference> {
+pub(super) fn first_difference<P: Protocol>(first: &World<P>, second: &World<P>) -> Option<Difference> {
     let (mut ones, mut others) = (first.trace().iter(), second.trace().iter());
     let mut number = 0;
     loop {

@@ -24,11 +24,8 @@ pub use marks::{GoalGrade, HomeworkGrades};
 pub use outcomes::TaskOutcome;
 pub use submission::{FoundHomework, Submission, SummaryCheck};
 
-#[doc(hidden)]
-pub use crate::compat::session_homework::*;
-
 /// A learner's recorded work in a lesson, which they hand in and a teacher replays for grading.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Homework {
     /// The lesson's id.
     pub lesson: String,
@@ -59,7 +56,7 @@ pub struct StepWork {
 
 /// The commands that a learner applied to a run, starting from the state in which the author's solution enters the
 /// step.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalActions {
     pub commands: Vec<(Moment, Command)>,
     /// When the goal was reached.

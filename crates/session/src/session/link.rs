@@ -7,9 +7,6 @@ use xxhash_rust::xxh64::xxh64;
 use super::base64;
 use super::record::{RecordError, RunRecord};
 
-#[doc(hidden)]
-pub use crate::compat::session_link::*;
-
 /// The longest link, in characters of the fragment: too many programs that pass links on cut off longer ones.
 pub const LINK_MAX: usize = 8_000;
 

@@ -24,9 +24,6 @@ use self::probe::{Probe, ReadAfterWriteStats};
 use self::scenario::with_probes;
 use crate::lesson::Scenario;
 
-#[doc(hidden)]
-pub use crate::compat::session_pacelc::*;
-
 /// A configuration's PACELC class as measured by simulating it, with the latencies and counts that support it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PacelcMeasurement {

@@ -11,7 +11,7 @@ use netsplit_sim::sim::MemoryLimit;
 
 use self::seeds::Milestone;
 use self::watch::{describe_match, describe_mismatch, first_violation, play_checking_claims};
-use super::run::run_scenario;
+use super::run_scenario;
 use super::steering::Session;
 use super::walk::{
     EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, find_deciding_record, predicate_holds,
@@ -19,9 +19,6 @@ use super::walk::{
 use crate::lesson::{Claim, DecidingRecord, Lesson, LessonStep, MultipleChoice, StepKind, Variant, WaitUntil, text};
 
 pub use seeds::SeedProver;
-
-#[doc(hidden)]
-pub use crate::compat::session_proof::*;
 
 /// The result of checking a lesson against its simulation: which of its statements hold, and which do not.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

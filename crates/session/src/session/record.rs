@@ -18,7 +18,7 @@ const BYTES_MAX: usize = 1 << 20;
 const COMMANDS_MAX: usize = 50_000;
 
 /// The data needed to repeat a run, and no more.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct RunRecord {
     /// The version of the program that wrote it.
     pub engine: String,
@@ -38,7 +38,7 @@ pub struct RunRecord {
 }
 
 /// The saved commands and position of an additional database (store), in a scenario that runs several.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoreRun {
     /// The commands that this store took part in, in order, each with its moment in this run.
     pub commands: Vec<(Moment, Command)>,
@@ -57,6 +57,12 @@ pub enum ScenarioRef {
     Named(String),
     /// A scenario of the user's own, complete.
     Inline(Box<Scenario>),
+}
+
+impl Default for ScenarioRef {
+    fn default() -> Self {
+        Self::Named(String::new())
+    }
 }
 
 /// Why bytes are not a valid run record.

@@ -2,7 +2,7 @@
 //! links nor clocks.
 
 use super::record::RunRecord;
-use super::steering::{Session, SessionError};
+use super::steering::{Session, SessionError, SessionOptions};
 use crate::lesson::Scenario;
 
 /// A saved run that is being re-simulated from its seed and commands, a slice at a time.
@@ -23,7 +23,15 @@ impl Replay {
     /// # Errors
     /// When the scenario cannot run.
     pub fn new(scenario: &Scenario, record: RunRecord) -> Result<Self, SessionError> {
-        let session = Session::new(scenario, record.seed)?;
+        Self::with_options(scenario, record, SessionOptions::default())
+    }
+
+    /// Like [`Replay::new`], with other options for its session.
+    ///
+    /// # Errors
+    /// When the scenario cannot run.
+    pub fn with_options(scenario: &Scenario, record: RunRecord, options: SessionOptions) -> Result<Self, SessionError> {
+        let session = Session::with_options(scenario, record.seed, options)?;
         Ok(Self { session, record, next_command: 0, skipped: Vec::new(), is_done: false })
     }
 

@@ -13,9 +13,9 @@ use netsplit_sim::sim::{CommandError, MemoryLimit};
 
 use super::branch::{Branch, BranchId};
 use super::checkpoints::{BranchPosition, CheckpointSpacing, Checkpoints};
-use super::cluster::Cluster;
 use super::record::{RunRecord, ScenarioRef};
 use super::replay::Replay;
+use super::{AnyWorld, Run, Start, start_world};
 use crate::lesson::{Scenario, ScenarioError};
 
 pub use parking::ParkedSession;
@@ -25,11 +25,33 @@ pub use parking::ParkedSession;
 pub struct Session {
     scenario: Arc<Scenario>,
     seed: u32,
-    cluster: Cluster,
+    options: SessionOptions,
+    run: Box<dyn Run>,
     cursor: BranchPosition,
     branches: Vec<Branch>,
     active: usize,
     undone: Vec<BranchId>,
+}
+
+/// How a session runs its scenario. None of this changes what happens in the run, up to the memory limit.
+#[derive(Clone, Copy, Debug)]
+pub struct SessionOptions {
+    /// Creates the run.
+    pub start: Start,
+    pub spacing: CheckpointSpacing,
+    pub memory_limit: MemoryLimit,
+}
+
+impl Default for SessionOptions {
+    fn default() -> Self {
+        // In a browser, a session is there to be shown.
+        let memory_limit = if cfg!(target_arch = "wasm32") { MemoryLimit::PAGE } else { MemoryLimit::NATIVE };
+        Self {
+            start: |scenario, seed| start_world(scenario, seed),
+            spacing: CheckpointSpacing::default(),
+            memory_limit,
+        }
+    }
 }
 
 /// Why a session cannot do what it is asked.
@@ -72,46 +94,34 @@ impl Session {
     /// # Errors
     /// When the scenario cannot run.
     pub fn new(scenario: &Scenario, seed: u32) -> Result<Self, SessionError> {
-        Self::with_spacing(scenario, seed, CheckpointSpacing::default())
+        Self::with_options(scenario, seed, SessionOptions::default())
     }
 
-    /// The same, with another distance between checkpoints.
+    /// A new run of another scenario or seed, with the same options as this one.
     ///
     /// # Errors
     /// When the scenario cannot run.
-    pub fn with_spacing(scenario: &Scenario, seed: u32, spacing: CheckpointSpacing) -> Result<Self, SessionError> {
-        // In a browser, a session is there to be shown.
-        let limit = if cfg!(target_arch = "wasm32") { MemoryLimit::PAGE } else { MemoryLimit::NATIVE };
-        Self::start(scenario, seed, spacing, limit)
+    pub fn start_another(&self, scenario: &Scenario, seed: u32) -> Result<Self, SessionError> {
+        Self::with_options(scenario, seed, self.options)
     }
 
-    /// Like [`Session::new`], with another memory limit than the platform's.
+    /// Like [`Session::new`], with other options than the defaults.
     ///
     /// # Errors
     /// When the scenario cannot run.
-    #[doc(hidden)]
-    pub fn with_memory_limit(scenario: &Scenario, seed: u32, limit: MemoryLimit) -> Result<Self, SessionError> {
-        Self::start(scenario, seed, CheckpointSpacing::default(), limit)
-    }
-
-    fn start(
-        scenario: &Scenario,
-        seed: u32,
-        spacing: CheckpointSpacing,
-        limit: MemoryLimit,
-    ) -> Result<Self, SessionError> {
+    pub fn with_options(scenario: &Scenario, seed: u32, options: SessionOptions) -> Result<Self, SessionError> {
         let problems = scenario.problems();
         if !problems.is_empty() {
             return Err(SessionError::Scenario(problems));
         }
-        let mut cluster = Cluster::new(scenario, seed);
-        cluster.limit_memory(limit);
+        let mut run = (options.start)(scenario, seed);
+        run.limit_memory(options.memory_limit);
         let first = Branch {
             id: BranchId(0),
             name: "main".to_owned(),
             parent: None,
             commands: Vec::new(),
-            checkpoints: Checkpoints::new(spacing, &cluster),
+            checkpoints: Checkpoints::new(options.spacing, &*run),
             furthest: BranchPosition::default(),
             head: None,
             left_at: BranchPosition::default(),
@@ -120,7 +130,8 @@ impl Session {
         Ok(Self {
             scenario,
             seed,
-            cluster,
+            options,
+            run,
             cursor: BranchPosition::default(),
             branches: vec![first],
             active: 0,
@@ -153,36 +164,42 @@ impl Session {
         self.seed
     }
 
-    /// The simulated cluster at the current playback position.
+    /// The simulation at the current playback position.
     #[must_use]
-    pub fn cluster(&self) -> &Cluster {
-        &self.cluster
+    pub fn run(&self) -> &dyn Run {
+        &*self.run
     }
 
-    /// The world at the furthest position to which the active branch was ever run. The timeline shows its trace.
+    /// The simulated cluster at the current playback position.
     #[must_use]
-    pub fn furthest(&self) -> &Cluster {
+    pub fn cluster(&self) -> &dyn AnyWorld {
+        self.run.world()
+    }
+
+    /// The simulation at the furthest position to which the active branch was ever run. The timeline shows its trace.
+    #[must_use]
+    pub fn furthest(&self) -> &dyn Run {
         let branch = &self.branches[self.active];
-        branch.head.as_deref().filter(|_| self.cursor < branch.furthest).unwrap_or(&self.cluster)
+        branch.head.as_deref().filter(|_| self.cursor < branch.furthest).unwrap_or(&*self.run)
     }
 
     /// The current playback position: the simulated time and the number of events processed.
     #[must_use]
     pub fn now(&self) -> Moment {
-        self.cluster.now()
+        self.run.now()
     }
 
     /// When the next event or command of the branch is due, if there is one.
     #[must_use]
     pub fn next_at(&mut self) -> Option<SimTime> {
         let command = self.branches[self.active].commands.get(self.cursor.applied).map(|(moment, _)| moment.time);
-        self.cluster.next_event_at().into_iter().chain(command).min()
+        self.run.next_event_at().into_iter().chain(command).min()
     }
 
     /// The hash of the event trace up to the current playback position.
     #[must_use]
     pub fn trace_hash(&self) -> u64 {
-        self.cluster.trace_hash()
+        self.run.trace_hash()
     }
 
     /// Advances to a time, events at that time included.
@@ -193,20 +210,20 @@ impl Session {
     /// Advances to a time by at most `events` events, so that the page can keep its frames short. Returns whether it got there or
     /// the run has halted.
     pub fn advance_some(&mut self, until: SimTime, events: u64) -> bool {
-        let last = self.cluster.now().events.saturating_add(events);
+        let last = self.run.now().events.saturating_add(events);
         while let Some(moment) = self.next_command_by(until) {
             if !self.go_to(moment, last) {
                 self.update_cursor();
-                return self.cluster.halted().is_some();
+                return self.run.halted().is_some();
             }
             self.apply_next_command();
         }
         let is_there = self.go_until(until, last);
         if is_there {
-            self.cluster.advance(until);
+            self.run.advance(until);
         }
         self.update_cursor();
-        is_there || self.cluster.halted().is_some()
+        is_there || self.run.halted().is_some()
     }
 
     /// Takes one step: the next command of the branch if it comes before the next event, otherwise that event. Returns whether
@@ -217,21 +234,21 @@ impl Session {
 
     /// Like [`Session::step`], but only if the step is due by `until`.
     pub fn step_until(&mut self, until: SimTime) -> bool {
-        let next_event = self.cluster.next_event_at();
+        let next_event = self.run.next_event_at();
         let command = self.branches[self.active].commands.get(self.cursor.applied).map(|(moment, _)| *moment);
         let is_command_next = command.is_some_and(|moment| {
             moment.events <= self.now().events && next_event.is_none_or(|event| moment.time <= event)
         });
         let stepped = if is_command_next {
             let moment = command.unwrap_or_default();
-            if moment.time > until || self.cluster.halted().is_some() {
+            if moment.time > until || self.run.halted().is_some() {
                 return false;
             }
-            self.cluster.advance_to(moment);
+            self.run.advance_to(moment);
             self.apply_next_command();
             true
         } else {
-            self.cluster.step_until(until)
+            self.run.step_until(until)
         };
         self.update_cursor();
         stepped

@@ -1,15 +1,12 @@
 //! Measures what clients experience when a known database is partitioned, by running it.
 
-use netsplit_check::{Facts, History, RecordedOp};
+use netsplit_check::{History, RecordedOp};
 use netsplit_sim::base::{ClientId, NodeId, SimDuration};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
 
-use super::{Cluster, run_scenario};
+use super::run_scenario;
 use crate::lesson::{KnownSystem, MinorityRead, MinorityWrite};
-
-#[doc(hidden)]
-pub use crate::compat::session_under_cut::*;
 
 /// The measured behaviour of a database during a partition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +69,7 @@ impl PartitionRun {
     /// request before it heals.
     fn of(known: &KnownSystem, with_bob: bool, late: Update) -> Self {
         let scenario = known.partition_scenario_with(with_bob, Some(late));
-        let cluster: Cluster = run_scenario(&scenario, scenario.seed, scenario.until, |_| true).cluster;
+        let cluster = run_scenario(&scenario, scenario.seed, scenario.until, |_| true).cluster;
         let key = &scenario.world.data[0].0;
         let left = cluster.values(NodeId(known.nodes), key).unwrap_or_default();
         Self { history: cluster.history(), final_values: left }

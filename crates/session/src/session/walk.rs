@@ -8,15 +8,13 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::base::{Moment, RecordId, SimDuration, SimTime};
+use netsplit_sim::sim::Kind;
 
 use self::job::{Job, RunTarget};
-use super::steering::{Session, SessionError};
+use super::steering::{Session, SessionError, SessionOptions};
 use crate::lesson::{
     DecidingRecord, FactContext, Lesson, LessonStep, Predicate, ScriptAction, StepActivity, WaitUntil, highest_term,
 };
-
-#[doc(hidden)]
-pub use crate::compat::session_walk::*;
 
 /// The position of a run when a step, or one of its compared runs, began.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -39,7 +37,7 @@ impl EntryPoint {
             moment: session.now(),
             applied: session.applied(),
             epoch: highest_term(cluster),
-            records: cluster.records(),
+            records: cluster.record_count(),
         }
     }
 }
@@ -93,6 +91,12 @@ pub struct LessonCursor {
 }
 
 impl LessonCursor {
+    /// The state before a lesson's first step is entered, with `trunk` as its main run.
+    #[must_use]
+    pub fn at_start(trunk: Session) -> Self {
+        Self { step: 0, trunk, sides: Vec::new(), trail: StepEntries::default(), missed: 0, in_vain: None }
+    }
+
     /// The run on screen: the step's first comparison run if there is one, otherwise the lesson's main run.
     #[must_use]
     pub fn shown(&self) -> &Session {
@@ -167,11 +171,17 @@ impl Walk {
     /// # Errors
     /// When there is no such step, or the lesson's scenario cannot run.
     pub fn jump_to(lesson: &Arc<Lesson>, step: usize) -> Result<Self, WalkError> {
+        Self::jump_with_options(lesson, step, SessionOptions::default())
+    }
+
+    /// Like [`Walk::jump_to`], with other options for the lesson's sessions.
+    ///
+    /// # Errors
+    /// As for [`Walk::jump_to`].
+    pub fn jump_with_options(lesson: &Arc<Lesson>, step: usize, options: SessionOptions) -> Result<Self, WalkError> {
         lesson.steps.get(step).ok_or(WalkError::NoStep(step))?;
-        let trunk = Session::new(&lesson.scenario, lesson.scenario.seed)?;
-        let place =
-            LessonCursor { step: 0, trunk, sides: Vec::new(), trail: StepEntries::default(), missed: 0, in_vain: None };
-        let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place };
+        let trunk = Session::with_options(&lesson.scenario, lesson.scenario.seed, options)?;
+        let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place: LessonCursor::at_start(trunk) };
         // Begin with the last step that starts the run over: earlier steps have no effect.
         let first = (0..=step).rev().find(|&at| lesson.steps[at].setup.start_over).unwrap_or(0);
         for before in first..step {
@@ -385,5 +395,29 @@ pub fn play(
 /// `since`.
 #[must_use]
 pub fn find_deciding_record(what: DecidingRecord, session: &Session, since: &EntryPoint) -> Option<RecordId> {
-    session.cluster().visit(job::FindDecidingRecord { what, since: since.records })
+    let mut own = Vec::new();
+    let mut found = None;
+    for record in session.cluster().records() {
+        let is_deciding = match (what, record.kind) {
+            (DecidingRecord::Ended(wanted), Kind::Invoked { op, client, .. }) if client == wanted => {
+                own.push(op);
+                false
+            }
+            _ if record.id.0 < since.records => false,
+            (DecidingRecord::Ended(_), Kind::Ended { op, .. }) => own.contains(&op),
+            (DecidingRecord::WaitedInVain(wanted), Kind::WaitingFor { party, .. }) => party == wanted,
+            (DecidingRecord::Dropped { from, to, why }, Kind::Dropped { from: sender, to: receiver, why: reason }) => {
+                from.is_none_or(|it| it == sender)
+                    && to.is_none_or(|it| it == receiver)
+                    && why.is_none_or(|it| it == reason)
+            }
+            (DecidingRecord::Stopped(wanted), Kind::Stopped { node, .. }) => node == wanted,
+            (DecidingRecord::Command, Kind::Command(_)) => true,
+            _ => false,
+        };
+        if is_deciding {
+            found = Some(record.id);
+        }
+    }
+    found
 }

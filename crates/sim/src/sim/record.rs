@@ -218,3 +218,35 @@ impl<B, N> Kind<B, N> {
         }
     }
 }
+
+impl<B, N> Record<B, N> {
+    /// The same record without the content of a message or a note, so that its type doesn't depend on the protocol.
+    #[doc(hidden)]
+    pub fn without_protocol_data(self) -> Record<(), ()> {
+        let kind = match self.kind {
+            Kind::Command(command) => Kind::Command(command),
+            Kind::Started { node, incarnation } => Kind::Started { node, incarnation },
+            Kind::Stopped { node, lost_writes } => Kind::Stopped { node, lost_writes },
+            Kind::Sent { from, to, .. } => Kind::Sent { from, to, payload: () },
+            Kind::Duplicated { from, to } => Kind::Duplicated { from, to },
+            Kind::Dropped { from, to, why } => Kind::Dropped { from, to, why },
+            Kind::Held { from, to } => Kind::Held { from, to },
+            Kind::Delivered { from, to } => Kind::Delivered { from, to },
+            Kind::TimerFired { node, timer } => Kind::TimerFired { node, timer },
+            Kind::Persisting { node, token } => Kind::Persisting { node, token },
+            Kind::Persisted { node, token } => Kind::Persisted { node, token },
+            Kind::Note { node, .. } => Kind::Note { node, note: () },
+            Kind::Awaits { node, wait, request, members, need } => Kind::Awaits { node, wait, request, members, need },
+            Kind::Settled { node, wait } => Kind::Settled { node, wait },
+            Kind::WaitingFor { party, members, drops } => Kind::WaitingFor { party, members, drops },
+            Kind::Invoked { op, client, operation } => Kind::Invoked { op, client, operation },
+            Kind::Attempted { request, to } => Kind::Attempted { request, to },
+            Kind::AttemptEnded { request, end } => Kind::AttemptEnded { request, end },
+            Kind::Ended { op, outcome } => Kind::Ended { op, outcome },
+            Kind::Flapped { from, to, is_up } => Kind::Flapped { from, to, is_up },
+            Kind::Halted(halt) => Kind::Halted(halt),
+            Kind::LeaseOver { client } => Kind::LeaseOver { client },
+        };
+        Record { id: self.id, cause: self.cause, moment: self.moment, kind }
+    }
+}

@@ -5,13 +5,13 @@
 mod convergence;
 mod operator;
 
-use netsplit_check::{Consistency, Facts};
+use netsplit_check::Consistency;
 use netsplit_protocols::backup::monitors::succession;
-use netsplit_protocols::backup::node::{BackupConfig, BackupNote, Failover, ReadRouting};
+use netsplit_protocols::backup::node::{Backup, BackupConfig, BackupNote, Failover, ReadRouting};
 use netsplit_session::lesson::{
     Claim, ClaimedOutcome, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
 };
-use netsplit_session::session::{Cluster, RunReport, run_scenario};
+use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime, TimeSpan};
 use netsplit_sim::protocol::{AdminCommand, Operation, Update, Value};
 use netsplit_sim::sim::fault_plan::{Baseline, FaultPlan};
@@ -255,12 +255,12 @@ fn check_recovery(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
         0
     };
     let until = scenario.until + SimDuration(CONVERGENCE_INTERVALS * config.copy_interval.0 + failover);
-    run_until_converged(&report.cluster, config.copy_interval, until, convergence::unmet_condition).map(fails)
+    run_until_converged(&*report.cluster, config.copy_interval, until, convergence::unmet_condition).map(fails)
 }
 
 /// Why recovery cannot be required, if the cluster is waiting for an operator's order that never comes.
 fn waits_for_order(scenario: &Scenario, report: &RunReport) -> Option<String> {
-    let Cluster::Backup(world) = &report.cluster else { return None };
+    let world = report.cluster.downcast::<Backup>()?;
     let to = succession::node_to_promote(world).filter(|_| !operator::has_order_after_healing(scenario))?;
     Some(format!(
         "progress after healing: failover is by hand, nobody leads, and no operator orders {to} to lead, which has \
@@ -271,7 +271,7 @@ fn waits_for_order(scenario: &Scenario, report: &RunReport) -> Option<String> {
 /// Coverage counts: how often each notable event happened in the run.
 fn event_counts(report: &RunReport) -> Vec<(&'static str, u64)> {
     let (mut replicated, mut epochs, mut alone, mut dropped, mut lost) = (0, 0, 0, 0, 0);
-    if let Cluster::Backup(world) = &report.cluster {
+    if let Some(world) = report.cluster.downcast::<Backup>() {
         for record in world.trace().iter() {
             match record.kind {
                 Kind::Note { note: BackupNote::Copied { first, last }, .. } => replicated += last + 1 - first,

@@ -5,12 +5,12 @@
 
 mod clocks;
 
-use netsplit_check::{Consistency, Facts, Invariant, InvariantBroken};
+use netsplit_check::{Consistency, Invariant, InvariantBroken};
 use netsplit_protocols::clocked::node::{ClockKind, Clocked, ClockedConfig, ClockedNote, ReadTime};
 use netsplit_session::lesson::{
     Claim, ClaimedOutcome, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
 };
-use netsplit_session::session::{Cluster, RunReport, run_scenario};
+use netsplit_session::session::{AnyWorld, RunReport, run_scenario};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime, TimeSpan};
 use netsplit_sim::protocol::{AdminCommand, Operation, Update, Value};
 use netsplit_sim::sim::fault_plan::Baseline;
@@ -243,14 +243,14 @@ fn find_failures(scenario: &Scenario, report: &RunReport, assumptions: u32) -> V
         let unmet = unmet.map(|claim| (FailureKind::NoProgress, format!("failed to confirm that {}", claim.name)));
         let until = scenario.until + recovery_time(config);
         let step = SimDuration(config.heartbeat_interval.0.div_ceil(3));
-        failures.extend(unmet.or_else(|| run_until_converged(&report.cluster, step, until, find_diverged)).map(fails));
+        failures.extend(unmet.or_else(|| run_until_converged(&*report.cluster, step, until, find_diverged)).map(fails));
     }
     failures
 }
 
 /// Reports a Raft group whose live members have different logs.
-fn find_diverged(cluster: &Cluster) -> Option<(FailureKind, String)> {
-    let Cluster::Clocked(world) = cluster else { return None };
+fn find_diverged(cluster: &dyn AnyWorld) -> Option<(FailureKind, String)> {
+    let world = cluster.downcast::<Clocked>()?;
     let up = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up);
     let live: Vec<(NodeId, &Clocked)> = up.filter_map(|(node, slot)| Some((node, slot.process()?))).collect();
     let &(first, it) = live.first()?;
@@ -266,7 +266,7 @@ fn event_counts(report: &RunReport) -> Vec<(&'static str, u64)> {
     let names =
         ["writes_confirmed", "commit_waits", "reads_now", "reads_at_copies", "reads_restarted", "synchronisations"];
     let mut counts = names.map(|name| (name, 0));
-    if let Cluster::Clocked(world) = &report.cluster {
+    if let Some(world) = report.cluster.downcast::<Clocked>() {
         for record in world.trace().iter() {
             let Kind::Note { note, .. } = record.kind else { continue };
             let at = match note {

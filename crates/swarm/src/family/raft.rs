@@ -17,7 +17,7 @@ pub use coverage::Coverage;
 pub use verdict::{Assumptions, assumptions};
 
 use netsplit_check::History;
-use netsplit_protocols::raft::node::{Breaks, FollowerReads, RaftConfig, ReadPath};
+use netsplit_protocols::raft::node::{Breaks, FollowerReads, Raft, RaftConfig, ReadPath};
 use netsplit_session::lesson::{
     Claim, ClaimedOutcome, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
 };
@@ -101,7 +101,7 @@ fn short_run_end(scenario: &Scenario) -> SimTime {
 /// Checks a finished Raft run, and collects its failures, trace hash and coverage counts.
 fn build_trial(scenario: &Scenario, report: &RunReport) -> Trial {
     let mut coverage = Coverage::default();
-    let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
+    let world = report.cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
     let history = History::from_trace(world.trace().iter().inspect(|record| coverage.count_record(record)));
     let failures = verdict::judge(scenario, report, &history, &mut coverage);
     Trial {

@@ -2,7 +2,7 @@
 //! only on the node where they were typed. They are shown until a user types at that node again.
 
 use netsplit_protocols::raft::node::Raft;
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{AnyWorld, Session};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::data::{Edit, TextChange};
 use netsplit_sim::protocol::Key;
@@ -36,10 +36,10 @@ impl LostText {
     /// The edits erased by the wipe command at index `wipe`, read from a fork of the run just before it.
     #[must_use]
     pub fn from_wipe(session: &Session, wipe: usize, node: NodeId) -> Option<Self> {
-        session.cluster().as_raft()?.protocol().apps.as_ref()?.text.as_ref()?;
+        session.cluster().downcast::<Raft>()?.protocol().apps.as_ref()?.text.as_ref()?;
         let (moment, _) = session.active_branch().commands().get(wipe)?;
         let before = session.fork_at(wipe, moment.time, false);
-        let world = before.cluster().as_raft()?;
+        let world = before.cluster().downcast::<Raft>()?;
         let key = world.protocol().apps.as_ref()?.text.clone()?;
         let slot = world.node(node)?;
         let kept = || slot.disk().durable().unstored.changes.clone();
@@ -50,8 +50,8 @@ impl LostText {
     /// The notice that quotes the text lost with the disk. `None` if the text was stored after all, by a leader that
     /// had already received it.
     #[must_use]
-    pub fn notice(&self, cluster: &Cluster) -> Option<String> {
-        let nodes: Vec<&Raft> = cluster.as_raft()?.nodes().filter_map(|(_, slot)| slot.process()).collect();
+    pub fn notice(&self, cluster: &dyn AnyWorld) -> Option<String> {
+        let nodes: Vec<&Raft> = cluster.downcast::<Raft>()?.nodes().filter_map(|(_, slot)| slot.process()).collect();
         let is_stored =
             |change: &&TextChange| nodes.iter().any(|it| it.store().text(&self.key).seen().contains(change.dot));
         let lost = self.changes.iter().filter(|change| !is_stored(change)).flat_map(|change| &change.operation);

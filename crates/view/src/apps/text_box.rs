@@ -4,15 +4,14 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::data::{LetterId, Text};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::NodeStatus;
 
 use super::Splice;
-use crate::ProtocolView;
+use crate::run_view::view_of;
 use crate::stage::SeenBy;
 
 /// A collaborative text, and the replicas at which users can type in it.
@@ -78,13 +77,13 @@ const MAX_AUTHORED_CHARS: u64 = 3_000;
 
 /// The run's collaborative text, if it has one.
 #[must_use]
-pub fn shared_text(cluster: &Cluster) -> Option<SharedText> {
-    with_world!(cluster, world => ProtocolView::shared_text(world))
+pub fn shared_text(cluster: &dyn AnyWorld) -> Option<SharedText> {
+    view_of(cluster).shared_text()
 }
 
 /// The text box at a replica, as `seen_by` sees it. `None` if the replica's state is hidden from it.
 #[must_use]
-pub fn text_box(cluster: &Cluster, key: &Key, node: NodeId, seen_by: SeenBy) -> Option<TextBox> {
+pub fn text_box(cluster: &dyn AnyWorld, key: &Key, node: NodeId, seen_by: SeenBy) -> Option<TextBox> {
     let is_known = match seen_by {
         SeenBy::Observer => true,
         SeenBy::Node(other) => other == node,
@@ -93,7 +92,7 @@ pub fn text_box(cluster: &Cluster, key: &Key, node: NodeId, seen_by: SeenBy) -> 
     if !is_known {
         return None;
     }
-    with_world!(cluster, world => ProtocolView::text_box(world, key, node, seen_by))
+    view_of(cluster).text_box(key, node, seen_by)
 }
 
 /// Why typing is disabled at a node that is down or paused. `None` if the node is running.

@@ -2,7 +2,7 @@
 
 use std::ops::RangeInclusive;
 
-use netsplit_check::Facts;
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
@@ -145,7 +145,7 @@ pub(crate) fn is_still_served(playback: &Playback, write: &OperationSpan) -> boo
         return crate::mechanisms::is_version_held(playback, write);
     };
     let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
-    if cluster.as_leaderless().is_none() || !cluster.nodes().into_iter().any(serves) {
+    if cluster.downcast::<Leaderless>().is_none() || !cluster.nodes().into_iter().any(serves) {
         return false;
     }
     // If another request wrote the same value, only the version tells whose it is.

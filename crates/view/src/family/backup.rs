@@ -6,7 +6,7 @@ mod stage;
 mod words;
 
 use netsplit_protocols::backup::monitors::succession;
-use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, LogPosition, ReadRouting};
+use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, Lease, LogPosition, ReadRouting};
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
@@ -20,6 +20,7 @@ use crate::mechanisms::RivalryKind;
 use crate::partition_preview::AvailabilityRule;
 use crate::readings::RunPrefix;
 use crate::stage::{NodeFrame, SeenBy};
+use crate::terms::Terms;
 use crate::trace_index::TracedEntry;
 
 impl ProtocolView for Backup {
@@ -29,6 +30,27 @@ impl ProtocolView for Backup {
 
     fn inspect_node(scene: &InspectContext<'_, Self>, node: NodeId) -> Option<InspectorPage> {
         inspector::inspect_node(scene, node)
+    }
+
+    fn terms(world: &World<Self>) -> Terms {
+        Terms::of_backup(world.protocol())
+    }
+
+    fn is_fenced(world: &World<Self>, node: NodeId) -> bool {
+        let lease = |slot: &NodeSlot<Self>| Some(slot.process()?.lease(slot.clock(world.now().time).monotonic));
+        world.node(node).and_then(lease) == Some(Lease::Expired)
+    }
+
+    fn diverged_writes(world: &World<Self>) -> Vec<OpId> {
+        let primaries = || world.nodes().filter_map(|(_, slot)| slot.process()).filter(|it| it.leadership().is_some());
+        let Some(newest) = primaries().max_by_key(|node| node.epoch()) else { return Vec::new() };
+        let mut writes = Vec::new();
+        for old in primaries().filter(|node| node.epoch() < newest.epoch()) {
+            let pairs = old.log().iter().zip(newest.log().iter());
+            let common = pairs.take_while(|(one, other)| one.epoch == other.epoch).count();
+            writes.extend(old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)));
+        }
+        writes
     }
 
     /// If writes wait for more replicas than a majority, being on the majority side is not enough.

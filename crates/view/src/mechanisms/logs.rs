@@ -1,11 +1,10 @@
 //! The last entries of each node's log, and when they are worth drawing.
 
-use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, SimDuration};
 
 use super::{Now, SHOWN_ENTRIES};
-use crate::ProtocolView;
 use crate::playback::Playback;
+use crate::run_view::view_of;
 use crate::stage::nodes::short_operation;
 use crate::stage::values_on_discs::{is_applied_early, write_hue};
 use crate::stage::{Hue, NodeFrame, StageFrame};
@@ -61,7 +60,7 @@ pub fn log_tails(playback: &Playback, frame: &StageFrame, count: usize) -> Vec<N
     let cluster = playback.session().cluster();
     let is_observed = frame.nodes.iter().all(|node| !node.is_hidden);
     let log = |node: &NodeFrame| {
-        let (entries, committed) = with_world!(cluster, world => world.node(node.id)?.process()?.log_tail(count));
+        let (entries, committed) = view_of(cluster).log_tail(node.id, count)?;
         let is_committed = |entry: &TracedEntry| {
             entry.index <= committed
                 && !entry.request.is_some_and(|it| is_observed && is_applied_early(playback, it.op))

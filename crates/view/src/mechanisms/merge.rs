@@ -1,6 +1,6 @@
 //! The merge card: two concurrent versions of a key, the rule that merges them, and how far the result has spread.
 
-use netsplit_protocols::leaderless::node::{Conflicts, Versions};
+use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, Versions};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::data::{GCounter, PnCounter};
 use netsplit_sim::protocol::{Element, Update, Value};
@@ -143,7 +143,7 @@ impl StageFrame {
 /// The merge to explain at the cursor, if any.
 pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
     let conflict = choose_conflict(now)?;
-    let world = now.playback.session().cluster().as_leaderless()?;
+    let world = now.playback.session().cluster().downcast::<Leaderless>()?;
     let key = &conflict.key;
     let (mut merged_at, mut reached, mut is_complete, mut is_held) = (NodeSet::EMPTY, false, true, [false; 2]);
     for (node, slot) in world.nodes() {
@@ -190,7 +190,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
 
 /// Whether a running replica still holds exactly the version that a write brought to a recent conflict.
 pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> bool {
-    let Some(world) = playback.session().cluster().as_leaderless() else { return false };
+    let Some(world) = playback.session().cluster().downcast::<Leaderless>() else { return false };
     let sides = playback.trace_index().conflicts().iter().rev().take(32).flat_map(|conflict| &conflict.sides);
     let held = || world.nodes().filter_map(|(_, slot)| slot.process()?.versions(&write.operation.key));
     held().any(|it| shows_update(it, write))
@@ -201,7 +201,7 @@ pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> boo
 
 /// The counts that each replica of a counter holds, while the replicas differ. Only three counts fit beside a node.
 pub(super) fn count_tags(now: &Now<'_>) -> Option<Vec<NodeTag>> {
-    let world = now.playback.session().cluster().as_leaderless().filter(|_| now.frame.nodes.len() <= 3)?;
+    let world = now.playback.session().cluster().downcast::<Leaderless>().filter(|_| now.frame.nodes.len() <= 3)?;
     let key = displayed_key(now.playback)?;
     let tag = |node: NodeId| {
         let Versions::Counter(counter) = plain_versions(world.node(node)?.process()?.versions(&key)?) else {

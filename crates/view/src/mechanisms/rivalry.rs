@@ -1,10 +1,9 @@
 //! Two nodes that both believe that they lead, and whether the older is fenced, a zombie, or half of a split brain.
 
-use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::Now;
-use crate::ProtocolView;
+use crate::run_view::view_of;
 use crate::trace_index::LeadershipRole;
 
 /// A leader or primary that has been superseded and doesn't know it.
@@ -65,7 +64,7 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let cut = now.last_cut(old_only, new_only).filter(|cut| cut.until.is_none_or(|until| until > elected));
     let apart_since = cut.map_or(elected, |cut| cut.from.min(elected));
     let cluster = now.playback.session().cluster();
-    let kind = with_world!(cluster, world => ProtocolView::superseded_leader(world, old));
+    let kind = view_of(cluster).superseded_leader(old);
     // A fenced primary also acknowledges writes after the cut, but it has stopped by the time that it is replaced.
     let since = if kind.can_acknowledge() { apart_since } else { elected };
     let has_old_acknowledged = now.acknowledged_write(old_only, since).is_some();

@@ -1,5 +1,6 @@
 //! The line in the corner of each side of a partition, and the colour of its paper.
 
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::NodeSet;
 
 use super::{Mechanisms, Now, Rivalry, RivalryKind, TallySubject};
@@ -92,7 +93,7 @@ fn majority_words(side: &Side, has_primary: bool) -> (&'static str, &'static str
 
 /// The note for a side of a leaderless cluster that has too few of the displayed key's replicas for a strict quorum.
 fn missing_replicas(now: &Now<'_>, side: &Side) -> Option<(String, String)> {
-    let config = now.playback.session().cluster().as_leaderless()?.protocol();
+    let config = now.playback.session().cluster().downcast::<Leaderless>()?.protocol();
     let own = || now.frame.nodes.iter().filter(|it| side.nodes.contains(it.id) && it.role == DisplayRole::Replica);
     own().next()?.key_state.as_ref()?;
     let replicas = own().filter(|it| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_some())).count() as u8;

@@ -4,14 +4,13 @@
 use std::collections::BTreeMap;
 
 use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig};
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{NodeSlot, World};
 
-use crate::ProtocolView;
 use crate::describe::{count, list};
+use crate::run_view::view_of;
 
 /// The rule that decides what one side of a partition can do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -59,8 +58,8 @@ pub enum WriteCoordinator {
 impl AvailabilityRule {
     /// The rule that decides what each side of a partition can do under this cluster's protocol and settings.
     #[must_use]
-    pub fn from_cluster(cluster: &Cluster) -> Self {
-        with_world!(cluster, world => ProtocolView::partition_rules(world))
+    pub fn from_cluster(cluster: &dyn AnyWorld) -> Self {
+        view_of(cluster).partition_rules()
     }
 }
 

@@ -30,7 +30,7 @@ impl Playback {
     /// When there is none.
     pub fn undo(&mut self) -> Result<(), SessionError> {
         self.session.undo()?;
-        self.lookahead.fork(&self.session, self.session.cluster().records());
+        self.lookahead.fork(&self.session, self.session.cluster().record_count());
         self.reset_at_cursor();
         Ok(())
     }

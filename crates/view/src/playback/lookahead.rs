@@ -4,7 +4,7 @@
 use netsplit_check::InvariantBroken;
 use netsplit_protocols::Invariants;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{AnyWorld, Session, start_world};
 use netsplit_sim::base::{Moment, SimDuration, SimTime};
 
 use crate::trace_index::TraceIndex;
@@ -45,8 +45,8 @@ impl Lookahead {
     /// A lookahead positioned before the session's first event, which checks invariants. The run still has to be
     /// replayed.
     pub(super) fn at_start(session: &Session) -> Self {
-        let start = Cluster::new(session.scenario(), session.seed());
-        Self { monitor: Some(RewindableMonitor::new(&start)), ..Self::at_start_without_invariants(session) }
+        let start = start_world(session.scenario(), session.seed());
+        Self { monitor: Some(RewindableMonitor::new(&*start)), ..Self::at_start_without_invariants(session) }
     }
 
     /// A lookahead positioned before the session's first event, which doesn't check invariants.
@@ -134,7 +134,7 @@ impl Lookahead {
 }
 
 impl RewindableMonitor {
-    fn new(start: &Cluster) -> Self {
+    fn new(start: &dyn AnyWorld) -> Self {
         let mut invariants = Invariants::default();
         // What happened before the first event can only be observed now.
         start.check_invariants(&mut invariants);
@@ -143,7 +143,7 @@ impl RewindableMonitor {
     }
 
     /// Checks the invariants after an event, and takes a snapshot if one is due.
-    fn check(&mut self, cluster: &Cluster) {
+    fn check(&mut self, cluster: &dyn AnyWorld) {
         cluster.check_invariants(&mut self.invariants);
         let now = cluster.now();
         let last = self.snapshots.last().map_or(0, |(moment, _)| moment.events);

@@ -3,10 +3,9 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_session::session::Visit;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration, SimTime};
-use netsplit_sim::protocol::Protocol;
-use netsplit_sim::sim::{LinkHealth, Outcome, World};
+use netsplit_sim::sim::{LinkHealth, Outcome};
 
 use super::{MEASUREMENT_WINDOW, RunPrefix};
 use crate::sides::Side;
@@ -84,7 +83,7 @@ pub(super) fn measure_availability(run: &RunPrefix<'_>) -> AvailabilityReport {
     let first = bars.partition_point(|op_span| op_span.invoked_at <= from && from > SimTime::ZERO);
     let last = if has_begun { bars.partition_point(|op_span| op_span.invoked_at <= to) } else { first };
     let partition = partition_sides(run.cluster);
-    let reach = run.cluster.visit(ClientSides(&partition));
+    let reach = client_sides(run.cluster, &partition);
     let (mut all, mut sides) = (OutcomeCounts::default(), vec![OutcomeCounts::default(); partition.len()]);
     let counted = first..last.max(first);
     let mut so_far = OutcomeCounts::default();
@@ -107,29 +106,22 @@ pub(super) fn measure_availability(run: &RunPrefix<'_>) -> AvailabilityReport {
     AvailabilityReport { from, to, overall: all, by_side: sides, since_start: so_far }
 }
 
-/// A visitor that finds each client's side of the partition: the only side on which it can reach a node. Its contact
-/// node may be on another side.
-struct ClientSides<'a>(&'a [Side]);
-
-impl Visit for ClientSides<'_> {
-    type Out = Vec<Option<usize>>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        let mut cut = vec![NodeSet::EMPTY; world.config().clients.len()];
-        for (from, to, _) in world.links().filter(|(_, _, link)| link.health() != LinkHealth::Up) {
-            let ends = from.client().or(to.client()).zip(from.node().or(to.node()));
-            if let Some((client, node)) = ends
-                && let Some(cut) = cut.get_mut(client.slot())
-            {
-                cut.insert(node);
-            }
+/// Each client's side of the partition: the only side on which it can reach a node. Its contact node may be on another side.
+fn client_sides(cluster: &dyn AnyWorld, sides: &[Side]) -> Vec<Option<usize>> {
+    let mut cut = vec![NodeSet::EMPTY; cluster.config().clients.len()];
+    for (from, to, _) in cluster.links().into_iter().filter(|(_, _, link)| link.health() != LinkHealth::Up) {
+        let ends = from.client().or(to.client()).zip(from.node().or(to.node()));
+        if let Some((client, node)) = ends
+            && let Some(cut) = cut.get_mut(client.slot())
+        {
+            cut.insert(node);
         }
-        let home = |cut: NodeSet| {
-            let mut reached = (0..self.0.len()).filter(|side| !self.0[*side].nodes.difference(cut).is_empty());
-            reached.next().filter(|_| reached.next().is_none())
-        };
-        cut.into_iter().map(home).collect()
     }
+    let home = |cut: NodeSet| {
+        let mut reached = (0..sides.len()).filter(|side| !sides[*side].nodes.difference(cut).is_empty());
+        reached.next().filter(|_| reached.next().is_none())
+    };
+    cut.into_iter().map(home).collect()
 }
 
 /// The outcome that the client knew one second after the invocation.

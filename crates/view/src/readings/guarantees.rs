@@ -1,17 +1,16 @@
 //! The reasons why a system's current settings don't guarantee linearizability. Each clause is true of the settings and
 //! the commands so far. We don't guess which of them caused a particular violation.
 
-use netsplit_session::with_world;
 use netsplit_sim::base::Drift;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::Command;
 
 use super::RunPrefix;
-use crate::ProtocolView;
+use crate::run_view::view_of;
 
 /// The reasons why linearizability isn't guaranteed for a key, each as a clause. Empty if it is guaranteed.
 pub(super) fn missing_guarantees_for(run: &RunPrefix<'_>, key: &Key) -> Vec<&'static str> {
-    with_world!(run.cluster, world => ProtocolView::linearizability_caveats(world, run, key))
+    view_of(run.cluster).linearizability_caveats(run, key)
 }
 
 /// Whether a command skews a wall clock.

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_check::{Datum, OpRequest, request_of};
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId, SimTime};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::Outcome;
@@ -40,7 +40,7 @@ pub struct RunIncidents {
 impl RunIncidents {
     /// Finds the incidents of a run of `scenario` that has reached the time `now`.
     #[must_use]
-    pub fn find(scenario: &Scenario, cluster: &Cluster, now: SimTime) -> Self {
+    pub fn find(scenario: &Scenario, cluster: &dyn AnyWorld, now: SimTime) -> Self {
         let trace_index = TraceIndex::for_report(cluster);
         let record_count = trace_index.record_count();
         // Clock skew only decides which guarantees apply, and none is judged here.

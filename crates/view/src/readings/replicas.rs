@@ -4,7 +4,6 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_protocols::leaderless::node::{Leaderless, Versions};
-use netsplit_session::session::Cluster;
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
@@ -47,7 +46,7 @@ pub struct KeyConvergence {
 /// Measures how far the replicas agree and which acknowledged writes they lost. `None` unless the cluster is
 /// leaderless.
 pub(super) fn measure_convergence(run: &RunPrefix<'_>) -> Option<ReplicaConvergence> {
-    let Cluster::Leaderless(world) = run.cluster else { return None };
+    let world = run.cluster.downcast::<Leaderless>()?;
     let mut out = ReplicaConvergence { lost_writes: find_lost_writes(run), ..ReplicaConvergence::default() };
     let processes = world.nodes().filter_map(|(_, slot)| slot.process());
     out.hints = processes.map(|replica| replica.hints().count()).sum();

@@ -1,10 +1,9 @@
 //! Leaders, entries that are on too few disks, and traffic on the links.
 
-use netsplit_session::with_world;
 use netsplit_sim::base::{NodeId, RecordId, SimTime};
 
 use super::{MEASUREMENT_WINDOW, RunPrefix};
-use crate::ProtocolView;
+use crate::run_view::view_of;
 use crate::stage::failover_candidate;
 use crate::trace_index::{LeadershipRole, LeadershipSpan};
 
@@ -58,5 +57,5 @@ pub(super) fn measure_traffic(run: &RunPrefix<'_>) -> TrafficRate {
 pub(super) fn count_under_replicated(run: &RunPrefix<'_>) -> u64 {
     let Some(last) = run.record_count.checked_sub(1) else { return 0 };
     let voters = run.trace_index.voters_at(RecordId(last));
-    with_world!(run.cluster, world => ProtocolView::under_replicated_entries(world, voters))
+    view_of(run.cluster).under_replicated_entries(voters)
 }

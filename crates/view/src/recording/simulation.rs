@@ -1,15 +1,15 @@
 //! Repeats a recording's experiment in the simulator.
 
-use netsplit_check::{Facts, RecordedOp};
-use netsplit_protocols::backup::node::Lease;
+use netsplit_check::RecordedOp;
 use netsplit_recording::workload::{self, MAIN, TIMEOUT};
 use netsplit_recording::{Client, Kind, NODES, Recording, Request, RoleChange, Sample, Status, Survivors};
 use netsplit_session::lesson::{KnownSystem, System};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::{ClientId, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Key, Operation, Role, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command, Outcome, Retry};
 
+use crate::stage::is_fenced;
 use crate::terms::Terms;
 
 /// The simulated client of each connection, by id.
@@ -33,7 +33,7 @@ pub(super) fn simulate(known: &KnownSystem, system: &System, real: &Recording, s
         let (now, half_step) = ((step * STEP.0) as f64 / 1e6, STEP.0 as f64 / 2e6);
         if is_partitioned != (real.partition..real.heal).contains(&now) {
             is_partitioned = !is_partitioned;
-            apply(&mut cluster, &if is_partitioned { partition() } else { Command::HealAll });
+            apply(&mut *cluster, &if is_partitioned { partition() } else { Command::HealAll });
         }
         for (id, (client, kind)) in (0..).map(ClientId).zip(LANES) {
             let tally = cluster.tally(Some(id));
@@ -43,22 +43,22 @@ pub(super) fn simulate(known: &KnownSystem, system: &System, real: &Recording, s
                     Kind::Write => Operation { key: key(client), update: Update::Write(value(tally.invoked + 1)) },
                     Kind::Read => Operation { key: key(client.other()), update: Update::Read },
                 };
-                let contact = Some(contact(&cluster, system, (client, kind), is_partitioned));
-                apply(&mut cluster, &Command::Invoke { client: id, operation, contact });
+                let contact = Some(contact(&*cluster, system, (client, kind), is_partitioned));
+                apply(&mut *cluster, &Command::Invoke { client: id, operation, contact });
             }
         }
-        observe(&cluster, system, now, workload::next_sample(now - half_step) < now + half_step, &mut out);
+        observe(&*cluster, system, now, workload::next_sample(now - half_step) < now + half_step, &mut out);
     }
     out.requests = cluster.history().operations().iter().filter_map(|it| request(it, zero)).collect();
     let survivors = |client: Client| {
-        let is_kept = |it: &u32| cluster.holds(newest_leader(&cluster), &key(client), &value(*it));
+        let is_kept = |it: &u32| cluster.holds(newest_leader(&*cluster), &key(client), &value(*it));
         let written = out.lane(client, MAIN, Kind::Write).filter_map(|it| it.value);
         Survivors { key: client.key(MAIN), values: written.filter(is_kept).collect() }
     };
     Recording { survivors: Client::BOTH.map(survivors).into(), ..out }
 }
 
-fn cluster_led_by_n1(known: &KnownSystem, system: &System, seed: u32) -> Cluster {
+fn cluster_led_by_n1(known: &KnownSystem, system: &System, seed: u32) -> Box<dyn AnyWorld> {
     let mut scenario = known.scenario();
     scenario.system = system.clone();
     let client = |(client, kind): (Client, Kind)| ClientConfig {
@@ -69,16 +69,16 @@ fn cluster_led_by_n1(known: &KnownSystem, system: &System, seed: u32) -> Cluster
         ..ClientConfig::default()
     };
     scenario.world.clients = LANES.map(client).into();
-    let mut cluster = Cluster::new(&scenario, seed);
+    let mut cluster = start_world(&scenario, seed);
     cluster.advance(known.cut.at);
-    if !leads(&cluster, N1) {
-        apply(&mut cluster, &Command::Order { node: None, order: AdminCommand::Transfer { to: N1 } });
+    if !leads(&*cluster, N1) {
+        apply(&mut *cluster, &Command::Order { node: None, order: AdminCommand::Transfer { to: N1 } });
         cluster.advance(known.cut.at + SimDuration::from_secs(1));
     }
     cluster
 }
 
-fn apply(cluster: &mut Cluster, command: &Command) {
+fn apply(cluster: &mut dyn AnyWorld, command: &Command) {
     cluster.apply(command).expect("the command names only the cluster's own nodes and clients");
 }
 
@@ -100,24 +100,18 @@ fn number(values: &[Value]) -> Option<u32> {
     if let [Value::Int(number)] = values { u32::try_from(*number).ok() } else { None }
 }
 
-fn is_fenced(cluster: &Cluster, node: NodeId) -> bool {
-    let Cluster::Backup(world) = cluster else { return false };
-    let lease = world.node(node).and_then(|slot| Some(slot.process()?.lease(slot.clock(world.now().time).monotonic)));
-    lease == Some(Lease::Expired)
-}
-
-fn leads(cluster: &Cluster, node: NodeId) -> bool {
+fn leads(cluster: &dyn AnyWorld, node: NodeId) -> bool {
     cluster.observation(node).is_some_and(|it| it.role == Role::Leader) && !is_fenced(cluster, node)
 }
 
 /// The leader with the highest term. While there is none, clients keep trying n1.
-fn newest_leader(cluster: &Cluster) -> NodeId {
+fn newest_leader(cluster: &dyn AnyWorld) -> NodeId {
     let leaders = NODES.map(NodeId).into_iter().filter(|node| leads(cluster, *node));
     leaders.max_by_key(|node| cluster.observation(*node).map(|it| it.epoch)).unwrap_or(N1)
 }
 
 /// Where a request goes. This stands for an ideal driver, which learns of a new leader as soon as it can reach it.
-fn contact(cluster: &Cluster, system: &System, lane: (Client, Kind), is_partitioned: bool) -> NodeId {
+fn contact(cluster: &dyn AnyWorld, system: &System, lane: (Client, Kind), is_partitioned: bool) -> NodeId {
     match lane {
         (client, Kind::Read) if !system.has_primary() => NodeId(client as u8 + 1),
         (Client::Alice, _) if is_partitioned || leads(cluster, N1) => N1,
@@ -125,7 +119,7 @@ fn contact(cluster: &Cluster, system: &System, lane: (Client, Kind), is_partitio
     }
 }
 
-fn observe(cluster: &Cluster, system: &System, t: f64, samples_data: bool, out: &mut Recording) {
+fn observe(cluster: &dyn AnyWorld, system: &System, t: f64, samples_data: bool, out: &mut Recording) {
     let terms = Terms::of(system);
     for node in NODES {
         let (id, leads) = (NodeId(node), leads(cluster, NodeId(node)));

@@ -2,7 +2,6 @@
 //! blind write would leave one behind. So each write becomes the addition that had the same effect at the client's node:
 //! writing 9 over a 4 becomes adding 5.
 
-use netsplit_check::Facts;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, System};

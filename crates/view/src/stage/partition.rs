@@ -9,7 +9,7 @@ use crate::sides::{self, Side};
 
 /// The sides of the partition, or an empty list if there is none. In systems without voting, what a side can do depends
 /// on each key's replicas, so quorums aren't counted.
-pub(super) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
+pub(crate) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
     let all: NodeSet = world.nodes().map(|(node, _)| node).collect();
     let running = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
     let up: Vec<(Endpoint, Endpoint)> =

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeSet;
 use netsplit_sim::data::LetterId;
 use netsplit_sim::protocol::Key;
@@ -59,7 +59,7 @@ pub fn newly_merged_chars(before: &[TextVersion], now: &[TextVersion]) -> Vec<(L
 }
 
 /// The versions of the text held by the frame's visible, running nodes.
-pub(super) fn text_versions(frame: &StageFrame, cluster: &Cluster, key: &Key) -> Vec<TextVersion> {
+pub(super) fn text_versions(frame: &StageFrame, cluster: &dyn AnyWorld, key: &Key) -> Vec<TextVersion> {
     let mut held: Vec<(NodeSet, Hue, String, Vec<LetterId>)> = Vec::new();
     for node in frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Down) {
         let Some(copy) = text_box(cluster, key, node.id, SeenBy::Observer) else { continue };

@@ -1,17 +1,15 @@
 //! Fills each node's disc with its value for the key on display.
 
-use netsplit_check::Facts;
 use netsplit_protocols::raft::node::Break;
-use netsplit_session::session::Cluster;
-use netsplit_session::with_world;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
 
 use super::versions::element_text;
 use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
-use crate::ProtocolView;
 use crate::apps::{shared_text, text_box};
 use crate::playback::Playback;
+use crate::run_view::view_of;
 
 /// The maximum number of values or set elements shown in a node's circle.
 const MAX_ITEMS: usize = 3;
@@ -95,8 +93,8 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
 }
 
 /// The value that is in a node's log for a key but not yet known there to be committed, and its write.
-fn uncommitted_value(cluster: &Cluster, node: NodeId, key: &Key) -> Option<(Value, OpId)> {
-    with_world!(cluster, world => world.node(node)?.process()?.uncommitted_value(key))
+fn uncommitted_value(cluster: &dyn AnyWorld, node: NodeId, key: &Key) -> Option<(Value, OpId)> {
+    view_of(cluster).uncommitted_value(node, key)
 }
 
 /// Whether followers take a write for committed as soon as they store it, although no leader has committed it yet.

@@ -4,7 +4,6 @@
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::with_world;
 use netsplit_sim::base::{ClientId, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise, Update};
 use netsplit_sim::sim::Command;
@@ -86,9 +85,7 @@ impl<'a> Situation<'a> {
 
     /// Whether no request is pending, and none will come unless the user makes one.
     pub(super) fn is_idle(&self) -> bool {
-        let has_traffic = with_world!(self.playback.session().cluster(), world => {
-            world.clients().any(|(_, client)| client.is_running)
-        });
+        let has_traffic = self.playback.session().cluster().clients().iter().any(|(_, client)| client.is_running);
         !has_traffic && !self.has_commands_ahead() && self.frame.clients.iter().all(|client| client.pending_count == 0)
     }
 

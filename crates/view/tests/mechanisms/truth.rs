@@ -1,9 +1,8 @@
 //! Replays every bundled scenario, and checks what the stage draws against the trace and the nodes' own state.
 
-use netsplit_check::Facts;
 use netsplit_protocols::raft::node::Break;
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::{Cluster, Session};
+use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_view::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState};
@@ -34,9 +33,9 @@ fn what_is_drawn_agrees_with_the_trace() {
         // Runs with automatic traffic repeat themselves, and take long.
         let last_command = scenario.world.schedule.iter().map(|(time, _)| *time).max().unwrap_or(SimTime::ZERO);
         let until = scenario.until.min(last_command + SimDuration::from_secs(4)).min(SimTime::from_secs(30));
-        let mut cluster = Cluster::new(&scenario, scenario.seed);
+        let mut cluster = start_world(&scenario, scenario.seed);
         cluster.advance(until);
-        let index = build_index(&cluster);
+        let index = build_index(&*cluster);
         let session = Session::new(&scenario, scenario.seed).expect("it can run");
         let mut playback = Playback::without_invariants(session, Speed::Story { skip_quiet: true });
         for (at, time) in moments(&index, until).into_iter().enumerate() {

@@ -6,7 +6,6 @@ use leptos::html::H2;
 use leptos::prelude::*;
 use netsplit_interview::{Attempt, CountedRun, Interview, InterviewPhase, RunId};
 use netsplit_session::lesson::Tool;
-use netsplit_session::session::Session;
 
 use crate::ui::canvas_colours::matches_media;
 use crate::ui::interview::progress::Progress;
@@ -199,7 +198,7 @@ impl InterviewState {
     fn show_run(self, id: RunId, is_over: bool) {
         let played = self.run_results(id);
         let (begins, ends) = played.playback_range();
-        match Session::new(&played.scenario, played.scenario.seed) {
+        match played.start_session() {
             Ok(session) => {
                 self.run_state.load_inline(session, 0);
                 self.run_state.update(|playback| {

@@ -5,7 +5,7 @@ use super::Homework;
 use super::file::{HomeworkFile, HomeworkFileError, KEY, LESSON, NAME, QUOTE, WRITTEN};
 
 /// A parsed homework file.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Submission {
     /// The homework in its encoded data.
     pub homework: Homework,

@@ -5,14 +5,14 @@ mod partition;
 
 pub(super) use partition::PartitionStats;
 
-use netsplit_check::{Consistency, Facts, RecordedOp};
+use netsplit_check::{Consistency, RecordedOp};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Element, Key, Operation, Refusal, Update, Value};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec, Outcome};
 
 use super::PacelcError;
 use crate::lesson::Scenario;
-use crate::session::Cluster;
+use crate::session::{AnyWorld, start_world};
 
 /// How many keys an experiment uses: enough that, with three replicas per key among more nodes, every minority lacks
 /// replicas of some keys.
@@ -32,7 +32,7 @@ const EVENTS_PER_YIELD: u32 = 500;
 
 /// A simulated cluster on which read and write experiments are run, to measure its PACELC class.
 pub(super) struct Probe<'p, G> {
-    cluster: Cluster,
+    cluster: Box<dyn AnyWorld>,
     nodes: u8,
     /// Builds the type of update that the system's keys accept.
     make_update: MakeUpdate,
@@ -55,7 +55,7 @@ pub(super) struct ReadAfterWriteStats {
 impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
     /// Starts a cluster for the scenario. `goes_on` is called every few hundred events, and cancels by returning false.
     pub(super) fn new(scenario: &Scenario, goes_on: &'p mut G) -> Self {
-        let cluster = Cluster::new(scenario, scenario.seed);
+        let cluster = start_world(scenario, scenario.seed);
         Self { cluster, nodes: scenario.world.nodes, make_update: UPDATE_TYPES[0], keys_used: 0, goes_on, events: 0 }
     }
 
@@ -122,7 +122,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         let beside = NodeId(slow.0 % self.nodes + 1);
         self.write_all(&keys, beside);
         for _ in 0..READ_ROUNDS_MAX {
-            if is_idle(&self.cluster, self.writer()) {
+            if is_idle(&*self.cluster, self.writer()) {
                 break;
             }
             self.read_all(&keys, self.readers()).await?;
@@ -149,7 +149,8 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
             self.write_all(&keys, *node);
         }
         let until = self.cluster.now().time + REQUEST_DEADLINE;
-        let shows = |cluster: &Cluster, node: &NodeId| keys.iter().any(|key| node_has_update(cluster, *node, *key));
+        let shows =
+            |cluster: &dyn AnyWorld, node: &NodeId| keys.iter().any(|key| node_has_update(cluster, *node, *key));
         self.run_while(until, |cluster| !at.iter().all(|node| shows(cluster, node))).await?;
         // Allow for small variations in when the other nodes reply about the keys.
         self.run(SimDuration(late.0 / 2)).await?;
@@ -222,8 +223,8 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
 
     /// Runs the cluster while `wanted` holds, at most until `until`. Fails if the measurement is cancelled, or if
     /// the run has halted, because its unanswered requests would then be taken for unavailability.
-    async fn run_while(&mut self, until: SimTime, wanted: impl Fn(&Cluster) -> bool) -> Result<(), PacelcError> {
-        while wanted(&self.cluster) && self.cluster.step_until(until) {
+    async fn run_while(&mut self, until: SimTime, wanted: impl Fn(&dyn AnyWorld) -> bool) -> Result<(), PacelcError> {
+        while wanted(&*self.cluster) && self.cluster.step_until(until) {
             self.events += 1;
             if self.events.is_multiple_of(EVENTS_PER_YIELD) && !(self.goes_on)().await {
                 return Err(PacelcError::Stopped);
@@ -232,7 +233,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
         if self.cluster.halted().is_some() {
             return Err(PacelcError::Stopped);
         }
-        if wanted(&self.cluster) {
+        if wanted(&*self.cluster) {
             self.cluster.advance(until);
         }
         Ok(())
@@ -322,7 +323,7 @@ fn local_client(node: NodeId) -> ClientId {
 }
 
 /// Whether a client has no pending operations.
-fn is_idle(cluster: &Cluster, client: ClientId) -> bool {
+fn is_idle(cluster: &dyn AnyWorld, client: ClientId) -> bool {
     let all = cluster.tally(Some(client));
     all.ok + all.failed + all.unknown == all.invoked
 }
@@ -360,7 +361,7 @@ fn reflects_update(value: &Value, key: &Key) -> bool {
 }
 
 /// Whether a node's value for a key reflects one of the probe's updates.
-fn node_has_update(cluster: &Cluster, node: NodeId, key: usize) -> bool {
+fn node_has_update(cluster: &dyn AnyWorld, node: NodeId, key: usize) -> bool {
     cluster
         .values(node, &key_name(key))
         .is_some_and(|values| values.iter().any(|value| reflects_update(value, &key_name(key))))

@@ -1,7 +1,6 @@
 //! Proves that a goal is reachable and requires the learner to act: the author's solution reaches it, the step's tools
 //! are enough to do so, and waiting alone is not.
 
-use netsplit_check::Facts;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
 

@@ -4,7 +4,6 @@
 
 use std::sync::Arc;
 
-use netsplit_check::Facts;
 use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Role, Value};
 

@@ -15,7 +15,7 @@ impl Session {
         let before = BranchPosition { moment: self.now(), applied: self.cursor.applied };
         let branch = &self.branches[self.active];
         let has_future = before < branch.furthest || before.applied < branch.commands.len();
-        self.cluster.apply(command)?;
+        self.run.apply(command)?;
         if has_future {
             self.branches[self.active].left_at = before;
             self.open_branch(before);

@@ -30,7 +30,7 @@ impl Session {
 
     /// Lets only the newest inactive branches keep their worlds: as many as fit into the memory for checkpoints.
     pub(super) fn forget_inactive_worlds(&mut self) {
-        let mut left = self.cluster.memory_limit().for_checkpoints();
+        let mut left = self.options.memory_limit.for_checkpoints();
         for (at, branch) in self.branches.iter_mut().enumerate().rev() {
             if at != self.active {
                 match left.checked_sub(branch.bytes()) {

@@ -48,10 +48,10 @@ impl Session {
             self.restart_before(position);
             self.run_to(position);
             if at_command.is_none() {
-                self.cluster.advance(time);
+                self.run.advance(time);
             }
         }
-        self.cursor.moment = self.cluster.now();
+        self.cursor.moment = self.run.now();
         self.forget_ahead();
     }
 

@@ -1,11 +1,8 @@
 //! How a session moves to a moment: from the nearest checkpoint before it, by repeating the same events and commands.
 
-use std::sync::Arc;
-
 use netsplit_sim::base::{Moment, SimTime};
 
 use super::super::checkpoints::BranchPosition;
-use super::super::cluster::Cluster;
 use super::Session;
 
 impl Session {
@@ -18,7 +15,7 @@ impl Session {
     /// Carries out the active branch's next recorded command again.
     pub(super) fn apply_next_command(&mut self) {
         let (_, command) = &self.branches[self.active].commands[self.cursor.applied];
-        self.cluster.apply(command).expect("the command was carried out at this moment before");
+        self.run.apply(command).expect("the command was carried out at this moment before");
         self.cursor.applied += 1;
     }
 
@@ -27,16 +24,16 @@ impl Session {
     pub(super) fn go_until(&mut self, time: SimTime, last_event: u64) -> bool {
         loop {
             let checkpoints = &mut self.branches[self.active].checkpoints;
-            let stop = checkpoints.due_at().max(self.cluster.now().events + 1).min(last_event);
-            while self.cluster.now().events < stop {
-                if !self.cluster.step_until(time) {
+            let stop = checkpoints.due_at().max(self.run.now().events + 1).min(last_event);
+            while self.run.now().events < stop {
+                if !self.run.step_until(time) {
                     return true;
                 }
             }
-            self.cursor.moment = self.cluster.now();
-            checkpoints.save_if_due(self.cursor, &self.cluster);
+            self.cursor.moment = self.run.now();
+            checkpoints.save_if_due(self.cursor, &*self.run);
             if stop == last_event {
-                return self.cluster.next_event_at().is_none_or(|next| next > time);
+                return self.run.next_event_at().is_none_or(|next| next > time);
             }
         }
     }
@@ -44,14 +41,14 @@ impl Session {
     /// Advances to a later moment, but not beyond event number `last_event`. Returns whether it got there.
     pub(super) fn go_to(&mut self, moment: Moment, last_event: u64) -> bool {
         let last_event = last_event.min(moment.events);
-        if self.cluster.now().events < last_event {
+        if self.run.now().events < last_event {
             self.go_until(moment.time, last_event);
         }
         // When replaying on a different system, more events may be due by that time, and they must not be skipped.
-        let is_there = self.cluster.now().events == moment.events
-            && self.cluster.next_event_at().is_none_or(|next| next >= moment.time);
+        let is_there =
+            self.run.now().events == moment.events && self.run.next_event_at().is_none_or(|next| next >= moment.time);
         if is_there {
-            self.cluster.advance_to(moment);
+            self.run.advance_to(moment);
         }
         is_there
     }
@@ -62,7 +59,7 @@ impl Session {
         let last = self.now().events.saturating_add(events);
         let is_there = self.go_to(moment, last);
         self.update_cursor();
-        if is_there || (self.now().events == last && last < moment.events && self.cluster.halted().is_none()) {
+        if is_there || (self.now().events == last && last < moment.events && self.run.halted().is_none()) {
             return is_there;
         }
         self.advance_some(moment.time, last - self.now().events)
@@ -76,7 +73,7 @@ impl Session {
 
     /// Syncs the playback position with the simulation, and updates the furthest position that the branch has reached.
     pub(super) fn update_cursor(&mut self) {
-        self.cursor.moment = self.cluster.now();
+        self.cursor.moment = self.run.now();
         let branch = &mut self.branches[self.active];
         if self.cursor >= branch.furthest {
             branch.furthest = self.cursor;
@@ -89,7 +86,7 @@ impl Session {
     pub(super) fn stash_head(&mut self) {
         let branch = &mut self.branches[self.active];
         if self.cursor == branch.furthest {
-            branch.head = Some(Arc::new(self.cluster.clone()));
+            branch.head = Some(self.run.boxed_clone().into());
         }
     }
 
@@ -98,7 +95,7 @@ impl Session {
         let branch = &self.branches[self.active];
         match branch.head.as_ref().filter(|_| position == branch.furthest) {
             Some(head) => {
-                self.cluster = Cluster::clone(head);
+                self.run = head.boxed_clone();
                 self.cursor = position;
             }
             None => {
@@ -110,8 +107,8 @@ impl Session {
 
     /// Resets the simulation to the latest checkpoint at or before `position`.
     pub(super) fn restart_before(&mut self, position: BranchPosition) {
-        let (at, cluster) = self.branches[self.active].checkpoints.before(position);
-        self.cluster = cluster.clone();
+        let (at, checkpoint) = self.branches[self.active].checkpoints.before(position);
+        self.run = checkpoint.boxed_clone();
         self.cursor = at;
     }
 
@@ -131,15 +128,15 @@ impl Session {
         self.stash_head();
         let branch = &self.branches[self.active];
         let applied = branch.commands.partition_point(|(moment, _)| moment.events < events);
-        let (at, cluster) = branch.checkpoints.before_event(events);
-        self.cluster = cluster.clone();
+        let (at, checkpoint) = branch.checkpoints.before_event(events);
+        self.run = checkpoint.boxed_clone();
         self.cursor = at;
         while self.cursor.applied < applied {
             let (moment, _) = self.branches[self.active].commands[self.cursor.applied];
             self.go_to(moment, u64::MAX);
             self.apply_next_command();
         }
-        if self.cluster.now().events < events {
+        if self.run.now().events < events {
             self.go_until(SimTime(u64::MAX), events);
         }
         self.update_cursor();

@@ -2,13 +2,12 @@
 
 use std::collections::VecDeque;
 
-use netsplit_sim::base::{Endpoint, Moment, RecordId, SimTime};
-use netsplit_sim::protocol::Protocol;
-use netsplit_sim::sim::{Command, Kind, World};
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::Command;
 
 use super::{EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, play};
-use crate::lesson::{DecidingRecord, Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
-use crate::session::{Session, Visit};
+use crate::lesson::{Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
+use crate::session::Session;
 
 /// Which run a job applies to: the lesson's main run, or a comparison run by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,7 +88,7 @@ impl Walk {
     /// Replaces the lesson's main run with a fresh one, and forgets where earlier steps were entered.
     fn start_over(&mut self) -> Result<(), WalkError> {
         let LessonCursor { trunk, trail, .. } = &mut self.place;
-        *trunk = Session::new(&self.lesson.scenario, self.lesson.scenario.seed)?;
+        *trunk = trunk.start_another(&self.lesson.scenario, self.lesson.scenario.seed)?;
         *trail = super::StepEntries::default();
         Ok(())
     }
@@ -99,13 +98,13 @@ impl Walk {
         let old = &self.place.trunk;
         let scenario = change.apply(&self.lesson.scenario);
         if change.starts_over() {
-            self.place.trunk = Session::new(&scenario, old.seed())?;
+            self.place.trunk = old.start_another(&scenario, old.seed())?;
             self.place.trail = super::StepEntries::default();
             return Ok(());
         }
         let commands = old.active_branch().commands()[..old.applied()].iter().cloned().collect();
         let until = old.now().time;
-        self.place.trunk = Session::new(&scenario, old.seed())?;
+        self.place.trunk = old.start_another(&scenario, old.seed())?;
         self.jobs.push_front(Job::Replay { who: RunTarget::Main, commands, until });
         Ok(())
     }
@@ -131,7 +130,7 @@ impl Walk {
         } else {
             let scenario: Scenario = change.apply(&self.lesson.scenario);
             self.plan_replay(side, entry, keeps_commands, change.starts_over());
-            Session::new(&scenario, self.place.trunk.seed())?
+            self.place.trunk.start_another(&scenario, self.place.trunk.seed())?
         };
         let since = EntryPoint::of(&session);
         self.place.sides.truncate(side);
@@ -272,43 +271,4 @@ fn play_some(run: &mut Session, until: &WaitUntil, since: &EntryPoint, budget: &
     let played = play(run, until, since, SimTime(u64::MAX), *budget);
     *budget = budget.saturating_sub((run.now().events - before).max(1));
     played
-}
-
-/// A visitor that finds the last trace record of a given kind, which a lesson shows as the event that decided the
-/// outcome.
-pub(super) struct FindDecidingRecord {
-    pub(super) what: DecidingRecord,
-    pub(super) since: u64,
-}
-
-impl Visit for FindDecidingRecord {
-    type Out = Option<RecordId>;
-
-    fn visit<P: Protocol>(self, world: &World<P>) -> Self::Out {
-        let Self { what, since } = self;
-        let is_it = |op_client: &dyn Fn(netsplit_sim::base::OpId) -> bool, kind: &Kind<_, _>| match (what, kind) {
-            (DecidingRecord::Ended(_), Kind::Ended { op, .. }) => op_client(*op),
-            (DecidingRecord::WaitedInVain(wanted), Kind::WaitingFor { party, .. }) => *party == wanted,
-            (DecidingRecord::Dropped { from, to, why }, Kind::Dropped { from: sender, to: receiver, why: reason }) => {
-                let is_meant = |wanted: Option<Endpoint>, end: &Endpoint| wanted.is_none_or(|wanted| wanted == *end);
-                is_meant(from, sender) && is_meant(to, receiver) && why.is_none_or(|why| why == *reason)
-            }
-            (DecidingRecord::Stopped(wanted), Kind::Stopped { node, .. }) => *node == wanted,
-            (DecidingRecord::Command, Kind::Command(_)) => true,
-            _ => false,
-        };
-        let mut own = Vec::new();
-        let mut found = None;
-        for record in world.trace().iter() {
-            if let (Kind::Invoked { op, client, .. }, DecidingRecord::Ended(wanted)) = (&record.kind, what)
-                && *client == wanted
-            {
-                own.push(*op);
-            }
-            if record.id.0 >= since && is_it(&|op| own.contains(&op), &record.kind) {
-                found = Some(record.id);
-            }
-        }
-        found
-    }
 }

@@ -2,7 +2,7 @@
 //! durable log, which contains the probe write issued after healing.
 
 use netsplit_protocols::backup::node::{Backup, BackupRole, Entry};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, SharedVec};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{NodeStatus, World};
@@ -11,8 +11,8 @@ use crate::FailureKind;
 
 /// Why a healed primary/backup cluster has not converged yet: a node out of contact, differing logs, or a missing test
 /// write. `None` if it has.
-pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)> {
-    let Cluster::Backup(world) = cluster else { return None };
+pub(super) fn unmet_condition(cluster: &dyn AnyWorld) -> Option<(FailureKind, String)> {
+    let world = cluster.downcast::<Backup>()?;
     find_disconnected(world)
         .map(|what| (FailureKind::Apart, what))
         .or_else(|| find_diverged(world))

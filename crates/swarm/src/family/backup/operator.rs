@@ -4,9 +4,9 @@
 //! scenario up to that time.
 
 use netsplit_protocols::backup::monitors::succession;
-use netsplit_protocols::backup::node::Failover;
+use netsplit_protocols::backup::node::{Backup, Failover};
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
@@ -27,17 +27,17 @@ pub(super) fn schedule_promotions(scenario: &mut Scenario) {
     }
     let pause = SimDuration(TIMEOUTS_BETWEEN_CHECKS * config.failover_timeout.max.0);
     scenario.world.schedule.retain(|(time, command)| *time <= heal_time || !is_order(command));
-    let mut cluster = Cluster::new(scenario, scenario.seed);
+    let mut cluster = start_world(scenario, scenario.seed);
     let mut at = heal_time;
     for _ in 0..CHECKS {
         at += pause;
         cluster.advance(SimTime(at.0 - 1));
-        let Cluster::Backup(world) = &cluster else { return };
+        let Some(world) = cluster.downcast::<Backup>() else { return };
         if let Some(to) = succession::node_to_promote(world) {
             let order = Command::Order { node: None, order: AdminCommand::Transfer { to } };
             let index = scenario.world.schedule.partition_point(|(time, _)| *time <= at);
             scenario.world.schedule.insert(index, (at, order));
-            cluster = Cluster::new(scenario, scenario.seed);
+            cluster = start_world(scenario, scenario.seed);
         }
     }
 }

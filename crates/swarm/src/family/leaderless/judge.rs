@@ -2,9 +2,9 @@
 //! end; and, where the settings guarantee them, regular registers, linearizability and causal consistency. Checks that
 //! need an assumption which the scenario breaks are skipped.
 
-use netsplit_check::{Consistency, Facts, History, Invariant, Verdict};
+use netsplit_check::{Consistency, History, Invariant, Verdict};
 use netsplit_protocols::leaderless::monitors::divergence;
-use netsplit_protocols::leaderless::node::{Conflicts, Detector, LeaderlessConfig, ReadRepair};
+use netsplit_protocols::leaderless::node::{Conflicts, Detector, Leaderless, LeaderlessConfig, ReadRepair};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::RunReport;
 use netsplit_sim::base::Drift;
@@ -60,7 +60,7 @@ impl LeaderlessAssumptions {
 /// Checks a finished leaderless run for invariant violations, divergence, inconsistent histories and failure to
 /// recover.
 pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
-    let world = report.cluster.as_leaderless().expect("a swarm of leaderless replicas runs them");
+    let world = report.cluster.downcast::<Leaderless>().expect("a swarm of leaderless replicas runs them");
     let config = world.protocol();
     let mut coverage = ReplicaCoverage::default();
     let mut suspicions = Suspicions::default();
@@ -138,7 +138,7 @@ fn check_recovery(
     suspicions: &Suspicions,
     coverage: &mut ReplicaCoverage,
 ) -> Vec<Failure> {
-    let (Some(world), Some(claim)) = (report.cluster.as_leaderless(), scenario.claims.first()) else {
+    let (Some(world), Some(claim)) = (report.cluster.downcast::<Leaderless>(), scenario.claims.first()) else {
         return Vec::new();
     };
     let (config, at) = (world.protocol(), report.end.time);

@@ -2,7 +2,7 @@
 //! log on its disk, including the probe write issued after healing.
 
 use netsplit_protocols::raft::node::{Raft, RaftRole};
-use netsplit_session::session::Cluster;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::{Protocol, Value};
 use netsplit_sim::sim::{NodeSlot, NodeStatus};
@@ -11,8 +11,8 @@ use crate::FailureKind;
 
 /// Why a healed Raft cluster has not converged yet: no leader, a member out of contact, or an incomplete log. `None` if
 /// it has. Nodes that are no longer members do not count.
-pub(super) fn unmet_condition(cluster: &Cluster) -> Option<(FailureKind, String)> {
-    let world = cluster.as_raft().expect("a swarm of Raft runs Raft");
+pub(super) fn unmet_condition(cluster: &dyn AnyWorld) -> Option<(FailureKind, String)> {
+    let world = cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
     let apart = |what: String| Some((FailureKind::Apart, what));
     let live = || {
         let up = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up);

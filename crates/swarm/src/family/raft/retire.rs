@@ -3,7 +3,7 @@
 
 use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::Command;
 
@@ -23,9 +23,9 @@ pub(super) fn shut_down_removed_nodes(scenario: &mut Scenario, mut shutdowns: Ve
 
 /// Whether the latest configuration that any process has is committed, and does not contain this node.
 fn is_removal_committed(scenario: &Scenario, node: NodeId, time: SimTime) -> bool {
-    let mut cluster = Cluster::new(scenario, scenario.seed);
+    let mut cluster = start_world(scenario, scenario.seed);
     cluster.advance(time);
-    let world = cluster.as_raft().expect("a swarm of Raft runs Raft");
+    let world = cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
     let processes = world.nodes().filter_map(|(_, slot)| slot.process());
     let latest = processes.max_by_key(|raft| (raft.configuration_index(), raft.commit_index()));
     let is_committed = |raft: &Raft| raft.configuration_index() <= raft.commit_index();

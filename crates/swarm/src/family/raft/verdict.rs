@@ -1,8 +1,8 @@
 //! Judges a run: invariants, limits, progress, the clients' history, and whether the nodes agree. Checks that need an
 //! assumption which the scenario breaks are skipped.
 
-use netsplit_check::{Facts, History};
-use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
+use netsplit_check::History;
+use netsplit_protocols::raft::node::{Raft, RaftConfig, ReadPath};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::RunReport;
 use netsplit_sim::base::{NodeId, NodeSet};
@@ -113,7 +113,7 @@ fn check_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
     // A removed node that does not know of its removal may disrupt the others repeatedly, so converging at one moment
     // is enough.
     let step = scenario.system.as_raft()?.heartbeat_interval;
-    let (kind, what) = run_until_converged(&report.cluster, step, scenario.until, convergence::unmet_condition)?;
+    let (kind, what) = run_until_converged(&*report.cluster, step, scenario.until, convergence::unmet_condition)?;
     Some(Failure { kind, at: scenario.until, what })
 }
 
@@ -121,7 +121,7 @@ fn check_progress(scenario: &Scenario, report: &RunReport) -> Option<Failure> {
 /// log, since a removed node may still have an older one. Every generated scenario ends with a majority; a reduced one
 /// may not.
 fn has_majority(report: &RunReport) -> bool {
-    let world = report.cluster.as_raft().expect("a swarm of Raft runs Raft");
+    let world = report.cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
     let up: NodeSet = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
     let processes = up.iter().filter_map(|node| Some((node, world.node(node)?.process()?)));
     let known = processes.filter(|(node, raft)| !raft.configuration().learners.contains(*node));
@@ -131,7 +131,7 @@ fn has_majority(report: &RunReport) -> bool {
 
 /// Nodes that have applied the same number of entries must hold the same data.
 fn check_agreement(report: &RunReport, history: &History) -> Option<Failure> {
-    let cluster = &report.cluster;
+    let cluster = &*report.cluster;
     let mut keys: Vec<&Key> = history.operations().iter().map(|recorded| &recorded.operation.key).collect();
     netsplit_sim::base::sort(&mut keys);
     keys.dedup();

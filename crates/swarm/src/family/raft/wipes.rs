@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::log::{Index, LogEnd};
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_protocols::raft::node::{Configuration, Raft};
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::Cluster;
+use netsplit_session::session::start_world;
 use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 use netsplit_sim::sim::{Command, World};
 
@@ -31,14 +31,14 @@ pub(super) fn are_all_safe(scenario: &Scenario) -> bool {
 /// Whether wiping a node's disk at `time` leaves all possibly committed entries on a majority of the voters, with no
 /// other voter wiped. Runs the scenario up to then.
 fn is_safe_to_wipe(scenario: &Scenario, node: NodeId, time: SimTime) -> bool {
-    let mut cluster = Cluster::new(scenario, scenario.seed);
+    let mut cluster = start_world(scenario, scenario.seed);
     cluster.advance(SimTime(time.0.saturating_sub(1)));
     let wiped = scenario.world.schedule.iter().filter_map(|(at, command)| match command {
         Command::Wipe(wiped) if *at < time => Some(*wiped),
         _ => None,
     });
     let gone: NodeSet = wiped.chain([node]).collect();
-    let world = cluster.as_raft().expect("a swarm of Raft runs Raft");
+    let world = cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
     // A leader may still count this node's acknowledgements, and commit entries by them, after its disk is gone.
     let own = world.node(node).map(|slot| slot.disk().durable().log.end()).unwrap_or_default();
     let Some(committed) = last_committed(world) else { return false };

@@ -2,6 +2,8 @@
 //! the module that it is named after. Enums, tuple structs and traits are re-exported, not aliased, because an alias can't stand in
 //! for them everywhere; the compiler gives no warning for those.
 
+use crate::frozen::{Frozen, back, up_all};
+
 pub(crate) mod lesson {
     #[deprecated = "renamed to `round_trip_between`"]
     pub fn between(one: &netsplit_sim::sim::Site, other: &netsplit_sim::sim::Site) -> netsplit_sim::base::SimDuration {
@@ -420,5 +422,19 @@ impl<'a> crate::lesson::FactContext<'a> {
     #[deprecated = "renamed to `without_invariants`"]
     pub fn plain(facts: &'a dyn netsplit_check::Facts, epoch: u64) -> Self {
         Self::without_invariants(facts, epoch)
+    }
+}
+
+impl netsplit_sim::compat::ClassOfScenario<Self> for crate::lesson::Scenario {
+    fn obstacle(&self, class: netsplit_sim::protocol::Class) -> Option<&'static str> {
+        netsplit_view::settings::class_obstacle(class, &self.up())
+    }
+
+    fn beside(&self, class: netsplit_sim::protocol::Class) -> netsplit_sim::protocol::Class {
+        netsplit_view::settings::comparison_class(class, &self.up())
+    }
+
+    fn applied(&self, class: netsplit_sim::protocol::Class, known: &[std::sync::Arc<Self>]) -> Self {
+        back(netsplit_view::settings::with_class(class, &self.up(), &up_all(known)))
     }
 }

@@ -1,39 +1,90 @@
-//! A world of any protocol, behind one interface.
+//! A world of one of the five released protocols.
+
+use std::any::Any;
 
 use netsplit_check::{Consistency, Facts, History, Verdict};
+use netsplit_protocols::Invariants;
+use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_protocols::raft::node::Raft;
-use netsplit_protocols::{Invariants, families};
+use netsplit_protocols::redlock::node::Redlock;
+use netsplit_session as engine;
+use netsplit_session::session::{AnyWorld, Run, SessionOptions};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Observation, Protocol, Value};
 use netsplit_sim::sim::{
-    Command, CommandError, Counters, Footprint, Halt, MemoryLimit, NodeStatus, Outcome, Tally, World, WorldConfig,
+    Command, CommandError, Counters, Halt, MemoryLimit, NodeStatus, Outcome, Tally, World, WorldConfig,
 };
 
-use crate::lesson::{Scenario, System};
+use crate::frozen::Frozen;
+use crate::lesson::Scenario;
+use crate::session::Difference;
 
-macro_rules! cluster {
-    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// A world of some protocol.
-        #[derive(Clone, Debug)]
-        pub enum Cluster {
-            $(#[doc = concat!("`", $name, "`.")] $Family(World<netsplit_protocols::$module::node::$Family>),)+
-        }
+/// A world of some protocol.
+#[derive(Clone, Debug)]
+pub enum Cluster {
+    /// `raft`.
+    Raft(World<Raft>),
+    /// `leaderless`.
+    Leaderless(World<Leaderless>),
+    /// `backup`.
+    Backup(World<Backup>),
+    /// `redlock`.
+    Redlock(World<Redlock>),
+    /// `clocked`.
+    Clocked(World<Clocked>),
+}
 
-        impl Cluster {
-            /// The world of a scenario's run with a seed, before its first event.
-            #[must_use]
-            pub fn new(scenario: &Scenario, seed: u32) -> Self {
-                let world = scenario.world_config(seed);
-                match &scenario.system {
-                    $(System::$Family(config) => Self::$Family(World::new(&world, config, seed)),)+
-                }
-            }
+/// Evaluates one expression on a cluster's world, whatever its protocol.
+macro_rules! with_world {
+    ($cluster:expr, $world:ident => $call:expr) => {
+        match $cluster {
+            Cluster::Raft($world) => $call,
+            Cluster::Leaderless($world) => $call,
+            Cluster::Backup($world) => $call,
+            Cluster::Redlock($world) => $call,
+            Cluster::Clocked($world) => $call,
         }
     };
 }
 
-families!(cluster);
+impl Cluster {
+    /// The world of a scenario's run with a seed, before its first event.
+    #[must_use]
+    pub fn new(scenario: &Scenario, seed: u32) -> Self {
+        Self::from_world(engine::session::start_world(&scenario.up(), seed))
+    }
+
+    pub(crate) fn from_world(world: Box<dyn AnyWorld>) -> Self {
+        let world: Box<dyn Any> = world;
+        let cluster = world
+            .downcast()
+            .map(|world| Self::Raft(*world))
+            .or_else(|world| world.downcast().map(|world| Self::Leaderless(*world)))
+            .or_else(|world| world.downcast().map(|world| Self::Backup(*world)))
+            .or_else(|world| world.downcast().map(|world| Self::Redlock(*world)))
+            .or_else(|world| world.downcast().map(|world| Self::Clocked(*world)));
+        cluster.expect("a released scenario runs a released protocol")
+    }
+
+    /// The options with which the engine's session runs a `Cluster`, so that it can lend one without copying.
+    pub(crate) fn session_options() -> SessionOptions {
+        let start = |scenario: &engine::lesson::Scenario, seed| -> Box<dyn Run> {
+            Box::new(ClusterRun(Self::from_world(engine::session::start_world(scenario, seed))))
+        };
+        SessionOptions { start, ..SessionOptions::default() }
+    }
+
+    /// The cluster of a session that was started with `session_options`.
+    pub(crate) fn of_session(run: &dyn Run) -> &Self {
+        &(run as &dyn Any).downcast_ref::<ClusterRun>().expect("a released session runs a released cluster").0
+    }
+
+    fn any_world(&self) -> &dyn AnyWorld {
+        with_world!(self, world => world)
+    }
+}
 
 impl Cluster {
     /// The simulated world with its concrete type, if the protocol is Raft.
@@ -69,13 +120,13 @@ impl Cluster {
     /// The history of the clients' operations and their outcomes.
     #[must_use]
     pub fn history(&self) -> History {
-        with_world!(self, world => History::from_trace(world.trace().iter()))
+        self.any_world().history()
     }
 
     /// Whether a client is paused.
     #[must_use]
     pub fn is_asleep(&self, client: ClientId) -> bool {
-        with_world!(self, world => world.clients().any(|(id, it)| id == client && it.is_asleep))
+        self.any_world().is_asleep(client)
     }
 
     /// How many records the trace has.
@@ -135,47 +186,7 @@ impl Cluster {
     pub fn next_event_at(&mut self) -> Option<SimTime> {
         with_world!(self, world => world.next_event_at())
     }
-}
 
-/// The run's memory, as [`World`] estimates and limits it.
-#[doc(hidden)]
-impl Cluster {
-    pub fn limit_memory(&mut self, limit: MemoryLimit) {
-        with_world!(self, world => world.limit_memory(limit));
-    }
-
-    #[must_use]
-    pub fn memory_limit(&self) -> MemoryLimit {
-        with_world!(self, world => world.memory_limit())
-    }
-
-    #[must_use]
-    pub fn footprint(&self) -> &Footprint {
-        with_world!(self, world => world.footprint())
-    }
-
-    #[must_use]
-    pub fn is_out_of_memory(&self) -> bool {
-        with_world!(self, world => world.is_out_of_memory())
-    }
-
-    #[must_use]
-    pub fn checkpoints_max(&self, per_key: u64) -> usize {
-        with_world!(self, world => world.checkpoints_max(per_key))
-    }
-
-    #[must_use]
-    pub fn checkpoint_bytes(&self) -> u64 {
-        with_world!(self, world => world.checkpoint_bytes())
-    }
-
-    #[must_use]
-    pub fn halt_reason(&self) -> Option<String> {
-        with_world!(self, world => world.halt_reason())
-    }
-}
-
-impl Cluster {
     /// Runs the protocol's invariant monitors on the state after an event.
     pub fn check_invariants(&self, invariants: &mut Invariants) {
         with_world!(self, world => invariants.check(world))
@@ -195,6 +206,13 @@ impl Cluster {
     /// Applies a visitor to the world.
     pub fn visit<V: Visit>(&self, visitor: V) -> V::Out {
         with_world!(self, world => visitor.visit(world))
+    }
+
+    /// The first record in which this run differs from another; the end of the shorter trace is a difference too. Runs of two
+    /// protocols differ from the first record on.
+    #[must_use]
+    pub fn first_difference(&self, other: &Self) -> Option<Difference> {
+        self.any_world().first_difference(other.any_world())
     }
 }
 
@@ -265,5 +283,55 @@ impl Facts for Cluster {
 
     fn operation(&self, client: ClientId, nth: u32) -> Option<Option<Outcome>> {
         with_world!(self, world => world.operation(client, nth))
+    }
+}
+
+/// A cluster as the engine's session runs it. `Cluster` doesn't implement `Run` itself, since that would export the trait.
+#[derive(Clone, Debug)]
+struct ClusterRun(Cluster);
+
+impl Run for ClusterRun {
+    fn boxed_clone(&self) -> Box<dyn Run> {
+        Box::new(self.clone())
+    }
+
+    fn now(&self) -> Moment {
+        self.0.now()
+    }
+
+    fn next_event_at(&mut self) -> Option<SimTime> {
+        self.0.next_event_at()
+    }
+
+    fn step_until(&mut self, until: SimTime) -> bool {
+        self.0.step_until(until)
+    }
+
+    fn advance(&mut self, until: SimTime) {
+        self.0.advance(until);
+    }
+
+    fn advance_to(&mut self, moment: Moment) {
+        self.0.advance_to(moment);
+    }
+
+    fn apply(&mut self, command: &Command) -> Result<(), CommandError> {
+        self.0.apply(command)
+    }
+
+    fn trace_hash(&self) -> u64 {
+        self.0.trace_hash()
+    }
+
+    fn halted(&self) -> Option<Halt> {
+        self.0.halted()
+    }
+
+    fn limit_memory(&mut self, limit: MemoryLimit) {
+        with_world!(&mut self.0, world => world.limit_memory(limit));
+    }
+
+    fn world(&self) -> &dyn AnyWorld {
+        self.0.any_world()
     }
 }

@@ -1,0 +1,148 @@
+//! A world of any protocol, behind one interface.
+
+mod of_protocol;
+
+use std::any::Any;
+
+use netsplit_check::{Facts, History};
+use netsplit_protocols::{Invariants, families};
+use netsplit_sim::base::{ClientId, Endpoint, RecordId, SimTime};
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::{ClientView, Counters, Footprint, Link, MemoryLimit, Record, World, WorldConfig};
+
+use super::{Difference, Run};
+use crate::lesson::{Scenario, System};
+
+/// A simulated cluster, without the type of its protocol.
+pub trait AnyWorld: Run + Facts {
+    /// A copy, which shares whatever doesn't change.
+    fn clone_world(&self) -> Box<dyn AnyWorld>;
+
+    /// The nodes, network, disks and clients that the run began with.
+    fn config(&self) -> &WorldConfig;
+
+    /// The running totals so far, such as the number of operations invoked.
+    fn counters(&self) -> &Counters;
+
+    /// Each client with its current state.
+    fn clients(&self) -> Vec<(ClientId, ClientView<'_>)>;
+
+    /// Each directed link, after its sender and its receiver.
+    fn links(&self) -> Vec<(Endpoint, Endpoint, &Link)>;
+
+    /// The messages in flight, in no particular order.
+    fn flights(&self) -> Vec<AnyFlight>;
+
+    /// The records of the trace from `first` on.
+    fn records_from(&self, first: RecordId) -> Box<dyn Iterator<Item = AnyRecord> + '_>;
+
+    /// Every record of the trace, with its messages and notes. The page has no use for it, and stays smaller without it.
+    #[cfg(not(target_arch = "wasm32"))]
+    fn records_as_json(&self) -> Box<dyn Iterator<Item = serde_json::Result<JsonRecord>> + '_>;
+
+    /// How many records the trace has.
+    fn record_count(&self) -> u64;
+
+    /// The size of the trace in bytes.
+    fn trace_bytes(&self) -> u64;
+
+    /// The first record in which this run differs from another; the end of the shorter trace is a difference too. Runs of two
+    /// protocols differ from the first record on.
+    fn first_difference(&self, other: &dyn AnyWorld) -> Option<Difference>;
+
+    /// Runs the protocol's invariant monitors on the state after an event.
+    fn check_invariants(&self, invariants: &mut Invariants);
+
+    /// The estimated memory at which the run halts.
+    fn memory_limit(&self) -> MemoryLimit;
+
+    /// The counts from which the run's memory is estimated.
+    fn footprint(&self) -> &Footprint;
+
+    /// Whether the run has halted at its memory limit.
+    fn is_out_of_memory(&self) -> bool;
+
+    /// How many checkpoints fit into the memory limit, if each also keeps `per_key` bytes for every key.
+    fn checkpoints_max(&self, per_key: u64) -> usize;
+
+    /// An estimate of the memory that one checkpoint takes.
+    fn checkpoint_bytes(&self) -> u64;
+
+    /// Why the run has halted, in words for the user.
+    fn halt_reason(&self) -> Option<String>;
+}
+
+/// A trace record without what only its protocol understands: the contents of messages, and the nodes' notes.
+pub type AnyRecord = Record<(), ()>;
+
+/// A trace record whose content is JSON.
+#[cfg(not(target_arch = "wasm32"))]
+#[derive(Clone, Debug)]
+pub struct JsonRecord {
+    pub id: RecordId,
+    /// The record that led to it, if there is one.
+    pub cause: Option<RecordId>,
+    pub moment: netsplit_sim::base::Moment,
+    /// What happened: the name of the kind of record, or an object with that name as its only key.
+    pub kind: serde_json::Value,
+}
+
+/// A message in flight, without its content.
+#[derive(Clone, Copy, Debug)]
+pub struct AnyFlight {
+    /// The record of its sending or duplication, which identifies it.
+    pub message: RecordId,
+    pub from: Endpoint,
+    pub to: Endpoint,
+    pub sent_at: SimTime,
+    /// When it arrives, unless it is dropped.
+    pub arrives_at: SimTime,
+}
+
+impl dyn AnyWorld {
+    /// The world with its concrete type, if it runs protocol `P`. This is for code about that one protocol.
+    #[must_use]
+    pub fn downcast<P: Protocol>(&self) -> Option<&World<P>> {
+        (self as &dyn Any).downcast_ref()
+    }
+
+    /// Every record of the trace.
+    pub fn records(&self) -> impl Iterator<Item = AnyRecord> {
+        self.records_from(RecordId(0))
+    }
+
+    /// The history of the clients' operations and their outcomes.
+    #[must_use]
+    pub fn history(&self) -> History {
+        History::from_trace(self.records())
+    }
+
+    /// Whether a client is paused.
+    #[must_use]
+    pub fn is_asleep(&self, client: ClientId) -> bool {
+        self.clients().iter().any(|(id, it)| *id == client && it.is_asleep)
+    }
+}
+
+impl Clone for Box<dyn AnyWorld> {
+    fn clone(&self) -> Self {
+        self.clone_world()
+    }
+}
+
+macro_rules! define_start_world {
+    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        /// The world of a scenario's run with a seed, before its first event.
+        #[must_use]
+        pub fn start_world(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
+            let world = scenario.world_config(seed);
+            match &scenario.system {
+                $(System::$Family(config) => {
+                    Box::new(World::<netsplit_protocols::$module::node::$Family>::new(&world, config, seed))
+                })+
+            }
+        }
+    };
+}
+
+families!(define_start_world);
