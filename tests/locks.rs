@@ -153,7 +153,7 @@ fn an_exported_history_gets_the_verdicts_of_its_run() {
 }
 
 fn on_raft() -> System {
-    System::Raft(RaftConfig { locks: Some(LockService::default()), ..RaftConfig::default() })
+    System::from(RaftConfig { locks: Some(LockService::default()), ..RaftConfig::default() })
 }
 
 fn redlock() -> System {

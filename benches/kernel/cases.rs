@@ -68,7 +68,7 @@ pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
     let system = if is_leaderless {
         System::Leaderless(LeaderlessConfig::default())
     } else {
-        System::Raft(RaftConfig::default())
+        System::from(RaftConfig::default())
     };
     Scenario {
         format: SCENARIO_FORMAT,

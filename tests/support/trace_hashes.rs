@@ -84,7 +84,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
         summary: String::new(),
         seed: 0,
         until: END,
-        system: System::Raft(RaftConfig::default()),
+        system: System::from(RaftConfig::default()),
         world: WorldConfig { nodes, clients, ..WorldConfig::default() },
         faults,
         claims: Vec::new(),
@@ -96,7 +96,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
 /// The `storm` faults with every Raft feature: leases, follower reads, snapshots, sessions and membership changes.
 fn everything(name: &str, nodes: u8) -> Scenario {
     let mut scenario = scenario(name, nodes, Some(storm()));
-    scenario.system = System::Raft(RaftConfig {
+    scenario.system = System::from(RaftConfig {
         pre_vote: true,
         leader_stickiness: true,
         check_quorum: true,

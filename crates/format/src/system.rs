@@ -1,8 +1,7 @@
 //! `[system]`: the protocol that runs, with the settings that it defines.
 
 use netsplit_protocols::families;
-use netsplit_session::lesson::system::Configures;
-use netsplit_session::lesson::{KnownSystem, System};
+use netsplit_session::lesson::{Configures, KnownSystem, System};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Setting, SettingType, Settings, Unit};
 
@@ -37,11 +36,11 @@ macro_rules! tables {
                         doc: "Its settings.",
                         form: |form| {
                             let known = form.reader().and_then(|reader| reader.names.known.clone());
-                            let base = known.as_ref().and_then(netsplit_protocols::$module::node::$Config::of).cloned();
+                            let base = known.as_ref().and_then(netsplit_protocols::$module::node::$Config::of);
                             Some(settings(form, base.unwrap_or_default()))
                         },
                     };
-                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::$Family);
+                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::from);
                 })+
                 let own = choice.end_optional();
                 combine(form, known, own, &[$($name),+])
@@ -65,11 +64,11 @@ macro_rules! tables {
                             the scenario runs a different protocol.",
                         form: |form| {
                             let system = form.reader().and_then(|it| it.names.known.clone().or(it.names.system.clone()));
-                            let base = system.as_ref().and_then(netsplit_protocols::$module::node::$Config::of).cloned();
+                            let base = system.as_ref().and_then(netsplit_protocols::$module::node::$Config::of);
                             Some(settings(form, base.unwrap_or_default()))
                         },
                     };
-                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::$Family);
+                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::from);
                 })+
                 let own = choice.end_optional();
                 combine(form, known, own, &[$($name),+])

@@ -135,12 +135,7 @@ impl Application {
     /// Whether the store may acknowledge a write that only one node has.
     #[must_use]
     pub fn acknowledges_early(&self) -> bool {
-        match &self.system {
-            _ if self.load.nodes == 1 => true,
-            System::Backup(config) => config.wait_for_replica_count == 0 && config.in_sync_within.is_none(),
-            System::Leaderless(config) => config.w == 1,
-            _ => false,
-        }
+        self.load.nodes == 1 || self.system.capabilities().acknowledges_one_copy()
     }
 
     /// How long after the primary's death the standby is promoted, so that read replicas never campaign, as with
@@ -179,10 +174,9 @@ impl Application {
     pub(crate) fn layout(&self, shard: u32) -> Layout {
         let AppSettings { workload, counting, read_from, .. } = self.settings;
         // Only an increment can use the store's counter type. Everything else writes plain values.
-        let conflicts = match self.system_of(shard) {
-            System::Leaderless(it) if (workload, counting) == (Workload::Count, Counting::Increment) => it.conflicts,
-            _ => Conflicts::LastWriterWins,
-        };
+        let increments = (workload, counting) == (Workload::Count, Counting::Increment);
+        let own_rule = self.system_of(shard).capabilities().default_conflict_rule();
+        let conflicts = own_rule.filter(|_| increments).unwrap_or(Conflicts::LastWriterWins);
         let (mut system, is_strong) = (as_shard(self.system_of(shard), conflicts), read_from == ReadFrom::Leader);
         match &mut system {
             System::Raft(it) if is_strong => it.follower_reads = FollowerReads::Refuse,

@@ -110,8 +110,12 @@ pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTim
     };
     let settle = layout.settle;
     match &layout.system {
-        System::Raft(config) => Hosted::<Raft>::warm_up(World::new(&world, config, seed), raft_work, settle, now),
-        System::Backup(config) => Hosted::<Backup>::warm_up(World::new(&world, config, seed), backup_work, settle, now),
+        System::Raft(it) => {
+            Hosted::<Raft>::warm_up(World::new(&world, &it.clone().into(), seed), raft_work, settle, now)
+        }
+        System::Backup(it) => {
+            Hosted::<Backup>::warm_up(World::new(&world, &it.clone().into(), seed), backup_work, settle, now)
+        }
         System::Leaderless(config) => {
             Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), leaderless_work, settle, now)
         }

@@ -1,7 +1,6 @@
 //! Random tests of resharding, two-phase commit and sagas: each seed draws a small, contended cluster and its faults.
 
 use netsplit_protocols::raft::node::{FollowerReads, RaftConfig, ReadPath};
-use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, Purpose, SimDuration, SimTime};
 use netsplit_sim::words;
 
@@ -42,11 +41,8 @@ impl Subject {
             snapshot_after: draws.one_of(&[None, Some(20)]),
             ..RaftConfig::default()
         };
-        let mut scenario = LoadScenario::new(
-            System::Raft(raft),
-            self.draw_settings(&mut draws),
-            SimTime::from_millis(LENGTH_MS.into()),
-        );
+        let mut scenario =
+            LoadScenario::new(raft.into(), self.draw_settings(&mut draws), SimTime::from_millis(LENGTH_MS.into()));
         scenario.id = format!("{}-{seed}", self.word());
         (scenario.title, scenario.seed, scenario.breaks) = (scenario.id.clone(), seed, breaks.to_vec());
         for _ in 0..draws.between(1, 3) {
@@ -132,7 +128,7 @@ fn add_fault(scenario: &mut LoadScenario, draws: &mut Draws) {
 pub fn violation(run: &Simulation) -> Option<&'static str> {
     let Some(audit) = run.audit() else { return Some("the run reached a limit") };
     let scenario = run.scenario();
-    let may_be_stale = matches!(&scenario.system, System::Raft(raft) if raft.follower_reads.may_be_stale());
+    let may_be_stale = scenario.system.capabilities().follower_reads().is_some_and(FollowerReads::may_be_stale);
     let is_stale = !may_be_stale && run.samples().iter().any(|sample| sample.counts.stale_reads > 0);
     let is_duplicated = scenario.settings.retries == 0 && audit.duplicate_writes > 0;
     audit

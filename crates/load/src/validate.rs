@@ -109,7 +109,7 @@ impl LoadScenario {
 
     /// Checks that shards can run the scenario's protocol, with its configuration and number of nodes.
     fn check_system(&self) -> Result<(), String> {
-        let is_store = matches!(self.system, System::Raft(_) | System::Backup(_) | System::Leaderless(_));
+        let is_store = self.system.capabilities().can_be_a_shard();
         require(
             is_store,
             &format!("this system uses `{}`, but a shard runs `raft`, `backup` or `leaderless`", self.system.name()),

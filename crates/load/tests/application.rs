@@ -23,7 +23,7 @@ fn application(load: Settings, settings: AppSettings) -> Application {
     Application {
         seed: 1,
         until: second(14),
-        system: System::Raft(RaftConfig::default()),
+        system: System::from(RaftConfig::default()),
         old_system: None,
         load: Settings { service_time: ms(1), retries: 2, backoff: ms(200), ..load },
         settings: AppSettings { rush: ms(3_000), ..settings },

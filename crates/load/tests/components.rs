@@ -86,7 +86,7 @@ fn the_audit_finds_the_writes_that_a_split_brain_loses() {
         ..BackupConfig::default()
     };
     let base = scenario(Settings::default(), 30, &[(10, Action::Partition(Target::default()))]);
-    let run = Simulation::run(LoadScenario { system: System::Backup(backup), ..base });
+    let run = Simulation::run(LoadScenario { system: System::from(backup), ..base });
     let acknowledged = run.window(second(10), second(30)).count(|it| it.succeeded);
     assert_near(run.audit().expect("it has a primary").lost_writes.into(), acknowledged, 1.0);
 }

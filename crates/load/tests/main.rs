@@ -33,7 +33,7 @@ fn scenario(settings: Settings, seconds: u64, actions: &[(u64, Action)]) -> Load
         leader_stickiness: true,
         ..RaftConfig::default()
     };
-    let mut scenario = LoadScenario::new(System::Raft(raft), settings, second(seconds));
+    let mut scenario = LoadScenario::new(System::from(raft), settings, second(seconds));
     actions.iter().for_each(|(time, action)| scenario.add(second(*time), *action));
     scenario.validate().expect("the scenario is valid");
     scenario

@@ -186,13 +186,31 @@ shared! {
     sim::Command, sim::CommandError, sim::DropReason, sim::LinkSpec, sim::NetworkConfig, sim::Workload, sim::WorldConfig,
     sim::fault_plan::FaultPlan,
     netsplit_check::Consistency, netsplit_check::Invariant,
-    raft::node::RaftConfig, backup::node::BackupConfig,
     clocked::node::ClockedConfig, leaderless::node::LeaderlessConfig, redlock::node::RedlockConfig,
     lesson::Citation, lesson::ClaimedOutcome, lesson::Comparison, lesson::GlossaryEntry, lesson::Origin,
     lesson::PartitionBehaviour, lesson::ProcessState, lesson::PublishedClass, lesson::Remedy,
     lesson::text::Block, lesson::text::TextSpan,
     session::BranchId, session::homework::GoalGrade,
 }
+
+/// A released configuration carries its options in `break_it`. The engine keeps them beside it.
+macro_rules! with_options {
+    ($($Config:ty => $Settings:ty),+) => {$(
+        impl Frozen for $Config {
+            type Engine = $Settings;
+
+            fn up(&self) -> $Settings {
+                self.clone().into()
+            }
+
+            fn released_fields(engine: &$Settings) -> Option<Self> {
+                Some(engine.clone().into())
+            }
+        }
+    )+};
+}
+
+with_options!(raft::node::RaftConfig => lesson::RaftSettings, backup::node::BackupConfig => lesson::BackupSettings);
 
 impl<T: Frozen> Frozen for Vec<T> {
     type Engine = Vec<T::Engine>;

@@ -18,8 +18,7 @@ mod scenario;
 mod step;
 mod stores;
 mod story;
-#[doc(hidden)]
-pub mod system;
+mod system;
 pub mod text;
 mod topic;
 mod watcher;
@@ -45,6 +44,6 @@ pub use step::{
 };
 pub use stores::{ExtraStore, Stores};
 pub use story::{FollowUpLink, LinkTarget, PredictionChoice, Story, StoryPrediction};
-pub use system::{Configures, System};
+pub use system::{BackupSettings, Capabilities, Configures, RaftSettings, System};
 pub use topic::{COURSES, Topic};
 pub use watcher::{ClaimMonitor, ClaimVerdict};

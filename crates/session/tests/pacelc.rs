@@ -58,7 +58,7 @@ fn raft(follower_reads: FollowerReads) -> System {
     let slower = |length: SimDuration| SimDuration(length.0 * 3);
     let election_timeout =
         netsplit_sim::base::TimeSpan { min: slower(election_timeout.min), max: slower(election_timeout.max) };
-    System::Raft(RaftConfig {
+    System::from(RaftConfig {
         election_timeout,
         follower_reads,
         reads: ReadPath::ReadIndex,
@@ -68,7 +68,7 @@ fn raft(follower_reads: FollowerReads) -> System {
 }
 
 fn backup(wait_for_replica_count: u8, reads: ReadRouting, failover: Failover) -> System {
-    System::Backup(BackupConfig { wait_for_replica_count, reads, failover, ..BackupConfig::default() })
+    System::from(BackupConfig { wait_for_replica_count, reads, failover, ..BackupConfig::default() })
 }
 
 /// A system with a leader for each key, the way D. Abadi classified `BigTable` in 2012. `tests/systems.rs` covers the
@@ -160,7 +160,7 @@ fn slow_leader_based_systems_measure_as_their_settings_predict() {
         let semi_sync_timeout = Some(SimDuration::from_millis(milliseconds));
         let (wait_for_replica_count, failover) = (1, Failover::Automatic);
         let config = BackupConfig { wait_for_replica_count, failover, semi_sync_timeout, ..BackupConfig::default() };
-        compare(3, &System::Backup(config));
+        compare(3, &System::from(config));
     }
 }
 

@@ -30,7 +30,7 @@ fn scenario() -> Scenario {
         summary: String::new(),
         seed: 1,
         until: SimTime::from_secs(8),
-        system: System::Raft(RaftConfig::default()),
+        system: System::from(RaftConfig::default()),
         world: WorldConfig { nodes: 5, clients: vec![client("Alice"), client("Bob")], ..WorldConfig::default() },
         faults: Some(FaultPlan { stop: SimTime::from_secs(6), kinds, ..FaultPlan::default() }),
         claims: Vec::new(),

@@ -113,7 +113,9 @@ macro_rules! define_swarm_dispatch {
         #[must_use]
         pub fn draw_for(system: &System, class: FaultClass, seed: u32) -> Scenario {
             match system {
-                $(System::$Family(rules) => Fuzzable::draw(class, seed, ConfigTemplate::BrokenRules(rules)),)+
+                $(System::$Family(rules) => {
+                    netsplit_protocols::$module::node::$Config::draw(class, seed, ConfigTemplate::BrokenRules(&rules.clone().into()))
+                })+
             }
         }
 
@@ -122,7 +124,9 @@ macro_rules! define_swarm_dispatch {
         #[must_use]
         pub fn draw_like(known: &System, class: FaultClass, seed: u32) -> Scenario {
             match known {
-                $(System::$Family(known) => Fuzzable::draw(class, seed, ConfigTemplate::AllSettings(known)),)+
+                $(System::$Family(known) => {
+                    netsplit_protocols::$module::node::$Config::draw(class, seed, ConfigTemplate::AllSettings(&known.clone().into()))
+                })+
             }
         }
 

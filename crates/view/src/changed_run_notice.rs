@@ -98,7 +98,7 @@ mod tests {
 
     #[test]
     fn names_the_corrected_rule_only_for_affected_runs() {
-        let raft = |planned| scenario(System::Raft(RaftConfig::default()), planned);
+        let raft = |planned| scenario(System::from(RaftConfig::default()), planned);
         let leaderless = |planned| scenario(System::Leaderless(LeaderlessConfig::default()), planned);
         let order = |order| Command::Order { node: None, order };
         let (remove, transfer) =
@@ -137,7 +137,7 @@ mod tests {
 
     #[test]
     fn reports_skipped_commands() {
-        let scenario = scenario(System::Raft(RaftConfig::default()), None);
+        let scenario = scenario(System::from(RaftConfig::default()), None);
         let said = |left_out| divergence_notice(&scenario, &record("0.1.0", Command::HealAll), left_out);
         assert!(said(0).ends_with("You see how it plays now"));
         assert!(said(1).ends_with("without one action that is no longer possible"));

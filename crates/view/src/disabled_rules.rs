@@ -94,7 +94,7 @@ mod tests {
 
     fn told(rules: &[Break]) -> Option<String> {
         let break_it: Breaks = rules.iter().copied().collect();
-        disabled_rules_warning(&System::Raft(RaftConfig { break_it, ..RaftConfig::default() }))
+        disabled_rules_warning(&System::from(RaftConfig { break_it, ..RaftConfig::default() }))
     }
 
     #[test]

@@ -148,7 +148,7 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     let is_zombie = |node: &NodeFrame| {
         node.role == DisplayRole::StaleLeader && !mechanisms.keeps_crown(node.id) && !mechanisms.is_fenced(node.id)
     };
-    let leader = if system.has_primary() { "Primary; others are backups" } else { "Leader" };
+    let leader = if system.capabilities().has_primary() { "Primary; others are backups" } else { "Leader" };
     // A zombie's own label explains the ghost, and the logs need the room.
     let has_logs = !mechanisms.logs.is_empty();
     add(

@@ -17,6 +17,7 @@ pub use rerun::{Rerun, prepare_rerun};
 pub(crate) use rerun::{is_changed, prepare_rerun_with};
 pub use swap_system::with_system;
 
+use std::borrow::Cow;
 use std::fmt;
 
 use netsplit_protocols::families;
@@ -270,22 +271,22 @@ pub fn differences(from: &Scenario, to: &Scenario) -> Vec<String> {
 }
 
 /// A part of a scenario that has settings: the configuration of a protocol, or the scenario itself.
-trait SettingsHolder: Sized + 'static {
+trait SettingsHolder: Clone + 'static {
     /// This part of a scenario. `None` if the scenario runs another protocol.
-    fn from_scenario(scenario: &Scenario) -> Option<&Self>;
-    /// Mutable access to this part of a scenario. `None` if the scenario runs another protocol.
-    fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self>;
+    fn from_scenario(scenario: &Scenario) -> Option<Cow<'_, Self>>;
+    /// Replaces this part of a scenario.
+    fn store_in(self, scenario: &mut Scenario);
 }
 
 macro_rules! protocol_configs {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
         $(impl SettingsHolder for netsplit_protocols::$module::node::$Config {
-            fn from_scenario(scenario: &Scenario) -> Option<&Self> {
-                <Self as Configures>::of(&scenario.system)
+            fn from_scenario(scenario: &Scenario) -> Option<Cow<'_, Self>> {
+                Self::of(&scenario.system).map(Cow::Owned)
             }
 
-            fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self> {
-                <Self as Configures>::of_mut(&mut scenario.system)
+            fn store_in(self, scenario: &mut Scenario) {
+                scenario.system = self.into();
             }
         })+
     };
@@ -359,7 +360,7 @@ impl<C: SettingsHolder> AnySetting for described::Setting<C> {
     }
 
     fn get(&self, scenario: &Scenario, end: Option<RangeEnd>) -> Option<String> {
-        let it = C::from_scenario(scenario)?;
+        let it = &*C::from_scenario(scenario)?;
         match &self.value {
             SettingType::Switch(field) => Some(if (field.get)(it) { "on" } else { "off" }.to_owned()),
             SettingType::Number(number, field) => Some(value::format_number((field.get)(it)?, number.unit)),
@@ -374,7 +375,8 @@ impl<C: SettingsHolder> AnySetting for described::Setting<C> {
     }
 
     fn set(&self, scenario: &mut Scenario, end: Option<RangeEnd>, text: &str) -> Result<(), String> {
-        let it = C::from_scenario_mut(scenario).ok_or("is not a setting of this system")?;
+        let mut changed = C::from_scenario(scenario).ok_or("is not a setting of this system")?.into_owned();
+        let it = &mut changed;
         match &self.value {
             SettingType::Switch(field) => (field.set)(it, text == "on"),
             SettingType::Number(_, field) if text.is_empty() => {
@@ -398,6 +400,7 @@ impl<C: SettingsHolder> AnySetting for described::Setting<C> {
             }
             SettingType::Table => {}
         }
+        changed.store_in(scenario);
         Ok(())
     }
 }

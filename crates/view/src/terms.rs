@@ -1,7 +1,7 @@
 //! Each database's own words. Texts about primary/backup replication are written once, in that protocol's terms, and
 //! reworded as the last step before they are shown.
 
-use netsplit_protocols::backup::node::{BackupConfig, Terminology};
+use netsplit_protocols::backup::node::Terminology;
 use netsplit_session::lesson::System;
 
 use crate::caption::wording::capitalize;
@@ -26,11 +26,11 @@ impl Terms {
 
     #[must_use]
     pub fn of(system: &System) -> Self {
-        if let System::Backup(config) = system { Self::of_backup(config) } else { Self::CONSENSUS }
+        system.capabilities().terminology().map_or(Self::CONSENSUS, Self::of_database)
     }
 
-    pub(crate) fn of_backup(config: &BackupConfig) -> Self {
-        let (leader, follower, epoch) = match config.options().terminology {
+    pub(crate) fn of_database(terminology: Terminology) -> Self {
+        let (leader, follower, epoch) = match terminology {
             Terminology::Kafka => ("leader", "follower", "epoch"),
             Terminology::MongoDb => ("primary", "secondary", "term"),
             Terminology::MySql => ("source", "replica", "epoch"),

@@ -97,7 +97,7 @@ fn each_model_goes_through_the_recorded_outcomes_at_about_the_recorded_times() {
 #[test]
 fn a_wrong_model_disagrees() {
     let (known, mut card, real) = one("etcd");
-    card.system.as_raft_mut().expect("it runs Raft").options_mut().waits_for_leader = false;
+    card.system.as_raft_mut().expect("it runs Raft").options.waits_for_leader = false;
     let expected = ["Alice's writes go through different outcomes.", "Alice's reads go through different outcomes."];
     assert_eq!(Comparison::new(&known, &card, real).disagreements(), expected);
     let (known, card, real) = one("mysql-waits");

@@ -279,7 +279,7 @@ fn a_scenario_on_another_database_runs_as_released() {
         let known = known_systems().into_iter().find(|known| known.id == id).expect("it is known");
         let mut changed = scenario_on_database(&known, &scenario("minority-cut"));
         if let Some(raft) = changed.system.as_raft_mut() {
-            raft.options_mut().waits_for_leader = false;
+            raft.options.waits_for_leader = false;
         }
         let mut cluster = start_world(&changed, changed.seed);
         cluster.advance(SimTime::from_secs(10));

@@ -28,7 +28,7 @@ impl TestTarget {
         let name = if arguments.leaderless { "leaderless" } else { &arguments.system };
         let (mut system, known) = match System::named(name) {
             None if name == LOCKS => {
-                (System::Raft(RaftConfig { locks: Some(LockService::default()), ..RaftConfig::default() }), None)
+                (System::from(RaftConfig { locks: Some(LockService::default()), ..RaftConfig::default() }), None)
             }
             Some(protocol) => (protocol, None),
             None => {

@@ -19,7 +19,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
 
 /// Renders the number of leader changes, and the nodes that currently believe they lead.
 fn render(run_state: RunState, it: &Leaders) -> AnyView {
-    let has_primary = run_state.scenario().is_some_and(|scenario| scenario.system.has_primary());
+    let has_primary = run_state.scenario().is_some_and(|scenario| scenario.system.capabilities().has_primary());
     let rows = it.current.iter().enumerate().map(|(at, (node, term, since))| {
         let node = *node;
         let says = match (at, has_primary) {

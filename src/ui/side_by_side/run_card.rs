@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::protocol::Class;
 use netsplit_view::lessons::ledger::{Ledger, LedgerRow};
 use netsplit_view::settings::class_obstacle;
@@ -41,11 +41,9 @@ pub(super) fn heading(main: RunState, pair: &ComparisonRun, side: usize, found: 
 
 /// The name of a scenario's protocol. A leaderless one that discards conflicting writes says so.
 fn protocol_name(scenario: &Scenario) -> &'static str {
-    match &scenario.system {
-        System::Leaderless(config) if config.conflicts_of(&manual_key(scenario)) == Conflicts::LastWriterWins => {
-            "Leaderless, last writer wins"
-        }
-        system => system.title(),
+    match scenario.system.capabilities().conflict_rule(&manual_key(scenario)) {
+        Some(Conflicts::LastWriterWins) => "Leaderless, last writer wins",
+        _ => scenario.system.title(),
     }
 }
 

@@ -49,7 +49,8 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
     let (run_state, placing, gestures) =
         (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
     let roles = Memo::new(move |_| {
-        let has_primary = run_state.tracked_scenario().is_some_and(|scenario| scenario.system.has_primary());
+        let has_primary =
+            run_state.tracked_scenario().is_some_and(|scenario| scenario.system.capabilities().has_primary());
         // Only a lease changes between events.
         let now = if has_primary { run_state.status.read().time } else { run_state.status.read_untracked().time };
         let frame = run_state.frame.read();

@@ -33,7 +33,7 @@ fn netsplit() -> Figures {
         ..Settings::default()
     };
     let start = Instant::now();
-    let run = Simulation::run(LoadScenario::new(System::Raft(raft), settings, SimTime::from_secs(SECONDS)));
+    let run = Simulation::run(LoadScenario::new(System::from(raft), settings, SimTime::from_secs(SECONDS)));
     let (elapsed, whole) = (start.elapsed().as_secs_f64(), run.window(SimTime::ZERO, run.now()));
     let mean_ms = whole.measure(Measure::Mean).expect("requests were served");
     Figures { requests_per_second: whole.count(|it| it.succeeded) / elapsed, mean_ms }

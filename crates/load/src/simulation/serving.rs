@@ -1,7 +1,6 @@
 //! Messages at a node: which of them queue, which are shed or dropped, and when the protocol gets them.
 
 use netsplit_protocols::raft::node::FollowerReads;
-use netsplit_session::lesson::System;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Role;
 
@@ -37,8 +36,7 @@ impl Simulation {
         match work {
             // Redirecting or forwarding a request takes no time.
             Work::Request { is_read, .. } => {
-                let refuses_reads =
-                    matches!(&self.scenario.system, System::Raft(it) if it.follower_reads == FollowerReads::Refuse);
+                let refuses_reads = self.scenario.system.capabilities().follower_reads() == Some(FollowerReads::Refuse);
                 matches!(seen.role, Role::Leader | Role::Replica) || is_read && !refuses_reads
             }
             Work::Forwarded => true,

@@ -143,7 +143,7 @@ impl System {
     /// Whether one primary takes all writes and the other nodes are its backups, with epochs in place of terms.
     #[must_use]
     pub fn has_primary(&self) -> bool {
-        self.up().has_primary()
+        self.up().capabilities().has_primary()
     }
 
     /// Whether an invariant applies to this system.

@@ -31,7 +31,7 @@ impl Default for Scenario {
 
 impl Default for System {
     fn default() -> Self {
-        Self::Raft(RaftConfig::default())
+        RaftConfig::default().into()
     }
 }
 

@@ -1,24 +1,35 @@
 //! The protocol of a scenario, with its settings.
 
-use netsplit_protocols::backup::node::{BackupConfig, BackupOptions};
+mod capabilities;
+mod options;
+mod written;
+
 use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::families;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
-use netsplit_protocols::raft::node::{AppFeatures, RaftConfig, RaftOptions};
 use netsplit_protocols::redlock::node::RedlockConfig;
 use netsplit_sim::protocol::settings::{Consequence, Field, Setting, SettingType, Settings};
 use netsplit_sim::protocol::{Class, Key, LockPolicy, Role};
 use serde::{Deserialize, Serialize};
 
+use self::written::Written;
+
+pub use capabilities::Capabilities;
+pub use options::{BackupSettings, RaftSettings};
+
+/// The protocol that runs, with its settings.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(from = "Written", into = "Written")]
+pub enum System {
+    Raft(RaftSettings),
+    Leaderless(LeaderlessConfig),
+    Backup(BackupSettings),
+    Redlock(RedlockConfig),
+    Clocked(ClockedConfig),
+}
+
 macro_rules! system {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// The protocol that runs, with its settings.
-        #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        #[serde(from = "Written", into = "Written")]
-        pub enum System {
-            $(#[doc = concat!("`", $name, "`.")] $Family(netsplit_protocols::$module::node::$Config),)+
-        }
-
         impl System {
             /// The names of all protocols in files.
             pub const NAMES: &'static [&'static str] = &[$($name),+];
@@ -27,7 +38,7 @@ macro_rules! system {
             #[must_use]
             pub fn named(name: &str) -> Option<Self> {
                 match name {
-                    $($name => Some(Self::$Family(netsplit_protocols::$module::node::$Config::default())),)+
+                    $($name => Some(netsplit_protocols::$module::node::$Config::default().into()),)+
                     _ => None,
                 }
             }
@@ -59,7 +70,7 @@ macro_rules! system {
             /// Switches a rule off. Returns false if there is no rule with this name.
             pub fn switch_off(&mut self, rule: &str) -> bool {
                 match self {
-                    $(Self::$Family(config) => switch_off(config, rule),)+
+                    $(Self::$Family(config) => switch_off::<netsplit_protocols::$module::node::$Config>(config, rule),)+
                 }
             }
 
@@ -75,7 +86,7 @@ macro_rules! system {
             #[must_use]
             pub fn switched_off(&self) -> Vec<&'static str> {
                 match self {
-                    $(Self::$Family(config) => switched_off(config),)+
+                    $(Self::$Family(config) => switched_off::<netsplit_protocols::$module::node::$Config>(config),)+
                 }
             }
 
@@ -124,7 +135,7 @@ macro_rules! system {
             #[must_use]
             pub fn locks(&self) -> Option<LockPolicy> {
                 match self {
-                    $(Self::$Family(config) => Settings::locks(config),)+
+                    $(Self::$Family(config) => <netsplit_protocols::$module::node::$Config as Settings>::locks(config),)+
                 }
             }
 
@@ -146,22 +157,32 @@ macro_rules! system {
                 }
             }
 
+            /// What it can do, for code that works with any family.
+            #[must_use]
+            pub fn capabilities(&self) -> &dyn Capabilities {
+                match self {
+                    $(Self::$Family(settings) => settings,)+
+                }
+            }
+
             /// The settings that make no sense or would make a run stall: the key, and the problem.
             #[must_use]
             pub fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
                 match self {
-                    $(Self::$Family(config) => config.problems(nodes),)+
+                    $(Self::$Family(config) => netsplit_protocols::$module::node::$Config::from(config.clone()).problems(nodes),)+
                 }
             }
         }
 
         $(impl Configures for netsplit_protocols::$module::node::$Config {
-            fn of(system: &System) -> Option<&Self> {
-                if let System::$Family(config) = system { Some(config) } else { None }
+            fn of(system: &System) -> Option<Self> {
+                if let System::$Family(settings) = system { Some(settings.clone().into()) } else { None }
             }
+        }
 
-            fn of_mut(system: &mut System) -> Option<&mut Self> {
-                if let System::$Family(config) = system { Some(config) } else { None }
+        impl From<netsplit_protocols::$module::node::$Config> for System {
+            fn from(config: netsplit_protocols::$module::node::$Config) -> Self {
+                Self::$Family(config.into())
             }
         })+
     };
@@ -169,13 +190,10 @@ macro_rules! system {
 
 families!(system);
 
-/// Implemented by each protocol's configuration type, to extract it from the `System` enum.
-pub trait Configures: Settings {
-    /// The configuration inside `system`, if that runs this protocol.
-    fn of(system: &System) -> Option<&Self>;
-
-    /// The configuration inside `system`, mutably, if that runs this protocol.
-    fn of_mut(system: &mut System) -> Option<&mut Self>;
+/// A protocol's configuration, as its nodes and its table of settings need it: with the options inside.
+pub trait Configures: Settings + Into<System> {
+    /// A copy of the configuration of `system`, if that runs this protocol. `into` makes a system of it again.
+    fn of(system: &System) -> Option<Self>;
 }
 
 /// Disables the safety rule with this name in a protocol's configuration. Returns false if there is no such rule.
@@ -193,80 +211,11 @@ fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
     C::RULES.iter().filter(is_off).map(|rule| rule.key).collect()
 }
 
-/// The serialized form of a system, in links and compiled scenarios. Settings that predate extensible structs have
-/// variants of their own, which must stay readable and writable forever. Variants are encoded by index, so they are
-/// written out instead of following the list of families. Add new ones at the end.
-#[derive(Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-enum Written {
-    Raft(RaftConfig),
-    Leaderless(LeaderlessConfig),
-    RaftWithApps(RaftConfig, AppFeatures),
-    LeaderlessCausal(LeaderlessConfig),
-    Backup(BackupConfig),
-    Redlock(RedlockConfig),
-    Clocked(ClockedConfig),
-    RaftWithOptions(RaftConfig, Option<AppFeatures>, RaftOptions),
-    BackupWithOptions(BackupConfig, BackupOptions),
-}
-
-impl From<Written> for System {
-    fn from(written: Written) -> Self {
-        match written {
-            Written::Raft(raft) => Self::Raft(raft),
-            Written::Leaderless(leaderless) => Self::Leaderless(leaderless),
-            Written::RaftWithApps(raft, apps) => Self::Raft(RaftConfig { apps: Some(apps), ..raft }),
-            Written::LeaderlessCausal(leaderless) => Self::Leaderless(LeaderlessConfig { causal: true, ..leaderless }),
-            Written::Backup(backup) => Self::Backup(backup),
-            Written::Redlock(redlock) => Self::Redlock(redlock),
-            Written::Clocked(clocked) => Self::Clocked(clocked),
-            Written::RaftWithOptions(mut raft, apps, options) => {
-                *raft.options_mut() = options;
-                Self::Raft(RaftConfig { apps, ..raft })
-            }
-            Written::BackupWithOptions(mut backup, options) => {
-                *backup.options_mut() = options;
-                Self::Backup(backup)
-            }
-        }
-    }
-}
-
-impl From<System> for Written {
-    fn from(system: System) -> Self {
-        match system {
-            System::Raft(mut raft) if raft.options() != RaftOptions::default() => {
-                let (apps, options) = (raft.apps.take(), raft.options());
-                Self::RaftWithOptions(raft, apps, options)
-            }
-            System::Raft(mut raft) => match raft.apps.take() {
-                None => Self::Raft(raft),
-                Some(apps) => Self::RaftWithApps(raft, apps),
-            },
-            System::Leaderless(leaderless) if leaderless.causal => Self::LeaderlessCausal(leaderless),
-            System::Leaderless(leaderless) => Self::Leaderless(leaderless),
-            System::Backup(backup) if backup.options() != BackupOptions::default() => {
-                let options = backup.options();
-                Self::BackupWithOptions(backup, options)
-            }
-            System::Backup(backup) => Self::Backup(backup),
-            System::Redlock(redlock) => Self::Redlock(redlock),
-            System::Clocked(clocked) => Self::Clocked(clocked),
-        }
-    }
-}
-
 impl System {
     /// Whether it has leaders and terms, so that claims can be about them.
     #[must_use]
     pub fn has_leaders(&self) -> bool {
         self.roles().contains(&Role::Leader)
-    }
-
-    /// Whether one primary takes all writes and the other nodes are its backups, with epochs in place of terms.
-    #[must_use]
-    pub fn has_primary(&self) -> bool {
-        matches!(self, Self::Backup(_))
     }
 
     /// Whether an invariant applies to this system.
@@ -277,13 +226,13 @@ impl System {
 
     /// Raft's settings, if Raft runs.
     #[must_use]
-    pub fn as_raft(&self) -> Option<&RaftConfig> {
-        RaftConfig::of(self)
+    pub fn as_raft(&self) -> Option<&RaftSettings> {
+        if let Self::Raft(settings) = self { Some(settings) } else { None }
     }
 
     /// Raft's settings, if Raft runs, mutable.
     #[must_use]
-    pub fn as_raft_mut(&mut self) -> Option<&mut RaftConfig> {
-        RaftConfig::of_mut(self)
+    pub fn as_raft_mut(&mut self) -> Option<&mut RaftSettings> {
+        if let Self::Raft(settings) = self { Some(settings) } else { None }
     }
 }

@@ -137,8 +137,9 @@ macro_rules! define_start_world {
         pub fn start_world(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
             let world = scenario.world_config(seed);
             match &scenario.system {
-                $(System::$Family(config) => {
-                    Box::new(World::<netsplit_protocols::$module::node::$Family>::new(&world, config, seed))
+                $(System::$Family(settings) => {
+                    let config = settings.clone().into();
+                    Box::new(World::<netsplit_protocols::$module::node::$Family>::new(&world, &config, seed))
                 })+
             }
         }

@@ -98,7 +98,7 @@ impl Fuzzable for BackupConfig {
             summary: "Drawn at random to find what breaks.".to_owned(),
             seed,
             until,
-            system: System::Backup(config),
+            system: System::from(config),
             world,
             faults: None,
             claims: if class == FaultClass::Safe { vec![progress_claim(probe, heal_at, until)] } else { Vec::new() },

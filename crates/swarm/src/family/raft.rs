@@ -238,7 +238,7 @@ fn build_scenario(
         summary: "Drawn at random to find what breaks.".to_owned(),
         seed,
         until: end,
-        system: System::Raft(raft),
+        system: System::from(raft),
         world,
         faults: None,
         claims: if class.demands_progress() { vec![progress] } else { Vec::new() },

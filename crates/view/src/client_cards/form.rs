@@ -1,7 +1,6 @@
 //! The form on a client's card: which kind of write it sends, to which key, and what becomes of a typed value.
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_session::lesson::System;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::protocol::{Element, Key, Update, Value};
 
@@ -37,12 +36,10 @@ impl WriteKind {
     #[must_use]
     pub fn of(playback: &Playback, key: &Key) -> Self {
         let scenario = playback.session().scenario();
-        if let System::Leaderless(config) = &scenario.system {
-            match config.conflicts_of(key) {
-                Conflicts::Counter => return Self::Increment,
-                Conflicts::Set | Conflicts::TwoPhaseSet | Conflicts::LwwSet => return Self::Include,
-                _ => {}
-            }
+        match scenario.system.capabilities().conflict_rule(key) {
+            Some(Conflicts::Counter) => return Self::Increment,
+            Some(Conflicts::Set | Conflicts::TwoPhaseSet | Conflicts::LwwSet) => return Self::Include,
+            _ => {}
         }
         let mut workloads = scenario.world.clients.iter().filter_map(|config| config.workload.as_ref());
         if workloads.any(|workload| workload.mix.add > 0 && workload.mix.write == 0) {

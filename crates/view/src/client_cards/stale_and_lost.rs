@@ -2,7 +2,6 @@
 
 use std::ops::RangeInclusive;
 
-use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
@@ -145,7 +144,8 @@ pub(crate) fn is_still_served(playback: &Playback, write: &OperationSpan) -> boo
         return crate::mechanisms::is_version_held(playback, write);
     };
     let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
-    if cluster.downcast::<Leaderless>().is_none() || !cluster.nodes().into_iter().any(serves) {
+    if !playback.session().scenario().system.capabilities().merges_writes() || !cluster.nodes().into_iter().any(serves)
+    {
         return false;
     }
     // If another request wrote the same value, only the version tells whose it is.

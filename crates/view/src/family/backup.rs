@@ -33,7 +33,7 @@ impl ProtocolView for Backup {
     }
 
     fn terms(world: &World<Self>) -> Terms {
-        Terms::of_backup(world.protocol())
+        Terms::of_database(world.protocol().options().terminology)
     }
 
     fn is_fenced(world: &World<Self>, node: NodeId) -> bool {

@@ -5,7 +5,6 @@ use std::sync::Arc;
 use netsplit_load::settings::Balancing;
 use netsplit_load::{Action, Halt, LoadScenario, Measure, SAMPLE_INTERVAL, Sample, Settings, Window};
 use netsplit_protocols::raft::node::FollowerReads;
-use netsplit_session::lesson::System;
 use netsplit_sim::base::SimTime;
 
 use super::Topic;
@@ -49,7 +48,7 @@ pub(super) fn node_capacity(settings: &Settings) -> f64 {
 /// How many requests one shard can serve per second. `None` if that has no simple formula: for leaderless shards, or
 /// when only some of the requests can go to followers.
 pub(super) fn shard_capacity(scenario: &LoadScenario, settings: &Settings) -> Option<f64> {
-    let followers_read = matches!(&scenario.system, System::Raft(it) if it.follower_reads == FollowerReads::Local);
+    let followers_read = scenario.system.capabilities().follower_reads() == Some(FollowerReads::Local);
     let nodes = match settings.reads {
         _ if !scenario.has_leaders() => return None,
         _ if settings.balancing == Balancing::Leader && settings.hedge_after.is_zero() => 1,

@@ -1,7 +1,6 @@
 //! Chooses the counts towards a quorum that the stage shows: those of requests that were made on purpose or are stuck,
 //! of elections, and of what each side of a partition can reach.
 
-use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
 
@@ -229,7 +228,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         },
     };
     if round.kind == RoundKind::TooFewAlive {
-        let replicas = now.playback.session().cluster().downcast::<Leaderless>()?.protocol().n;
+        let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
         (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
     } else if tally.needs_no_quorum() {
         // The backups' acknowledgements arrive too, but nothing waits for them.

@@ -113,7 +113,7 @@ fn newest_leader(cluster: &dyn AnyWorld) -> NodeId {
 /// Where a request goes. This stands for an ideal driver, which learns of a new leader as soon as it can reach it.
 fn contact(cluster: &dyn AnyWorld, system: &System, lane: (Client, Kind), is_partitioned: bool) -> NodeId {
     match lane {
-        (client, Kind::Read) if !system.has_primary() => NodeId(client as u8 + 1),
+        (client, Kind::Read) if !system.capabilities().has_primary() => NodeId(client as u8 + 1),
         (Client::Alice, _) if is_partitioned || leads(cluster, N1) => N1,
         _ => newest_leader(cluster),
     }
@@ -126,7 +126,7 @@ fn observe(cluster: &dyn AnyWorld, system: &System, t: f64, samples_data: bool, 
         let role = match cluster.observation(id).and_then(|it| it.leader) {
             _ if leads => terms.leader,
             _ if is_fenced(cluster, id) => "stepped down",
-            None if !system.has_primary() => "no leader",
+            None if !system.capabilities().has_primary() => "no leader",
             _ => terms.follower,
         };
         if out.roles.iter().rfind(|it| it.node == node).is_none_or(|last| last.role != role) {

@@ -158,7 +158,7 @@ fn cuts_link(command: &Command, one: Endpoint, other: Endpoint) -> bool {
 /// link. Its state machine supports the apps that ran on the previous system.
 pub(crate) fn raft_system_for(scenario: &Scenario) -> System {
     let apps = Some(AppFeatures { text: shared_text_key(scenario) });
-    let usual = Scenario { system: System::Raft(RaftConfig { apps, ..RaftConfig::default() }), ..scenario.clone() };
+    let usual = Scenario { system: System::from(RaftConfig { apps, ..RaftConfig::default() }), ..scenario.clone() };
     let nodes = || (1..=scenario.world.nodes).map(NodeId);
     let links = nodes().flat_map(|from| nodes().filter(move |to| *to != from).map(move |to| (from, to)));
     let network = &scenario.world.network;
@@ -261,7 +261,7 @@ mod tests {
 
     #[test]
     fn every_class_can_run_with_any_number_of_nodes_that_it_takes() {
-        let of = |nodes| scenario(nodes, 20_000, System::Raft(RaftConfig::default()));
+        let of = |nodes| scenario(nodes, 20_000, System::from(RaftConfig::default()));
         for nodes in 2..=Scenario::NODES_MAX {
             for from in Class::ALL.into_iter().filter(|class| class_obstacle(*class, &of(nodes)).is_none()) {
                 let first = with_class(from, &of(nodes), &[]);
@@ -277,7 +277,7 @@ mod tests {
 
     #[test]
     fn switching_back_restores_known_settings() {
-        let first = scenario(5, 20_000, System::Raft(RaftConfig { pre_vote: true, ..RaftConfig::default() }));
+        let first = scenario(5, 20_000, System::from(RaftConfig { pre_vote: true, ..RaftConfig::default() }));
         let known = [Arc::new(first.clone())];
         for there in [PA_EL, PC_EL, PA_EC] {
             let there = with_class(there, &first, &[]);
@@ -302,7 +302,7 @@ mod tests {
 
     #[test]
     fn clients_use_the_nearest_replica_or_the_leader_by_class() {
-        let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
+        let mut first = scenario(5, 20_000, System::from(RaftConfig::default()));
         let client = |contact| ClientConfig { contact, ..ClientConfig::default() };
         first.world.clients = [Contact::Sticky, Contact::Sticky, Contact::Pinned(NodeId(2))].map(client).to_vec();
         let contacts = |class: Class, from: &Scenario| -> Vec<Contact> {
@@ -316,7 +316,7 @@ mod tests {
 
     #[test]
     fn cut_off_client_moves_to_the_next_replica() {
-        let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
+        let mut first = scenario(5, 20_000, System::from(RaftConfig::default()));
         first.world.clients = vec![ClientConfig::default(), ClientConfig::default()];
         let mut there = with_class(PA_EL, &first, &[]);
         let [alice, n1, n2, n5] = [ClientId(0).into(), NodeId(1).into(), NodeId(2).into(), NodeId(5).into()];
@@ -335,7 +335,7 @@ mod tests {
 
     #[test]
     fn claims_are_dropped_when_the_class_changes() {
-        let mut first = scenario(5, 20_000, System::Raft(RaftConfig::default()));
+        let mut first = scenario(5, 20_000, System::from(RaftConfig::default()));
         let literal = Literal { holds: true, fact: Fact::Leaders(Comparison::exactly(1)) };
         let (name, predicate) = ("one leader".to_owned(), Predicate::All(vec![literal]));
         let quantifier = Quantifier::Always;

@@ -18,7 +18,7 @@ fn scenario() -> Scenario {
         summary: String::new(),
         seed: 1,
         until: SimTime::from_secs(10),
-        system: System::Raft(RaftConfig::default()),
+        system: System::from(RaftConfig::default()),
         world: WorldConfig { nodes: 5, clients, schedule, ..WorldConfig::default() },
         faults: None,
         claims: Vec::new(),

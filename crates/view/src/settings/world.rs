@@ -1,5 +1,7 @@
 //! The settings that every system has: the cluster, its network, its clients.
 
+use std::borrow::Cow;
+
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{Distribution, TimeSpan};
 use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Section, Setting, SettingType, Unit};
@@ -8,12 +10,12 @@ use netsplit_sim::sim::ClientConfig;
 use super::SettingsHolder;
 
 impl SettingsHolder for Scenario {
-    fn from_scenario(scenario: &Scenario) -> Option<&Self> {
-        Some(scenario)
+    fn from_scenario(scenario: &Scenario) -> Option<Cow<'_, Self>> {
+        Some(Cow::Borrowed(scenario))
     }
 
-    fn from_scenario_mut(scenario: &mut Scenario) -> Option<&mut Self> {
-        Some(scenario)
+    fn store_in(self, scenario: &mut Scenario) {
+        *scenario = self;
     }
 }
 

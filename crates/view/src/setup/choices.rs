@@ -1,10 +1,10 @@
 //! What the Setup tab shows for a scenario: its protocol or database, its size, and the settings that matter most.
 
-use netsplit_protocols::backup::node::{BackupConfig, Terminology};
+use netsplit_protocols::backup::node::Terminology;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_session::lesson::{KnownSystem, Scenario, System};
+use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
 use netsplit_sim::protocol::{Class, Refusal};
 use netsplit_sim::sim::Outcome;
 
@@ -174,7 +174,7 @@ pub fn was_rejected_by_follower(playback: &Playback) -> bool {
 }
 
 /// Whether fencing is on, or `None` where it isn't offered: without failover, and for Kafka, which has no such lease.
-pub(crate) fn fencing_switch(config: &BackupConfig) -> Option<bool> {
-    let applies = config.has_failover() && (config.fencing || config.options().terminology != Terminology::Kafka);
+pub(crate) fn fencing_switch(config: &BackupSettings) -> Option<bool> {
+    let applies = config.has_failover() && (config.fencing || config.options.terminology != Terminology::Kafka);
     applies.then_some(config.fencing)
 }

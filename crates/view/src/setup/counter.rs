@@ -3,8 +3,8 @@
 //! writing 9 over a 4 becomes adding 5.
 
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::Session;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::{Update, Value};
@@ -21,8 +21,7 @@ pub fn is_counter(scenario: &Scenario) -> bool {
 
 /// How leaderless replicas resolve conflicts on the key that users write.
 fn conflict_rule(scenario: &Scenario) -> Option<Conflicts> {
-    let System::Leaderless(config) = &scenario.system else { return None };
-    Some(config.conflicts_of(&manual_key(scenario)))
+    scenario.system.capabilities().conflict_rule(&manual_key(scenario))
 }
 
 /// Whether a scenario's clients add to a number by themselves.

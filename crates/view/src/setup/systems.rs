@@ -56,7 +56,7 @@ impl<'a> Draft<'a> {
         let (nodes, mut system) = (self.scenario.world.nodes, self.scenario.system.clone());
         match &mut system {
             System::Raft(raft) => {
-                raft.break_it = raft.break_it.iter().fold(raft.break_it, |left, rule| left.switched(rule, false));
+                raft.break_it = Default::default();
                 raft.follower_reads = match (class.otherwise, raft.follower_reads.may_be_stale()) {
                     (Otherwise::Wait, true) => FollowerReads::ReadIndex,
                     (Otherwise::BeFast, false) => FollowerReads::Local,
@@ -69,7 +69,7 @@ impl<'a> Draft<'a> {
             }
             _ => {
                 let (failover, reads) = (Failover::Automatic, ReadRouting::Primary);
-                system = System::Backup(BackupConfig { failover, reads, ..BackupConfig::default() });
+                system = System::from(BackupConfig { failover, reads, ..BackupConfig::default() });
             }
         }
         self.set_system(system);
@@ -86,11 +86,9 @@ impl<'a> Draft<'a> {
     }
 
     pub(super) fn set_database(&mut self, known: &KnownSystem) {
-        match &known.system {
-            // What it guarantees depends on the number of backups.
-            System::Backup(_) => self.set_nodes(known.nodes),
-            _ => self.set_nodes(self.scenario.world.nodes.max(known.nodes)),
-        }
+        // What a primary guarantees depends on its number of backups.
+        let least = if known.system.capabilities().has_primary() { 0 } else { self.scenario.world.nodes };
+        self.set_nodes(known.nodes.max(least));
         self.set_system(with_system(&self.scenario, &known.system).system);
     }
 
@@ -143,11 +141,9 @@ impl<'a> Draft<'a> {
     fn usual_system(&self, protocol: Protocol) -> System {
         match protocol {
             Protocol::Raft => raft_system_for(&self.scenario),
-            Protocol::Backup => System::Backup(BackupConfig {
-                failover: Failover::Automatic,
-                fencing: false,
-                ..BackupConfig::default()
-            }),
+            Protocol::Backup => {
+                System::from(BackupConfig { failover: Failover::Automatic, fencing: false, ..BackupConfig::default() })
+            }
             Protocol::Leaderless => {
                 let n = self.scenario.world.nodes;
                 System::Leaderless(LeaderlessConfig { n, r: 1, w: 1, ..LeaderlessConfig::default() })
@@ -162,8 +158,7 @@ impl<'a> Draft<'a> {
             return;
         }
         let world = &mut self.scenario.world;
-        let forwards = system.as_raft().is_some_and(|raft| raft.apps.is_some());
-        let redirects = system.has_leaders() && !forwards;
+        let redirects = system.has_leaders() && !system.capabilities().forwards_requests();
         let reads_anywhere = system.class(world.nodes).is_some_and(|class| class.otherwise == Otherwise::BeFast);
         let contact = if redirects && reads_anywhere { Contact::ReadsNear } else { Contact::Near };
         for (slot, client) in world.clients.iter_mut().enumerate() {
@@ -237,7 +232,7 @@ impl<'a> Draft<'a> {
 /// The election timeout and heartbeat interval of a system that starts by electing a leader.
 fn election_timers(system: &mut System) -> Option<(&mut TimeSpan, &mut SimDuration)> {
     match system {
-        System::Raft(it) => Some((&mut it.election_timeout, &mut it.heartbeat_interval)),
+        System::Raft(it) => Some((&mut it.config.election_timeout, &mut it.config.heartbeat_interval)),
         System::Clocked(it) => Some((&mut it.election_timeout, &mut it.heartbeat_interval)),
         System::Leaderless(_) | System::Backup(_) | System::Redlock(_) => None,
     }

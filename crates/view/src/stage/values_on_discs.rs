@@ -1,6 +1,5 @@
 //! Fills each node's disc with its value for the key on display.
 
-use netsplit_protocols::raft::node::Break;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
@@ -100,7 +99,7 @@ fn uncommitted_value(cluster: &dyn AnyWorld, node: NodeId, key: &Key) -> Option<
 /// Whether followers take a write for committed as soon as they store it, although no leader has committed it yet.
 pub(crate) fn is_applied_early(playback: &Playback, op: OpId) -> bool {
     let committed = || playback.trace_index().operation(op)?.committed;
-    playback.session().scenario().system.as_raft().is_some_and(|raft| raft.breaks(Break::ApplyBeforeCommit))
+    playback.session().scenario().system.capabilities().applies_before_commit()
         && committed().is_none_or(|when| when.record.0 >= playback.records_at_cursor())
 }
 

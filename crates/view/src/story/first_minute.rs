@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_session::lesson::{Scenario, ScenarioError, System};
+use netsplit_session::lesson::{Scenario, ScenarioError};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::Command;
@@ -33,7 +33,7 @@ const REQUESTS: [(usize, Update, u64); 3] =
 #[must_use]
 pub fn progress_step(playback: &Playback) -> usize {
     let session = playback.session();
-    let is_available = matches!(session.scenario().system, System::Leaderless(_));
+    let is_available = session.scenario().system.capabilities().merges_writes();
     let mut applied = session.active_branch().commands()[..session.applied()].iter().map(|(_, command)| command);
     match applied.rfind(|command| command.cuts_links() || **command == Command::HealAll) {
         Some(Command::HealAll) => 3,

@@ -31,7 +31,7 @@ impl Situation<'_> {
             ),
             _ if class == available => (
                 "PA/EC: consistent until the network splits.",
-                if self.scenario().system.has_primary() {
+                if self.scenario().system.capabilities().has_primary() {
                     "Every request travels to the primary, which costs latency. A partition can lose acknowledged writes."
                 } else {
                     "Requests wait for overlapping quorums, which costs latency. In a partition, each side answers anyway."

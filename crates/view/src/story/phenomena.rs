@@ -99,7 +99,8 @@ impl Situation<'_> {
     fn rivalry(&self, rivalry: &Rivalry) -> StoryPanel {
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.playback.trace_index().term_name(), rivalry.new_term);
-        let (role, roles) = if system.has_primary() { ("primary", "primaries") } else { ("leader", "leaders") };
+        let (role, roles) =
+            if system.capabilities().has_primary() { ("primary", "primaries") } else { ("leader", "leaders") };
         let (headline, detail) = match rivalry.kind {
             RivalryKind::SplitBrain => {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
@@ -124,7 +125,7 @@ impl Situation<'_> {
             ),
             RivalryKind::Zombie => (
                 format!("Zombie leader: {old} thinks it still leads."),
-                if system.has_primary() || !system.switched_off().is_empty() {
+                if system.capabilities().has_primary() || !system.switched_off().is_empty() {
                     format!(
                         "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
                     )
@@ -181,7 +182,9 @@ impl Situation<'_> {
         let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
         let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
         let who = match self.frame.node(node).map(|node| node.role) {
-            Some(DisplayRole::Leader) if !self.scenario().system.has_primary() => "The leader".to_owned(),
+            Some(DisplayRole::Leader) if !self.scenario().system.capabilities().has_primary() => {
+                "The leader".to_owned()
+            }
             _ => node.to_string(),
         };
         let needs = format!("a {request} needs {needed} of the {members} nodes.");

@@ -1,6 +1,5 @@
 //! Sentences about how the cluster stands. They say nothing about what follows from it, so they spoil no prediction.
 
-use netsplit_session::lesson::System;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::ClientConfig;
@@ -57,9 +56,9 @@ pub(super) fn describe_fault(frame: &StageFrame) -> Option<String> {
 /// The line that introduces the playground's cluster and what its clients do.
 pub(super) fn describe_cluster(playback: &Playback, frame: &StageFrame) -> String {
     let (scenario, nodes) = (playback.session().scenario(), frame.nodes.len());
-    let replicas = match &scenario.system {
-        System::Leaderless(config) => usize::from(config.n),
-        _ => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
+    let replicas = match scenario.system.capabilities().replication_factor() {
+        Some(replicas) => usize::from(replicas),
+        None => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
     };
     let cluster = match replicas {
         1 => "One node holds one number.".to_owned(),

@@ -3,7 +3,6 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::{ClientId, OpId};
 use netsplit_sim::sim::Outcome;
 
@@ -50,7 +49,8 @@ pub(super) fn conclude(
     // With leaderless replicas, the trace doesn't always show what a crash has lost.
     let is_crash =
         |it: &Outage| matches!(it.fault, OutageKind::Down(_)) && it.from.record.0 < playback.records_at_cursor();
-    let is_unsure = cluster.downcast::<Leaderless>().is_some() && trace_index.outages().iter().any(is_crash);
+    let is_unsure = playback.session().scenario().system.capabilities().merges_writes()
+        && trace_index.outages().iter().any(is_crash);
     let (line, more) = if !lost.is_empty() {
         (
             format!("{} lost.", count(lost.len() as u64, "acknowledged write is", "acknowledged writes are")),

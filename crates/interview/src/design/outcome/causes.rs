@@ -4,7 +4,6 @@ use netsplit_load::application::{
     ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
-use netsplit_session::lesson::System;
 use netsplit_sim::base::SimDuration;
 use netsplit_view::load::units::{duration, percent};
 
@@ -247,7 +246,7 @@ impl Side {
     /// Explains why acknowledged writes, queue entries or money were lost in this run.
     fn loss(&self) -> String {
         let (app, settings) = (self.run.app(), self.run.settings());
-        let merges = matches!(&app.system, System::Leaderless(it) if it.conflicts.is_crdt())
+        let merges = app.system.capabilities().default_conflict_rule().is_some_and(|rule| rule.is_crdt())
             && settings.counting == Counting::Increment;
         let repeats_credits = !settings.request_ids && self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let is_in_queue = self.run.report.last().sum(|it| it.dropped) > 0;
@@ -353,9 +352,9 @@ impl Side {
             return overload;
         }
         if let Some(site) = self.partitioned_site() {
-            let need = match (app.settings.regions, &app.system) {
-                (Regions::Spread, System::Backup(_)) => "a primary",
-                (Regions::Spread, _) => "a quorum, or a leader that has one",
+            let need = match app.settings.regions {
+                Regions::Spread if app.system.capabilities().has_primary() => "a primary",
+                Regions::Spread => "a quorum, or a leader that has one",
                 _ => "the site that has the data",
             };
             return format!("During the partition around {site}, these requests couldn’t reach {need}.");

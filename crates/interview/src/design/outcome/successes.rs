@@ -2,7 +2,6 @@
 
 use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Workload};
 use netsplit_load::settings::Writes;
-use netsplit_session::lesson::System;
 
 use super::Side;
 use super::causes::spelled;
@@ -107,7 +106,7 @@ impl Side {
             return None;
         }
         let needs_every_node =
-            matches!(&app.system, System::Backup(it) if u32::from(it.wait_for_replica_count) + 1 >= app.load.nodes);
+            app.system.capabilities().synchronous_backups().is_some_and(|count| u32::from(count) + 1 >= app.load.nodes);
         let safe = "No write was acknowledged until a second node had it, and only an up-to-date node can take over.";
         let text = match self.run.harms()[Harm::Errors] {
             _ if !self.has_fault(|it| *it == Fault::KillLeader) => {

@@ -2,7 +2,6 @@
 
 use netsplit_load::application::{MigrationPhase, Pick, Regions, Workload};
 use netsplit_load::{Setting, ShardSample};
-use netsplit_session::lesson::System;
 use netsplit_view::load::drawing::Phrase;
 use netsplit_view::load::units::duration;
 use netsplit_view::mechanisms::Tone;
@@ -180,8 +179,8 @@ impl Moment<'_> {
             _ => "healthy".to_owned(),
         };
         let up = shard.nodes.iter().filter(|node| node.role.is_some()).count();
-        let lacks_replicas =
-            matches!(app.system_of(at as u32), System::Backup(it) if usize::from(it.wait_for_replica_count) >= up);
+        let awaited = app.system_of(at as u32).capabilities().synchronous_backups();
+        let lacks_replicas = awaited.is_some_and(|count| usize::from(count) >= up);
         let alert = |text: &str, tone: Tone| Phrase::new("", text, "", tone);
         match () {
             () if shard.nodes.iter().all(|node| node.role.is_none()) => alert("down", Tone::Bad),

@@ -13,7 +13,7 @@ use serde::{Deserialize, Serialize};
 use super::KnownSystem;
 use crate::lesson::{
     ClaimedOutcome, Fact, FollowUpLink, LinkTarget, Literal, Predicate, PredictionChoice, Scenario, Story,
-    StoryPrediction, System,
+    StoryPrediction,
 };
 
 /// How a database behaves during a partition, and why.
@@ -151,7 +151,7 @@ impl KnownSystem {
         let groups = vec![[left, vec![ALICE.into()]].concat(), [right, vec![BOB.into()]].concat()];
         let mut schedule = vec![(SimTime(at.0 - 300_000), ask(BOB, Update::Read))];
         // A primary is the first node from the start, so only elected leaders need a transfer.
-        if self.system.has_elections() && !self.system.has_primary() {
+        if self.system.has_elections() && !self.system.capabilities().has_primary() {
             let order = AdminCommand::Transfer { to: NodeId(1) };
             schedule.push((SimTime(at.0 - at.0 / 3), Command::Order { node: None, order }));
         }
@@ -207,7 +207,7 @@ impl KnownSystem {
             when,
             then: then.to_owned(),
         };
-        let is_log = matches!(&self.system, System::Backup(it) if it.options().terminology == Terminology::Kafka);
+        let is_log = self.system.capabilities().terminology() == Some(Terminology::Kafka);
         let bet = StoryPrediction {
             at: at + PREDICTION_AFTER,
             say: format!("Cut off, Alice {}.", if is_log { "produces a record" } else { "sets the price" }),

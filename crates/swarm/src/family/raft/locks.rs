@@ -21,5 +21,5 @@ pub(super) fn draw(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Ra
     let mut raft = settings::draw_config(&mut draws, template.config().break_it);
     let storage = if draws.percent(85) { StorageMode::Checks } else { StorageMode::Trusts };
     raft.locks = Some(LockService { lease: locks::draw_lease(&mut draws), storage });
-    locks::draw(class, seed, System::Raft(raft), nodes, &mut draws)
+    locks::draw(class, seed, System::from(raft), nodes, &mut draws)
 }

@@ -1,0 +1,139 @@
+//! What a system can do. Shared code asks this instead of asking which family runs, so a new family only has to answer here.
+
+use netsplit_protocols::backup::node::Terminology;
+use netsplit_protocols::clocked::node::ClockedConfig;
+use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
+use netsplit_protocols::raft::node::{Break, FollowerReads};
+use netsplit_protocols::redlock::node::RedlockConfig;
+use netsplit_sim::protocol::Key;
+
+use super::{BackupSettings, RaftSettings};
+
+/// What a protocol does with its current settings. Each default means that it lacks the feature.
+pub trait Capabilities {
+    /// Whether one primary takes all writes and the other nodes are its backups, with epochs in place of terms.
+    fn has_primary(&self) -> bool {
+        false
+    }
+
+    /// How many backups must have a write before the primary acknowledges it. `None` without a primary.
+    fn synchronous_backups(&self) -> Option<u8> {
+        None
+    }
+
+    /// The database whose words the page uses for roles and epochs. `None` for those of consensus: leader, follower and term.
+    fn terminology(&self) -> Option<Terminology> {
+        None
+    }
+
+    /// Whether replicas accept writes independently of each other, and merge them later.
+    fn merges_writes(&self) -> bool {
+        self.default_conflict_rule().is_some()
+    }
+
+    /// How concurrent writes are merged, for keys without a rule of their own. `None` if writes are ordered instead.
+    fn default_conflict_rule(&self) -> Option<Conflicts> {
+        None
+    }
+
+    /// How concurrent writes to a key are merged. `None` if writes are ordered instead.
+    fn conflict_rule(&self, _: &Key) -> Option<Conflicts> {
+        self.default_conflict_rule()
+    }
+
+    /// On how many nodes each key is stored. `None` if every node that holds data has all keys.
+    fn replication_factor(&self) -> Option<u8> {
+        None
+    }
+
+    /// Whether a write may be acknowledged while only one node of several has it.
+    fn acknowledges_one_copy(&self) -> bool {
+        false
+    }
+
+    /// Whether nodes apply a write before it is committed, which only a broken rule makes them do.
+    fn applies_before_commit(&self) -> bool {
+        false
+    }
+
+    /// What a follower does with a read. `None` if that isn't a setting.
+    fn follower_reads(&self) -> Option<FollowerReads> {
+        None
+    }
+
+    /// Whether a follower forwards a write to the leader instead of redirecting its client.
+    fn forwards_requests(&self) -> bool {
+        false
+    }
+
+    /// Whether it can store a shard of a run under load.
+    fn can_be_a_shard(&self) -> bool {
+        false
+    }
+}
+
+impl Capabilities for RaftSettings {
+    fn applies_before_commit(&self) -> bool {
+        self.breaks(Break::ApplyBeforeCommit)
+    }
+
+    fn follower_reads(&self) -> Option<FollowerReads> {
+        Some(self.follower_reads)
+    }
+
+    fn forwards_requests(&self) -> bool {
+        self.apps.is_some()
+    }
+
+    fn can_be_a_shard(&self) -> bool {
+        true
+    }
+}
+
+impl Capabilities for BackupSettings {
+    fn has_primary(&self) -> bool {
+        true
+    }
+
+    fn synchronous_backups(&self) -> Option<u8> {
+        Some(self.wait_for_replica_count)
+    }
+
+    fn terminology(&self) -> Option<Terminology> {
+        Some(self.options.terminology)
+    }
+
+    fn acknowledges_one_copy(&self) -> bool {
+        self.wait_for_replica_count == 0 && self.in_sync_within.is_none()
+    }
+
+    fn can_be_a_shard(&self) -> bool {
+        true
+    }
+}
+
+impl Capabilities for LeaderlessConfig {
+    fn default_conflict_rule(&self) -> Option<Conflicts> {
+        Some(self.conflicts)
+    }
+
+    fn conflict_rule(&self, key: &Key) -> Option<Conflicts> {
+        Some(self.conflicts_of(key))
+    }
+
+    fn replication_factor(&self) -> Option<u8> {
+        Some(self.n)
+    }
+
+    fn acknowledges_one_copy(&self) -> bool {
+        self.w == 1
+    }
+
+    fn can_be_a_shard(&self) -> bool {
+        true
+    }
+}
+
+impl Capabilities for RedlockConfig {}
+
+impl Capabilities for ClockedConfig {}
