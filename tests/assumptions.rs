@@ -9,12 +9,12 @@ use std::fs;
 use std::path::Path;
 
 use netsplit_check::{Consistency, Invariant, Undecided, Verdict};
+use netsplit_guide::settings;
 use netsplit_protocols::leaderless::node as leaderless;
 use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::sim::Command;
-use netsplit_view::settings;
 
 /// The rule or assumption that a scenario violates.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -5,13 +5,13 @@ use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
 use netsplit_format::known::tables;
+use netsplit_guide::databases::{find_by_name, remedy};
+use netsplit_guide::settings::with_system;
 use netsplit_session::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
 use netsplit_session::session::pacelc::measure_pacelc;
 use netsplit_session::session::under_cut::measure_partition;
 use netsplit_test_assets::{known_systems as systems, scenario};
 use netsplit_test_support::root;
-use netsplit_view::databases::{find_by_name, remedy};
-use netsplit_view::settings::with_system;
 
 #[test]
 fn each_system_is_found_by_its_aliases() {

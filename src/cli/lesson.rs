@@ -9,11 +9,11 @@ use std::sync::Arc;
 
 use netsplit_format::Problems;
 use netsplit_format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
+use netsplit_guide::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
 use netsplit_load::lesson::LoadLesson;
+use netsplit_load_view::load::prove_lesson;
 use netsplit_session::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
 use netsplit_session::session::proof::{SeedProver, prove};
-use netsplit_view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
-use netsplit_view::load::prove_lesson;
 
 use crate::folder::{self, write_if_changed};
 use crate::library::{self, LESSONS, SCENARIOS};

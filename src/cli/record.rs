@@ -7,9 +7,9 @@ use std::process::{Command, Stdio};
 use std::{env, fs};
 
 use clap::Args;
+use netsplit_load_view::recording::{Comparison, Figure, connection_summary, most_common_message, seconds};
 use netsplit_recording::{Client, ConnectionSetup, Kind, Recording};
 use netsplit_session::lesson::{KnownSystem, Recorded};
-use netsplit_view::recording::{Comparison, Figure, connection_summary, most_common_message, seconds};
 
 use crate::output::{self, AtomicFile};
 use crate::{BAD_INPUT, CHECK_FAILED, Failure, interrupt, systems};

@@ -16,8 +16,8 @@ use std::sync::Arc;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
+use netsplit_guide::lessons::course::Catalogue;
 use netsplit_session::lesson::{LessonEntry, packed};
-use netsplit_view::lessons::course::Catalogue;
 use xxhash_rust::xxh64::xxh64;
 
 use crate::args::PageArguments;

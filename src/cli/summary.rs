@@ -9,8 +9,8 @@ use netsplit_session::lesson::Scenario;
 use netsplit_session::session::RunReport;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Counters, TRACE_HASH_NAME, WorldConfig};
-use netsplit_view::describe;
-use netsplit_view::readings::CostReport;
+use netsplit_view::panels::readings::CostReport;
+use netsplit_view::text::describe;
 use serde::Serialize;
 
 use crate::{CHECK_FAILED, UNDECIDED};

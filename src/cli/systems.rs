@@ -4,12 +4,12 @@ use std::io::Write;
 use std::path::Path;
 
 use netsplit_format::known;
+use netsplit_guide::databases::{self, Row};
 use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, SystemCard};
 use netsplit_session::session::pacelc::PacelcMeasurement;
 use netsplit_session::session::under_cut::measure_partition;
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::Class;
-use netsplit_view::databases::{self, Row};
 use serde::Serialize;
 
 use crate::library::SYSTEMS;

@@ -6,7 +6,7 @@ mod text_box;
 
 use leptos::prelude::*;
 use netsplit_sim::base::ClientId;
-use netsplit_view::apps::{ClientApp, SharedText, client_apps, shared_text};
+use netsplit_view::stage::apps::{ClientApp, SharedText, client_apps, shared_text};
 
 use crate::ui::deferred::use_deferred_mount;
 use crate::ui::run_state::use_run_state;

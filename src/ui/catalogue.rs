@@ -6,8 +6,8 @@ pub(crate) use netsplit_session::lesson::ScenarioEntry;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use netsplit_guide::databases::find_by_name;
 use netsplit_session::lesson::{INDEX_FORMAT, MeasuredSystem, Scenario, ScenarioIndex, SystemCard, packed};
-use netsplit_view::databases::find_by_name;
 
 /// The folder of compiled scenarios, relative to the page's URL.
 const FOLDER: &str = "scenarios";

@@ -3,8 +3,10 @@
 
 use leptos::prelude::*;
 use netsplit_sim::protocol::Key;
-use netsplit_view::clock_board::{ClockBoard, ClockInterval, ClockRow, TimestampKind, TimestampMarker, format_offset};
-use netsplit_view::describe::list;
+use netsplit_view::stage::clock_board::{
+    ClockBoard, ClockInterval, ClockRow, TimestampKind, TimestampMarker, format_offset,
+};
+use netsplit_view::text::describe::list;
 
 use crate::ui::run_state::use_run_state;
 

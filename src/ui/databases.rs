@@ -5,10 +5,10 @@ mod table;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::databases::{Row, class_source};
 use netsplit_session::lesson::{KnownSystem, MeasuredSystem, SystemCard};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
-use netsplit_view::databases::{Row, class_source};
-use netsplit_view::describe::format_duration;
+use netsplit_view::text::describe::format_duration;
 
 use crate::ui::catalogue;
 use crate::ui::dropped_files::RECORDING_PAGE;

@@ -8,7 +8,7 @@ mod tabs;
 use leptos::prelude::*;
 use netsplit_session::lesson::Panel;
 use netsplit_sim::base::SimTime;
-use netsplit_view::inspector::InspectTarget;
+use netsplit_view::panels::inspector::InspectTarget;
 use netsplit_view::playback::Playback;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;

@@ -4,17 +4,17 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::scenario_subjects::by_subject;
 use netsplit_load::LoadScenario;
+use netsplit_load_view::load::Topic;
 use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::Topic;
-use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
-use netsplit_view::scenario_subjects::by_subject;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::thumbnail::Thumbnail;
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::thumbnail::Thumbnail;
 
 use crate::ui::catalogue;
 use crate::ui::fetch::FetchError;

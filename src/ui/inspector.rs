@@ -8,7 +8,7 @@ mod trees;
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
-use netsplit_view::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
+use netsplit_view::panels::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
 use netsplit_view::stage::SeenBy;
 
 use crate::ui::details::{RenderTick, focus, pause_at};

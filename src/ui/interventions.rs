@@ -8,8 +8,8 @@ use netsplit_session::lesson::hands::manual_value;
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, LinkSpec, Site};
-use netsplit_view::client_cards::{WriteKind, form_key};
-use netsplit_view::network_edits::is_broken;
+use netsplit_view::stage::client_cards::{WriteKind, form_key};
+use netsplit_view::stage::network_edits::is_broken;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
 
 use super::run_state::{MapMove, RunState};

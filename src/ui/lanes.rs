@@ -8,8 +8,8 @@ use std::fmt::Write;
 use leptos::ev::{PointerEvent, WheelEvent};
 use leptos::prelude::*;
 use netsplit_sim::base::RecordId;
-use netsplit_view::lanes::{AXIS_HEIGHT, LaneHit, LaneStatus, Lanes, LanesViewport, LineEnd, MessageLine};
-use netsplit_view::timeline::{TimelineInput, find_bad_responses};
+use netsplit_view::panels::lanes::{AXIS_HEIGHT, LaneHit, LaneStatus, Lanes, LanesViewport, LineEnd, MessageLine};
+use netsplit_view::panels::timeline::{TimelineInput, find_bad_responses};
 
 use crate::ui::run_state::{RunState, Selected, use_run_state};
 use crate::ui::text_width::Ruler;

@@ -1,8 +1,8 @@
 //! The legend under the stage: one line that explains the marks on it.
 
 use leptos::prelude::*;
-use netsplit_view::legend::{self, LegendEntry, Mark, legend_entries};
-use netsplit_view::messages_in_flight::LabelTone;
+use netsplit_view::stage::legend::{self, LegendEntry, Mark, legend_entries};
+use netsplit_view::stage::messages_in_flight::LabelTone;
 
 use super::icon::Icon;
 use super::run_state::{Selected, use_run_state};

@@ -12,8 +12,8 @@ pub(crate) mod transport;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
 
 use crate::ui::element_size::use_size;
 use crate::ui::header::Header;

@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::storage::Saved;
 use netsplit_sim::protocol::{LockPolicy, StorageMode};
-use netsplit_view::describe::format_tenths;
-use netsplit_view::locks::{
+use netsplit_view::stage::locks::{
     Countdown, LockContender, LockFrame, LockServiceState, StaleSave, StorageFrame, contender_hue,
 };
+use netsplit_view::text::describe::format_tenths;
 
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::settings::classes::ToggleButton;

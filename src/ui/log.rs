@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::Endpoint;
-use netsplit_view::log::{EventLog, EventLogLine, LogCategory, LogFilter};
+use netsplit_view::panels::event_log::{EventLog, EventLogLine, LogCategory, LogFilter};
 
 use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{Selected, use_run_state};
@@ -77,7 +77,7 @@ fn Filters(filter: RwSignal<LogFilter>) -> impl IntoView {
     let only = move || {
         let end = filter.read().endpoint.or_else(selected)?;
         let name = run_state.with_playback(|playback| {
-            netsplit_view::describe::Names::new(playback.session().cluster().config()).endpoint(end)
+            netsplit_view::text::describe::Names::new(playback.session().cluster().config()).endpoint(end)
         })?;
         let is_on = move || filter.read().endpoint.is_some();
         Some(view! {

@@ -3,7 +3,7 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, NodeSet};
-use netsplit_view::partition_preview::{self, AvailabilityRule};
+use netsplit_view::panels::partition_preview::{self, AvailabilityRule};
 use netsplit_view::stage::StageFrame;
 use web_sys::PointerEvent;
 

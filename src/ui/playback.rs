@@ -5,8 +5,8 @@ mod undo_and_redo;
 
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::SimDuration;
-use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::{Rate, Speed};
 
 use crate::ui::icon::Icon;
 use crate::ui::popover::Popover;

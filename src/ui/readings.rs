@@ -17,7 +17,7 @@ mod violations;
 use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 use netsplit_sim::base::OpId;
-use netsplit_view::readings::{CostReport, Grades, Readings, ReadingsTracker};
+use netsplit_view::panels::readings::{CostReport, Grades, Readings, ReadingsTracker};
 use netsplit_view::stage::SeenBy;
 
 use crate::ui::deferred::use_deferred_mount;

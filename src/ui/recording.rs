@@ -10,8 +10,8 @@ mod timeline;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_load_view::recording::{Lane, ReplayFrame};
 use netsplit_recording::Recording;
-use netsplit_view::recording::{Lane, ReplayFrame};
 
 use crate::ui::header::Header;
 use crate::ui::url_parameters::Query;

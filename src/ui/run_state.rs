@@ -9,26 +9,27 @@ pub(crate) mod stores;
 pub(crate) mod types;
 pub(crate) mod undo_settings;
 
+use std::sync::Arc;
+
+use netsplit_guide::setup::load_of;
+use netsplit_guide::story::{HOME_SCENARIO, StoryProgress, is_playground};
 use netsplit_session::lesson::{self, Scenario};
 use netsplit_session::session::{BranchId, ScenarioRef, Session};
 use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
-use netsplit_view::caption::Caption;
-use netsplit_view::client_cards::ExplanationStep;
-use netsplit_view::describe::with_key_labels;
-use netsplit_view::messages_in_flight::{MessageAnimations, Streak};
-use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
-use netsplit_view::setup::load_of;
+use netsplit_view::playback::caption::Caption;
+use netsplit_view::playback::pace::{Rate, Speed};
+use netsplit_view::stage::client_cards::ExplanationStep;
+use netsplit_view::stage::messages_in_flight::{MessageAnimations, Streak};
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::story::{HOME_SCENARIO, StoryProgress, is_playground};
-use netsplit_view::terms::Terms;
+use netsplit_view::text::describe::with_key_labels;
+use netsplit_view::text::terms::Terms;
 
 use super::animation_loop::{AnimationLoop, NextFrame};
 use super::deferred::{DeferredMount, use_deferred_mount};
 use super::panic_screen;
 use guided::Guidance;
 use interventions::AffectedRuns;
-use std::sync::Arc;
 pub(crate) use types::{ComparisonRun, Dialog, MapMove, PlaybackStatus, Selected};
 
 use leptos::prelude::*;

@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::{OpId, SimTime};
-use netsplit_view::describe::format_duration;
-use netsplit_view::scoreboard::{Score, Verdict, seek_to_incident};
+use netsplit_view::panels::scoreboard::{Score, Verdict, seek_to_incident};
 use netsplit_view::stage::SeenBy;
+use netsplit_view::text::describe::format_duration;
 
 use super::details::SharedMetrics;
 use super::glossary::Term;

@@ -8,11 +8,11 @@ pub(crate) mod run_again;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::Scenario;
-use netsplit_view::settings::{
+use netsplit_guide::settings::{
     InputKind, Rerun, SettingField, differences, prepare_rerun, rules, sections, strip_markup,
 };
-use netsplit_view::setup::Change;
+use netsplit_guide::setup::Change;
+use netsplit_session::lesson::Scenario;
 
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::setup::{ProtocolMenu, change_setup};

@@ -7,9 +7,10 @@ mod widgets;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
 use netsplit_session::lesson::Scenario;
-use netsplit_view::setup::{Change, Mode, SERVICE_TIME, Setup, prepare_change, was_rejected_by_follower};
 use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::nodes::SERVICE_TIME;
 
 use super::icon::Icon;
 use super::run_state::{RunState, use_run_state};

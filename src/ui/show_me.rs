@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_view::story::Demo;
+use netsplit_guide::story::Demo;
 
 use crate::ui::page_layout::load::replace_with_scenario;
 use crate::ui::run_state::{RunState, Selected, use_run_state};

@@ -10,8 +10,8 @@ use netsplit_session::session::Difference;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Class;
 use netsplit_sim::sim::LinkSpec;
-use netsplit_view::decisive::{MomentSubject, describe_moment};
-use netsplit_view::describe::describe_record;
+use netsplit_view::text::describe::describe_record;
+use netsplit_view::trace::decisive_moment::{MomentSubject, describe_moment};
 
 use crate::ui::apps::Apps;
 use crate::ui::run_state::{ComparisonRun, RunState, use_run_state};

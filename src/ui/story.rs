@@ -5,9 +5,9 @@ pub(crate) mod actions;
 mod head;
 
 use leptos::prelude::*;
+use netsplit_guide::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute};
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
-use netsplit_view::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute};
 
 use crate::ui::prefs;
 use crate::ui::run_state::RunState;

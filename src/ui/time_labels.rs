@@ -1,7 +1,7 @@
 //! Formats speeds and times for the page's controls.
 
-pub(crate) use netsplit_view::describe::{format_duration, format_time};
-use netsplit_view::pace::Speed;
+use netsplit_view::playback::pace::Speed;
+pub(crate) use netsplit_view::text::describe::{format_duration, format_time};
 
 /// Formats a playback speed: "story" for automatic pacing, or a factor such as "1/30 ×", "1/1.3 ×" or "2 ×".
 pub(crate) fn speed(speed: Speed) -> String {

@@ -7,7 +7,9 @@ mod scrubber;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_view::timeline::{TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses};
+use netsplit_view::panels::timeline::{
+    TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses,
+};
 
 use crate::ui::playback::{LessonStepButtons, PlayButton, SpeedButton, UndoButton};
 use crate::ui::run_state::{RunState, use_run_state};

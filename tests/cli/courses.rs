@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 use std::process::Output;
 
-use netsplit_view::lessons::course::Catalogue;
+use netsplit_guide::lessons::course::Catalogue;
 
 use super::{err, folder, netsplit, out};
 

@@ -9,7 +9,7 @@ use netsplit_session::session::{AnyWorld, Session, SessionError, start_world};
 use netsplit_sim::base::{ClientId, OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Element, Key, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Kind, Outcome, Workload};
-use netsplit_view::trace_index::{OperationSpan, TraceIndex};
+use netsplit_view::trace::index::{OperationSpan, TraceIndex};
 use serde::{Deserialize, Serialize};
 
 use super::Counts;

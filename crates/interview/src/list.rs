@@ -1,7 +1,7 @@
 //! Questions of every format, and the compiled list that the page loads.
 
+use netsplit_guide::search::Document;
 use netsplit_session::lesson::packed::{PackedError, unpack};
-use netsplit_view::search::Document;
 use serde::{Deserialize, Serialize};
 
 use crate::design::{DESIGN_FORMAT, DesignQuestion};

@@ -1,9 +1,9 @@
 //! Proves a question by running every design with every follow-up, and checking that the page's text for each run is
 //! true.
 
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::ReadingsTracker;
+use netsplit_view::playback::pace::Speed;
 
 use super::{BusinessMetric, CountedRun, Interview, RunId};
 

@@ -3,7 +3,7 @@
 use netsplit_session::lesson::Comparison;
 use netsplit_session::lesson::packed::{PackedError, unpack};
 use netsplit_session::lesson::text::{Block, TextSpan};
-pub use netsplit_view::numbers::format_number;
+pub use netsplit_view::text::numbers::format_number;
 use serde::{Deserialize, Serialize};
 
 use super::{BusinessMetric, CountingRules, Counts, DesignRun, QuestionsV1, RunId, Scenarios};

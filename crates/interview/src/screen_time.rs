@@ -4,8 +4,8 @@
 use netsplit_released::lesson::Scenario;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::pace::{ScreenTime, TimedSegment};
-use netsplit_view::trace_index::{KeyEventKind, TraceIndex};
+use netsplit_view::playback::pace::{ScreenTime, TimedSegment};
+use netsplit_view::trace::index::{KeyEventKind, TraceIndex};
 
 use super::CountedRun;
 

@@ -1,7 +1,7 @@
 //! An interview question as the search sees it.
 
+use netsplit_guide::search::{Document, Kind};
 use netsplit_session::lesson::text::{Block, plain_text};
-use netsplit_view::search::{Document, Kind};
 
 use crate::Interview;
 

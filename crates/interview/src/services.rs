@@ -6,7 +6,7 @@ use netsplit_released::lesson::Scenario;
 use netsplit_session::session::start_world;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_view::trace_index::TraceIndex;
+use netsplit_view::trace::index::TraceIndex;
 use serde::{Deserialize, Serialize};
 
 /// The maximum number of values shown in a key's history.

@@ -16,9 +16,9 @@ use netsplit_session::lesson::packed::unpack;
 use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise, Value};
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::ReadingsTracker;
+use netsplit_view::playback::pace::Speed;
 
 use super::root;
 

@@ -2,8 +2,8 @@
 
 use netsplit_interview::design::outcome::{Body, Comparison, OutcomeCard};
 use netsplit_interview::design::{Design, USUAL_LOAD, Verdict};
-use netsplit_view::load::drawing::Phrase;
-use netsplit_view::mechanisms::Tone;
+use netsplit_load_view::load::drawing::Phrase;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::designs::{Tried, named};
 

@@ -9,8 +9,8 @@ use netsplit_interview::{
     Attempt, BusinessMetric, Interview, InterviewPhase, Interviews, NEEDS, QuestionList, RunId, SCREEN_TIME_MAX, file,
 };
 use netsplit_test_support::{files_in, root};
-use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
 
 pub(super) fn questions() -> Vec<Interview> {
     let parse = |path: &PathBuf| {

@@ -427,14 +427,14 @@ impl<'a> crate::lesson::FactContext<'a> {
 
 impl netsplit_sim::compat::ClassOfScenario<Self> for crate::lesson::Scenario {
     fn obstacle(&self, class: netsplit_sim::protocol::Class) -> Option<&'static str> {
-        netsplit_view::settings::class_obstacle(class, &self.up())
+        netsplit_guide::settings::class_obstacle(class, &self.up())
     }
 
     fn beside(&self, class: netsplit_sim::protocol::Class) -> netsplit_sim::protocol::Class {
-        netsplit_view::settings::comparison_class(class, &self.up())
+        netsplit_guide::settings::comparison_class(class, &self.up())
     }
 
     fn applied(&self, class: netsplit_sim::protocol::Class, known: &[std::sync::Arc<Self>]) -> Self {
-        back(netsplit_view::settings::with_class(class, &self.up(), &up_all(known)))
+        back(netsplit_guide::settings::with_class(class, &self.up(), &up_all(known)))
     }
 }

@@ -1,58 +1,9 @@
-//! The view model of a run, as plain values: text, layout, playback pace and metrics. Independent of signals and the
-//! DOM.
+//! What the page shows of a run, as plain values. It knows nothing of signals or the DOM, so it is tested natively.
 
-pub(crate) use protocol_view::ProtocolView;
-
-pub mod apps;
-pub mod caption;
-pub mod changed_run_notice;
-mod checkpoints;
-pub mod client_cards;
-pub mod clock_board;
-pub mod databases;
-pub mod decisive;
-pub mod describe;
-pub mod disabled_rules;
-pub mod disc_text;
 mod family;
-pub mod glossary;
-pub mod halt_notice;
-pub mod hash_ring;
-pub mod inspector;
-pub mod lanes;
 pub mod layout;
-pub mod layout_input;
-pub mod legend;
-pub mod lessons;
-pub mod load;
-pub mod locks;
-pub mod log;
-pub mod log_board;
-pub mod map;
-pub mod marks;
-pub mod mechanisms;
-pub mod merkle_comparison;
-pub mod message_under_pointer;
-pub mod messages_in_flight;
-pub mod network_edits;
-pub mod numbers;
-pub mod pace;
-pub mod partition_log;
-pub mod partition_preview;
+pub mod panels;
 pub mod playback;
-mod protocol_view;
-pub mod readings;
-pub mod recording;
-mod run_view;
-pub mod scenario_subjects;
-pub mod scoreboard;
-pub mod search;
-pub mod settings;
-pub mod setup;
-pub mod sides;
 pub mod stage;
-pub mod story;
-pub mod terms;
-pub mod thumbnail;
-pub mod timeline;
-pub mod trace_index;
+pub mod text;
+pub mod trace;

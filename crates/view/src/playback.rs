@@ -4,9 +4,14 @@
 //!
 //! The run does not depend on the number or length of ticks: a tick only says how far to advance.
 
+pub mod caption;
+pub mod changed_run_notice;
+pub mod demo_start;
+pub mod halt_notice;
 mod interventions;
 mod loader;
 mod lookahead;
+pub mod pace;
 mod saved_view;
 mod side_by_side;
 
@@ -16,10 +21,10 @@ use netsplit_session::session::Session;
 use netsplit_session::session::walk::{self, EntryPoint, StepProgress};
 use netsplit_sim::base::{SimDuration, SimTime};
 
-use crate::caption::{self, Caption, CaptionScheduler};
-use crate::describe::Names;
-use crate::pace::{Pace, ScreenTime, Speed, TimedSegment};
-use crate::trace_index::TraceIndex;
+use self::caption::{Caption, CaptionScheduler};
+use self::pace::{Pace, ScreenTime, Speed, TimedSegment};
+use crate::text::describe::Names;
+use crate::trace::index::TraceIndex;
 pub use loader::PlaybackLoader;
 use lookahead::Lookahead;
 pub use saved_view::{SavedComparison, SavedStory, SavedView, decode_positions, encode_positions};

@@ -1,18 +1,34 @@
 //! The stage (the cluster diagram) at one moment, as plain values: nodes with their roles and logs, links, and clients
 //! with their responses. It knows nothing of screen positions or of future events.
 
+pub mod apps;
+pub mod client_cards;
 pub(crate) mod clients;
+pub mod clock_board;
 pub(crate) mod clocks;
 mod disc_content;
+pub mod disc_text;
 mod latest_request;
+pub mod layout_input;
+pub mod legend;
 mod links;
-pub(crate) mod nodes;
+pub mod locks;
+pub mod log_board;
+pub mod map;
+pub mod marks;
+pub mod mechanisms;
+pub mod message_under_pointer;
+pub mod messages_in_flight;
+pub mod network_edits;
+pub mod nodes;
 mod overlap;
 pub(crate) mod partition;
+pub mod partition_log;
 mod screen_reader_summary;
 #[cfg(test)]
 mod tests;
 mod text_on_sheet;
+pub mod thumbnail;
 mod value_colours;
 pub mod values_on_discs;
 pub(crate) mod versions;
@@ -39,15 +55,16 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::sim::World;
 
-use crate::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
-use crate::locks::{LockFrame, show_tokens};
-use crate::map::MapFrame;
-use crate::mechanisms::{Mechanisms, show_mechanisms};
+use self::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
+use self::locks::{LockFrame, show_tokens};
+use self::map::MapFrame;
+use self::mechanisms::{Mechanisms, show_mechanisms};
+use crate::family::protocol_view::ProtocolView;
+use crate::family::run_view::view_of;
+use crate::panels::partition_preview;
 use crate::playback::Playback;
-use crate::run_view::view_of;
-use crate::sides::Side;
-use crate::terms::Terms;
-use crate::{ProtocolView, partition_preview};
+use crate::text::terms::Terms;
+use crate::trace::sides::Side;
 
 /// The viewpoint from which the run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -11,10 +11,12 @@ use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, Session, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 use netsplit_sim::sim::{Command, WorldConfig};
-use netsplit_view::caption::{CaptionSubject, Rank, TimedCaption, WORDS_MAX, candidates, latest_at, transcript};
-use netsplit_view::describe::Names;
-use netsplit_view::pace::{Pace, Speed};
-use netsplit_view::trace_index::TraceIndex;
+use netsplit_view::playback::caption::{
+    CaptionSubject, Rank, TimedCaption, WORDS_MAX, candidates, latest_at, transcript,
+};
+use netsplit_view::playback::pace::{Pace, Speed};
+use netsplit_view::text::describe::Names;
+use netsplit_view::trace::index::TraceIndex;
 
 use super::runs::{build_index, scenario, scenarios};
 

@@ -4,9 +4,9 @@ use netsplit_format as format;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::{CostMetric, CostReport, ReadingsTracker};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{CostMetric, CostReport, ReadingsTracker};
+use netsplit_view::playback::pace::Speed;
 
 use super::runs::{scenario, scenarios};
 

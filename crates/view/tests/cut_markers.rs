@@ -5,12 +5,12 @@ use netsplit_session::session::Session;
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Protocol, Role};
 use netsplit_sim::sim::{Command, DropReason, LinkPatch, LinkSpec};
-use netsplit_view::inspector::{Inline, InspectTarget, inspect};
-use netsplit_view::layout_input::LayoutInput;
-use netsplit_view::message_under_pointer::message_at;
-use netsplit_view::messages_in_flight::MessageAnimations;
-use netsplit_view::pace::{REFERENCE_STAGE, Rate, Speed};
+use netsplit_view::panels::inspector::{Inline, InspectTarget, inspect};
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::{REFERENCE_STAGE, Rate, Speed};
+use netsplit_view::stage::layout_input::LayoutInput;
+use netsplit_view::stage::message_under_pointer::message_at;
+use netsplit_view::stage::messages_in_flight::MessageAnimations;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::runs::{build_index, scenario};

@@ -4,7 +4,7 @@
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::{Element, Level, LockOp, Operation, Refusal, Update, Value};
 use netsplit_sim::sim::Outcome;
-use netsplit_view::describe::{describe_operation, long_outcome};
+use netsplit_view::text::describe::{describe_operation, long_outcome};
 
 fn on_x(update: Update) -> Operation {
     Operation { key: "x".into(), update }

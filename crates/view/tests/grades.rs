@@ -9,9 +9,9 @@ use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{OpId, SimTime};
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::{Grade, ReadingsTracker};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{Grade, ReadingsTracker};
+use netsplit_view::playback::pace::Speed;
 
 use super::runs::{scenario, scenarios};
 

@@ -5,9 +5,9 @@ use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::{HeadlineSeverity, MEASUREMENT_WINDOW, ReadCoverage, Readings, ReadingsTracker};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{HeadlineSeverity, MEASUREMENT_WINDOW, ReadCoverage, Readings, ReadingsTracker};
+use netsplit_view::playback::pace::Speed;
 
 use super::runs::{scenario, scenarios};
 

@@ -3,10 +3,10 @@
 use netsplit_check::Consistency;
 use netsplit_session::session::Session;
 use netsplit_sim::protocol::Update;
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::{ReadingsTracker, RunIncidents};
+use netsplit_view::panels::scoreboard::Score;
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{ReadingsTracker, RunIncidents};
-use netsplit_view::scoreboard::Score;
+use netsplit_view::playback::pace::Speed;
 
 use super::runs::{run_to_end, scenarios};
 

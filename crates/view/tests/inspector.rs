@@ -4,12 +4,12 @@
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
-use netsplit_view::inspector::{Inline, InspectTarget, InspectorPage, LogSlot, LogTable, inspect, inspect_as};
-use netsplit_view::log::{EventLog, LogCategory, LogFilter};
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::event_log::{EventLog, LogCategory, LogFilter};
+use netsplit_view::panels::inspector::{Inline, InspectTarget, InspectorPage, LogSlot, LogTable, inspect, inspect_as};
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::{DisplayedVersion, SeenBy, StageFrame};
-use netsplit_view::trace_index::TraceIndex;
+use netsplit_view::trace::index::TraceIndex;
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 

@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use netsplit_check::{Consistency, Verdict};
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::OpId;
-use netsplit_view::readings::RunIncidents;
+use netsplit_view::panels::readings::RunIncidents;
 use rand::rngs::ChaCha8Rng;
 use rand::{RngExt, SeedableRng};
 

@@ -9,9 +9,9 @@ mod truth;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
-use netsplit_view::mechanisms::Tally;
-use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::mechanisms::Tally;
 use netsplit_view::stage::{NodeFrame, SeenBy, StageFrame};
 
 use crate::runs::scenario;

@@ -12,10 +12,10 @@ use netsplit_session::session::{BranchId, Session, SessionOptions, run_scenario,
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, MemoryLimit, MemoryUsage};
 use netsplit_test_support::{files_in, root};
-use netsplit_view::halt_notice::halt_notice;
-use netsplit_view::pace::{Rate, Speed};
+use netsplit_view::panels::readings::{ReadingsTracker, RunIncidents};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{ReadingsTracker, RunIncidents};
+use netsplit_view::playback::halt_notice::halt_notice;
+use netsplit_view::playback::pace::{Rate, Speed};
 
 use super::runs::{run_to_end, scenario, scenarios};
 

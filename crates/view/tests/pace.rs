@@ -6,8 +6,8 @@ use netsplit_session::session::start_world;
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{ClientConfig, Command};
-use netsplit_view::pace::{Pace, ScreenTime, Speed, TimedSegment};
-use netsplit_view::trace_index::{KeyEventKind, MessageKind, MessageOutcome, TraceIndex};
+use netsplit_view::playback::pace::{Pace, ScreenTime, Speed, TimedSegment};
+use netsplit_view::trace::index::{KeyEventKind, MessageKind, MessageOutcome, TraceIndex};
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 
@@ -43,7 +43,7 @@ fn write(contact: NodeId) -> Command {
 }
 
 fn leader(told: &TraceIndex) -> NodeId {
-    let leads = |event: &netsplit_view::trace_index::KeyEvent| match event.kind {
+    let leads = |event: &netsplit_view::trace::index::KeyEvent| match event.kind {
         KeyEventKind::Elected { node, .. } => Some(node),
         _ => None,
     };

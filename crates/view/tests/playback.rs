@@ -7,7 +7,7 @@ use netsplit_session::session::walk::{self, EntryPoint};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
 use netsplit_sim::sim::{Command, LinkSpec};
-use netsplit_view::pace::{Rate, Speed};
+use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::playback::{Playback, PlaybackLoader};
 
 use super::runs::scenario;

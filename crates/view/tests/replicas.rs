@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use netsplit_check::{Consistency, Verdict};
+use netsplit_guide::settings::with_class;
 use netsplit_protocols::leaderless::monitors::divergence;
 use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::{Scenario, System};
@@ -12,13 +13,12 @@ use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{NodeId, OpId, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise, Update};
 use netsplit_sim::sim::{Command, NodeStatus};
-use netsplit_view::caption::{Caption, Rank, candidates};
-use netsplit_view::describe::Names;
-use netsplit_view::pace::Speed;
+use netsplit_view::panels::readings::{LossKind, Readings, ReadingsTracker};
 use netsplit_view::playback::Playback;
-use netsplit_view::readings::{LossKind, Readings, ReadingsTracker};
-use netsplit_view::settings::with_class;
-use netsplit_view::trace_index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
+use netsplit_view::playback::caption::{Caption, Rank, candidates};
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::text::describe::Names;
+use netsplit_view::trace::index::{KeyEvent, KeyEventKind, ReplicaEvent, TraceIndex};
 use rand::rngs::ChaCha8Rng;
 use rand::{RngExt, SeedableRng};
 

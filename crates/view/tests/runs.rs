@@ -2,7 +2,7 @@
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, start_world};
-use netsplit_view::trace_index::TraceIndex;
+use netsplit_view::trace::index::TraceIndex;
 
 pub(crate) use netsplit_test_assets::{scenario, scenarios};
 

@@ -3,8 +3,8 @@
 use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::known_systems;
-use netsplit_view::marks::role_pills;
-use netsplit_view::partition_log::PartitionLog;
+use netsplit_view::stage::marks::role_pills;
+use netsplit_view::stage::partition_log::PartitionLog;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 /// A database in its partition, which lasts from 3 s to 11 s.

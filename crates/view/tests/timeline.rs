@@ -5,16 +5,16 @@ use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Session, start_world};
 use netsplit_sim::base::{ClientId, NodeId, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::describe::Names;
-use netsplit_view::lanes::{LaneHit, Lanes, LanesViewport, LineEnd};
-use netsplit_view::pace::Speed;
-use netsplit_view::playback::Playback;
-use netsplit_view::stage::{Hue, SeenBy, StageFrame};
-use netsplit_view::timeline::{
+use netsplit_view::panels::lanes::{LaneHit, Lanes, LanesViewport, LineEnd};
+use netsplit_view::panels::timeline::{
     ResponseMarker, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
     find_bad_responses, slider_value_text,
 };
-use netsplit_view::trace_index::OperationSpan;
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::{Hue, SeenBy, StageFrame};
+use netsplit_view::text::describe::Names;
+use netsplit_view::trace::index::OperationSpan;
 
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 

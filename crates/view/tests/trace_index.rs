@@ -6,7 +6,7 @@ use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::{Endpoint, NodeSet, RecordId, SimTime};
 use netsplit_sim::protocol::Role;
 use netsplit_sim::sim::{Command, LinkHealth, NodeStatus, World};
-use netsplit_view::trace_index::{
+use netsplit_view::trace::index::{
     KeyEventKind, LeadershipRole, MessageKind, MessageOutcome, OutageKind, TraceIndex, TracedCommand, TracedEntry,
 };
 

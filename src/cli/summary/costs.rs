@@ -3,7 +3,7 @@
 use std::fmt;
 
 use netsplit_sim::base::SimDuration;
-use netsplit_view::readings::{self, DurationStats};
+use netsplit_view::panels::readings::{self, DurationStats};
 use serde::Serialize;
 
 /// Latency, staleness and outcome counts for a group of requests.

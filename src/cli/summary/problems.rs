@@ -9,7 +9,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::LockOp;
 use netsplit_sim::sim::Outcome;
-use netsplit_view::readings::{CostReport, RunIncidents};
+use netsplit_view::panels::readings::{CostReport, RunIncidents};
 use serde::Serialize;
 
 use super::text::format_seconds;

@@ -5,7 +5,7 @@ use std::fmt;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::TRACE_HASH_NAME;
 use netsplit_swarm::{FailureKind, FaultClass, Reduced, Trial};
-use netsplit_view::describe;
+use netsplit_view::text::describe;
 use serde::Serialize;
 use serde_json::{Map, Value, json};
 

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::protocol::{Element, Key};
 use netsplit_sim::sim::Command;
-use netsplit_view::apps::{AppAction, AppContent, AppKind, AppStatus, ClientApp};
+use netsplit_view::stage::apps::{AppAction, AppContent, AppKind, AppStatus, ClientApp};
 
 use crate::ui::run_state::use_run_state;
 

@@ -10,11 +10,11 @@ use netsplit_session::lesson::Tool;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Typing;
 use netsplit_sim::sim::Command;
-use netsplit_view::apps::{
+use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::apps::{
     AuthoredRun, LostText, SharedText, Splice, TextBox, UndoHistory, apply_splice, char_to_utf16_offset, text_box,
     utf16_to_char_offset,
 };
-use netsplit_view::stage::SeenBy;
 use web_sys::{InputEvent, KeyboardEvent};
 
 use crate::ui::run_state::{RunState, use_run_state};

@@ -4,15 +4,15 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::setup::Change;
 use netsplit_session::lesson::{Tool, regions};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
-use netsplit_view::network_edits::is_broken;
 use netsplit_view::playback::Playback;
-use netsplit_view::setup::Change;
+use netsplit_view::stage::network_edits::is_broken;
 use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
-use netsplit_view::terms::Terms;
+use netsplit_view::text::terms::Terms;
 
 use super::endpoint_name;
 use crate::ui::details::{self, use_details};

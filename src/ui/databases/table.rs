@@ -1,9 +1,9 @@
 //! The table of databases: a row for each product, which unfolds its variants.
 
 use leptos::prelude::*;
+use netsplit_guide::databases::{Cell, Row};
 use netsplit_session::lesson::{MeasuredSystem, MinorityWrite, SystemCard};
 use netsplit_sim::protocol::Class;
-use netsplit_view::databases::{Cell, Row};
 
 use crate::ui::catalogue::recording_url;
 use crate::ui::icon::Icon;

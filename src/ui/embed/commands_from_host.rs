@@ -6,10 +6,10 @@ use netsplit_session::lesson::editions::renamed_client;
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, LinkSpec};
-use netsplit_view::describe::Names;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::response_summary;
-use netsplit_view::trace_index::OperationSpan;
+use netsplit_view::text::describe::Names;
+use netsplit_view::trace::index::OperationSpan;
 use wasm_bindgen::JsValue;
 
 use super::events_to_host::{self, ErrorCode};

@@ -2,7 +2,7 @@
 //! reported and replaced by its default.
 
 use netsplit_sim::base::SimTime;
-use netsplit_view::pace::Speed;
+use netsplit_view::playback::pace::Speed;
 
 use crate::ui::prefs::Theme;
 
@@ -327,7 +327,7 @@ impl ParameterParser<'_> {
 fn parse_speed(text: &str) -> Option<Speed> {
     let factor = text.trim().parse::<f64>().ok().filter(|factor| (0.001..=100.0).contains(factor))?;
     let length = netsplit_sim::base::SimDuration((factor * 1_000_000.0) as u64);
-    Some(Speed::Fixed(netsplit_view::pace::Rate::per_second(length)))
+    Some(Speed::Fixed(netsplit_view::playback::pace::Rate::per_second(length)))
 }
 
 /// Whether two words differ in one letter: changed, missing, added, or swapped with the next.

@@ -2,7 +2,7 @@
 //! controlled by a remote or from the teacher's window (`ui::lessons::teacher`).
 
 use leptos::prelude::*;
-use netsplit_view::lessons::qr_code::qr_code;
+use netsplit_guide::lessons::qr_code::qr_code;
 
 use super::Scene;
 use crate::ui::dialogs::page_url;

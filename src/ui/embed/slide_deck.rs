@@ -5,8 +5,8 @@
 use std::time::Duration;
 
 use leptos::prelude::*;
+use netsplit_guide::story::first_minute;
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_view::story::first_minute;
 use wasm_bindgen::JsValue;
 
 use super::commands_from_host::{CommandResult, reject};

@@ -5,7 +5,7 @@ use netsplit_session::lesson::Tool;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
-use netsplit_view::inspector::{LogSlot, LogTable, LogTableRow};
+use netsplit_view::panels::inspector::{LogSlot, LogTable, LogTableRow};
 use netsplit_view::stage::{DisplayRole, LinkState};
 
 use crate::ui::interventions;

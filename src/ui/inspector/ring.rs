@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 use netsplit_sim::protocol::Key;
-use netsplit_view::hash_ring::{PreferenceList, PreferenceRole, RingLabel, polar_point, preference_list};
 use netsplit_view::layout::Point;
+use netsplit_view::panels::hash_ring::{PreferenceList, PreferenceRole, RingLabel, polar_point, preference_list};
 
 use crate::ui::details::RenderTick;
 use crate::ui::run_state::{Selected, use_run_state};

@@ -2,7 +2,7 @@
 //! from `view`.
 
 use leptos::prelude::*;
-use netsplit_view::merkle_comparison::{BranchResult, MerkleComparison, TreeVertex, latest_comparison};
+use netsplit_view::panels::merkle_comparison::{BranchResult, MerkleComparison, TreeVertex, latest_comparison};
 
 use crate::ui::details::{RenderTick, pause_at};
 use crate::ui::run_state::{RunState, use_run_state};

@@ -3,10 +3,10 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::Endpoint;
-use netsplit_view::client_cards::{ExplanationStep, explain_bad_response};
-use netsplit_view::lanes::Lanes;
 use netsplit_view::layout::{Layout, Point, Rect};
+use netsplit_view::panels::lanes::Lanes;
 use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::client_cards::{ExplanationStep, explain_bad_response};
 
 use crate::ui::embed::use_scene;
 use crate::ui::run_state::RunState;

@@ -1,8 +1,8 @@
 //! The Back and Next buttons, which are always in the same place. Next says what it does now, or why it does nothing.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::outline::next_label;
 use netsplit_session::lesson::{LessonEntry, LessonStep};
-use netsplit_view::lessons::outline::next_label;
 
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::embed::use_scene;

@@ -4,8 +4,8 @@ use std::collections::BTreeMap;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::lessons::course::Part;
 use netsplit_session::lesson::{LessonEntry, Topic};
-use netsplit_view::lessons::course::Part;
 
 use super::saved_progress::{self, LessonProgress};
 use super::{fetching, thumbnail};

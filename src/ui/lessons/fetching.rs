@@ -4,10 +4,10 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::lessons::course::{CATALOGUE_FORMAT, Catalogue, Part};
+use netsplit_guide::lessons::step_numbers::StepNumbers;
 use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, packed};
-use netsplit_view::lessons::course::{CATALOGUE_FORMAT, Catalogue, Part};
-use netsplit_view::lessons::step_numbers::StepNumbers;
 
 use super::saved_progress;
 use crate::ui::fetch::{FetchError, bytes};

@@ -1,8 +1,8 @@
 //! Handing in homework: the learner's score, what became of each task, and the file that they save.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::outline::name_in_homework;
 use netsplit_session::session::homework::{HomeworkFile, TaskOutcome};
-use netsplit_view::lessons::outline::name_in_homework;
 
 use super::homework::storage_key;
 use super::state::{LessonPlayer, use_lesson_player};

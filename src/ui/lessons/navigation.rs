@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{LessonEntry, LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::walk::{self, LessonCursor};
-use netsplit_view::decisive::{MomentSubject, describe_moment};
-use netsplit_view::pace::{Rate, Speed};
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::stage::SeenBy;
+use netsplit_view::trace::decisive_moment::{MomentSubject, describe_moment};
 use wasm_bindgen::JsValue;
 use web_sys::{History, UrlSearchParams};
 

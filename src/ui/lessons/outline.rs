@@ -3,8 +3,8 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::outline::{name_in_homework, name_in_list};
 use netsplit_session::lesson::Lesson;
-use netsplit_view::lessons::outline::{name_in_homework, name_in_list};
 
 use super::saved_progress::LessonProgress;
 use crate::ui::icon::Icon;

@@ -5,11 +5,10 @@ use std::sync::Arc;
 
 use leptos::html::H2;
 use leptos::prelude::*;
-use netsplit_session::lesson::text::TextSpan;
-use netsplit_session::lesson::text::before_and_after;
+use netsplit_guide::glossary::TermFinder;
+use netsplit_session::lesson::text::{TextSpan, before_and_after};
 use netsplit_session::lesson::{Lesson, StepKind};
 use netsplit_session::session::homework::HomeworkFile;
-use netsplit_view::glossary::TermFinder;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 

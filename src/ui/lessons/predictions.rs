@@ -1,14 +1,14 @@
 //! The learner's prediction beside what happened. It stays visible after the run that decides it.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::answers::AnswerMark;
+use netsplit_guide::lessons::prediction::card_predictions;
 use netsplit_session::lesson::{DecidingRecord, Lesson, MultipleChoice, StageHighlight, StepKind};
 use netsplit_session::session::walk;
 use netsplit_sim::base::{ClientId, Endpoint};
-use netsplit_view::client_cards::only_request;
-use netsplit_view::decisive::{MomentSubject, describe_moment};
-use netsplit_view::lessons::answers::AnswerMark;
-use netsplit_view::lessons::prediction::{CardPrediction, card_predictions};
 use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::client_cards::{CardPrediction, only_request};
+use netsplit_view::trace::decisive_moment::{MomentSubject, describe_moment};
 
 use super::prose::line;
 use super::questions::{answer_content, choice_feedback, choice_text, correct_choice, feedback};

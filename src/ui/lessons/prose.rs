@@ -1,9 +1,9 @@
 //! Renders a lesson's text: blocks and spans as elements, and glossary terms as buttons with their meaning.
 
 use leptos::prelude::*;
+use netsplit_guide::glossary::TermFinder;
 use netsplit_session::lesson::Citation;
 use netsplit_session::lesson::text::{Block, TextSpan};
-use netsplit_view::glossary::TermFinder;
 
 use crate::ui::glossary::Term;
 use crate::ui::new_window;

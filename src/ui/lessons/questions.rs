@@ -1,9 +1,9 @@
 //! Questions with choices, as large buttons. A prediction is judged later, after the run; an observation is judged at once.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::answers::AnswerMark;
 use netsplit_session::lesson::text::{TextSpan, plain_text};
 use netsplit_session::lesson::{AnswerChoice, MultipleChoice, StepKind};
-use netsplit_view::lessons::answers::AnswerMark;
 
 use super::prose::line;
 use super::remote_control::LearnerActivity;

@@ -2,8 +2,8 @@
 //! would do or, where that waits for the learner, what the learner would do.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::step_numbers::StepNumbers;
 use netsplit_session::lesson::StepKeyword;
-use netsplit_view::lessons::step_numbers::StepNumbers;
 
 use super::back_and_next::NextAction;
 use super::state::{LessonPlayer, StepPhase};

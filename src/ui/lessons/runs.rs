@@ -3,12 +3,12 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::lessons::goal;
 use netsplit_session::lesson::{StepKeyword, StepKind, Tool, WaitUntil};
 use netsplit_session::session::walk::{self, EntryPoint, LessonCursor, StepProgress};
 use netsplit_session::session::{BranchId, Session};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::Command;
-use netsplit_view::lessons::goal;
 
 use super::compute::{EVENTS_PER_CHECK, StepRequest};
 use super::state::{LessonPlayer, StepPhase};

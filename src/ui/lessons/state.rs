@@ -9,7 +9,7 @@ use netsplit_session::lesson::{Lesson, LessonEntry, LessonStep};
 use netsplit_session::session::homework::HomeworkFile;
 use netsplit_session::session::walk::LessonCursor;
 use netsplit_session::session::{BranchId, Session};
-use netsplit_view::pace::Speed;
+use netsplit_view::playback::pace::Speed;
 
 use super::comparison::StepDivergence;
 use super::remote_control::LearnerActivity;

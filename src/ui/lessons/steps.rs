@@ -2,9 +2,9 @@
 //! learner's own words.
 
 use leptos::prelude::*;
+use netsplit_guide::glossary::TermFinder;
 use netsplit_session::lesson::text::{Block, TextSpan, before_and_after};
 use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Variant};
-use netsplit_view::glossary::TermFinder;
 
 use super::homework::HomeworkAnswer;
 use super::prose::{blocks, blocks_with_terms, line, line_with_terms};

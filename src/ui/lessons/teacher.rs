@@ -5,9 +5,9 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::plan;
 use netsplit_session::lesson::text::before_and_after;
 use netsplit_session::lesson::{Lesson, LessonStep, StepActivity, StepKeyword, StepKind};
-use netsplit_view::lessons::plan;
 
 use super::for_teachers::is_local;
 use super::projector_remote::{ProjectorPosition, ProjectorRemote};

@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
 use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::text::{TextSpan, before_and_after, plain_text};
 use netsplit_session::lesson::{COURSES, Lesson, LessonStep, StepKind};
-use netsplit_view::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
 
 use super::for_teachers::is_local;
 use super::prose::{blocks, line};

@@ -1,12 +1,12 @@
 //! Chooses the frame that a lesson's card shows.
 
+use netsplit_load_view::load::lesson_run;
 use netsplit_session::lesson::StepKeyword;
 use netsplit_session::session::walk::Walk;
-use netsplit_view::load::lesson_run;
-use netsplit_view::pace::Speed;
 use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::thumbnail::Thumbnail;
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::thumbnail::Thumbnail;
 
 use super::compute::run_to_completion;
 use super::fetching::{Fetched, fetch};

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use leptos::html::H2;
 use leptos::prelude::*;
 use netsplit_load::lesson::{LoadLesson, Task};
+use netsplit_load_view::load::lesson_run;
 use netsplit_session::lesson::Lesson;
-use netsplit_view::load::lesson_run;
 
 use super::back_and_next::{Footer, NextAction};
 use super::fetching::first_step;

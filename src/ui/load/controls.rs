@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_load::Setting;
-use netsplit_view::load::Control;
+use netsplit_load_view::load::Control;
 use web_sys::HtmlInputElement;
 
 use super::player::Player;

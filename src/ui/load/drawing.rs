@@ -1,7 +1,7 @@
 //! Turns a drawing into SVG.
 
 use leptos::prelude::*;
-use netsplit_view::load::{Drawing, Phrase, Shape};
+use netsplit_load_view::load::{Drawing, Phrase, Shape};
 
 /// Its texts are read out as the picture's description. It is sized in pixels: with percentages, a change anywhere on the page
 /// makes the browser lay out all its texts again.

@@ -6,12 +6,11 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::LoadScenario;
 use netsplit_load::sweep::{Outcome, Sweep};
-use netsplit_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Topic};
+use netsplit_load_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Topic};
 
 use super::controls::control;
 use super::drawing::picture;
 use super::player::Player;
-
 use super::source::Opened;
 use crate::ui::element_size::use_size;
 use crate::ui::icon::Icon;

@@ -6,8 +6,8 @@ use std::time::Duration;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
+use netsplit_load_view::load::{LoadRun, Moment, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_view::load::{LoadRun, Moment, Topic};
 
 use super::source::{Opened, keep_in_address};
 use crate::ui::prefs::prefers_reduced_motion;

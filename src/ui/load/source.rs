@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_load::{LoadScenario, link};
+use netsplit_load_view::load::Topic;
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::Topic;
 
 use crate::ui::fetch::{self, FetchError};
 use crate::ui::icon::Icon;

@@ -11,14 +11,13 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::sweep::{Outcome, Sweep};
 use netsplit_load::{LoadScenario, Setting};
+use netsplit_load_view::load::{Dot, SweepResults, SweepTable};
 use netsplit_session::lesson::packed;
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::{Dot, SweepResults, SweepTable};
 use wasm_bindgen::JsCast;
 
 use super::drawing::picture;
 use super::error_bar;
-
 use super::source::{Opened, keep_in_address};
 use crate::ui::dialogs::file::save_text;
 use crate::ui::element_size::use_size;

@@ -4,9 +4,9 @@
 use leptos::html::Input;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::search::{Document, Kind, SearchIndex, documents};
 use netsplit_interview::AnyQuestion;
 use netsplit_session::lesson::Topic;
-use netsplit_view::search::{Document, Kind, SearchIndex, documents};
 
 use super::list_place;
 use crate::ui::load::source;

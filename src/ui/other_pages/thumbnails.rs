@@ -7,8 +7,8 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load::LoadScenario;
-use netsplit_view::load::{Drawing, LoadRun, Topic};
-use netsplit_view::thumbnail::{SIZE, Thumbnail, ThumbnailDisc};
+use netsplit_load_view::load::{Drawing, LoadRun, Topic};
+use netsplit_view::stage::thumbnail::{SIZE, Thumbnail, ThumbnailDisc};
 
 use super::search::Search;
 use crate::ui::load::drawing::scaled;

@@ -5,16 +5,16 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::databases;
+use netsplit_guide::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 use netsplit_session::lesson::editions::earlier_edition;
 use netsplit_session::lesson::{Lesson, Remedy, Scenario};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
-use netsplit_view::changed_run_notice::divergence_notice;
-use netsplit_view::databases;
+use netsplit_view::playback::changed_run_notice::divergence_notice;
 use netsplit_view::playback::{PlaybackLoader, SavedComparison, SavedView, decode_positions};
 use netsplit_view::stage::SeenBy;
-use netsplit_view::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
 
 use crate::ui::deferred::use_deferred_mount;
 use crate::ui::lessons::SharedRun;

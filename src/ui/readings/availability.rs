@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
 use netsplit_sim::base::SimTime;
-use netsplit_view::readings::{AvailabilityReport, OutcomeCounts};
+use netsplit_view::panels::readings::{AvailabilityReport, OutcomeCounts};
 use netsplit_view::stage::side_name;
 
 use super::parts::figure;

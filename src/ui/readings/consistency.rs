@@ -1,9 +1,9 @@
 //! Whether the clients' history is linearizable: whether a single copy could have given the same answers, and in which order.
 
 use leptos::prelude::*;
+use netsplit_guide::glossary;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::glossary;
-use netsplit_view::readings::{LinearizabilityReport, LinearizabilityResult, ReadCoverage, Readings};
+use netsplit_view::panels::readings::{LinearizabilityReport, LinearizabilityResult, ReadCoverage, Readings};
 
 use super::parts::{figure, seek_button, select_button};
 use super::{Meters, MetricContext, MetricSpec, any_system};

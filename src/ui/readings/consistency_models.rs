@@ -2,7 +2,7 @@
 //! show at most three metrics.
 
 use leptos::prelude::*;
-use netsplit_view::readings::{Grade, Grades};
+use netsplit_view::panels::readings::{Grade, Grades};
 
 use super::parts::seek_button;
 use super::{Meters, is_hidden};

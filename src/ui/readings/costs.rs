@@ -5,7 +5,7 @@ mod rows;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::{CostReport, DurationStats};
+use netsplit_view::panels::readings::{CostReport, DurationStats};
 
 use super::parts::run_name;
 use super::{MetricContext, MetricSpec, any_system, is_leaderless};

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::{Headline, HeadlineSeverity};
+use netsplit_view::panels::readings::{Headline, HeadlineSeverity};
 
 use super::parts::seek_button;
 use super::{MetricSpec, any_system};

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
-use netsplit_view::readings::Leaders;
+use netsplit_view::panels::readings::Leaders;
 
 use super::MetricSpec;
 use super::parts::figure;

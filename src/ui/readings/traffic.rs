@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::TrafficRate;
+use netsplit_view::panels::readings::TrafficRate;
 
 use super::parts::figure;
 use super::{MetricSpec, any_system};

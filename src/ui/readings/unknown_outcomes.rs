@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::describe::{Names, list};
-use netsplit_view::readings::Readings;
+use netsplit_view::panels::readings::Readings;
+use netsplit_view::text::describe::{Names, list};
 
 use super::parts::{figure, select_button};
 use super::{MetricSpec, any_system};

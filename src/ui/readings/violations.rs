@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading as Asked;
-use netsplit_view::readings::Readings;
+use netsplit_view::panels::readings::Readings;
 
 use super::parts::{figure, seek_button};
 use super::{MetricSpec, any_system};

@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load_view::recording::connection_summary;
 use netsplit_recording::workload::DEFAULTS;
 use netsplit_recording::{Client, Recording};
 use netsplit_session::lesson::Citation;
-use netsplit_view::recording::connection_summary;
 use web_sys::UrlSearchParams;
 
 use super::load::fetch_recording;

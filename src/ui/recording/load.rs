@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load_view::recording::Comparison;
 use netsplit_recording::Recording;
 use netsplit_session::lesson::{KnownSystem, SystemCard};
-use netsplit_view::recording::Comparison;
 use web_sys::{File, HtmlInputElement};
 
 use crate::ui::dropped_files::{self, RECORDING_PAGE};

@@ -1,8 +1,8 @@
 //! The panel beside a replay: the figures of both runs, the real error texts, and the setting that matters.
 
 use leptos::prelude::*;
+use netsplit_load_view::recording::{Figure, Lane, connection_summary, most_common_message};
 use netsplit_recording::{Client, Recording, Setup};
-use netsplit_view::recording::{Figure, Lane, connection_summary, most_common_message};
 
 use super::Replay;
 use super::load::{Loaded, Loader};

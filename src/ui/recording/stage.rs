@@ -1,8 +1,8 @@
 //! The stage of a replay. A recording has no messages, so it shows the nodes, the clients and the links between them.
 
 use leptos::prelude::*;
+use netsplit_load_view::recording::{ReplayClient, ReplayFrame, ReplayNode};
 use netsplit_recording::{Client, Outcome};
-use netsplit_view::recording::{ReplayClient, ReplayFrame, ReplayNode};
 
 use super::playhead::Playhead;
 use crate::ui::icon::Icon;

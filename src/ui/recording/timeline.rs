@@ -2,8 +2,8 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use netsplit_load_view::recording::{Lane, Tick, merge_ticks, seconds};
 use netsplit_recording::{Client, Kind, Outcome, Recording};
-use netsplit_view::recording::{Lane, Tick, merge_ticks, seconds};
 
 use super::{Replay, lane_named};
 

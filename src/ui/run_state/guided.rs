@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson;
-use netsplit_view::lessons::prediction::CardPrediction;
+use netsplit_view::stage::client_cards::CardPrediction;
 
 /// What a lesson, an interview or a host page imposes on the UI: allowed tools, hidden outcomes and highlights. Outside
 /// lessons, nothing is restricted.

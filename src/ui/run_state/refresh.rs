@@ -4,11 +4,11 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_view::caption::{Caption, Rank};
-use netsplit_view::halt_notice::halt_notice;
-use netsplit_view::messages_in_flight::{FlyingMessage, MessageAnimations};
-use netsplit_view::pace::{Rate, Skip, Speed};
+use netsplit_view::playback::caption::{Caption, Rank};
+use netsplit_view::playback::halt_notice::halt_notice;
+use netsplit_view::playback::pace::{Rate, Skip, Speed};
 use netsplit_view::playback::{Playback, progress_counts};
+use netsplit_view::stage::messages_in_flight::{FlyingMessage, MessageAnimations};
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::{PlaybackStatus, RunState};

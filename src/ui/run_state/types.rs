@@ -7,7 +7,7 @@ use netsplit_session::lesson::Remedy;
 use netsplit_session::session::homework::{HomeworkFile, TaskOutcome};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
 use netsplit_sim::sim::Site;
-use netsplit_view::pace::{Rate, Skip};
+use netsplit_view::playback::pace::{Rate, Skip};
 use netsplit_view::stage::StageFrame;
 
 use super::RunState;

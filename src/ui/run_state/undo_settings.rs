@@ -2,10 +2,10 @@
 //! Owns the stacks of replaced runs; knows nothing of what a setting is.
 
 use leptos::prelude::*;
+use netsplit_guide::story::StoryProgress;
 use netsplit_session::session::{BranchId, ParkedSession, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, NodeId};
 use netsplit_sim::sim::Command;
-use netsplit_view::story::StoryProgress;
 
 use super::RunState;
 use crate::ui::story::restore_story;

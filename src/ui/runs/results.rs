@@ -161,5 +161,5 @@ fn ResultRow(done: FinishedRun) -> impl IntoView {
 
 /// Counts stay far below the 53 bits that a float holds exactly.
 fn with_thousands_separators(number: u64) -> String {
-    netsplit_view::numbers::format_number(number as f64)
+    netsplit_view::text::numbers::format_number(number as f64)
 }

@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::settings::describe_implementation;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::pacelc::{Anomaly, PacelcError, PacelcMeasurement, measure_pacelc};
-use netsplit_view::describe::format_duration;
-use netsplit_view::settings::describe_implementation;
+use netsplit_view::text::describe::format_duration;
 
 use crate::ui::run_state::{RunState, use_run_state};
 use crate::ui::time_slice::TimeSlice;

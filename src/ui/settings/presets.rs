@@ -1,7 +1,7 @@
 //! Kinds of network that are applied with one click, each with matching timeouts.
 
 use leptos::prelude::*;
-use netsplit_view::settings::{NetworkPreset, presets};
+use netsplit_guide::settings::{NetworkPreset, presets};
 
 use super::SettingsDraft;
 

@@ -2,10 +2,10 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::settings::{Rerun, prepare_rerun, with_system};
+use netsplit_guide::story::url_for;
 use netsplit_session::lesson::{KnownSystem, LinkTarget, Scenario, ScenarioError};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use netsplit_view::settings::{Rerun, prepare_rerun, with_system};
-use netsplit_view::story::url_for;
 
 use crate::ui::run_state::RunState;
 use crate::ui::story::show_event_again;

@@ -1,9 +1,9 @@
 //! The lower part of the Setup tab: the settings that matter most for the running protocol, or the PACELC classes.
 
 use leptos::prelude::*;
+use netsplit_guide::setup::{Change, Controls, Setup};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::protocol::Class;
-use netsplit_view::setup::{Change, Controls, Setup};
 
 use super::widgets::{button, stepper, switch};
 use crate::ui::locks::FencingSwitch;

@@ -1,7 +1,7 @@
 //! The Setup tab's load control.
 
 use leptos::prelude::*;
-use netsplit_view::setup::{Change, LOADS, Setup};
+use netsplit_guide::setup::{Change, LOADS, Setup};
 
 use super::change_setup;
 use crate::ui::run_state::RunState;

@@ -2,8 +2,8 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::setup::{Change, Protocol, Setup};
 use netsplit_session::lesson::{KnownSystem, Scenario};
-use netsplit_view::setup::{Change, Protocol, Setup};
 
 use super::{change_setup, current_setup};
 use crate::ui::catalogue;

@@ -2,7 +2,7 @@
 //! keyboard focus.
 
 use leptos::prelude::*;
-use netsplit_view::setup::Change;
+use netsplit_guide::setup::Change;
 
 use super::change_setup;
 use crate::ui::run_state::RunState;

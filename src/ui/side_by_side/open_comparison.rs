@@ -1,12 +1,12 @@
 //! Opens a comparison run: the differences on offer, and the dialog that chooses one.
 
 use leptos::prelude::*;
+use netsplit_guide::settings::{class_obstacle, comparison_class, reassign_cut_off_clients, with_class};
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
 use netsplit_protocols::raft::node::{Break, RaftConfig, ReadPath};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
 use netsplit_sim::protocol::Class;
-use netsplit_view::settings::{class_obstacle, comparison_class, reassign_cut_off_clients, with_class};
 
 use crate::ui::run_state::{ComparisonRun, Dialog, RunState, use_run_state};
 

@@ -1,12 +1,12 @@
 //! The parts of a compared run's card around its stage: its name above, its requests and its verdict below.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::ledger::{Ledger, LedgerRow};
+use netsplit_guide::settings::class_obstacle;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::protocol::Class;
-use netsplit_view::lessons::ledger::{Ledger, LedgerRow};
-use netsplit_view::settings::class_obstacle;
 use netsplit_view::stage::SeenBy;
 
 use super::open_comparison::compare_with_class;

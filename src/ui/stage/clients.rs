@@ -5,9 +5,9 @@ mod form;
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
-use netsplit_view::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
 use netsplit_view::layout::Rect;
 use netsplit_view::stage::Hue;
+use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
 
 use super::gestures::Gestures;
 use super::keyboard_navigation::on_key_down;

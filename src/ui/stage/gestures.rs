@@ -14,7 +14,7 @@ use leptos::svg::Svg;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::{Endpoint, NodeId};
 use netsplit_view::layout::{Point, StageHit, polyline};
-use netsplit_view::layout_input::SideChanges;
+use netsplit_view::stage::layout_input::SideChanges;
 
 use super::hints::Hint;
 use super::layout_state::LayoutState;

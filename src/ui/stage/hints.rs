@@ -2,12 +2,12 @@
 //! disappears after its first use.
 
 use leptos::prelude::*;
+use netsplit_guide::story::Demo;
 use netsplit_session::lesson::Tool;
 use netsplit_view::layout::{Layout, Point, Rect};
-use netsplit_view::marks::{lowest_node, suggested_stroke};
-use netsplit_view::mechanisms::Mechanisms;
 use netsplit_view::stage::LinkState;
-use netsplit_view::story::Demo;
+use netsplit_view::stage::marks::{lowest_node, suggested_stroke};
+use netsplit_view::stage::mechanisms::Mechanisms;
 
 use super::gestures::Gestures;
 use super::labels::Pill;

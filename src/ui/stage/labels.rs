@@ -3,11 +3,11 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::{Panel, Tool};
-use netsplit_view::describe::list;
 use netsplit_view::layout::{PillForm, Point, Rect, Tear};
-use netsplit_view::marks::{RolePill, role_pills};
-use netsplit_view::network_edits::{heal_between, is_broken};
 use netsplit_view::stage::NodeFrame;
+use netsplit_view::stage::marks::{RolePill, role_pills};
+use netsplit_view::stage::network_edits::{heal_between, is_broken};
+use netsplit_view::text::describe::list;
 
 use super::gestures::Gestures;
 use super::hints::Hints;

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 use netsplit_view::layout::Layout;
-use netsplit_view::messages_in_flight::Streak;
 use netsplit_view::stage::LinkState;
+use netsplit_view::stage::messages_in_flight::Streak;
 
 use super::layout_state::LayoutState;
 use crate::ui::run_state::use_run_state;

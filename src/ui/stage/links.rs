@@ -3,9 +3,9 @@
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, NodeId};
 use netsplit_view::layout::LinkLayout;
-use netsplit_view::marks::{LinkWeight, link_weight};
-use netsplit_view::network_edits::is_broken;
 use netsplit_view::stage::LinkState;
+use netsplit_view::stage::marks::{LinkWeight, link_weight};
+use netsplit_view::stage::network_edits::is_broken;
 
 use super::gestures::Gestures;
 use super::layout_state::LayoutState;

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_view::layout::{Layout, MapLayout, Point, Rect, polyline};
-use netsplit_view::map::{COAST_UNITS_PER_DEGREE, LabelKind, MapLabel};
+use netsplit_view::stage::map::{COAST_UNITS_PER_DEGREE, LabelKind, MapLabel};
 
 use super::drag_preview::move_card;
 use super::hints::{Hints, covered_rects};

@@ -4,12 +4,12 @@
 mod merge_card;
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::ledger::healed_partition;
+use netsplit_guide::story::HOME_SCENARIO;
 use netsplit_session::lesson::Panel;
 use netsplit_view::layout::{Layout, Point, Rect};
-use netsplit_view::lessons::ledger::healed_partition;
-use netsplit_view::mechanisms::{self, LogCell, Overlay, RivalryKind, Tally, TallyForm};
 use netsplit_view::stage::SeenBy;
-use netsplit_view::story::HOME_SCENARIO;
+use netsplit_view::stage::mechanisms::{self, LogCell, Overlay, RivalryKind, Tally, TallyForm};
 
 use super::layout_state::LayoutState;
 use crate::ui::embed::use_scene;

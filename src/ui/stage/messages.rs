@@ -6,9 +6,10 @@ use leptos::html::Canvas;
 use leptos::prelude::*;
 use netsplit_sim::base::{Endpoint, RecordId};
 use netsplit_view::layout::{Layout, Point, Rect};
-use netsplit_view::message_under_pointer;
-use netsplit_view::messages_in_flight::{DroppedMessage, FlyingMessage, LabelTone, MessageAnimations, MessageLabel};
-use netsplit_view::stage::{Hue, WriteColours};
+use netsplit_view::stage::messages_in_flight::{
+    DroppedMessage, FlyingMessage, LabelTone, MessageAnimations, MessageLabel,
+};
+use netsplit_view::stage::{Hue, WriteColours, message_under_pointer};
 use web_sys::CanvasRenderingContext2d;
 
 use super::layout_state::LayoutState;

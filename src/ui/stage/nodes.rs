@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
-use netsplit_view::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE};
+use netsplit_view::stage::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE};
 use netsplit_view::stage::{DiscContent, Hue};
 
 use super::gestures::Gestures;

@@ -2,7 +2,7 @@
 //! protocol. The element exists before it has any text, so that screen readers announce the text.
 
 use leptos::prelude::*;
-use netsplit_view::disabled_rules;
+use netsplit_view::panels::disabled_rules;
 
 use crate::ui::run_state::use_run_state;
 

@@ -2,12 +2,12 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::setup::{Change, Mode};
+use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_view::partition_preview::suggested_sides;
+use netsplit_view::panels::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
-use netsplit_view::setup::{Change, Mode};
 use netsplit_view::stage::{SeenBy, StageFrame};
-use netsplit_view::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
 
 use super::set_story;
 use crate::ui::run_state::RunState;

@@ -1,10 +1,10 @@
 //! Draws the narration and its buttons.
 
 use leptos::prelude::*;
+use netsplit_guide::story::first_minute::FIRST_LESSON;
+use netsplit_guide::story::{Audience, ComparedRun, StoryAction, StoryChoice, StoryPanel, correct_answer};
 use netsplit_session::lesson::Tool;
 use netsplit_view::stage::SeenBy;
-use netsplit_view::story::first_minute::FIRST_LESSON;
-use netsplit_view::story::{Audience, ComparedRun, StoryAction, StoryChoice, StoryPanel, correct_answer};
 
 use super::actions::perform;
 use super::{answer_prediction, skip_to, track_story_progress};

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_view::timeline::{ResponseMarker, Timeline};
+use netsplit_view::panels::timeline::{ResponseMarker, Timeline};
 
 /// The height of a client response's label on the timeline, in pixels.
 const LABEL_HEIGHT: f64 = 20.0;

@@ -2,8 +2,8 @@
 
 use netsplit_load::SAMPLE_INTERVAL;
 use netsplit_load::application::{Frame, Report, Workload};
-use netsplit_view::load::drawing::{CHARACTER_WIDTH, Drawing, Point, circle, line};
-use netsplit_view::load::units::round_step;
+use netsplit_load_view::load::drawing::{CHARACTER_WIDTH, Drawing, Point, circle, line};
+use netsplit_load_view::load::units::round_step;
 
 use super::Run;
 use super::words::{capital, plural, whole};

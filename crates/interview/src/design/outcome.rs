@@ -11,8 +11,8 @@ mod successes;
 use std::sync::Arc;
 
 use netsplit_load::application::{Harm, Report, Workload};
+use netsplit_load_view::load::drawing::{Drawing, circle, line};
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::drawing::{Drawing, circle, line};
 
 use super::chart::{left_margin, plot};
 use super::words::{capital, lower, times, whole};

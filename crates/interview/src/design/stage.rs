@@ -9,13 +9,12 @@ mod store;
 use netsplit_load::application::{Counting, Frame, Harm, Workload};
 use netsplit_load::settings::Writes;
 use netsplit_load::{Counts, Sample};
-use netsplit_view::load::drawing::{Drawing, Phrase, circle};
-use netsplit_view::load::units::{duration, percent};
-use netsplit_view::mechanisms::Tone;
+use netsplit_load_view::load::drawing::{Drawing, Phrase, circle};
+use netsplit_load_view::load::units::{duration, percent};
+use netsplit_view::stage::mechanisms::Tone;
 
-use super::Verdict;
 use super::words::{capital, counted, dollars, plural, whole};
-use super::{Requirement, Run, Slot, Strip};
+use super::{Requirement, Run, Slot, Strip, Verdict};
 pub(super) use cells::cells;
 pub use store::{ShardTile, Store};
 

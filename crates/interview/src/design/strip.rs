@@ -1,7 +1,7 @@
 //! The row of records, with a dot for each user who was given one.
 
 use netsplit_load::application::{Frame, Workload};
-use netsplit_view::mechanisms::Tone;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::Run;
 

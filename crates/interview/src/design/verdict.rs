@@ -3,7 +3,7 @@
 use netsplit_load::application::{ClaimMethod, Cutover, Fault, Harm, Pick, QueueKind, Workload};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Role;
-use netsplit_view::mechanisms::Tone;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::{Design, DesignQuestion, Pending, Requirement, Run, Runs};
 

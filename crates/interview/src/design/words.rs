@@ -1,7 +1,7 @@
 //! A question's own words for its users and records, and the sentences that are made from them.
 
 use netsplit_load::application::Harm;
-use netsplit_view::numbers::format_number;
+use netsplit_view::text::numbers::format_number;
 use serde::{Deserialize, Serialize};
 
 /// The vocabulary in which a question's runs are described, such as "buyer" and "ticket". Nouns are singular, and take

@@ -1,12 +1,12 @@
 //! One run of a format 1 question: an operation with the candidate's choice, optionally as changed by a follow-up.
 
+use netsplit_guide::settings::{reassign_cut_off_clients, with_class};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_released::lesson::{Scenario, System};
 use netsplit_released::{Frozen, back};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::protocol::{Class, Otherwise};
 use netsplit_sim::sim::Command;
-use netsplit_view::settings::{reassign_cut_off_clients, with_class};
 use serde::{Deserialize, Serialize};
 
 use super::waiting::{PA_EC, Waiting};

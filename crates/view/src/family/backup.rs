@@ -13,15 +13,15 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{NodeSlot, World};
 
-use crate::ProtocolView;
-use crate::inspector::{InspectContext, InspectorPage};
-use crate::map::{QuorumKind, WriteQuorum};
-use crate::mechanisms::RivalryKind;
-use crate::partition_preview::AvailabilityRule;
-use crate::readings::RunPrefix;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectContext, InspectorPage};
+use crate::panels::partition_preview::AvailabilityRule;
+use crate::panels::readings::RunPrefix;
+use crate::stage::map::{QuorumKind, WriteQuorum};
+use crate::stage::mechanisms::RivalryKind;
 use crate::stage::{NodeFrame, SeenBy};
-use crate::terms::Terms;
-use crate::trace_index::TracedEntry;
+use crate::text::terms::Terms;
+use crate::trace::index::TracedEntry;
 
 impl ProtocolView for Backup {
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {

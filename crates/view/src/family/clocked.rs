@@ -13,12 +13,12 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
-use crate::ProtocolView;
-use crate::clock_board::ClockBoard;
-use crate::inspector::{InspectContext, InspectorPage};
-use crate::map::{QuorumKind, WriteQuorum};
-use crate::partition_preview::AvailabilityRule;
-use crate::readings::RunPrefix;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectContext, InspectorPage};
+use crate::panels::partition_preview::AvailabilityRule;
+use crate::panels::readings::RunPrefix;
+use crate::stage::clock_board::ClockBoard;
+use crate::stage::map::{QuorumKind, WriteQuorum};
 use crate::stage::{NodeFrame, SeenBy};
 
 impl ProtocolView for Clocked {

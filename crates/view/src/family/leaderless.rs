@@ -12,12 +12,12 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
 
-use crate::ProtocolView;
-use crate::apps::{SharedText, TextBox};
-use crate::inspector::{InspectContext, InspectorPage};
-use crate::map::WriteQuorum;
-use crate::partition_preview::{AvailabilityRule, QuorumSetup};
-use crate::readings::RunPrefix;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectContext, InspectorPage};
+use crate::panels::partition_preview::{AvailabilityRule, QuorumSetup};
+use crate::panels::readings::RunPrefix;
+use crate::stage::apps::{SharedText, TextBox};
+use crate::stage::map::WriteQuorum;
 use crate::stage::{NodeFrame, SeenBy};
 
 impl ProtocolView for Leaderless {

@@ -15,17 +15,17 @@ use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
-use crate::ProtocolView;
-use crate::apps::{SharedText, TextBox};
-use crate::inspector::{InspectContext, InspectorPage};
-use crate::locks::{LockGrant, storage_page};
-use crate::log_board::LogBoard;
-use crate::map::WriteQuorum;
-use crate::mechanisms::RivalryKind;
-use crate::partition_preview::AvailabilityRule;
-use crate::readings::RunPrefix;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectContext, InspectorPage};
+use crate::panels::partition_preview::AvailabilityRule;
+use crate::panels::readings::RunPrefix;
+use crate::stage::apps::{SharedText, TextBox};
+use crate::stage::locks::{LockGrant, storage_page};
+use crate::stage::log_board::LogBoard;
+use crate::stage::map::WriteQuorum;
+use crate::stage::mechanisms::RivalryKind;
 use crate::stage::{NodeFrame, SeenBy};
-use crate::trace_index::TracedEntry;
+use crate::trace::index::TracedEntry;
 
 impl ProtocolView for Raft {
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {

@@ -7,16 +7,16 @@ use netsplit_sim::protocol::Key;
 use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
-use crate::ProtocolView;
-use crate::describe::{Describe, Names, Vocabulary, format_tenths};
-use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
-use crate::locks::{LockGrant, storage_node_frame, storage_page};
-use crate::map::WriteQuorum;
-use crate::partition_preview::AvailabilityRule;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
+use crate::panels::partition_preview::AvailabilityRule;
 use crate::stage::clocks::visible_skew;
+use crate::stage::locks::{LockGrant, storage_node_frame, storage_page};
+use crate::stage::map::WriteQuorum;
 use crate::stage::nodes::{blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies};
 use crate::stage::{DisplayRole, NodeFrame, SeenBy};
-use crate::trace_index::summary::{Indexable, MessageSummary, NoteSummary, WaitFor};
+use crate::text::describe::{Describe, Names, Vocabulary, format_tenths};
+use crate::trace::index::summary::{Indexable, MessageSummary, NoteSummary, WaitFor};
 
 impl ProtocolView for Redlock {
     fn node_frames(world: &World<Self>, seen_by: SeenBy) -> Vec<NodeFrame> {

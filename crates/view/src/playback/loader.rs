@@ -4,7 +4,7 @@
 use netsplit_session::session::Session;
 
 use super::{Lookahead, Playback};
-use crate::pace::Speed;
+use crate::playback::pace::Speed;
 
 /// Incrementally replays a session to prepare it for playback.
 #[derive(Debug)]

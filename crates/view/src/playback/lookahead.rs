@@ -7,7 +7,7 @@ use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, Session, start_world};
 use netsplit_sim::base::{Moment, SimDuration, SimTime};
 
-use crate::trace_index::TraceIndex;
+use crate::trace::index::TraceIndex;
 
 /// A copy of the run that is simulated ahead of the playback position. It is a full session, since commands may be
 /// scheduled in the future.

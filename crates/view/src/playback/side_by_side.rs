@@ -4,7 +4,7 @@
 use netsplit_sim::base::SimTime;
 
 use super::{MAX_EVENTS_PER_TICK, Playback, TickResult, progress_counts};
-use crate::pace::ScreenTime;
+use crate::playback::pace::ScreenTime;
 
 impl Playback {
     /// Advances this run and the comparison run in lockstep, by this many microseconds of screen time.

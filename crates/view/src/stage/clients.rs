@@ -5,7 +5,7 @@ use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{LinkHealth, OpenOperation, World};
 
 use super::SeenBy;
-use crate::describe::{Names, describe_operation, format_tenths};
+use crate::text::describe::{Names, describe_operation, format_tenths};
 
 /// A client's connection state and pending requests, for display on the stage.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::clients::ClientOutcome;
-use crate::describe::{describe_operation, long_outcome};
-use crate::trace_index::{OperationSpan, TraceIndex};
+use crate::text::describe::{describe_operation, long_outcome};
+use crate::trace::index::{OperationSpan, TraceIndex};
 
 /// A completed request and its response, for display.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,8 +6,8 @@ use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{Link, LinkHealth, LinkSettings, World};
 
 use super::SeenBy;
-use crate::describe::format_percent;
-use crate::map::{MapFrame, format_whole_ms};
+use crate::stage::map::{MapFrame, format_whole_ms};
+use crate::text::describe::format_percent;
 
 /// A link between two endpoints, in both directions.
 #[derive(Clone, Debug, PartialEq, Eq)]

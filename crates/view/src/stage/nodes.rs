@@ -210,11 +210,14 @@ pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {
 /// Fewer waiting inputs than this come and go with every heartbeat.
 const SHORTEST_QUEUE: usize = 4;
 
+/// How long a node under the playground's load takes for each message, timer and disk write.
+pub const SERVICE_TIME: SimDuration = SimDuration::from_millis(3);
+
 /// Shows a node's queue under the playground's load only. Elsewhere, messages also queue up during a pause.
 pub(super) fn show_queue<P: Protocol>(node: &mut NodeFrame, slot: &NodeSlot<P>) {
     // The first input of the inbox is being served.
     let waiting = slot.inbox_len().saturating_sub(1);
-    let is_under_load = slot.service().constant() == Some(crate::setup::SERVICE_TIME);
+    let is_under_load = slot.service().constant() == Some(SERVICE_TIME);
     if is_under_load && waiting >= SHORTEST_QUEUE && !node.is_paused && !node.is_hidden {
         node.queued = waiting;
         node.accessible_name += &format!(", {waiting} queued");

@@ -3,9 +3,9 @@
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
-use crate::ProtocolView;
-use crate::describe::{count, list};
-use crate::sides::{self, Side};
+use crate::family::protocol_view::ProtocolView;
+use crate::text::describe::{count, list};
+use crate::trace::sides::{self, Side};
 
 /// The sides of the partition, or an empty list if there is none. In systems without voting, what a side can do depends
 /// on each key's replicas, so quorums aren't counted.

@@ -4,8 +4,8 @@ use super::StageFrame;
 use super::links::{LinkFrame, LinkState};
 use super::nodes::{DisplayRole, NodeFrame};
 use super::partition::{side_label, side_name};
-use crate::describe::{count, list};
-use crate::sides::Side;
+use crate::text::describe::{count, list};
+use crate::trace::sides::Side;
 
 impl StageFrame {
     /// The summary to use while the learner is being asked what a side can do. It lists each side's nodes, but not

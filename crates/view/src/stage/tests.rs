@@ -8,9 +8,9 @@ use netsplit_sim::sim::Command;
 use netsplit_test_assets::scenario;
 
 use super::{DiscItem, NodeFrame, SeenBy, StageFrame};
-use crate::client_cards::{ClientCardContent, explain_bad_response};
-use crate::pace::Speed;
 use crate::playback::Playback;
+use crate::playback::pace::Speed;
+use crate::stage::client_cards::{ClientCardContent, explain_bad_response};
 
 fn playback(id: &str, ms: u64) -> Playback {
     played(&scenario(id), ms)

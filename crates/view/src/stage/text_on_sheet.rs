@@ -9,7 +9,7 @@ use netsplit_sim::data::LetterId;
 use netsplit_sim::protocol::Key;
 
 use super::{DisplayRole, Hue, SeenBy, StageFrame};
-use crate::apps::{TextBox, text_box};
+use crate::stage::apps::{TextBox, text_box};
 
 /// The maximum number of characters in the excerpt of a collaborative text that the cluster diagram shows.
 const MAX_LINE_CHARS: usize = 32;

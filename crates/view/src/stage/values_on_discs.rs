@@ -6,9 +6,9 @@ use netsplit_sim::protocol::{Element, Key, Value};
 
 use super::versions::element_text;
 use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
-use crate::apps::{shared_text, text_box};
+use crate::family::run_view::view_of;
 use crate::playback::Playback;
-use crate::run_view::view_of;
+use crate::stage::apps::{shared_text, text_box};
 
 /// The maximum number of values or set elements shown in a node's circle.
 const MAX_ITEMS: usize = 3;

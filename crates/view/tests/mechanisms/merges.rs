@@ -2,8 +2,8 @@
 
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::client_cards::ResponseStatus;
-use netsplit_view::mechanisms::{MergeCard, MergeRule, Phenomenon};
+use netsplit_view::stage::client_cards::ResponseStatus;
+use netsplit_view::stage::mechanisms::{MergeCard, MergeRule, Phenomenon};
 use netsplit_view::stage::{Hue, SeenBy, StageFrame};
 
 use super::{changes, frame, notes, played, tags};

@@ -1,9 +1,9 @@
 //! Zombie leaders and split brain.
 
 use netsplit_sim::base::NodeId;
-use netsplit_view::mechanisms::RivalryKind::{self, Fenced, SplitBrain, TwoPrimaries, Zombie};
-use netsplit_view::mechanisms::{LogCell, NodeLog};
-use netsplit_view::thumbnail::Thumbnail;
+use netsplit_view::stage::mechanisms::RivalryKind::{self, Fenced, SplitBrain, TwoPrimaries, Zombie};
+use netsplit_view::stage::mechanisms::{LogCell, NodeLog};
+use netsplit_view::stage::thumbnail::Thumbnail;
 
 use super::{changes, discs, frame, notes, tallies};
 use crate::runs::scenario;

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use netsplit_interview::design::stage::Picture;
 use netsplit_interview::design::{Strip, Ticket, Verdict};
-use netsplit_view::load::Phrase;
+use netsplit_load_view::load::Phrase;
 
 use super::state::State;
 use crate::ui::icon::Icon;

@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_interview::design::{HarmPrice, MatrixCell, MatrixRow, Pending, Review, ReviewRow};
-use netsplit_view::numbers::format_number;
+use netsplit_view::text::numbers::format_number;
 
 use super::answer;
 use super::pieces::{button, text_column, verdict};

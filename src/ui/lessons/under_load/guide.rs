@@ -4,10 +4,10 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::outline::next_label;
 use netsplit_load::lesson::{LoadLesson, Step, Task};
+use netsplit_load_view::load::{Moment, lesson_run};
 use netsplit_session::lesson::{Lesson, LessonEntry};
-use netsplit_view::lessons::outline::next_label;
-use netsplit_view::load::{Moment, lesson_run};
 
 use crate::ui::lessons::back_and_next::{NextAction, NextButton};
 use crate::ui::lessons::fetching::{find_next_lesson, first_step};

@@ -2,9 +2,9 @@
 
 use leptos::prelude::*;
 use netsplit_load::lesson::{Goal, Task, Variant};
+use netsplit_load_view::load::{Control, Controls, lesson_run};
 use netsplit_session::lesson::StepKind;
 use netsplit_session::lesson::text::{Block, TextSpan};
-use netsplit_view::load::{Control, Controls, lesson_run};
 
 use super::guide::Guide;
 use crate::ui::lessons::panel::takeaways;

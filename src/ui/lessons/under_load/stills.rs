@@ -5,7 +5,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load::lesson::{LoadLesson, Task};
-use netsplit_view::load::{Drawing, LoadRun, lesson_run};
+use netsplit_load_view::load::{Drawing, LoadRun, lesson_run};
 
 use crate::ui::lessons::prose::line;
 use crate::ui::load::drawing::scaled;

@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use netsplit_load::Setting;
 use netsplit_load::sweep::Sweep;
-use netsplit_view::load::SweepResults;
+use netsplit_load_view::load::SweepResults;
 
 use super::Sweeper;
 

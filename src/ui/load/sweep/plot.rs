@@ -3,8 +3,8 @@
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::link;
+use netsplit_load_view::load::{Dot, SweepPlot};
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::{Dot, SweepPlot};
 use web_sys::{KeyboardEvent, MouseEvent, PointerEvent};
 
 use super::Sweeper;

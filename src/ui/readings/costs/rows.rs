@@ -2,7 +2,7 @@
 
 use std::cmp::Ordering;
 
-use netsplit_view::readings::{CostMetric, CostReport, DurationStats, RequestCosts, compare_with_tolerance};
+use netsplit_view::panels::readings::{CostMetric, CostReport, DurationStats, RequestCosts, compare_with_tolerance};
 
 use crate::ui::time_labels::format_duration;
 

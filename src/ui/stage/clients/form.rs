@@ -5,7 +5,7 @@ use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::Command;
-use netsplit_view::client_cards::form_key;
+use netsplit_view::stage::client_cards::form_key;
 
 use super::Shown;
 use crate::ui::run_state::{RunState, use_run_state};

@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use netsplit_sim::sim::Command;
 use netsplit_view::layout::Point;
-use netsplit_view::network_edits::cut_along;
+use netsplit_view::stage::network_edits::cut_along;
 
 use super::{Gestures, Hint};
 use crate::ui::story::actions::resume;

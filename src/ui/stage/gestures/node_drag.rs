@@ -5,10 +5,10 @@ use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
-use netsplit_view::describe::list;
 use netsplit_view::layout::{Point, Rect};
-use netsplit_view::layout_input::SideChanges;
-use netsplit_view::network_edits::join_side;
+use netsplit_view::stage::layout_input::SideChanges;
+use netsplit_view::stage::network_edits::join_side;
+use netsplit_view::text::describe::list;
 
 use super::{Gestures, Hint};
 use crate::ui::run_state::RunState;

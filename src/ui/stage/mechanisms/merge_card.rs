@@ -1,7 +1,7 @@
 //! The inside of a merge card: two versions side by side, or a table of counts or elements.
 
 use leptos::prelude::*;
-use netsplit_view::mechanisms::{MergeCard, MergeRule};
+use netsplit_view::stage::mechanisms::{MergeCard, MergeRule};
 
 use super::{group, icon, text};
 

@@ -1,10 +1,10 @@
 //! The card of one run's outcome: a large ticket with the harm on it, what caused it, and the totals.
 
 use netsplit_load::application::{Frame, Harm, RecordEventKind, SiteCounts, Workload};
+use netsplit_load_view::load::drawing::{Drawing, Phrase, circle};
+use netsplit_load_view::load::units::duration;
 use netsplit_session::lesson::region;
 use netsplit_sim::base::SimTime;
-use netsplit_view::load::drawing::{Drawing, Phrase, circle};
-use netsplit_view::load::units::duration;
 
 use super::Side;
 use super::subject::{NAMES, Subject, records_of};

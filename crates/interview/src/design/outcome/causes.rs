@@ -4,8 +4,8 @@ use netsplit_load::application::{
     ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
+use netsplit_load_view::load::units::{duration, percent};
 use netsplit_sim::base::SimDuration;
-use netsplit_view::load::units::{duration, percent};
 
 use super::Side;
 use super::subject::Subject;

@@ -2,8 +2,8 @@
 
 use netsplit_load::application::{Frame, Harm, RecordEventKind, Workload};
 use netsplit_load::settings::Writes;
-use netsplit_view::load::drawing::Phrase;
-use netsplit_view::mechanisms::Tone;
+use netsplit_load_view::load::drawing::Phrase;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::Side;
 use super::subject::{NAMES, Subject};

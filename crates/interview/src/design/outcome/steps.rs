@@ -2,7 +2,7 @@
 
 use netsplit_load::application::{Fault, Harm, RecordEvent, RecordEventKind};
 use netsplit_sim::base::SimTime;
-use netsplit_view::mechanisms::Tone;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::Side;
 use super::subject::{NAMES, Subject};

@@ -1,7 +1,7 @@
 //! Many shards at a glance: a small tile for each, with a dot for each node.
 
 use netsplit_load::Sample;
-use netsplit_view::load::drawing::{Area, Drawing, circle, cross, rectangle};
+use netsplit_load_view::load::drawing::{Area, Drawing, circle, cross, rectangle};
 
 use super::Picture;
 use super::store::is_torn;

@@ -1,9 +1,9 @@
 //! The card of the clients: dots that darken as the users of each site arrive.
 
 use netsplit_load::application::{Report, SiteCounts};
+use netsplit_load_view::load::drawing::{Drawing, Phrase, Point, circle};
 use netsplit_session::lesson::region;
-use netsplit_view::load::drawing::{Drawing, Phrase, Point, circle};
-use netsplit_view::mechanisms::Tone;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::{Card, Moment, Picture};
 use crate::design::Slot;

@@ -3,8 +3,8 @@
 use std::f64::consts::TAU;
 
 use netsplit_load::ShardSample;
+use netsplit_load_view::load::drawing::{Drawing, Point, circle, distance, line, toward};
 use netsplit_sim::protocol::Role;
-use netsplit_view::load::drawing::{Drawing, Point, circle, distance, line, toward};
 
 use super::Picture;
 

@@ -2,8 +2,8 @@
 
 use std::f64::consts::TAU;
 
-use netsplit_view::load::drawing::{Area, Drawing, Point, Px, circle, curve, rectangle};
-use netsplit_view::load::units::{duration, round_step};
+use netsplit_load_view::load::drawing::{Area, Drawing, Point, Px, circle, curve, rectangle};
+use netsplit_load_view::load::units::{duration, round_step};
 
 use super::{Card, Moment, Picture};
 use crate::design::Slot;

@@ -2,9 +2,9 @@
 
 use netsplit_load::application::{MigrationPhase, Pick, Regions, Workload};
 use netsplit_load::{Setting, ShardSample};
-use netsplit_view::load::drawing::Phrase;
-use netsplit_view::load::units::duration;
-use netsplit_view::mechanisms::Tone;
+use netsplit_load_view::load::drawing::Phrase;
+use netsplit_load_view::load::units::duration;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::nodes::{self, Size};
 use super::{Moment, Picture, cells};

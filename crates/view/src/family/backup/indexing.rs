@@ -7,8 +7,8 @@ use netsplit_protocols::backup::node::{
 use netsplit_sim::base::{TimerId, WaitId};
 use netsplit_sim::protocol::{Operation, Update};
 
-use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, StepDownSummary, WaitFor};
-use crate::trace_index::{LeadershipRole, MessageKind, TracedCommand, TracedEntry};
+use crate::trace::index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, StepDownSummary, WaitFor};
+use crate::trace::index::{LeadershipRole, MessageKind, TracedCommand, TracedEntry};
 
 impl Indexable for Backup {
     const IS_PRIMARY_BACKUP: bool = true;

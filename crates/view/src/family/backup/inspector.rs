@@ -5,8 +5,8 @@ use netsplit_protocols::backup::node::{
 };
 use netsplit_sim::base::{Monotonic, NodeId, SimDuration};
 
-use crate::describe::count;
-use crate::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
+use crate::panels::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
+use crate::text::describe::count;
 
 /// Builds the inspector (details panel) page of a primary/backup node: its role, replication progress, data and timers.
 pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> Option<InspectorPage> {

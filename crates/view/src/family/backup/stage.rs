@@ -4,9 +4,9 @@ use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Lea
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
-use crate::mechanisms::RivalryKind;
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
+use crate::stage::mechanisms::RivalryKind;
 use crate::stage::nodes::{
     QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
 };

@@ -7,8 +7,8 @@ use netsplit_protocols::backup::node::{
 };
 use netsplit_sim::base::{TimerId, WaitId};
 
-use crate::describe::{Describe, Names, Vocabulary, count, list};
 use crate::family::raft::words::admin_rejection_reason;
+use crate::text::describe::{Describe, Names, Vocabulary, count, list};
 
 impl Vocabulary for Backup {
     fn timer_name(timer: TimerId) -> &'static str {

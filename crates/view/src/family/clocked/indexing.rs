@@ -8,8 +8,8 @@ use netsplit_protocols::clocked::node::{
 use netsplit_protocols::raft::node::{ELECTION_TIMER, Raft, RaftMessage, RaftNote};
 use netsplit_sim::base::{TimerId, WaitId};
 
-use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, WaitFor};
-use crate::trace_index::{ClockEvent, MessageKind, TracedCommand};
+use crate::trace::index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, WaitFor};
+use crate::trace::index::{ClockEvent, MessageKind, TracedCommand};
 
 impl Indexable for Clocked {
     fn summarize_message(message: &ClockedMessage) -> MessageSummary {

@@ -7,7 +7,7 @@ use netsplit_protocols::clocked::node::{
 use netsplit_protocols::raft::node::{Raft, RaftMessage, RaftNote};
 use netsplit_sim::base::{TimerId, WaitId};
 
-use crate::describe::{Describe, Names, Vocabulary, format_duration, list};
+use crate::text::describe::{Describe, Names, Vocabulary, format_duration, list};
 
 impl Vocabulary for Clocked {
     fn timer_name(timer: TimerId) -> &'static str {

@@ -5,8 +5,8 @@ use netsplit_sim::base::{RequestId, TimerId, WaitId};
 use netsplit_sim::data::{Branch, LwwTimestamp};
 use netsplit_sim::protocol::Key;
 
-use crate::trace_index::MessageKind;
-use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, WaitFor};
+use crate::trace::index::MessageKind;
+use crate::trace::index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, WaitFor};
 
 impl Indexable for Leaderless {
     fn summarize_message(message: &LeaderlessMessage) -> MessageSummary {

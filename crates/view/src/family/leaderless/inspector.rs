@@ -12,11 +12,11 @@ use netsplit_sim::data::{Dotted, WireSize};
 use netsplit_sim::sim::NodeSlot;
 
 use super::words::mechanism_label;
-use crate::describe::{describe_operation, list, merge};
-use crate::inspector::context::InspectContext;
-use crate::inspector::{Inline, InspectTarget, InspectorPage, InspectorSection, InspectorTable, machine};
+use crate::panels::inspector::context::InspectContext;
+use crate::panels::inspector::{Inline, InspectTarget, InspectorPage, InspectorSection, InspectorTable, machine};
 use crate::stage::{format_version_vector, notation_legends};
-use crate::trace_index::OperationSpan;
+use crate::text::describe::{describe_operation, list, merge};
+use crate::trace::index::OperationSpan;
 
 /// The timers of a leaderless replica that its inspector page lists.
 const TIMERS: [TimerId; 6] =

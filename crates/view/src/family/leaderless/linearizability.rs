@@ -5,8 +5,8 @@ use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepa
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::protocol::{Key, Update};
 
-use crate::readings::RunPrefix;
-use crate::trace_index::OperationSpan;
+use crate::panels::readings::RunPrefix;
+use crate::trace::index::OperationSpan;
 
 /// The reasons why a key is not guaranteed to be linearizable, one clause for each.
 pub(super) fn caveats(config: &LeaderlessConfig, seen: &RunPrefix<'_>, key: &Key) -> Vec<&'static str> {

@@ -8,7 +8,7 @@ use netsplit_sim::data::Text;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::World;
 
-use crate::apps::{SharedText, TextBox, typing_disabled_reason};
+use crate::stage::apps::{SharedText, TextBox, typing_disabled_reason};
 use crate::stage::text_key;
 
 /// The run's collaborative text: the first key that is configured as a text CRDT.

@@ -8,8 +8,8 @@ use netsplit_protocols::leaderless::node::{
 use netsplit_sim::base::{NodeId, NodeSet, TimerId, WaitId};
 use netsplit_sim::protocol::Key;
 
-use crate::describe::merge::describe_merge;
-use crate::describe::{Describe, Names, Vocabulary, count, list};
+use crate::text::describe::merge::describe_merge;
+use crate::text::describe::{Describe, Names, Vocabulary, count, list};
 
 impl Vocabulary for Leaderless {
     fn timer_name(timer: TimerId) -> &'static str {

@@ -5,7 +5,7 @@ use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::{NodeSlot, World};
 
 use super::stage::pending_quorum;
-use crate::log_board::{LogBoard, LogBoardEntry, LogBoardRole, LogBoardRow, VISIBLE_ENTRIES};
+use crate::stage::log_board::{LogBoard, LogBoardEntry, LogBoardRole, LogBoardRow, VISIBLE_ENTRIES};
 use crate::stage::nodes::{QuorumResponse, short_operation};
 use crate::stage::{QuorumProgress, SeenBy};
 

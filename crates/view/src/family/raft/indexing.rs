@@ -6,8 +6,8 @@ use netsplit_protocols::raft::node::{
 };
 use netsplit_sim::base::{TimerId, WaitId};
 
-use crate::trace_index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, StepDownSummary, WaitFor};
-use crate::trace_index::{LeadershipRole, MessageKind, TracedCommand, TracedEntry};
+use crate::trace::index::summary::{Indexable, MessageContent, MessageSummary, NoteSummary, StepDownSummary, WaitFor};
+use crate::trace::index::{LeadershipRole, MessageKind, TracedCommand, TracedEntry};
 
 impl Indexable for Raft {
     fn summarize_message(message: &RaftMessage) -> MessageSummary {

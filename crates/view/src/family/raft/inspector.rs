@@ -10,10 +10,10 @@ use netsplit_sim::base::{Monotonic, NodeId, NodeSet, RecordId};
 use netsplit_sim::sim::{DropReason, NodeSlot};
 
 use super::words;
-use crate::describe::list;
-use crate::inspector::context::{InspectContext, short_duration};
-use crate::inspector::{Inline, InspectorPage, InspectorSection, InspectorTable, machine};
-use crate::trace_index::{KeyEventKind, MessageOutcome};
+use crate::panels::inspector::context::{InspectContext, short_duration};
+use crate::panels::inspector::{Inline, InspectorPage, InspectorSection, InspectorTable, machine};
+use crate::text::describe::list;
+use crate::trace::index::{KeyEventKind, MessageOutcome};
 
 /// The timers of a Raft node that its inspector page lists, the most important first.
 const TIMERS: [netsplit_sim::base::TimerId; 4] = [ELECTION_TIMER, HEARTBEAT_TIMER, CHECK_QUORUM_TIMER, TRANSFER_TIMER];
@@ -324,7 +324,7 @@ fn describe_dropped_messages(scene: &InspectContext<'_, Raft>, from: NodeId, to:
     let count = reasons.len();
     netsplit_sim::base::sort(&mut reasons);
     reasons.dedup();
-    let each: Vec<&str> = reasons.into_iter().map(crate::inspector::message::describe_drop).collect();
+    let each: Vec<&str> = reasons.into_iter().map(crate::panels::inspector::message::describe_drop).collect();
     match count {
         0 => String::new(),
         1 => format!(": 1 message to them was lost ({})", each.join(", ")),

@@ -5,7 +5,7 @@ use netsplit_sim::base::OpId;
 use netsplit_sim::protocol::{Key, RegisterChange, Value};
 
 use super::indexing::traced_entry;
-use crate::trace_index::TracedEntry;
+use crate::trace::index::TracedEntry;
 
 /// The last `count` entries of a node's log that no snapshot has replaced.
 pub(super) fn last_entries(raft: &Raft, count: usize) -> Vec<TracedEntry> {

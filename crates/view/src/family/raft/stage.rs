@@ -6,15 +6,15 @@ use netsplit_sim::base::{Monotonic, NodeId, NodeSet};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
-use crate::describe::format_tenths;
-use crate::locks::{LockGrant, storage_node_frame};
-use crate::map::{QuorumKind, WriteQuorum};
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
+use crate::stage::locks::{LockGrant, storage_node_frame};
+use crate::stage::map::{QuorumKind, WriteQuorum};
 use crate::stage::nodes::{
     QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
 };
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
+use crate::text::describe::format_tenths;
 
 /// What to draw for each Raft node in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Raft>, seen_by: SeenBy) -> Vec<NodeFrame> {

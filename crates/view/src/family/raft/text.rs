@@ -8,9 +8,9 @@ use netsplit_sim::data::TextChange;
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
-use crate::apps::{SharedText, TextBox, typing_disabled_reason};
-use crate::describe::count;
 use crate::stage::SeenBy;
+use crate::stage::apps::{SharedText, TextBox, typing_disabled_reason};
+use crate::text::describe::count;
 
 /// The collaborative text, if the run has one. Every node holds a replica.
 pub(super) fn shared_text(world: &World<Raft>) -> Option<SharedText> {

@@ -11,7 +11,7 @@ use netsplit_protocols::raft::node::{
 };
 use netsplit_sim::base::{TimerId, WaitId};
 
-use crate::describe::{Describe, Names, Vocabulary, count, list};
+use crate::text::describe::{Describe, Names, Vocabulary, count, list};
 
 impl Vocabulary for Raft {
     fn timer_name(timer: TimerId) -> &'static str {

@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::{
 use netsplit_sim::base::RequestId;
 
 use super::{describe_membership, entry_range};
-use crate::describe::{Describe, Names, list};
+use crate::text::describe::{Describe, Names, list};
 
 impl Describe for RaftNote {
     fn describe(&self, names: &Names<'_>) -> String {

@@ -1,0 +1,114 @@
+//! A run with other settings: the same seed, workload and commands, up to the same moment. Commands that name a node which
+//! no longer exists are left out, and listed.
+
+use netsplit_session::lesson::{Scenario, ScenarioError};
+use netsplit_session::session::{RunRecord, ScenarioRef, Session};
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::Command;
+use netsplit_view::text::describe::{Names, describe_command};
+
+/// Appended to the title of a scenario whose protocol or settings were changed. It is part of the format of links and
+/// saved runs, which have no other record of the change, so it must not be reworded.
+const CHANGED_SUFFIX: &str = " (changed)";
+
+/// Whether the scenario's protocol or protocol settings differ from its author's.
+pub(crate) fn is_changed(scenario: &Scenario) -> bool {
+    scenario.title.ends_with(CHANGED_SUFFIX)
+}
+
+/// Everything needed to replay a run with changed settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rerun {
+    /// The scenario, without what no longer fits into it.
+    pub scenario: Scenario,
+    /// The commands, each at its time.
+    pub record: RunRecord,
+    /// The time to which the cursor goes.
+    pub cursor_time: SimTime,
+    /// Descriptions of the commands that no longer apply.
+    pub dropped_commands: Vec<String>,
+}
+
+/// Prepares a replay of the session's commands on another scenario.
+///
+/// # Errors
+/// If that scenario is invalid.
+pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec<ScenarioError>> {
+    prepare_rerun_with(session, scenario, session.active_branch().commands(), session.now().time)
+}
+
+/// Prepares a replay of the commands `given`, in place of the session's, with the cursor at `now`.
+pub(crate) fn prepare_rerun_with(
+    session: &Session,
+    scenario: Scenario,
+    given: &[(Moment, Command)],
+    now: SimTime,
+) -> Result<Rerun, Vec<ScenarioError>> {
+    let (mut scenario, mut left_out) = drop_inapplicable(scenario);
+    // A title such as "Like Cassandra" no longer describes the changed system.
+    if scenario.system != session.scenario().system && !is_changed(&scenario) {
+        scenario.title += CHANGED_SUFFIX;
+    }
+    let problems = scenario.problems();
+    if !problems.is_empty() {
+        return Err(problems);
+    }
+    let clients = scenario.world.clients.len() as u8;
+    let mut nodes = scenario.world.nodes;
+    let mut scheduled = scenario.world.schedule.iter().peekable();
+    let mut commands = Vec::new();
+    for (moment, it) in given {
+        while scheduled.next_if(|(at, _)| *at <= moment.time).is_some_and(|(_, it)| adds_node(it)) {
+            nodes += 1;
+        }
+        if it.check(nodes, clients).is_err() {
+            left_out.push(describe_command(it, &Names::new(&scenario.world)));
+            continue;
+        }
+        nodes += u8::from(adds_node(it));
+        // Other settings produce other events, so only the time carries over.
+        commands.push((Moment { time: moment.time, events: u64::MAX }, it.clone()));
+    }
+    let last = commands.last().map_or(now, |(moment, _)| moment.time.max(now));
+    let record = RunRecord {
+        engine: netsplit_session::VERSION.to_owned(),
+        scenario: ScenarioRef::Inline(Box::new(scenario.clone())),
+        seed: session.seed(),
+        applied: commands.len() as u32,
+        commands,
+        at: Moment { time: last, events: u64::MAX },
+        hash: 0,
+        stores: Vec::new(),
+    };
+    Ok(Rerun { scenario, record, cursor_time: now, dropped_commands: left_out })
+}
+
+fn adds_node(command: &Command) -> bool {
+    matches!(command, Command::AddNode)
+}
+
+/// Removes whatever refers to nodes that don't exist, as well as the scenario's claims (assertions about the run) and
+/// its prediction question, which assume the author's settings. Also returns descriptions of the removed commands.
+fn drop_inapplicable(mut scenario: Scenario) -> (Scenario, Vec<String>) {
+    scenario.claims.clear();
+    scenario.story.bet = None;
+    let mut left_out = Vec::new();
+    let clients = scenario.world.clients.len() as u8;
+    let mut nodes = scenario.world.nodes;
+    let mut schedule = std::mem::take(&mut scenario.world.schedule);
+    netsplit_sim::base::sort_by_key(&mut schedule, |(time, _)| *time);
+    for (time, it) in schedule {
+        if it.check(nodes, clients).is_ok() {
+            nodes = nodes.saturating_add(u8::from(adds_node(&it)));
+            scenario.world.schedule.push((time, it));
+        } else {
+            left_out.push(describe_command(&it, &Names::new(&scenario.world)));
+        }
+    }
+    let nodes = scenario.world.nodes;
+    scenario.world.network.rules.retain(|rule| {
+        let patch = Command::SetLink { wire: rule.wire, patch: rule.patch.clone() };
+        patch.check(nodes, clients).is_ok()
+    });
+    (scenario, left_out)
+}

@@ -1,0 +1,116 @@
+//! The changes that the CP | AP | PACELC switch and the Setup tab make to a run. Each replays the same clients and faults
+//! on a changed cluster, and adjusts whatever else must follow for the result to be valid.
+
+mod cap;
+mod choices;
+mod counter;
+mod load;
+mod members;
+mod systems;
+
+pub use cap::{Cap, Mode, cap, mode};
+pub(crate) use choices::fencing_switch;
+pub use choices::{Controls, Protocol, Setup, was_rejected_by_follower};
+pub use counter::is_counter;
+pub use load::{LOADS, load_of};
+
+use std::sync::Arc;
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::{KnownSystem, Scenario, ScenarioError};
+use netsplit_session::session::Session;
+use netsplit_sim::base::{ClientId, Moment, SimTime};
+use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::Command;
+
+use crate::settings::{Rerun, prepare_rerun_with, reassign_cut_off_clients};
+
+/// One change to the cluster or its protocol. A change that doesn't apply to the running protocol does nothing.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Change {
+    Mode(Mode),
+    /// A typical protocol and settings of this PACELC class.
+    Class(Class),
+    Protocol(Protocol),
+    Database(Box<KnownSystem>),
+    Nodes(u8),
+    AddClient,
+    RemoveClient(ClientId),
+    /// One of [`LOADS`], or the clients' own pace.
+    Load(Option<u8>),
+    /// Whether a Raft leader steps down when it loses its quorum.
+    CheckQuorum(bool),
+    /// Makes Raft's followers forward requests to the leader instead of rejecting them.
+    ForwardRequests,
+    /// Whether a primary stops when its lease expires.
+    Fencing(bool),
+    /// Whether a primary waits until a majority has a write.
+    Synchronous(bool),
+    /// R and W are lowered to N if they exceed it.
+    Quorums {
+        n: u8,
+        r: u8,
+        w: u8,
+    },
+    Conflicts(Conflicts),
+}
+
+/// A run while it is being changed.
+struct Draft<'a> {
+    scenario: Scenario,
+    /// The user's interventions.
+    commands: Vec<(Moment, Command)>,
+    cursor: SimTime,
+    /// Every version of the scenario so far, the current one last.
+    versions: Vec<&'a Scenario>,
+}
+
+/// Prepares the replay of a run with one change. `earlier` holds the scenarios that earlier changes replaced, oldest
+/// first, so that switching back restores their settings.
+///
+/// # Errors
+/// If the changed scenario can't run.
+pub fn prepare_change(
+    session: &Session,
+    change: &Change,
+    earlier: &[Arc<Scenario>],
+) -> Result<Rerun, Vec<ScenarioError>> {
+    let before = session.scenario();
+    let mut draft = Draft {
+        scenario: before.clone(),
+        commands: session.active_branch().commands().to_vec(),
+        cursor: session.now().time,
+        versions: earlier.iter().map(Arc::as_ref).filter(|it| it.id == before.id).chain([before]).collect(),
+    };
+    match change {
+        Change::Mode(mode) => draft.set_mode(*mode),
+        Change::Class(class) => draft.set_class(*class),
+        Change::Protocol(protocol) => draft.set_protocol(*protocol),
+        Change::Database(known) => draft.set_database(known),
+        Change::Nodes(nodes) => draft.set_nodes(*nodes),
+        Change::AddClient => draft.add_client(),
+        Change::RemoveClient(client) => draft.remove_client(*client),
+        Change::Load(rate) => draft.set_load(*rate),
+        setting => systems::apply_setting(&mut draft.scenario, setting),
+    }
+    // New nodes and clients join the load.
+    if let Some(rate) = load_of(before).filter(|_| !matches!(change, Change::Load(_))) {
+        draft.set_load(Some(rate));
+    }
+    if draft.scenario.system.name() != before.system.name() || draft.scenario.world.nodes != before.world.nodes {
+        reassign_cut_off_clients(&mut draft.scenario, &draft.commands);
+    }
+    draft.convert_writes(session);
+    if let Change::Database(_) = change {
+        draft.wait_for_first_election();
+    }
+    prepare_rerun_with(session, draft.scenario, &draft.commands, draft.cursor)
+}
+
+impl Draft<'_> {
+    /// Edits every command, whether scheduled or given by the user, and drops those for which `edit` returns false.
+    fn edit_commands(&mut self, edit: &mut dyn FnMut(&mut SimTime, &mut Command) -> bool) {
+        self.scenario.world.schedule.retain_mut(|(time, command)| edit(time, command));
+        self.commands.retain_mut(|(moment, command)| edit(&mut moment.time, command));
+    }
+}

@@ -1,0 +1,180 @@
+//! What the Setup tab shows for a scenario: its protocol or database, its size, and the settings that matter most.
+
+use netsplit_protocols::backup::node::Terminology;
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_protocols::raft::node::FollowerReads;
+use netsplit_session::lesson::hands::manual_key;
+use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
+use netsplit_sim::protocol::{Class, Refusal};
+use netsplit_sim::sim::Outcome;
+use netsplit_view::playback::Playback;
+
+use super::load::{can_take_load, load_of};
+use super::members::CLIENT_NAMES;
+use super::{Cap, Mode, cap, mode};
+
+/// How many of the latest requests are searched for one that a follower rejected.
+const REQUESTS_SEARCHED: usize = 64;
+
+/// A protocol family that stores data.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Protocol {
+    Raft,
+    Backup,
+    Leaderless,
+    Clocked,
+}
+
+impl Protocol {
+    pub const ALL: [Self; 4] = [Self::Raft, Self::Backup, Self::Leaderless, Self::Clocked];
+
+    /// The family of a system; `None` for one that only grants locks.
+    #[must_use]
+    pub fn of(system: &System) -> Option<Self> {
+        match system {
+            System::Raft(_) => Some(Self::Raft),
+            System::Backup(_) => Some(Self::Backup),
+            System::Leaderless(_) => Some(Self::Leaderless),
+            System::Clocked(_) => Some(Self::Clocked),
+            System::Redlock(_) => None,
+        }
+    }
+
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        match self {
+            Self::Raft => "Raft",
+            Self::Backup => "Primary/backup",
+            Self::Leaderless => "Leaderless",
+            Self::Clocked => "Raft with clocks",
+        }
+    }
+}
+
+/// The controls below the node count, with their values.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Controls {
+    /// The four PACELC classes, and the current one.
+    Classes(Option<Class>),
+    /// The size of a majority. `check_quorum` is `None` where it isn't a setting.
+    Quorum {
+        check_quorum: Option<bool>,
+        /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
+        followers_reject: [bool; 2],
+    },
+    /// `waits_for` counts backups, and is `None` for an in-sync set.
+    Backup {
+        fencing: Option<bool>,
+        waits_for: Option<u8>,
+    },
+    Leaderless {
+        n: u8,
+        r: u8,
+        w: u8,
+        has_fallbacks: bool,
+        conflicts: Conflicts,
+    },
+    Locks,
+}
+
+/// The state of the switch and the Setup tab.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Setup {
+    pub mode: Option<Mode>,
+    pub cap: Cap,
+    pub protocol: Option<Protocol>,
+    /// A few words after the protocol's name: "as in etcd".
+    pub variant: &'static str,
+    pub nodes: u8,
+    /// Whether the clients depend on this protocol, as lock holders and the clients of two stores do.
+    pub is_fixed: bool,
+    pub can_add_client: bool,
+    pub can_take_load: bool,
+    /// Requests per second from each client, if a load has been chosen.
+    pub load: Option<u8>,
+    pub controls: Controls,
+}
+
+impl Setup {
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Self {
+        let (system, world) = (&scenario.system, &scenario.world);
+        let has_locks = Protocol::of(system).is_none() || world.clients.iter().any(|client| client.holder.is_some());
+        let mode = mode(scenario);
+        let controls = match system {
+            _ if has_locks => Controls::Locks,
+            _ if mode == Some(Mode::Pacelc) => Controls::Classes(system.class(world.nodes)),
+            System::Raft(raft) => Controls::Quorum {
+                check_quorum: Some(raft.check_quorum),
+                followers_reject: [true, raft.follower_reads == FollowerReads::Refuse]
+                    .map(|it| it && raft.apps.is_none()),
+            },
+            System::Backup(it) => Controls::Backup {
+                fencing: fencing_switch(it),
+                waits_for: (!it.has_in_sync_set()).then_some(it.wait_for_replica_count),
+            },
+            System::Leaderless(it) => Controls::Leaderless {
+                n: it.n,
+                r: it.r,
+                w: it.w,
+                has_fallbacks: it.sloppy && it.n < world.nodes,
+                conflicts: it.conflicts_of(&manual_key(scenario)),
+            },
+            System::Clocked(_) | System::Redlock(_) => {
+                Controls::Quorum { check_quorum: None, followers_reject: [false; 2] }
+            }
+        };
+        let variant = match system {
+            System::Raft(_) if has_locks => "as a lock service",
+            System::Raft(raft) if raft.follower_reads.may_be_stale() => "with local reads",
+            System::Raft(_) => "as in etcd",
+            System::Backup(it) if it.has_failover() => "with failover",
+            System::Backup(_) => "without failover",
+            System::Leaderless(_) => "as in Dynamo, Riak",
+            System::Clocked(it) if it.is_hybrid() => "as in CockroachDB",
+            System::Clocked(_) => "as in Spanner",
+            System::Redlock(_) => "on independent nodes",
+        };
+        Self {
+            mode,
+            cap: cap(scenario),
+            protocol: Protocol::of(system),
+            variant,
+            nodes: world.nodes,
+            is_fixed: has_locks || scenario.stores.is_some(),
+            can_add_client: world.clients.len() < CLIENT_NAMES.len(),
+            can_take_load: !has_locks && scenario.stores.is_none() && can_take_load(scenario),
+            load: load_of(scenario),
+            controls,
+        }
+    }
+
+    /// Whether a scenario runs with exactly the settings of a known database.
+    #[must_use]
+    pub fn runs_database(scenario: &Scenario, known: &KnownSystem) -> bool {
+        let comparable = |mut system: System| {
+            if let Some(raft) = system.as_raft_mut() {
+                // These serve the run's apps, and say nothing about the database.
+                raft.apps = None;
+            }
+            system
+        };
+        (known.nodes > 1 || scenario.world.nodes == 1)
+            && comparable(known.system.clone()) == comparable(scenario.system.clone())
+    }
+}
+
+/// Whether a follower has rejected a request that the user sent through it, among the latest requests.
+#[must_use]
+pub fn was_rejected_by_follower(playback: &Playback) -> bool {
+    playback.trace_index().operations().iter().rev().take(REQUESTS_SEARCHED).any(|request| {
+        let Some((end, Outcome::Failed(Refusal::NotLeader { hint: Some(_) }))) = &request.ended else { return false };
+        request.is_scheduled && end.record.0 < playback.records_at_cursor()
+    })
+}
+
+/// Whether fencing is on, or `None` where it isn't offered: without failover, and for Kafka, which has no such lease.
+pub(crate) fn fencing_switch(config: &BackupSettings) -> Option<bool> {
+    let applies = config.has_failover() && (config.fencing || config.options.terminology != Terminology::Kafka);
+    applies.then_some(config.fencing)
+}

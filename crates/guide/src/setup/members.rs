@@ -1,0 +1,163 @@
+//! Adds and removes nodes and clients. Contacts, regions and faults follow: a newcomer joins a side of each partition
+//! instead of bridging it.
+
+use netsplit_session::lesson::hands::manual_key;
+use netsplit_session::lesson::{Scenario, current_sites, move_command};
+use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration, SimTime};
+use netsplit_sim::sim::{ClientConfig, Command, Contact, LinkSpec, Mix, Pace, Workload};
+use netsplit_view::layout::nearest_node_index;
+
+use super::Draft;
+use super::systems::resize_system;
+use crate::settings::{clear_regions, place_in_regions, spans_the_globe};
+
+/// The names for new clients. Their number limits how many clients a user can add.
+pub(super) const CLIENT_NAMES: [&str; 6] = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank"];
+
+/// The node that a client contacts first, if it has a preference.
+pub(super) fn home_of(contact: Contact) -> Option<NodeId> {
+    match contact {
+        Contact::Pinned(node) | Contact::Near(node) | Contact::ReadsNear(node) => Some(node),
+        Contact::Sticky | Contact::Any => None,
+    }
+}
+
+/// The node that is drawn next to the client in this slot.
+pub(super) fn usual_home(slot: usize, nodes: u8) -> NodeId {
+    NodeId::from_slot(nearest_node_index(slot, nodes.into()).unwrap_or(0))
+}
+
+/// The contact of the client in `slot` after the cluster has changed from `from` to `to` nodes.
+pub(super) fn resize_contact(mut contact: Contact, slot: usize, from: u8, to: u8) -> Contact {
+    if let Contact::Pinned(node) | Contact::Near(node) | Contact::ReadsNear(node) = &mut contact
+        && from != to
+        && (*node == usual_home(slot, from) || node.0 > to)
+    {
+        *node = usual_home(slot, to);
+    }
+    contact
+}
+
+impl Draft<'_> {
+    pub(super) fn set_nodes(&mut self, nodes: u8) {
+        let (from, to) = (self.scenario.world.nodes, nodes.clamp(1, Scenario::NODES_MAX));
+        resize_system(&mut self.scenario.system, from, to);
+        self.scenario.world.nodes = to;
+        for (slot, client) in self.scenario.world.clients.iter_mut().enumerate() {
+            client.contact = resize_contact(client.contact, slot, from, to);
+        }
+        // Nodes that commands add later keep their numbers.
+        let is_removed = |node: NodeId| (to + 1..=from).contains(&node.0);
+        self.replace_endpoints(&|end| match end {
+            Endpoint::Node(node) if is_removed(node) => Vec::new(),
+            Endpoint::Node(node) if node.0 == from => (from..=to).map(|id| NodeId(id).into()).collect(),
+            _ => vec![end],
+        });
+    }
+
+    /// Adds a client that does nothing until the user asks. Its automatic traffic, once switched on, only reads.
+    pub(super) fn add_client(&mut self) {
+        let has_workload_key = manual_key(&self.scenario) == "x".into();
+        let world = &mut self.scenario.world;
+        let is_free = |name: &&str| world.clients.iter().all(|client| client.name != *name);
+        let Some(name) = CLIENT_NAMES.into_iter().find(is_free) else { return };
+        let id = ClientId(world.clients.len() as u8);
+        let users =
+            |node: &NodeId| world.clients.iter().filter(|client| home_of(client.contact) == Some(*node)).count();
+        let home = (0..5).map(|step| usual_home(id.slot() + step, world.nodes)).min_by_key(users).unwrap_or(NodeId(1));
+        let workload = has_workload_key.then(|| Workload {
+            pace: Pace::Closed { think: Distribution::Constant(SimDuration::from_secs(1)) },
+            mix: Mix { write: 0, ..Mix::default() },
+            ..Workload::default()
+        });
+        let last = world.clients.last().cloned().unwrap_or_default();
+        let contact = if let Contact::ReadsNear(_) = last.contact { Contact::ReadsNear } else { Contact::Near }(home);
+        world.clients.push(ClientConfig { name: name.to_owned(), contact, workload, holder: None, ..last });
+        if has_workload_key {
+            world.schedule.insert(0, (SimTime::ZERO, Command::SetWorkload { client: id, on: false }));
+        }
+        self.replace_endpoints(&|end| if end == home.into() { vec![end, id.into()] } else { vec![end] });
+    }
+
+    /// Removes a client with its commands, and renumbers the later ones.
+    pub(super) fn remove_client(&mut self, gone: ClientId) {
+        if gone.slot() >= self.scenario.world.clients.len() {
+            return;
+        }
+        self.scenario.world.clients.remove(gone.slot());
+        let renumber = |client: &mut ClientId| {
+            let stays = *client != gone;
+            client.0 -= u8::from(client.0 > gone.0);
+            stays
+        };
+        let renumber_end =
+            |end: &mut Endpoint| if let Endpoint::Client(client) = end { renumber(client) } else { true };
+        let renumber_link = |link: &mut LinkSpec| renumber_end(&mut link.from) && renumber_end(&mut link.to);
+        self.edit_commands(&mut |_, command| match command {
+            Command::Invoke { client, .. }
+            | Command::SetWorkload { client, .. }
+            | Command::Sleep { client, .. }
+            | Command::Wake(client) => renumber(client),
+            Command::Isolate(end) | Command::Move { who: end, .. } => renumber_end(end),
+            Command::Cut(wire) | Command::SetLink { wire, .. } | Command::Flap { wire, .. } => renumber_link(wire),
+            _ => true,
+        });
+        self.replace_endpoints(&|mut end| if renumber_end(&mut end) { vec![end] } else { Vec::new() });
+    }
+
+    /// Replaces each endpoint by none, one or several: in regions, link settings, and the commands that list many
+    /// endpoints or heal links. The first replacement inherits the region.
+    fn replace_endpoints(&mut self, replace: &dyn Fn(Endpoint) -> Vec<Endpoint>) {
+        let replace_links = |links: &[LinkSpec]| {
+            let mut all = Vec::new();
+            for link in links {
+                for from in replace(link.from) {
+                    let is_link = |to: &Endpoint| from.node().is_some() || to.node().is_some();
+                    all.extend(replace(link.to).into_iter().filter(is_link).map(|to| LinkSpec { from, to, ..*link }));
+                }
+            }
+            all
+        };
+        self.edit_commands(&mut |_, command| {
+            match command {
+                Command::Partition { groups } => {
+                    for group in groups.iter_mut() {
+                        *group = group.iter().flat_map(|end| replace(*end)).collect();
+                    }
+                    groups.retain(|group| !group.is_empty());
+                    return groups.len() > 1;
+                }
+                Command::Heal(link) if replace_links(&[*link]) != [*link] => {
+                    *command = Command::HealMany(replace_links(&[*link]));
+                }
+                Command::CutMany(links) | Command::HealMany(links) => *links = replace_links(links),
+                _ => {}
+            }
+            !matches!(command, Command::CutMany(links) | Command::HealMany(links) if links.is_empty())
+        });
+        let (regions, is_global) = (self.scenario.world.regions.clone(), spans_the_globe(&self.scenario));
+        clear_regions(&mut self.scenario);
+        let rules = &mut self.scenario.world.network.rules;
+        rules.retain_mut(|rule| replace_links(&[rule.wire]).first().map(|wire| rule.wire = *wire).is_some());
+        if !regions.is_empty() {
+            // Around the globe, clients move along with their nodes.
+            let kept = regions.into_iter().filter(|(end, _)| !is_global || end.node().is_some());
+            let kept: Vec<_> = kept.filter_map(|(end, region)| Some((*replace(end).first()?, region))).collect();
+            place_in_regions(&mut self.scenario, &kept);
+            self.update_moves();
+        }
+    }
+
+    /// Recomputes the delays that each move on the map sets, for the nodes and clients that there are now. Off the map,
+    /// moves are dropped.
+    pub(super) fn update_moves(&mut self) {
+        let mut sites = current_sites(&self.scenario.world, &[]);
+        self.edit_commands(&mut |_, command| {
+            let Command::Move { who, to, .. } = command else { return true };
+            let Some((_, site)) = sites.iter_mut().find(|(end, _)| end == who) else { return false };
+            site.clone_from(to);
+            *command = move_command(*who, to.clone(), &sites);
+            true
+        });
+    }
+}

@@ -1,0 +1,90 @@
+//! The playground's scenarios: the home run, and the five demonstrations behind the Show me buttons.
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_sim::base::NodeId;
+use netsplit_view::playback::demo_start::{DEMO_SCENARIOS, demo_start};
+use netsplit_view::stage::StageFrame;
+
+use super::schedule::StorySchedule;
+use crate::settings::is_changed;
+
+/// The id of the scenario on the home page.
+pub const HOME_SCENARIO: &str = "playground";
+
+/// A short run that shows one mechanism.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Demo {
+    Quorum,
+    SplitBrain,
+    ZombieLeader,
+    LwwMerge,
+    CrdtMerge,
+}
+
+impl Demo {
+    /// All demonstrations, in the order of their buttons.
+    pub const ALL: [Self; 5] = [Self::Quorum, Self::SplitBrain, Self::ZombieLeader, Self::LwwMerge, Self::CrdtMerge];
+
+    /// The label of its button.
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        ["Quorum", "Split brain", "Zombie leader", "LWW merge", "CRDT merge"][self as usize]
+    }
+
+    /// The id of its scenario.
+    #[must_use]
+    pub fn scenario_id(self) -> &'static str {
+        DEMO_SCENARIOS[self as usize]
+    }
+
+    /// The demonstration that a scenario began as, whatever its settings are now.
+    #[must_use]
+    pub fn of(scenario: &Scenario) -> Option<Self> {
+        Self::ALL.into_iter().find(|demo| demo.scenario_id() == scenario.id)
+    }
+
+    /// The demonstration that a scenario is now. Other settings make it none, except that the two merges differ only in
+    /// their conflict rule.
+    #[must_use]
+    pub fn shown_in(scenario: &Scenario) -> Option<Self> {
+        match (Self::of(scenario)?, &scenario.system) {
+            (demo, _) if !is_changed(scenario) => Some(demo),
+            (Self::LwwMerge | Self::CrdtMerge, System::Leaderless(config)) if config.w == 1 => match config.conflicts {
+                Conflicts::LastWriterWins => Some(Self::LwwMerge),
+                Conflicts::Counter => Some(Self::CrdtMerge),
+                _ => None,
+            },
+            _ => None,
+        }
+    }
+
+    /// The node whose details complete the demonstration's point: a follower of the zombie leader, whose log holds entries
+    /// that will be overwritten.
+    #[must_use]
+    pub fn node_to_inspect(self, frame: &StageFrame) -> Option<NodeId> {
+        let zombie = frame.mechanisms.rivalry.filter(|_| self == Self::ZombieLeader)?.old;
+        frame.sides.iter().find(|side| side.nodes.contains(zombie))?.nodes.without(zombie).iter().next()
+    }
+
+    /// The key times of a demonstration's scenario, which ends where its point is made. `None` for other scenarios.
+    #[must_use]
+    pub fn schedule(scenario: &Scenario) -> Option<StorySchedule> {
+        let (demo, main_event) = (Self::of(scenario)?, scenario.story.event?);
+        Some(StorySchedule {
+            start: demo_start(scenario)?,
+            main_event,
+            is_lead_in_idle: true,
+            prediction_at: None,
+            end: scenario.until,
+            database_milestones: None,
+            demo: Some(demo),
+        })
+    }
+}
+
+/// Whether a scenario began as the home run or as a demonstration.
+#[must_use]
+pub fn is_playground(scenario: &Scenario) -> bool {
+    scenario.id == HOME_SCENARIO || Demo::of(scenario).is_some()
+}

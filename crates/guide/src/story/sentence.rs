@@ -1,0 +1,204 @@
+//! The sentence about what is happening now: the last turning point or consequence that still holds, in plain language.
+//! Repeated events are counted rather than announced again.
+
+use netsplit_sim::base::{ClientId, SimTime};
+use netsplit_sim::protocol::{AdminCommand, Key, Update};
+use netsplit_sim::sim::{Command, Outcome};
+use netsplit_view::panels::readings::{LossKind, reported_loss};
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event};
+use netsplit_view::stage::client_cards::{is_stale_read, is_still_served};
+use netsplit_view::text::describe::{Names, format_values, unquoted, with_key_labels};
+use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
+
+/// The narration at the cursor for a story that began at `since`, and whether it reports a violated guarantee. Captions
+/// from before `told` have already been shown. `conflict` is two conflicting values that nodes hold.
+pub(super) fn current_sentence(
+    playback: &Playback,
+    since: SimTime,
+    told: SimTime,
+    conflict: Option<(&str, &str)>,
+) -> Option<(String, bool)> {
+    let run = StoryNarrator { playback, story_start: since };
+    let overtaking = run.unannounced_change();
+    let news = overtaking.as_ref().or(playback.last_notable_caption());
+    let news = news.filter(|news| news.at >= told && run.is_still_current(news));
+    let things = &playback.session().scenario().story.things;
+    let worded = |news: &Caption| match conflict {
+        Some((one, other)) if run.is_heal_without_voters(news) => {
+            format!("The partition has healed. Now {one} meets {other}.")
+        }
+        _ => run
+            .reword_for_client(news)
+            .or_else(|| run.describe_removal(news))
+            .unwrap_or_else(|| with_key_labels(&news.text, things)),
+    };
+    let last = run.last_stale_read();
+    let newer = last.filter(|(read, _)| {
+        let is_newer =
+            |end: TracePoint| news.is_none_or(|news| news.rank < Rank::LostWrite && news.record < Some(end.record));
+        read.ended.as_ref().is_some_and(|(end, _)| end.at >= told && is_newer(*end))
+    });
+    match (newer, news) {
+        (Some((read, count)), _) => Some((run.describe_stale_read(read, count), false)),
+        (None, Some(news)) => Some((worded(news), news.rank >= Rank::LostWrite)),
+        (None, None) => None,
+    }
+}
+
+/// Puts into words the events between the start of a narrated run and the playback position.
+struct StoryNarrator<'a> {
+    playback: &'a Playback,
+    story_start: SimTime,
+}
+
+impl<'a> StoryNarrator<'a> {
+    /// The operations that have ended since the story began, oldest first.
+    fn completed_operations(&self) -> impl DoubleEndedIterator<Item = &'a OperationSpan> + use<'a> {
+        let (since, seen) = (self.story_start, self.playback.records_at_cursor());
+        let bars = self.playback.trace_index().operations();
+        let is_seen = move |bar: &&OperationSpan| bar.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
+        bars[bars.partition_point(|bar| bar.invoked_at < since)..].iter().filter(is_seen)
+    }
+
+    /// The caption of the latest cut, heal or removal, while it still queues behind an earlier one. The stage shows it at once, so
+    /// the narration must too. Only a lost write is worth finishing first.
+    fn unannounced_change(&self) -> Option<Caption> {
+        let shown = self.playback.last_notable_caption().filter(|shown| shown.rank < Rank::LostWrite)?;
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let events = index.key_events();
+        let passed = events[..events.partition_point(|event| event.when.record.0 < seen)].iter().enumerate();
+        let is_change = |command: &Command| {
+            command.cuts_links()
+                || matches!(command, Command::HealAll | Command::Order { order: AdminCommand::RemoveServer(_), .. })
+        };
+        let mut queued = passed.rev().take_while(|(_, event)| event.when.at > shown.at);
+        let (place, _) = queued.find(|(_, event)| matches!(&event.kind, KeyEventKind::Command(it) if is_change(it)))?;
+        for_event(index, &Names::new(self.playback.session().cluster().config()), place)
+    }
+
+    /// Says that a node has left the cluster, once the operator's request that a caption reports has been carried out.
+    fn describe_removal(&self, news: &Caption) -> Option<String> {
+        let node = self.events_of(news).find_map(|kind| match kind {
+            KeyEventKind::Command(Command::Order { order: AdminCommand::RemoveServer(node), .. }) => Some(*node),
+            _ => None,
+        })?;
+        let (changes, seen) = (self.playback.trace_index().memberships(), self.playback.records_at_cursor());
+        let members = changes.iter().rfind(|change| change.from.record.0 < seen)?;
+        let voters = members.voters.len();
+        (!members.voters.contains(node) && !members.learners.contains(node))
+            .then(|| format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
+    }
+
+    /// Whether a caption still applies. One about a client's request no longer does once that client has had a later
+    /// acknowledgement.
+    fn is_still_current(&self, news: &Caption) -> bool {
+        let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
+        let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
+        // What was said of an attempt is over with the request's own answer.
+        let is_attempt = matches!(news.subject, CaptionSubject::Attempt(_) | CaptionSubject::Progress(_));
+        let is_later = |other: &OperationSpan| other.record > bar.record || is_attempt && other.op == bar.op;
+        let later = self.completed_operations().rfind(|other| other.client == bar.client && is_later(other));
+        later.is_none_or(|later| !later.is_acknowledged())
+    }
+
+    /// Whether a caption reports that all links were healed, in a system that counts no votes.
+    fn is_heal_without_voters(&self, news: &Caption) -> bool {
+        let index = self.playback.trace_index();
+        let Some(record) = news.record.filter(|_| news.subject == CaptionSubject::Intervention) else { return false };
+        self.events_of(news).any(|kind| matches!(kind, KeyEventKind::Command(Command::HealAll)))
+            && index.sides_at(record).first().is_none_or(|side| side.total_voters == 0)
+    }
+
+    /// The key events of the trace record that a caption describes.
+    fn events_of(&self, news: &Caption) -> impl Iterator<Item = &'a KeyEventKind> + use<'a> {
+        let (events, record) = (self.playback.trace_index().key_events(), news.record);
+        let first = events.partition_point(|event| Some(event.when.record) < record);
+        events[first..].iter().take_while(move |event| Some(event.when.record) == record).map(|event| &event.kind)
+    }
+
+    /// Rewords a caption from the client's point of view, if it is about a lost write or a repeated failure.
+    fn reword_for_client(&self, news: &Caption) -> Option<String> {
+        if news.rank != Rank::LostWrite {
+            let asked = self.playback.trace_index().operation(news.subject.operation()?)?;
+            return self.describe_repeated_failure(asked.client);
+        }
+        self.events_of(news).find_map(|kind| self.describe_lost_write(kind))
+    }
+
+    /// Describes the acknowledged write that a key event reports as lost.
+    fn describe_lost_write(&self, key_event: &KeyEventKind) -> Option<String> {
+        let trace_index = self.playback.trace_index();
+        let (op, how) = match key_event {
+            KeyEventKind::Replica(it) => reported_loss(it)?,
+            KeyEventKind::EntriesLost(at) => {
+                let lost = trace_index.losses()[*at].entries.iter().rfind(|lost| lost.is_lost_acked_write())?;
+                (lost.entry.request?.op, LossKind::Gone)
+            }
+            _ => return None,
+        };
+        let bar = trace_index.operation(op)?;
+        let (who, thing) = (self.client_name(bar.client), self.key_display_name(&bar.operation.key));
+        Some(match &bar.operation.update {
+            Update::Write(value) if is_still_served(self.playback, bar) => {
+                format!("{who}’s {thing} {value} loses to a later timestamp.")
+            }
+            Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
+            Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
+            Update::Exclude(what) if how == LossKind::Undone => {
+                format!("{who} removed the {}, but it is back.", unquoted(what))
+            }
+            Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
+            _ => return None,
+        })
+    }
+
+    /// Describes a client's run of timeouts or rejections, if there has been more than one in a row.
+    fn describe_repeated_failure(&self, client: ClientId) -> Option<String> {
+        let mut own =
+            self.completed_operations().rev().filter(|bar| bar.client == client).filter_map(|bar| bar.ended.as_ref());
+        let (_, last) = own.next()?;
+        let is_same =
+            |(_, other): &&(TracePoint, Outcome)| std::mem::discriminant(other) == std::mem::discriminant(last);
+        let (who, count) = (self.client_name(client), 1 + own.take_while(is_same).count());
+        match last {
+            Outcome::Unknown if count > 1 => Some(format!("{who}’s requests have timed out {count} times.")),
+            Outcome::Failed(_) if count > 1 => Some(format!("{who}’s requests were rejected {count} times.")),
+            _ => None,
+        }
+    }
+
+    /// The most recent stale read that is some client's latest read, and how many of that client's reads were stale.
+    fn last_stale_read(&self) -> Option<(&'a OperationSpan, usize)> {
+        let reads = |client: ClientId| {
+            let own = self.completed_operations().rev().filter(move |bar| bar.client == client);
+            own.filter(|bar| bar.is_acknowledged() && bar.operation.update.is_read())
+        };
+        let is_old = |read: &&OperationSpan| is_stale_read(self.playback, read);
+        let (_, people) = self.playback.trace_index().participants();
+        let of_each = (0..people.len() as u8).filter_map(|client| reads(ClientId(client)).next());
+        let last = of_each.filter(is_old).max_by_key(|read| read.record)?;
+        Some((last, reads(last.client).filter(is_old).count()))
+    }
+
+    /// A sentence about a client's stale read. `count` is how many of that client's reads were stale.
+    fn describe_stale_read(&self, read: &OperationSpan, count: usize) -> String {
+        let (who, thing) = (self.client_name(read.client), self.key_display_name(&read.operation.key));
+        match &read.ended {
+            Some((_, Outcome::Ok { values, .. })) if count == 1 => {
+                format!("{who} reads {}, a stale {thing}.", format_values(values))
+            }
+            _ => format!("{who} has read a stale {thing} {count} times."),
+        }
+    }
+
+    fn client_name(&self, client: ClientId) -> String {
+        Names::new(self.playback.session().cluster().config()).client(client)
+    }
+
+    /// The story's everyday name for a key, such as "price".
+    fn key_display_name(&self, key: &Key) -> &'a str {
+        let things = &self.playback.session().scenario().story.things;
+        things.iter().find(|(it, _)| it == key).map_or("value", |(_, thing)| thing)
+    }
+}

@@ -1,0 +1,325 @@
+//! The playground's first minute: what it says, and how long it takes in screen time with the page's playback.
+
+use std::sync::Arc;
+
+use netsplit_guide::settings::Rerun;
+use netsplit_guide::setup::{Change, Mode, mode, prepare_change};
+use netsplit_guide::story::first_minute::{FIRST_LESSON, START_TIME, partition_command, replay_as_available};
+use netsplit_guide::story::{Audience, HEADLINE_MAX, HOME_SCENARIO, StoryAction, StoryPanel};
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::session::{Replay, Session};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
+use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::Command;
+use netsplit_test_assets::scenario;
+use netsplit_view::panels::partition_preview::suggested_sides;
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::trace::index::OperationSpan;
+
+/// The length of a frame, in microseconds.
+const FRAME: u64 = 50_000;
+/// How long a reader takes to press a button.
+const PRESS: u64 = 3_000_000;
+
+/// How soon a partition must show, including the holds at the stuck write and at the election.
+const PARTITION_SHOWS_WITHIN: u64 = 5_000_000;
+
+/// Every way to cut two of five nodes away.
+fn cuts() -> impl Iterator<Item = [NodeSet; 2]> {
+    let all = NodeSet::first(5);
+    let pairs = (1..=5).flat_map(|one| (one + 1..=5).map(move |other| [NodeId(one), NodeId(other)]));
+    pairs.map(move |pair| {
+        let few: NodeSet = pair.into_iter().collect();
+        [all.difference(few), few]
+    })
+}
+
+/// The page's run at each tenth of a second of its first 20 s on the screen.
+fn first_seconds() -> Vec<Session> {
+    let mut session = Session::new(&scenario(HOME_SCENARIO), scenario(HOME_SCENARIO).seed).expect("it is sound");
+    session.seek(START_TIME);
+    let mut page = Playback::without_invariants(session, Speed::Requests);
+    page.play();
+    let each = |_| {
+        page.tick(100_000);
+        page.session().clone()
+    };
+    (0..200).map(each).collect()
+}
+
+/// Plays until the condition holds. Returns the screen time taken, or `None` if it exceeds 20 s.
+fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Option<u64> {
+    playback.play();
+    (0..400).map(|frame| frame * FRAME).find(|_| {
+        is_so(playback) || {
+            playback.tick(FRAME);
+            false
+        }
+    })
+}
+
+fn cut(session: &Session, sides: &[NodeSet]) -> Playback {
+    let mut playback = Playback::without_invariants(session.clone(), Speed::Requests);
+    playback.apply(&partition_command(sides, 2)).expect("they can be split");
+    playback
+}
+
+fn story(playback: &Playback) -> StoryPanel {
+    let told = StoryPanel::at_cursor(playback, &StageFrame::at_cursor(playback, SeenBy::Observer), Audience::Driver);
+    assert!((1..=HEADLINE_MAX).contains(&told.headline.chars().count()), "{told:?}");
+    told
+}
+
+fn offers(action: StoryAction) -> impl Fn(&Playback) -> bool {
+    move |playback| story(playback).main_action() == Some(action)
+}
+
+/// The number on each node.
+fn numbers(playback: &Playback) -> Vec<Option<i64>> {
+    StageFrame::at_cursor(playback, SeenBy::Observer).nodes.iter().map(|node| node.number).collect()
+}
+
+/// The playback of a rerun, as the page makes it.
+pub(crate) fn replayed(prepared: Rerun) -> Playback {
+    let mut replay = Replay::new(&prepared.scenario, prepared.record).expect("it is sound");
+    while !replay.advance_some(u64::MAX).expect("it runs") {}
+    let mut session = replay.finish().expect("it runs");
+    session.seek(prepared.cursor_time);
+    Playback::without_invariants(session, Speed::Requests)
+}
+
+/// The home run after some changes of its setup.
+fn changed(changes: &[Change]) -> Playback {
+    let home = Playback::without_invariants(first_seconds().swap_remove(0), Speed::Requests);
+    let change = |run: Playback, change| replayed(prepare_change(run.session(), change, &[]).expect("it can run"));
+    changes.iter().fold(home, change)
+}
+
+/// Presses "Cut it for me".
+fn cut_for_me(playback: &mut Playback) {
+    let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+    playback.apply(&partition_command(&suggested_sides(&frame), frame.clients.len())).expect("it can be cut");
+}
+
+/// The percentage of `times` that are at most `most`.
+fn share(times: &[Option<u64>], most: u64) -> usize {
+    100 * times.iter().filter(|time| time.is_some_and(|time| time <= most)).count() / times.len()
+}
+
+/// Whether exactly one of the two clients has had a request acknowledged since the partition. Only requests sent after
+/// it count.
+fn differ(playback: &Playback, since: SimTime) -> bool {
+    let seen = playback.records_at_cursor();
+    let is_answer = |bar: &OperationSpan| {
+        bar.attempts.last().is_some_and(|last| last.started.at >= since)
+            && bar.is_acknowledged()
+            && bar.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen)
+    };
+    let operations = playback.trace_index().operations();
+    let is_answered = |client| operations.iter().any(|bar| bar.client == ClientId(client) && is_answer(bar));
+    is_answered(0) != is_answered(1)
+}
+
+#[test]
+fn slow_a_partition_at_any_time_and_place_shows_within_five_seconds() {
+    let mut times = Vec::new();
+    for session in first_seconds() {
+        for sides in cuts() {
+            let since = session.now().time;
+            times.push(play_until(&mut cut(&session, &sides), |playback| differ(playback, since)));
+        }
+    }
+    assert_eq!(times.len(), 2_000);
+    let in_time = share(&times, PARTITION_SHOWS_WITHIN);
+    let mut sorted: Vec<u64> = times.iter().map(|time| time.unwrap_or(u64::MAX)).collect();
+    netsplit_sim::base::sort(&mut sorted);
+    let [median, p90, max] = [50, 90, 100].map(|percent| sorted[(sorted.len() - 1) * percent / 100]);
+    assert!(in_time >= 95, "{in_time} %; median {median} us, 90th percentile {p90} us, maximum {max} us");
+}
+
+/// The screen time from a partition to the end of the story, including two button presses, and the playback at that
+/// point.
+fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
+    let press = |playback: &mut Playback| {
+        (0..PRESS / FRAME).for_each(|_| {
+            playback.tick(FRAME);
+        });
+    };
+    let mut playback = cut(session, sides);
+    let first = play_until(&mut playback, offers(StoryAction::ReplayAsAvailable))?;
+    press(&mut playback);
+    let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+    let second = play_until(&mut playback, offers(StoryAction::Heal))?;
+    press(&mut playback);
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    let third = play_until(&mut playback, |playback| story(playback).shows_violation)?;
+    Some((first + PRESS + second + PRESS + third, playback))
+}
+
+#[test]
+fn slow_the_lost_write_shows_within_thirty_seconds() {
+    let mut times = Vec::new();
+    for session in first_seconds().iter().step_by(10) {
+        for sides in cuts() {
+            times.push(to_the_end(session, &sides).map(|(time, _)| time));
+        }
+    }
+    assert!(share(&times, 30_000_000) >= 95, "{} %", share(&times, 30_000_000));
+}
+
+#[test]
+fn slow_a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
+    for session in first_seconds().iter().step_by(40) {
+        for sides in cuts() {
+            let (_, mut playback) = to_the_end(session, &sides).expect("the story ends");
+            play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas converge");
+            let before = playback.session().scenario().world.data[0].1.to_string().parse::<i64>().expect("a number");
+            for _ in 0..2 {
+                assert_eq!(numbers(&playback), [Some(before + 3); 5]);
+                let told = story(&playback);
+                let total = format!("The total should be {}, but Alice’s acknowledged +5 is gone.", before + 5 + 3);
+                assert!(told.is_finished && told.detail.ends_with(&total), "{told:?}");
+                for _ in 0..100 {
+                    playback.tick(FRAME);
+                }
+            }
+        }
+    }
+}
+
+#[test]
+fn the_first_minute_carries_its_number_from_cp_to_ap() {
+    let mut playback = changed(&[]);
+    let start = story(&playback);
+    assert_eq!((start.headline.as_str(), start.main_action()), (StoryPanel::INVITATION, Some(StoryAction::Partition)));
+    assert_eq!(start.detail, "Five nodes each hold a replica of one number. Alice writes 1, 3, 5… and Bob reads it.");
+    cut_for_me(&mut playback);
+    play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
+    let told = story(&playback);
+    assert_eq!(told.headline, "The majority goes on, and the minority waits.");
+    assert!(told.detail.contains("n1 is now a zombie leader"), "{told:?}");
+    assert_eq!(mode(playback.session().scenario()), Some(Mode::Cp));
+    let number = numbers(&playback)[3];
+
+    let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+    assert_eq!(mode(playback.session().scenario()), Some(Mode::Ap));
+    assert_eq!(numbers(&playback), [number; 5]);
+    play_until(&mut playback, |playback| story(playback).headline.starts_with("AP:")).expect("it is cut again");
+    assert!(story(&playback).detail.contains("the last writer wins"));
+    // A remote, and reduced motion, skip to the first action that is offered.
+    play_until(&mut playback, |playback| story(playback).main_action().is_some()).expect("both sides write");
+    assert_eq!(story(&playback).main_action(), Some(StoryAction::Heal));
+    assert_eq!(story(&playback).headline, "Both sides acknowledge, so replicas diverge.");
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    play_until(&mut playback, offers(StoryAction::AskDatabase)).expect("the replicas merge");
+    assert_eq!(story(&playback).headline, "LWW merge: Alice’s acknowledged write is lost.");
+}
+
+#[test]
+fn back_under_cp_the_majority_acknowledges_its_write_and_the_minority_does_not() {
+    let earlier = [Arc::new(scenario(HOME_SCENARIO))];
+    for session in first_seconds().iter().step_by(40) {
+        for sides in cuts() {
+            let available = replayed(replay_as_available(&cut(session, &sides), &[]).expect("it can run under AP"));
+            let mut playback =
+                replayed(prepare_change(available.session(), &Change::Mode(Mode::Cp), &earlier).expect("CP"));
+            playback.seek(SimTime(session.now().time.0 + 4_000_000));
+            let writes = playback.trace_index().operations().iter().filter(|it| !it.operation.update.is_read());
+            let clients = StageFrame::at_cursor(&playback, SeenBy::Observer).clients;
+            let outcome = |write: &OperationSpan| {
+                (clients[write.client.slot()].reachable_nodes == sides[0], write.is_acknowledged())
+            };
+            let outcomes: Vec<_> = writes.map(outcome).collect();
+            assert!(outcomes.contains(&(true, true)) && outcomes.contains(&(false, false)), "{sides:?}: {outcomes:?}");
+            assert_eq!(story(&playback).headline, "The majority goes on, and the minority waits.");
+        }
+    }
+}
+
+#[test]
+fn an_automatic_read_is_shown_waiting_only_once_it_is_overdue() {
+    let mut playback = changed(&[]);
+    playback.play();
+    for _ in 0..200 {
+        playback.tick(FRAME);
+        let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+        assert!(frame.cards[1].response.starts_with("got "), "{:?}", frame.cards[1]);
+    }
+    for node in 1..=5 {
+        playback.apply(&Command::Pause(NodeId(node))).expect("it can be paused");
+    }
+    let is_waiting = |playback: &Playback| {
+        StageFrame::at_cursor(playback, SeenBy::Observer).cards[1].response.starts_with("waiting")
+    };
+    assert!(play_until(&mut playback, is_waiting).is_some(), "no node answers Bob");
+}
+
+#[test]
+fn the_first_minute_follows_the_settings() {
+    let end = |changes: &[Change], first: StoryAction| {
+        let mut playback = changed(changes);
+        cut_for_me(&mut playback);
+        play_until(&mut playback, offers(first)).unwrap_or_else(|| panic!("{changes:?}: {:?}", story(&playback)));
+        let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+        play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
+        playback.apply(&Command::HealAll).expect("it can be healed");
+        play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas merge");
+        story(&playback).headline
+    };
+    let lost = "LWW merge: Alice’s acknowledged write is lost.";
+    for change in [Change::Nodes(2), Change::Nodes(3), Change::Nodes(9), Change::AddClient, Change::CheckQuorum(true)] {
+        assert_eq!(end(&[change], StoryAction::ReplayAsAvailable), lost);
+    }
+    assert_eq!(end(&[Change::Mode(Mode::Ap)], StoryAction::WriteOnBothSides), lost);
+    let crdt = [Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Counter)];
+    assert_eq!(end(&crdt, StoryAction::WriteOnBothSides), "CRDT merge: both writes survive.");
+    let alone = story(&changed(&[Change::Nodes(1)]));
+    assert!(alone.choices.is_empty() && alone.detail.starts_with("One node holds"), "{alone:?}");
+}
+
+#[test]
+fn on_the_map_a_partition_says_what_the_class_does() {
+    let headlines = [
+        "PC/EC: the majority goes on, the minority waits.",
+        "PC/EL: only the majority can commit writes.",
+        "PA/EC: writes go on, but some may be lost.",
+        "PA/EL: every side keeps answering.",
+    ];
+    for (class, headline) in Class::ALL.into_iter().zip(headlines) {
+        let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(class)]);
+        cut_for_me(&mut playback);
+        let told = story(&playback);
+        assert_eq!(told.headline, headline);
+        assert_eq!(told.detail.contains("followers still serve reads"), class == Class::ALL[1], "{told:?}");
+    }
+}
+
+#[test]
+fn on_the_map_the_class_stays_in_the_headline_after_a_failover() {
+    let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(Class::ALL[2])]);
+    cut_for_me(&mut playback);
+    play_until(&mut playback, |playback| story(playback).detail.contains("has taken over")).expect("it fails over");
+    assert_eq!(story(&playback).headline, "PA/EC: writes go on, but some may be lost.");
+}
+
+#[test]
+fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
+    let mut playback = changed(&[]);
+    cut_for_me(&mut playback);
+    play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    play_until(&mut playback, offers(StoryAction::Partition)).expect("it concludes");
+    assert_eq!(story(&playback).headline, "Healed, and no acknowledged write is lost.");
+    playback.seek(SimTime(playback.session().now().time.0 + 6_000_000));
+    assert_eq!(story(&playback).headline, StoryPanel::INVITATION);
+}
+
+#[test]
+fn the_lesson_takes_as_long_as_the_button_says() {
+    let (lesson, minutes) = FIRST_LESSON;
+    let file = format!("{}/../../assets/lessons/{lesson}.md", env!("CARGO_MANIFEST_DIR"));
+    let source = std::fs::read_to_string(file).expect("the lesson is there");
+    assert!(source.lines().any(|line| line == format!("minutes = {minutes}")));
+}

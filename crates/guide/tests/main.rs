@@ -1,0 +1,18 @@
+//! Tests the narration, the set-up, lessons and the search against whole runs.
+
+mod classes;
+mod comparison_runs;
+mod course;
+mod first_minute;
+mod gallery;
+mod glossary;
+mod goal;
+mod lessons;
+mod moving;
+mod scoreboard;
+mod search;
+mod setup;
+mod show_me;
+mod step_numbers;
+mod story;
+mod teaching;

@@ -1,0 +1,5 @@
+//! Tests the pages of runs under load, their lessons, and the recordings beside their simulations.
+
+mod load;
+mod load_lessons;
+mod recordings;

@@ -1,0 +1,142 @@
+//! The table that compares a selected node's log with the other nodes' logs, and a sentence about the difference.
+
+use netsplit_sim::base::NodeId;
+
+use crate::playback::Playback;
+use crate::stage::mechanisms::{LogCell, NodeLog, log_tails};
+use crate::stage::{DisplayRole, NodeFrame, StageFrame};
+
+/// How many log indexes the table has room for.
+const COLUMNS: u64 = 3;
+
+/// How many of the selected node's entries are searched for conflicts.
+const COMPARED_ENTRIES: u64 = 50;
+
+/// The nodes' logs around the end of the selected node's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogTable {
+    /// How the selected node's log differs from the leader's.
+    pub note: String,
+    /// The log index of each column.
+    pub indexes: Vec<u64>,
+    /// The letter before an entry's term or epoch.
+    pub term_prefix: char,
+    pub rows: Vec<LogTableRow>,
+}
+
+/// One node's row in the table of logs.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LogTableRow {
+    pub node: NodeId,
+    /// What it has at each column's index.
+    pub slots: Vec<LogSlot>,
+    /// Its role and term: "follower, term 2".
+    pub role: String,
+}
+
+/// What a node has at one index of its log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum LogSlot {
+    Entry(LogCell),
+    /// Its log ends earlier.
+    Empty,
+    /// It is down, or a snapshot has replaced the entry.
+    NotShown,
+}
+
+impl LogTable {
+    /// The table for a selected node. `None` if the protocol has no log, or no visible node has an entry.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback, frame: &StageFrame, selected: NodeId) -> Option<Self> {
+        let ends = log_tails(playback, frame, 1);
+        let longest = ends.iter().map(last_index).max()?;
+        let own_end = ends.iter().find(|log| log.node == selected).map_or(longest, last_index);
+        let logs = log_tails(playback, frame, (longest - own_end + COMPARED_ENTRIES) as usize);
+        // One column beyond the node's own log shows that it is behind.
+        let last = longest.min(own_end + 1).max(COLUMNS);
+        let indexes: Vec<u64> = (last + 1 - COLUMNS..=last).collect();
+        let has_primary = playback.trace_index().is_primary_backup();
+        let row = |node: &NodeFrame| {
+            let entries = entries_of(&logs, node.id);
+            let slot = |index: &u64| match entries.iter().find(|entry| entry.index == *index) {
+                Some(entry) => LogSlot::Entry(entry.clone()),
+                None if node.role == DisplayRole::Down => LogSlot::NotShown,
+                None if entries.first().is_some_and(|first| first.index > *index) => LogSlot::NotShown,
+                None => LogSlot::Empty,
+            };
+            LogTableRow {
+                node: node.id,
+                slots: indexes.iter().map(slot).collect(),
+                role: frame.terms.reword(&role(node, has_primary)),
+            }
+        };
+        let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
+        let rows = shown.map(row).collect();
+        let note = note(&logs, frame, selected, has_primary);
+        Some(Self { note, indexes, term_prefix: if has_primary { 'e' } else { 't' }, rows })
+    }
+}
+
+fn last_index(log: &NodeLog) -> u64 {
+    log.entries.last().map_or(0, |entry| entry.index)
+}
+
+fn entries_of(logs: &[NodeLog], node: NodeId) -> &[LogCell] {
+    logs.iter().find(|log| log.node == node).map_or(&[], |log| &log.entries)
+}
+
+/// A node's role, with its term or epoch.
+fn role(node: &NodeFrame, has_primary: bool) -> String {
+    let name = match node.role {
+        _ if node.is_removed => "removed",
+        DisplayRole::StaleLeader if !has_primary => "zombie",
+        DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => "primary",
+        DisplayRole::Candidate => "candidate",
+        DisplayRole::Learner => "learner",
+        DisplayRole::Arbiter => "arbiter",
+        role => role.label(has_primary),
+    };
+    let unit = if has_primary { "epoch" } else { "term" };
+    node.term.map_or_else(|| name.to_owned(), |term| format!("{name}, {unit} {term}"))
+}
+
+/// Says which of a node's entries conflict with the newest leader's or aren't committed, or else how far behind it is.
+fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, has_primary: bool) -> String {
+    let own = entries_of(logs, node);
+    let Some(last) = own.last().map(|entry| entry.index) else { return String::new() };
+    let leads = |it: &&NodeFrame| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader);
+    let leader = frame.nodes.iter().filter(leads).max_by_key(|it| it.term).map_or(node, |it| it.id);
+    let theirs = |entry: &LogCell| entries_of(logs, leader).iter().find(|other| other.index == entry.index);
+    let conflict = own.iter().find_map(|entry| Some((entry, theirs(entry).filter(|it| it.term != entry.term)?)));
+    if let Some((first, winner)) = conflict {
+        let (entries, is_one) = (name_entries(first.index, last), first.index == last);
+        // Only a committed entry is sure to win: until then, a later leader could still restore the other.
+        if has_primary || first.is_committed || !winner.is_committed {
+            return format!("{entries} {} with {leader}’s log.", if is_one { "conflicts" } else { "conflict" });
+        }
+        let when = if frame.sides.is_empty() { "Soon" } else { "When the partition heals" };
+        let (verb, them) = if is_one { ("isn’t", "it") } else { ("aren’t", "them") };
+        return format!("{entries} {verb} committed. {when}, {leader}’s entries overwrite {them}.");
+    }
+    if let Some(first) = own.iter().find(|entry| !entry.is_committed) {
+        let verb = if first.index == last { "is" } else { "are" };
+        return format!(
+            "{} {verb} stored but, as far as {node} knows, not committed.",
+            name_entries(first.index, last)
+        );
+    }
+    match entries_of(logs, leader).last().map_or(0, |entry| entry.index.saturating_sub(last)) {
+        0 => format!("Every entry in {node}’s log is committed."),
+        1 => format!("{node} is one entry behind {leader}."),
+        count => format!("{node} is {count} entries behind {leader}."),
+    }
+}
+
+/// Names a range of log entries, at the start of a sentence.
+fn name_entries(first: u64, last: u64) -> String {
+    match last - first {
+        0 => format!("Entry #{first}"),
+        1 => format!("Entries #{first} and #{last}"),
+        _ => format!("Entries #{first} to #{last}"),
+    }
+}

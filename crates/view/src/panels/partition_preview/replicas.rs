@@ -1,0 +1,310 @@
+//! What one side of a partitioned leaderless cluster can do: for how many of the keys in use it has a write or read
+//! quorum.
+
+use std::collections::BTreeMap;
+
+use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig};
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::Key;
+use netsplit_sim::sim::{NodeSlot, World};
+
+use crate::family::run_view::view_of;
+use crate::text::describe::{count, list};
+
+/// The rule that decides what one side of a partition can do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum AvailabilityRule {
+    /// A majority elects the primary, which then acknowledges writes on its own, either until its lease expires or
+    /// indefinitely. There can then be two primaries, because the old one doesn't know about the new one.
+    LonePrimary { primaries: NodeSet, has_lease: bool },
+    /// A majority of all voters.
+    Majority,
+    /// One node takes all writes, and every node serves reads.
+    SingleWriter {
+        node: NodeId,
+        /// How many nodes, including the writer, must have a write before it is acknowledged.
+        required_replicas: usize,
+    },
+    /// A quorum of each key's own replicas, or of their fallback nodes.
+    Quorums(QuorumSetup),
+}
+
+/// The replicas of the keys in use, and the sizes of quorums.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct QuorumSetup {
+    /// How many replicas a read waits for.
+    pub read_quorum: usize,
+    /// How many replicas a write waits for.
+    pub write_quorum: usize,
+    /// Whether fallback nodes replace replicas that are suspected of being down.
+    pub is_sloppy: bool,
+    /// The number of keys for each combination of replica set and permitted write coordinator.
+    pub key_counts: BTreeMap<(NodeSet, WriteCoordinator), u64>,
+    /// The replicas that lost their disk and don't serve reads yet.
+    pub recovering: NodeSet,
+}
+
+/// Which nodes can coordinate a write to a key.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum WriteCoordinator {
+    AnyNode,
+    /// Only one of the key's own replicas.
+    Replica,
+    /// Only the key's owner.
+    Owner(NodeId),
+}
+
+impl AvailabilityRule {
+    /// The rule that decides what each side of a partition can do under this cluster's protocol and settings.
+    #[must_use]
+    pub fn from_cluster(cluster: &dyn AnyWorld) -> Self {
+        view_of(cluster).partition_rules()
+    }
+}
+
+/// The running nodes of a side, and which of them reach each other directly.
+pub(super) struct SideConnectivity<'a> {
+    pub(super) running: NodeSet,
+    /// Whether two nodes can reach each other directly.
+    pub(super) are_linked: &'a dyn Fn(NodeId, NodeId) -> bool,
+}
+
+/// The number of keys that one side of a partition can write and read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct SideAvailability {
+    pub(super) writable_keys: u64,
+    pub(super) readable_keys: u64,
+    pub(super) total_keys: u64,
+    /// Whether some of these keys only reach a quorum through fallback nodes.
+    pub(super) needs_fallbacks: bool,
+}
+
+impl QuorumSetup {
+    /// Collects a leaderless cluster's quorum sizes and the replica sets of all keys in use.
+    pub(crate) fn from_world(world: &World<Leaderless>) -> Self {
+        let config = world.protocol();
+        let given = world.config().data.iter().map(|(key, _)| key.clone());
+        let held = world.nodes().filter_map(|(_, slot)| slot.process());
+        let held = held.flat_map(|replica| replica.cells().map(|(key, _)| key.clone()).collect::<Vec<Key>>());
+        let keys: std::collections::BTreeSet<Key> = given.chain(held).collect();
+        let mut replica_sets = BTreeMap::new();
+        // Every process places keys alike. If none runs, no side can do anything.
+        if let Some(replica) = world.nodes().find_map(|(_, slot)| slot.process()) {
+            for key in &keys {
+                let home: NodeSet = replica.preference_list(key).iter().copied().collect();
+                let conflicts = config.conflicts_of(key);
+                let needs_replica = conflicts == Conflicts::Text || (conflicts.is_crdt() && !config.hinted_handoff);
+                let writer = match replica.owner(key) {
+                    Some(owner) => WriteCoordinator::Owner(owner),
+                    None if needs_replica => WriteCoordinator::Replica,
+                    None => WriteCoordinator::AnyNode,
+                };
+                *replica_sets.entry((home, writer)).or_insert(0) += 1;
+            }
+        }
+        let is_silent = |slot: &NodeSlot<Leaderless>| slot.process().is_some_and(Leaderless::declines_reads);
+        let silent = world.nodes().filter(|(_, slot)| is_silent(slot)).map(|(node, _)| node).collect();
+        Self { recovering: silent, ..Self::new(config, replica_sets) }
+    }
+
+    /// The quorum setup for these settings and replica sets.
+    #[must_use]
+    pub fn new(config: &LeaderlessConfig, replica_sets: BTreeMap<(NodeSet, WriteCoordinator), u64>) -> Self {
+        let early = u8::from(config.breaks(Break::AnswerBeforeQuorum));
+        Self {
+            read_quorum: usize::from(config.r),
+            write_quorum: usize::from(config.w.saturating_sub(early).max(1)),
+            // Without a failure detector no node is ever suspected, so fallbacks are never used.
+            is_sloppy: config.sloppy && config.detector != Detector::Off,
+            key_counts: replica_sets,
+            recovering: NodeSet::EMPTY,
+        }
+    }
+
+    /// Counts the keys that a side can write and read.
+    pub(super) fn availability(&self, connectivity: &SideConnectivity<'_>) -> SideAvailability {
+        let mut able = SideAvailability { writable_keys: 0, readable_keys: 0, total_keys: 0, needs_fallbacks: false };
+        for ((home, writer), keys) in &self.key_counts {
+            let sloppy_count = max_reachable(connectivity, connectivity.running);
+            let (writers, readers) =
+                (max_reachable(connectivity, *home), max_reachable(connectivity, home.difference(self.recovering)));
+            let can = |need: usize, strict: usize| strict >= need || (self.is_sloppy && sloppy_count >= need);
+            let has_writer = match writer {
+                WriteCoordinator::AnyNode => true,
+                WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
+                WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
+            };
+            let (writes, reads) = (has_writer && can(self.write_quorum, writers), can(self.read_quorum, readers));
+            able.total_keys += keys;
+            able.writable_keys += if writes { *keys } else { 0 };
+            able.readable_keys += if reads { *keys } else { 0 };
+            able.needs_fallbacks |= (writes && writers < self.write_quorum) || (reads && readers < self.read_quorum);
+        }
+        able
+    }
+
+    /// Whether two of these sides can both acknowledge writes to the same key.
+    pub(super) fn may_conflict(&self, sides: &[SideConnectivity<'_>]) -> bool {
+        self.key_counts.iter().any(|(home, keys)| {
+            let one = Self { key_counts: BTreeMap::from([(*home, *keys)]), ..self.clone() };
+            sides.iter().filter(|side| one.availability(side).writable_keys > 0).count() > 1
+        })
+    }
+}
+
+/// The most nodes of a set that a running node reaches directly, itself included if it belongs to the set.
+fn max_reachable(connectivity: &SideConnectivity<'_>, of: NodeSet) -> usize {
+    let of = of.intersection(connectivity.running);
+    let reached =
+        |node: NodeId| of.iter().filter(|other| *other == node || (connectivity.are_linked)(node, *other)).count();
+    connectivity.running.iter().map(reached).max().unwrap_or(0)
+}
+
+impl SideAvailability {
+    /// Describes what the side can do: "writes and reads of every key".
+    pub(super) fn describe(&self) -> String {
+        if self.total_keys == 0 {
+            return "no key is in use yet".to_owned();
+        }
+        let with = if self.needs_fallbacks { ", using fallback nodes" } else { "" };
+        match (self.writable_keys, self.readable_keys) {
+            (0, 0) => "no writes and no reads".to_owned(),
+            (writes, reads) if writes == reads => {
+                format!("writes and reads of {}{with}", self.describe_key_count(writes))
+            }
+            (writes, reads) => {
+                format!(
+                    "writes of {}, reads of {}{with}",
+                    self.describe_key_count(writes),
+                    self.describe_key_count(reads)
+                )
+            }
+        }
+    }
+
+    /// Describes a number of keys relative to the total: "no key", "every key", "2 of 5 keys".
+    fn describe_key_count(&self, keys: u64) -> String {
+        match keys {
+            0 => "no key".to_owned(),
+            all if all == self.total_keys => "every key".to_owned(),
+            some => format!("{some} of {}", count(self.total_keys, "key", "keys")),
+        }
+    }
+}
+
+/// What the sides of a partitioned cluster can do now, in one sentence.
+pub(super) fn describe_sides(rules: &QuorumSetup, sides: &[SideConnectivity<'_>]) -> String {
+    let able: Vec<SideAvailability> = sides.iter().map(|side| rules.availability(side)).collect();
+    if able.iter().all(|able| able.total_keys == 0) {
+        return "No key is in use yet.".to_owned();
+    }
+    let fallbacks = if able.iter().any(|able| able.needs_fallbacks) {
+        " Fallback nodes fill in for unreachable replicas."
+    } else {
+        ""
+    };
+    if able.iter().all(|able| able.writable_keys == able.total_keys && able.readable_keys == able.total_keys) {
+        let (all, rest) = if able.len() == 2 { ("Both", "other") } else { ("All", "others") };
+        return format!(
+            "{all} sides stay available: each acknowledges writes and serves reads without hearing from the {rest}.{fallbacks}"
+        );
+    }
+    let sentence = |(side, able): (&SideConnectivity<'_>, &SideAvailability)| {
+        let keys = |count| {
+            if count == able.total_keys { String::new() } else { format!(" {}", able.describe_key_count(count)) }
+        };
+        let can = match (able.writable_keys, able.readable_keys) {
+            (0, 0) => "can’t read or write".to_owned(),
+            (0, reads) => format!("can read{}, but not write", keys(reads)),
+            (writes, 0) => format!("can write{}, but not read", keys(writes)),
+            (writes, reads) if writes == reads => format!("can read and write{}", keys(writes)),
+            (writes, reads) => {
+                format!("can read {} and write {}", able.describe_key_count(reads), able.describe_key_count(writes))
+            }
+        };
+        (!side.running.is_empty()).then(|| format!("{} {can}", list(side.running.iter())))
+    };
+    format!("{}.{fallbacks}", sides.iter().zip(&able).filter_map(sentence).collect::<Vec<String>>().join("; "))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn set(numbers: &[u8]) -> NodeSet {
+        numbers.iter().map(|&number| NodeId(number)).collect()
+    }
+
+    fn rules(sloppy: bool, replica_sets: &[(&[u8], WriteCoordinator)]) -> QuorumSetup {
+        let config = LeaderlessConfig { sloppy, ..LeaderlessConfig::default() };
+        let mut all = BTreeMap::new();
+        for (home, writer) in replica_sets {
+            *all.entry((set(home), *writer)).or_insert(0) += 1;
+        }
+        QuorumSetup::new(&config, all)
+    }
+
+    fn words(rules: &QuorumSetup, runs: &[u8]) -> String {
+        rules.availability(&SideConnectivity { running: set(runs), are_linked: &|_, _| true }).describe()
+    }
+
+    #[test]
+    fn strict_quorum_needs_the_keys_own_replicas() {
+        let strict = rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode), (&[3, 4, 5], WriteCoordinator::AnyNode)]);
+        assert_eq!(words(&strict, &[1, 2]), "writes and reads of 1 of 2 keys");
+        assert_eq!(words(&strict, &[2, 3, 4]), "writes and reads of every key");
+        assert_eq!(words(&strict, &[1, 4]), "no writes and no reads");
+        let fast = QuorumSetup { read_quorum: 1, ..strict };
+        assert_eq!(words(&fast, &[1, 4]), "writes of no key, reads of every key");
+        assert_eq!(words(&rules(false, &[]), &[1]), "no key is in use yet");
+    }
+
+    #[test]
+    fn sloppy_quorum_takes_any_nodes_but_text_needs_a_replica() {
+        let sloppy = rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]);
+        assert_eq!(words(&sloppy, &[4, 5]), "writes and reads of every key, using fallback nodes");
+        assert_eq!(words(&sloppy, &[4]), "no writes and no reads");
+        let text = rules(true, &[(&[1, 2, 3], WriteCoordinator::Replica)]);
+        assert_eq!(words(&text, &[4, 5]), "writes of no key, reads of every key, using fallback nodes");
+        let blind = LeaderlessConfig { sloppy: true, detector: Detector::Off, ..LeaderlessConfig::default() };
+        assert!(!QuorumSetup::new(&blind, BTreeMap::new()).is_sloppy, "nobody is ever taken for dead");
+    }
+
+    #[test]
+    fn only_the_side_of_its_owner_writes_a_key() {
+        let owned = rules(false, &[(&[1, 2, 3], WriteCoordinator::Owner(NodeId(3)))]);
+        let fast = QuorumSetup { read_quorum: 1, write_quorum: 1, ..owned };
+        assert_eq!(words(&fast, &[1, 2]), "writes of no key, reads of every key");
+        assert_eq!(words(&fast, &[3]), "writes and reads of every key");
+    }
+
+    #[test]
+    fn in_a_chain_one_node_must_reach_enough_directly() {
+        let strict = rules(false, &[(&[1, 3, 5], WriteCoordinator::AnyNode)]);
+        let chain = |a: NodeId, b: NodeId| a.0.abs_diff(b.0) == 1;
+        let able = |runs: &[u8]| strict.availability(&SideConnectivity { running: set(runs), are_linked: &chain });
+        assert_eq!(able(&[1, 2, 3, 4, 5]).writable_keys, 1, "n2 reaches n1 and n3");
+        assert_eq!(able(&[1, 3, 5]).writable_keys, 0);
+    }
+
+    #[test]
+    fn detects_sides_that_can_write_the_same_key() {
+        let connectivity =
+            |runs: &[u8]| SideConnectivity { running: set(runs), are_linked: &|_: NodeId, _: NodeId| true };
+        let sides = [connectivity(&[1, 2]), connectivity(&[3, 4, 5])];
+        assert!(
+            !rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode), (&[3, 4, 5], WriteCoordinator::AnyNode)])
+                .may_conflict(&sides)
+        );
+        assert!(rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]).may_conflict(&sides));
+        assert_eq!(
+            describe_sides(&rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
+            "n1 and n2 can read and write; n3, n4 and n5 can’t read or write."
+        );
+        assert_eq!(
+            describe_sides(&rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
+            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in for unreachable replicas."
+        );
+    }
+}

@@ -1,0 +1,106 @@
+//! Acknowledged writes that were lost or undone, and whether any client has read the key since.
+
+use netsplit_sim::base::{OpId, SimTime};
+use netsplit_sim::protocol::{Operation, Update};
+use netsplit_sim::sim::Outcome;
+
+use super::RunPrefix;
+use crate::trace::index::OperationSpan;
+
+/// An acknowledged write that was lost or undone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostWrite {
+    pub op: OpId,
+    /// What was lost: "Lost: Alice's x = 5, although it was acknowledged".
+    pub description: String,
+    pub kind: LossKind,
+    /// When the write was lost.
+    pub at: SimTime,
+}
+
+/// How an acknowledged write was lost.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LossKind {
+    /// Discarded in favour of a concurrent write with a later timestamp.
+    Superseded,
+    /// The value or element that it removed has reappeared.
+    Undone,
+    /// A set's merge rule, or the choice of one sibling, has dropped it.
+    Dropped,
+    /// No node holds it any more.
+    Gone,
+    /// A failover left it behind, on nodes that no longer lead.
+    Stranded,
+    /// A save by an earlier holder of the lock has replaced it.
+    Overwritten,
+}
+
+impl LossKind {
+    /// A sentence that explains the loss.
+    #[must_use]
+    pub fn explanation(self) -> &'static str {
+        match self {
+            Self::Superseded => "A write that had not seen it has the later timestamp.",
+            Self::Undone => "What was removed is there again.",
+            Self::Dropped => "Conflict resolution dropped it.",
+            Self::Gone => "No node holds it any more.",
+            Self::Stranded => "The new leader never received it.",
+            Self::Overwritten => "A client that no longer held the lock overwrote it.",
+        }
+    }
+}
+
+impl LostWrite {
+    pub(super) fn new(run: &RunPrefix<'_>, op_span: &OperationSpan, kind: LossKind, at: SimTime) -> Self {
+        let who = run.names().client(op_span.client);
+        let what = if kind == LossKind::Undone { "Undone" } else { "Lost" };
+        let text = format!("{what}: {who}'s {}, although it was acknowledged", describe_as_noun(&op_span.operation));
+        Self { op: op_span.op, description: text, kind, at }
+    }
+}
+
+/// Describes a write as a noun phrase: "x = 5", "deletion of x".
+pub(super) fn describe_as_noun(Operation { key, update }: &Operation) -> String {
+    match update {
+        Update::Write(value) | Update::CompareAndSet { value, .. } => format!("{key} = {value}"),
+        Update::Append(element) => format!("{element} at the end of {key}"),
+        Update::Add(amount) => format!("{amount:+} on {key}"),
+        Update::Delete => format!("deletion of {key}"),
+        Update::Include(element) => format!("{element} in {key}"),
+        Update::Exclude(element) => format!("removal of {element} from {key}"),
+        Update::Read | Update::ReadAt(_) => format!("read of {key}"),
+        Update::Lock(_) => format!("save of {key}"),
+    }
+}
+
+/// Whether clients have made any read that could have revealed a wrong value or a lost write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ReadCoverage {
+    /// No client has read a value yet.
+    NoReads,
+    /// No client has read the affected key since the last lost write.
+    NoReadsSinceLoss,
+    /// A client has read a value and, if a write was lost, has read that key since.
+    Covered,
+}
+
+/// Determines whether any client has read a value and, if writes were lost, has read the last affected key since.
+pub(super) fn find_read_coverage<'a>(run: &RunPrefix<'_>, losses: impl Iterator<Item = &'a LostWrite>) -> ReadCoverage {
+    let last = losses.max_by_key(|loss| loss.at).and_then(|loss| Some((run.trace_index.operation(loss.op)?, loss.at)));
+    // A read of another key, or one that began before the loss, couldn't have revealed it.
+    let could_notice = |op_span: &&OperationSpan| {
+        last.is_none_or(|(lost, at)| op_span.invoked_at >= at && op_span.operation.key == lost.operation.key)
+    };
+    let mut told = run.operations().iter().rev().filter(|op_span| returned_value(run, op_span));
+    match (told.any(|op_span| could_notice(&op_span)), last) {
+        (true, _) => ReadCoverage::Covered,
+        (false, Some(_)) => ReadCoverage::NoReadsSinceLoss,
+        (false, None) => ReadCoverage::NoReads,
+    }
+}
+
+/// Whether an operation has returned a key's value to its client.
+fn returned_value(run: &RunPrefix<'_>, op_span: &OperationSpan) -> bool {
+    let is_ok = matches!(&op_span.ended, Some((point, Outcome::Ok { .. })) if run.contains(point.record));
+    is_ok && matches!(op_span.operation.update, Update::Read | Update::ReadAt(_) | Update::CompareAndSet { .. })
+}

@@ -1,0 +1,178 @@
+//! The scoreboard: how many requests were answered, how many reads were stale and writes lost, the median latency, and
+//! whether the history is linearizable. It counts only what happened before the cursor. After a move on the map the
+//! figures start again, because a long past would hide what the move has changed.
+
+mod stale_share;
+
+pub use stale_share::expected_stale_percent;
+
+use netsplit_sim::base::{OpId, SimDuration, SimTime};
+use netsplit_sim::sim::{Command, Outcome};
+
+use crate::family::run_view::view_of;
+use crate::panels::readings::{DurationStats, LinearizabilityResult, Readings};
+use crate::playback::Playback;
+use crate::stage::client_cards::{is_still_served, lost_writes};
+use crate::trace::index::KeyEventKind;
+
+/// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
+pub(crate) const NOTICEABLE_WAIT: SimDuration = SimDuration::from_millis(200);
+
+/// How often something went wrong.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Incidents {
+    pub count: usize,
+    /// When it last happened, and to which request.
+    pub latest: Option<(SimTime, OpId)>,
+}
+
+impl Incidents {
+    /// Counts an incident, unless it happened before `since`.
+    fn add(&mut self, at: SimTime, op: OpId, since: SimTime) {
+        if at >= since {
+            self.count += 1;
+            self.latest = self.latest.max(Some((at, op)));
+        }
+    }
+}
+
+/// Whether the history is linearizable.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Verdict {
+    #[default]
+    NoRequests,
+    Linearizable,
+    /// No order of the requests explains the response that this one got at this time.
+    NotLinearizable(SimTime, OpId),
+    /// The checker gave up.
+    Undecided,
+}
+
+/// The figures of a run at the cursor.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Score {
+    pub answered: usize,
+    /// The requests that were rejected or timed out.
+    pub unanswered: Incidents,
+    /// The requests that have been pending for a noticeable time.
+    pub waiting: usize,
+    pub stale_reads: Incidents,
+    pub lost_writes: Incidents,
+    /// The writes that a deposed primary acknowledged and its successor lacks, and those that one replica has discarded
+    /// while another still serves them.
+    pub writes_at_risk: usize,
+    /// The median latency of the answered requests, or their mean.
+    pub latency: Option<SimDuration>,
+    /// Whether the latency is a mean, as it is on a map. There, local reads and distant writes are so far apart that a
+    /// median would ignore one of them.
+    pub is_mean: bool,
+    /// Whether the figures count from the last move on the map. The verdict is always that of the whole run.
+    pub is_since_move: bool,
+    pub verdict: Verdict,
+    /// Whether linearizability was violated before the figures started again.
+    pub is_verdict_older: bool,
+}
+
+impl Score {
+    /// The score at the cursor, where `readings` were taken.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback, readings: &Readings) -> Self {
+        let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
+        let (mut score, mut latencies) = (Self::default(), Vec::new());
+        score.is_mean = !playback.session().scenario().world.regions.is_empty();
+        let events = index.key_events().iter().take_while(|event| score.is_mean && event.when.record.0 < seen);
+        let moves = events.filter(|event| matches!(event.kind, KeyEventKind::Command(Command::Move { .. })));
+        let since = moves.last().map_or(SimTime::ZERO, |event| event.when.at);
+        score.is_since_move = since > SimTime::ZERO;
+        for request in index.operations().iter().take_while(|request| request.record.0 < seen) {
+            match request.ended.as_ref().filter(|(end, _)| end.record.0 < seen) {
+                Some((end, _)) if end.at < since => {}
+                Some((end, Outcome::Ok { .. })) => latencies.push(end.at.since(request.invoked_at)),
+                Some((end, _)) => score.unanswered.add(end.at, request.op, since),
+                None => score.waiting += usize::from(readings.now >= request.invoked_at + NOTICEABLE_WAIT),
+            }
+        }
+        score.answered = latencies.len();
+        score.latency = if score.is_mean {
+            latencies.iter().map(|it| it.0).sum::<u64>().checked_div(latencies.len() as u64).map(SimDuration)
+        } else {
+            DurationStats::from_samples(&mut latencies).median
+        };
+        for read in readings.stale_reads.iter().filter_map(|op| index.operation(*op)) {
+            score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
+        }
+        let discarded = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
+        let (doomed, merged_away): (Vec<_>, Vec<_>) = discarded.partition(|write| is_served(playback, write.op));
+        for write in readings.violations.lost_writes.iter().chain(merged_away) {
+            score.lost_writes.add(write.at, write.op, since);
+        }
+        score.writes_at_risk = writes_at_risk(playback) + doomed.len();
+        score.verdict = match &readings.consistency.verdict {
+            LinearizabilityResult::NoOperations => Verdict::NoRequests,
+            LinearizabilityResult::Linearizable => Verdict::Linearizable,
+            LinearizabilityResult::NotLinearizable(wrong) => Verdict::NotLinearizable(wrong.at, wrong.op),
+            LinearizabilityResult::Undecided(_) => Verdict::Undecided,
+        };
+        score.is_verdict_older = matches!(score.verdict, Verdict::NotLinearizable(at, _) if at < since);
+        score
+    }
+
+    /// A few words beside the verdict: what is at risk, why the history is not linearizable, or who is waiting.
+    #[must_use]
+    pub fn note(&self) -> Option<String> {
+        let is_wrong = matches!(self.verdict, Verdict::NotLinearizable(..));
+        Some(match *self {
+            Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
+            Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
+            Self { is_since_move: true, .. } => return None,
+            Self { waiting: waiting @ 1.., .. } => format!("{waiting} waiting"),
+            _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
+            _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
+            _ if is_wrong => "answers conflict".to_owned(),
+            _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
+            _ => return None,
+        })
+    }
+
+    /// Whether a write was lost without any response showing it. The history is linearizable then, but only by luck.
+    #[must_use]
+    pub fn has_unseen_loss(&self) -> bool {
+        self.verdict == Verdict::Linearizable && self.lost_writes.count > 0
+    }
+
+    /// The number of requests that have ended, one way or another.
+    #[must_use]
+    pub fn ended(&self) -> usize {
+        self.answered + self.unanswered.count
+    }
+}
+
+/// Pauses at the moment when the scoreboard first counted what happened to `op` at `at`. A discarded write only counts
+/// once the last replica has dropped it, which is some time between `at` and the cursor.
+pub fn seek_to_incident(playback: &mut Playback, at: SimTime, op: OpId) {
+    let (mut served, mut gone) = (at, playback.session().now().time);
+    playback.pause();
+    playback.seek(at);
+    if !(lost_writes(playback).contains(&op) && is_served(playback, op)) {
+        return;
+    }
+    while served.0 + 1 < gone.0 {
+        let middle = SimTime(served.0.midpoint(gone.0));
+        playback.seek(middle);
+        *(if is_served(playback, op) { &mut served } else { &mut gone }) = middle;
+    }
+    playback.seek(gone);
+}
+
+fn is_served(playback: &Playback, op: OpId) -> bool {
+    playback.trace_index().operation(op).is_some_and(|write| is_still_served(playback, write))
+}
+
+/// Counts the acknowledged writes that an older primary holds and the newest one doesn't.
+fn writes_at_risk(playback: &Playback) -> usize {
+    let is_acknowledged = |op: &OpId| {
+        let end = playback.trace_index().operation(*op).and_then(|write| write.ended.as_ref());
+        matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
+    };
+    view_of(playback.session().cluster()).diverged_writes().into_iter().filter(is_acknowledged).count()
+}

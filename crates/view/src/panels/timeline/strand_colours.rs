@@ -1,0 +1,261 @@
+//! The colour of each node's value over time. A value has its own colour while it conflicts with others.
+
+use std::collections::BTreeMap;
+
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::sim::Outcome;
+
+use super::{ConnectivityPeriod, TimelineInput};
+use crate::stage::{Hue, SeenBy, WriteColours, client_hue};
+use crate::trace::index::{
+    MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind, TracePoint,
+};
+
+/// The colour of a node's strand (its line along the timeline) from one time onwards.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ColourStop {
+    pub from: SimTime,
+    pub hue: Hue,
+    /// Whether the node knows that the value is committed, or has no such notion. Otherwise the strand is dashed.
+    pub is_acknowledged: bool,
+}
+
+/// The colours of the nodes' strands (their lines along the timeline), and of the writes that caused them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StrandColours {
+    nodes: Vec<Vec<ColourStop>>,
+    writes: BTreeMap<OpId, Hue>,
+}
+
+/// Only this many recent periods are coloured, because a flapping link causes hundreds.
+const MAX_PERIODS: usize = 10;
+
+/// How many of the messages that follow a write are searched for those that replicate it.
+const MESSAGES_SEARCHED: usize = 400;
+
+/// How many of a period's latest writes are followed to each node even if they keep the strands' colour.
+const WRITES_FOLLOWED: usize = 12;
+
+impl StrandColours {
+    /// Colours each node's strand by the writes that it stored in the `periods`. Only the observer sees colours.
+    #[must_use]
+    pub fn compute(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Self {
+        let (nodes, _) = input.trace_index.participants();
+        let neutral = ColourStop { from: SimTime::ZERO, hue: Hue::Neutral, is_acknowledged: true };
+        let mut colours = Self { nodes: vec![vec![neutral]; usize::from(nodes)], writes: BTreeMap::new() };
+        // The last write that each side of the previous period acknowledged.
+        let mut rivals = Vec::new();
+        for at in
+            (periods.len().saturating_sub(MAX_PERIODS)..periods.len()).filter(|_| input.seen_by == SeenBy::Observer)
+        {
+            let (period, end) = (&periods[at], periods.get(at + 1).map_or(input.record_count, |next| next.record.0));
+            if at > 0 && !period.is_partitioned() {
+                colours.reconcile(input, &periods[at - 1], &rivals, (period.record, end));
+            }
+            rivals = colours.colour_writes(input, period, end);
+        }
+        // What the nodes will hold after the end of the run so far is not known.
+        NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
+        colours
+    }
+
+    /// Gives a node's strand a colour from one time on, in place of any later one.
+    fn paint(&mut self, node: NodeId, from: SimTime, hue: Hue, is_acknowledged: bool) {
+        let strand = &mut self.nodes[node.slot()];
+        strand.truncate(strand.partition_point(|stop| stop.from <= from));
+        if strand.last().is_none_or(|last| (last.hue, last.is_acknowledged) != (hue, is_acknowledged)) {
+            strand.push(ColourStop { from, hue, is_acknowledged });
+        }
+    }
+
+    /// Colours the writes made in a `period` that lasts until the record `end`, as the stage does. Returns the last
+    /// write that each side acknowledged.
+    fn colour_writes(&mut self, input: &TimelineInput<'_>, period: &ConnectivityPeriod, end: u64) -> Vec<Option<OpId>> {
+        let all = input.trace_index.operations();
+        let made = all[all.partition_point(|op_span| op_span.record < period.record)..].iter();
+        let made = made.take_while(|op_span| op_span.record.0 < end);
+        let mut writes: Vec<(usize, &OperationSpan, Option<SimTime>)> = Vec::new();
+        for op_span in made.filter(|it| !it.operation.update.is_read() && it.operation.update.lock().is_none()) {
+            let acked_at = match op_span.ended.as_ref().filter(|(point, _)| input.is_visible(point)) {
+                Some((point, Outcome::Ok { swapped: true, .. })) => Some(point.at),
+                Some((_, Outcome::Failed(_) | Outcome::Ok { .. })) => continue,
+                Some((_, Outcome::Unknown)) | None => None,
+            };
+            let node = input.trace_index.last_reachable_contact(op_span, end);
+            let side = node.and_then(|node| period.groups.iter().position(|group| group.contains(node)));
+            writes.extend(side.map(|side| (side, op_span, acked_at)));
+        }
+        let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
+        // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
+        let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
+        let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();
+        let (mut acked, mut painted) = (vec![None; lasts.len()], vec![None; lasts.len()]);
+        for (at, &(side, op_span, acked_at)) in writes.iter().enumerate() {
+            let hue = stage.hue_of(lasts[side].filter(|_| period.is_partitioned()).unwrap_or(op_span.op));
+            // On a map, the latest write has a colour, which shows how far each replica lags.
+            let is_last = at + 1 == writes.len() && end == input.record_count;
+            let open_hue = if hue == Hue::Neutral && is_last { client_hue(op_span.client) } else { hue };
+            let hue = if input.trace_index.sites_at(op_span.record).is_empty() { hue } else { open_hue };
+            if hue != Hue::Neutral {
+                self.writes.insert(op_span.op, hue);
+            }
+            acked[side] = acked_at.map(|_| op_span.op).or(acked[side]);
+            let is_same = painted[side].replace((hue, acked_at.is_some())) == Some((hue, acked_at.is_some()));
+            // Automatic traffic on a healthy cluster would fill the strands with dashes.
+            let is_notable = hue != Hue::Neutral || op_span.is_scheduled;
+            if is_notable && (!is_same || at + WRITES_FOLLOWED >= writes.len()) {
+                // A write that is in flight when a partition heals still reaches its side, and keeps its colour.
+                let until = if period.is_partitioned() { input.record_count } else { end };
+                let entry = log_entry(input, op_span, end).or_else(|| log_entry(input, op_span, until));
+                self.follow_write(input, (op_span, entry), (period.groups[side], until), [open_hue, hue]);
+            } else if let Some(from) = acked_at.filter(|_| !is_same) {
+                period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
+            }
+        }
+        acked
+    }
+
+    /// Colours the strands of the `nodes` that store a write before the record `end`: dashed in `open_hue` until each
+    /// knows that it is committed, and then solid in `hue`.
+    fn follow_write(
+        &mut self,
+        input: &TimelineInput<'_>,
+        (write, entry): (&OperationSpan, Option<(&QuorumRound, u64)>),
+        (nodes, end): (NodeSet, u64),
+        [open_hue, hue]: [Hue; 2],
+    ) {
+        for node in nodes.iter() {
+            let own = entry.filter(|(round, _)| round.node == node).map(|(round, _)| round.from.at);
+            let Some(from) = own.or_else(|| stored_at(input, write, node, end)) else { continue };
+            // An asynchronous primary sends only what it has committed, and leaderless replicas have no commit.
+            let is_sent_committed = |round: &QuorumRound| input.trace_index.is_primary_backup() && round.needed == 1;
+            let Some(entry) = entry.filter(|(round, _)| own.is_some() || !is_sent_committed(round)) else {
+                self.paint(node, from, hue, true);
+                continue;
+            };
+            self.paint(node, from, open_hue, false);
+            if let Some(known) = known_committed(input, entry, node) {
+                self.paint(node, known.at.max(from), if known.record.0 < end { hue } else { Hue::Neutral }, true);
+            }
+        }
+    }
+
+    /// Colours the strands after the `partition` has healed, between two records. A node keeps its colour until data
+    /// from another side reaches it. It then takes the colour of the only one of the `rivals` that survives, if there
+    /// is one, and otherwise none.
+    fn reconcile(
+        &mut self,
+        input: &TimelineInput<'_>,
+        partition: &ConnectivityPeriod,
+        rivals: &[Option<OpId>],
+        (from, end): (RecordId, u64),
+    ) {
+        let is_lost = |op: OpId| {
+            let mut merges = input.trace_index.merges().iter().take_while(|merge| merge.when.record.0 < end);
+            let losses = input.trace_index.losses().iter().filter(|loss| loss.when.record.0 < end);
+            let mut dropped = losses.flat_map(|loss| loss.entries.iter()).filter_map(|lost| lost.entry.request);
+            merges.any(|merge| merge.undoes.contains(&op)) || dropped.any(|request| request.op == op)
+        };
+        let mut survivors = rivals.iter().zip(&partition.groups).filter(|(op, _)| op.is_some_and(|op| !is_lost(op)));
+        let (hue, mut settled) = match (survivors.next(), survivors.next()) {
+            (Some((Some(op), side)), None) => (self.hue_of_write(*op), *side),
+            _ => (Hue::Neutral, NodeSet::EMPTY),
+        };
+        for (sender, receiver, message) in replication(input, from, end) {
+            let is_other_side = !partition.groups.iter().any(|side| side.contains(sender) && side.contains(receiver));
+            let is_news = settled.contains(sender) || (is_other_side && hue == Hue::Neutral);
+            if let Some(at) = arrival(message, end).filter(|_| is_news && !settled.contains(receiver)) {
+                settled.insert(receiver);
+                self.paint(receiver, at, hue, true);
+            }
+            if settled.len() == self.nodes.len() {
+                break;
+            }
+        }
+    }
+
+    /// The colour changes along a node's timeline line, in order.
+    #[must_use]
+    pub fn stops_of(&self, node: NodeId) -> &[ColourStop] {
+        self.nodes.get(node.slot()).map_or(&[], |strand| strand)
+    }
+
+    /// The colour of a write's value.
+    #[must_use]
+    pub fn hue_of_write(&self, op: OpId) -> Hue {
+        self.writes.get(&op).copied().unwrap_or_default()
+    }
+}
+
+/// The messages that carry data from one node to another, sent between two records, with their sender and receiver.
+fn replication<'a>(
+    input: &TimelineInput<'a>,
+    from: RecordId,
+    end: u64,
+) -> impl Iterator<Item = (NodeId, NodeId, &'a MessageSpan)> {
+    let all = input.trace_index.messages();
+    let sent = all[all.partition_point(|it| it.message < from)..].iter().take_while(move |it| it.message.0 < end);
+    let data = sent.filter(|it| matches!(it.kind, MessageKind::Append | MessageKind::Version | MessageKind::Snapshot));
+    data.filter_map(|it| Some((it.from.node()?, it.to.node()?, it)))
+}
+
+/// When a message was delivered, if that was before the record `end`.
+fn arrival(message: &MessageSpan, end: u64) -> Option<SimTime> {
+    message.end.filter(|it| it.how == MessageOutcome::Delivered && it.record.0 < end).map(|it| it.at)
+}
+
+/// When a node received a write from another node, or first sent it on, if that was before the record `end`.
+fn stored_at(input: &TimelineInput<'_>, write: &OperationSpan, node: NodeId, end: u64) -> Option<SimTime> {
+    let carriers = replication(input, write.record, end).take(MESSAGES_SEARCHED);
+    carriers.filter(|(.., it)| it.carried_write == Some(write.op)).find_map(|(sender, receiver, it)| {
+        if sender == node { Some(it.sent_at) } else { arrival(it, end).filter(|_| receiver == node) }
+    })
+}
+
+/// The round in which a leader or primary replicated a write before the record `end`, and the index of its entry. Of
+/// several attempts, it is the first that reached its quorum, or else the first.
+fn log_entry<'a>(input: &TimelineInput<'a>, write: &OperationSpan, end: u64) -> Option<(&'a QuorumRound, u64)> {
+    let rounds = input.trace_index.rounds();
+    let later = rounds[rounds.partition_point(|round| round.from.record < write.record)..].iter();
+    let own = later.take_while(|round| round.from.record.0 < end).filter_map(|round| match round.kind {
+        RoundKind::Entry(index) if round.request.op == write.op => Some((round, index)),
+        _ => None,
+    });
+    own.min_by_key(|(round, _)| quorum_reached(input, round).is_none())
+}
+
+/// When a round reached its quorum, if that may be shown.
+fn quorum_reached(input: &TimelineInput<'_>, round: &QuorumRound) -> Option<TracePoint> {
+    round.end.filter(|(when, is_reached)| *is_reached && input.is_visible(when)).map(|(when, _)| when)
+}
+
+/// When a node learned that a round's entry is committed.
+fn known_committed(input: &TimelineInput<'_>, (round, index): (&QuorumRound, u64), node: NodeId) -> Option<TracePoint> {
+    let (first, all) = (quorum_reached(input, round)?, input.trace_index.commit_indexes());
+    if node == round.node {
+        return Some(first);
+    }
+    let known = if input.trace_index.is_primary_backup() {
+        next_word_from(input, (round.node, first), node)
+    } else {
+        // A follower that applies entries too early is right only once the leader has committed them.
+        let mut later = all[all.partition_point(|(when, ..)| *when < round.from)..].iter();
+        later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0.max(first))
+    };
+    known.filter(|when| input.is_visible(when))
+}
+
+/// When a backup first heard from its primary after a commit. Backups leave no record of the commit index that every
+/// such message carries.
+fn next_word_from(
+    input: &TimelineInput<'_>,
+    (primary, commit): (NodeId, TracePoint),
+    backup: NodeId,
+) -> Option<TracePoint> {
+    let all = input.trace_index.messages();
+    let sent = all[all.partition_point(|it| it.message < commit.record)..].iter();
+    let own = sent.filter(|it| (it.from, it.to) == (primary.into(), backup.into()));
+    let mut ends =
+        own.filter(|it| matches!(it.kind, MessageKind::Append | MessageKind::Heartbeat)).filter_map(|it| it.end);
+    ends.find(|end| end.how == MessageOutcome::Delivered).map(|end| TracePoint { record: end.record, at: end.at })
+}

@@ -1,0 +1,86 @@
+//! Captions for the outcome of an election, and for a leader that steps down.
+
+use netsplit_sim::base::{NodeId, NodeSet};
+
+use super::Rank;
+use super::wording::first_fitting;
+use crate::text::describe::{list, round_to_ms};
+use crate::trace::index::{LeadershipRole, QuorumTally, StepDownCause, TraceIndex};
+
+/// The caption for an election win. `voters` is the number of voting members, and `rival` a node that still believes it
+/// leads, with its term.
+pub(super) fn new_leader_caption(
+    (node, term): (NodeId, u64),
+    votes: NodeSet,
+    voters: u8,
+    rival: Option<(NodeId, u64)>,
+) -> (Rank, String) {
+    let others = votes.without(node);
+    let forms = match rival {
+        _ if votes.is_empty() => vec![format!("{node} leads term {term} without any votes.")],
+        _ if others.is_empty() => vec![format!("{node} leads term {term}: its own vote is a majority.")],
+        Some((other, _)) => vec![
+            format!("{} elect {node} for term {term}; {other} still thinks it leads.", list(votes.iter())),
+            format!("{} of {voters} elect {node} for term {term}; {other} still thinks it leads.", votes.len()),
+        ],
+        None => vec![
+            format!("{node} leads term {term}: {} voted for it.", list(others.iter())),
+            format!("{node} leads term {term}: {} of {voters} voted for it.", votes.len()),
+        ],
+    };
+    (Rank::Leader, first_fitting(&forms))
+}
+
+/// The caption for a node that becomes the primary. `rival` is a node that still believes it is the primary, with its
+/// epoch.
+pub(super) fn new_primary_caption(
+    (node, epoch): (NodeId, u64),
+    votes: NodeSet,
+    rival: Option<(NodeId, u64)>,
+) -> (Rank, String) {
+    let others = votes.without(node);
+    let text = match rival {
+        Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} doesn't know yet."),
+        None if others.is_empty() => format!("{node} is the primary of epoch {epoch}."),
+        None => format!("{node} is the primary of epoch {epoch}, granted by {}.", list(others.iter())),
+    };
+    (Rank::Leader, text)
+}
+
+/// The caption for a leader or candidate that steps down.
+pub(super) fn step_down_caption(
+    index: &TraceIndex,
+    node: NodeId,
+    was: LeadershipRole,
+    term: u64,
+    why: StepDownCause,
+) -> (Rank, String) {
+    let (era, led) = (index.term_name(), was == LeadershipRole::Leader);
+    let does = if led { "steps down" } else { "stops campaigning" };
+    let text = match why {
+        StepDownCause::NewerTerm(Some(from)) if led => {
+            format!("{node} hears of {era} {term} from {from} and steps down.")
+        }
+        StepDownCause::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
+        StepDownCause::HeardLeader(leader) if index.is_primary_backup() => {
+            format!("{node} {does}: {leader} is the primary.")
+        }
+        StepDownCause::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
+        StepDownCause::LostQuorum(length) => {
+            format!("{node} {does}: it hasn't heard from a majority for {}.", round_to_ms(length))
+        }
+        StepDownCause::Removed => format!("{node} {does}: it's no longer a voter."),
+    };
+    (if led { Rank::Leader } else { Rank::Routine }, text)
+}
+
+/// The caption for a candidate that lacks a majority of votes, or of pre-votes if `is_pre`. `era` is the word "term" or
+/// "epoch".
+pub(super) fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: QuorumTally) -> String {
+    let QuorumTally { have, of, need } = tally;
+    if is_pre {
+        format!("{node} would get {have} of {of} votes for {era} {term}, and needs {need}.")
+    } else {
+        format!("{node} has {have} of {of} votes for {era} {term}, and needs {need}.")
+    }
+}

@@ -1,0 +1,462 @@
+//! The text of captions. Each says what happened and why, using the phrases from `describe`. If a wording is too long,
+//! a shorter alternative is used.
+
+use netsplit_check::InvariantBroken;
+use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
+use netsplit_sim::protocol::{Refusal, Update};
+use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};
+
+use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
+use super::replicas::describe_write;
+use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
+use crate::text::describe::{Names, admin_rejection_reason, count, describe_command, list};
+use crate::trace::index::{
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
+};
+use crate::trace::sides::Side;
+
+/// Writes the captions for the key events of one run.
+pub(super) struct CaptionWriter<'a> {
+    pub(super) trace_index: &'a TraceIndex,
+    pub(super) names: &'a Names<'a>,
+}
+
+/// The most links that a caption names one by one.
+const LINKS_NAMED_MAX: usize = 3;
+
+/// The rank and text of a caption, or `None` if the event gets no caption.
+type RankedText = Option<(Rank, String)>;
+
+/// The caption of a violated invariant.
+pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
+    let forms = [
+        format!("Rule {} is broken: {}.", broken.invariant.id(), broken.seen),
+        format!("{}.", capitalize(&broken.seen)),
+        format!("A rule is broken: {}, {}.", broken.invariant.id(), broken.invariant.name()),
+    ];
+    Caption {
+        rank: Rank::Invariant,
+        at: broken.at.time,
+        record: None,
+        subject: CaptionSubject::Other,
+        text: first_fitting(&forms),
+    }
+}
+
+/// The caption for a run that was halted at a resource limit.
+fn halted_text(halt: Halt) -> String {
+    first_fitting(&[format!("The run has stopped: {halt}."), "The run has stopped at a limit.".into()])
+}
+
+/// The first of several alternative caption wordings that is within the word limit. If none fits, the last one,
+/// truncated.
+pub(super) fn first_fitting(forms: &[String]) -> String {
+    let is_short = |form: &&String| form.split_whitespace().count() <= WORDS_MAX;
+    let chosen = forms.iter().find(is_short).or(forms.last()).cloned().unwrap_or_default();
+    let words: Vec<&str> = chosen.split_whitespace().collect();
+    if words.len() <= WORDS_MAX { chosen } else { format!("{} ...", words[..WORDS_MAX - 1].join(" ")) }
+}
+
+impl CaptionWriter<'_> {
+    /// The priority and text of the caption for a notable event in the run. `None` if it gets no caption.
+    pub(super) fn event_caption(&self, event: &KeyEvent) -> RankedText {
+        let when = event.when;
+        match &event.kind {
+            KeyEventKind::Command(it) => self.command_caption(it, when),
+            KeyEventKind::LinkFlapped { from, to, is_up } => self.flap_caption((*from, *to), *is_up),
+            // The candidacy that immediately follows has its own caption.
+            KeyEventKind::ElectionTimeout { .. } => None,
+            KeyEventKind::Campaigns { node, term, role, is_transfer } => {
+                self.campaign_caption(*node, *term, (*role, *is_transfer), when)
+            }
+            KeyEventKind::Elected { node, term, votes, voters, rival } => {
+                Some(if self.trace_index.is_primary_backup() {
+                    new_primary_caption((*node, *term), *votes, *rival)
+                } else {
+                    new_leader_caption((*node, *term), *votes, *voters, *rival)
+                })
+            }
+            KeyEventKind::StepsDown { node, was, term, why, .. } => {
+                Some(step_down_caption(self.trace_index, *node, *was, *term, *why))
+            }
+            KeyEventKind::Clock { node, what } => {
+                Some((Rank::Quorum, first_fitting(&[what.caption(*node, self.names)?])))
+            }
+            KeyEventKind::LearnerPromoted { node, learner } => {
+                Some((Rank::Minor, format!("{learner} has caught up. {node} gives it a vote.")))
+            }
+            KeyEventKind::AdminRequestRejected { node, order, why } => {
+                let with_reason = format!("{node} does not {order}: {}.", admin_rejection_reason(*why));
+                Some((Rank::BadOutcome, first_fitting(&[with_reason, format!("{node} does not {order}.")])))
+            }
+            KeyEventKind::TooFewVotes { node, term, is_pre, tally } => {
+                Some((Rank::Routine, too_few_votes_text(self.trace_index.term_name(), *node, *term, *is_pre, *tally)))
+            }
+            KeyEventKind::TooFewAcks { node, index, request, tally } => {
+                Some((Rank::Quorum, self.too_few_acks_text(*node, *index, *request, *tally)))
+            }
+            KeyEventKind::Committed { node, first, last, request, tally } => {
+                let after_all =
+                    request.filter(|_| first == last).and_then(|request| self.late_commit_text(request, when));
+                let plain = || self.commit_text(*node, (*first, *last), *request, *tally);
+                // An entry that the leader appended on its own is not a client's write.
+                let rank = if request.is_none() && first == last { Rank::Minor } else { Rank::Commit };
+                Some((rank, after_all.unwrap_or_else(plain)))
+            }
+            KeyEventKind::AttemptRejected { request, node, refusal } => {
+                self.rejection_caption(*request, *node, *refusal, when)
+            }
+            KeyEventKind::AttemptUnanswered { request, node, end } => {
+                self.no_response_caption(*request, *node, *end, when)
+            }
+            KeyEventKind::ClientMessageDropped { request, node, is_response } => {
+                self.dropped_message_caption(*request, *node, *is_response)
+            }
+            KeyEventKind::OperationEnded { op, client, outcome, timed_out } => {
+                self.outcome_caption((*op, *client), outcome, *timed_out, when)
+            }
+            KeyEventKind::QuorumLost { best, of } => {
+                let need = of / 2 + 1;
+                Some((Rank::Quorum, format!("No side has a majority: {best} of {of} at best, not {need}.")))
+            }
+            KeyEventKind::QuorumRegained { best, of } => {
+                Some((Rank::Quorum, format!("A majority can talk again: {best} of {of}.")))
+            }
+            KeyEventKind::EntriesLost(at) => Some(self.lost_entries_caption(self.trace_index.losses().get(*at)?)),
+            KeyEventKind::Replica(it) => self.replica_caption(it),
+            KeyEventKind::Lock(it) => self.lock_caption(*it, when),
+            KeyEventKind::Halted(halt) => Some((Rank::Minor, halted_text(*halt))),
+        }
+    }
+
+    /// The caption text for a request, or for the log entry at `index`, that is still short of its quorum.
+    fn too_few_acks_text(&self, node: NodeId, index: u64, request: Option<RequestId>, tally: QuorumTally) -> String {
+        let QuorumTally { have, of, need } = tally;
+        let what = self.describe_request(request).unwrap_or_else(|| format!("{node}'s entry {index}"));
+        match request.is_some_and(|request| self.is_read(request.op)) {
+            true => format!("{what} has {have} of {of} responses and needs {need}."),
+            false => format!("{what} is on {have} of {of} nodes and needs {need}."),
+        }
+    }
+
+    /// The caption for an intervention, such as a partition or a crash, applied at the trace position `when`.
+    fn command_caption(&self, it: &Command, when: TracePoint) -> RankedText {
+        if matches!(it, Command::Invoke { .. } | Command::SetWorkload { .. } | Command::Type { .. }) {
+            return None;
+        }
+        if matches!(it, Command::SetLink { .. }) && self.coincides_with_cut(when) {
+            return None;
+        }
+        if it.cuts_links() {
+            // When several links are cut at the same moment, only the last gets a caption, which describes the result.
+            if self.another_cut_follows(when) {
+                return None;
+            }
+            if let Some(text) = self.one_way_cut_text(it, when).or_else(|| self.minority_text(when)) {
+                return Some((Rank::Quorum, text));
+            }
+        }
+        if let Command::CutMany(links) | Command::HealMany(links) = it
+            && links.len() > LINKS_NAMED_MAX
+        {
+            return Some((Rank::Minor, self.several_links_text(links.len(), it.cuts_links(), when)));
+        }
+        // Without leaders there is nobody to carry out an operator's request.
+        if matches!(it, Command::Order { .. }) && self.trace_index.leadership_spans().is_empty() {
+            return None;
+        }
+        if let Command::SetLink { wire, patch } = it
+            && let Some(text) = self.link_delay_text(*wire, patch)
+        {
+            return Some((Rank::Minor, text));
+        }
+        if matches!(it, Command::HealAll) {
+            let sides = self.trace_index.sides_at(when.record);
+            let reach = sides.iter().map(|side| side.reach).max().unwrap_or(0);
+            let of = sides.first().map_or(0, |side| side.total_voters);
+            if of == 0 {
+                return Some((Rank::Minor, "All links are healed.".to_owned()));
+            }
+            return Some((Rank::Minor, format!("All links are healed: {reach} of {of} can talk to each other.")));
+        }
+        let said = to_sentence(&describe_command(it, self.names));
+        let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
+        Some((Rank::Minor, first_fitting(&[said, short])))
+    }
+
+    /// The caption for links that are cut or healed at once. It names the nodes that a cut separates from the rest.
+    fn several_links_text(&self, links: usize, is_cut: bool, when: TracePoint) -> String {
+        let state = if is_cut { "cut" } else { "healed" };
+        let counted = format!("{} {state}.", count(links as u64, "link is", "links are"));
+        match &self.trace_index.sides_at(when.record)[..] {
+            [larger, smaller] if is_cut => {
+                let are = if smaller.nodes.len() == 1 { "is" } else { "are" };
+                let named = format!("{} {are} cut off from {}.", list(smaller.nodes.iter()), list(larger.nodes.iter()));
+                first_fitting(&[named, counted])
+            }
+            _ => counted,
+        }
+    }
+
+    /// The caption for a change in a link's delay, unless its loss or duplication rate changes too.
+    fn link_delay_text(&self, wire: LinkSpec, patch: &LinkPatch) -> Option<String> {
+        let delay = patch.delay.as_ref().filter(|_| patch.loss_ppm.is_none() && patch.duplicate_ppm.is_none())?;
+        let takes = delay.constant().map_or_else(|| format!("about {}", delay.median()), |length| length.to_string());
+        let (from, to) = (self.names.endpoint(wire.from), self.names.endpoint(wire.to));
+        Some(match wire.direction {
+            Direction::Both => format!("Messages between {from} and {to} now take {takes}."),
+            Direction::OneWay => format!("Messages from {from} to {to} now take {takes}."),
+        })
+    }
+
+    /// Whether a link is cut at the same moment, which matters more than a change in delay.
+    fn coincides_with_cut(&self, when: TracePoint) -> bool {
+        let events = self.trace_index.key_events();
+        let together = &events[events.partition_point(|event| event.when.at < when.at)..];
+        let is_cut = |event: &KeyEvent| matches!(&event.kind, KeyEventKind::Command(command) if command.cuts_links());
+        together.iter().take_while(|event| event.when.at == when.at).any(is_cut)
+    }
+
+    /// Whether a later record cuts more links at the same simulated time.
+    fn another_cut_follows(&self, when: TracePoint) -> bool {
+        let events = self.trace_index.key_events();
+        let later = &events[events.partition_point(|event| event.when.record <= when.record)..];
+        let mut same = later.iter().take_while(|event| event.when.at == when.at);
+        same.any(|event| matches!(&event.kind, KeyEventKind::Command(it) if it.cuts_links()))
+    }
+
+    /// The caption for a one-way cut: the endpoints that the receiver no longer hears, although they still hear it.
+    fn one_way_cut_text(&self, it: &Command, when: TracePoint) -> Option<String> {
+        let Command::Cut(LinkSpec { to, direction: Direction::OneWay, .. }) = it else { return None };
+        let cut = self.trace_index.cut_links_at(when.record);
+        let unheard = cut.iter().filter(|(from, end)| end == to && !cut.contains(&(*end, *from)));
+        let unheard: Vec<String> = unheard.map(|(from, _)| self.names.endpoint(*from)).collect();
+        let hear = if unheard.len() == 1 { "which still hears" } else { "who still hear" };
+        let to = self.names.endpoint(*to);
+        (!unheard.is_empty()).then(|| format!("{to} no longer hears {}, {hear} {to}.", list(unheard.into_iter())))
+    }
+
+    /// The caption for running nodes on the minority side of a partition, if another side has a majority.
+    fn minority_text(&self, when: TracePoint) -> Option<String> {
+        let sides = self.trace_index.sides_at(when.record);
+        if !sides.iter().any(Side::has_quorum) {
+            return None;
+        }
+        let small = sides.iter().find(|side| !side.has_quorum() && side.size() > 0)?;
+        let (size, of) = (small.size(), small.total_voters);
+        let are = if size == 1 { "is" } else { "are" };
+        let forms = [
+            format!("{} {are} cut off: {size} of {of} is not a majority.", list(small.running_voters.iter())),
+            format!("{size} nodes are cut off: {size} of {of} is not a majority."),
+        ];
+        Some(first_fitting(&forms))
+    }
+
+    /// The caption for a node that starts an election or a pre-vote. `is_transfer` says that the leader asked it to.
+    fn campaign_caption(
+        &self,
+        node: NodeId,
+        term: u64,
+        (role, is_transfer): (LeadershipRole, bool),
+        when: TracePoint,
+    ) -> RankedText {
+        let before =
+            self.trace_index.leadership_spans().iter().rev().find(|it| it.node == node && it.from.record < when.record);
+        let before =
+            before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
+        let text = match (role, before) {
+            _ if self.trace_index.is_primary_backup() && is_transfer => {
+                format!("{node} asks to be primary in epoch {term}, at the primary's request.")
+            }
+            _ if self.trace_index.is_primary_backup() => format!("{node} hears no primary and asks for epoch {term}."),
+            _ if is_transfer => format!("{node} starts an election in term {term}, as the leader asked."),
+            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asks again whether it would win term {term}."),
+            (LeadershipRole::PreCandidate, None) => {
+                format!("{node} hears no leader and asks whether it would win a vote.")
+            }
+            (_, Some((LeadershipRole::Candidate, old))) => {
+                format!("{node} did not win term {old} and tries again in term {term}.")
+            }
+            (_, Some((LeadershipRole::PreCandidate, _))) => {
+                format!("{node} would win, so it starts an election in term {term}.")
+            }
+            (_, Some((LeadershipRole::Leader, _)) | None) => {
+                format!("{node} hears no leader and starts an election in term {term}.")
+            }
+        };
+        Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))
+    }
+
+    /// The caption for a flapping link that goes up or down.
+    fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> RankedText {
+        let (from, to) = (self.names.endpoint(from), self.names.endpoint(to));
+        let way = if is_up { "up" } else { "down" };
+        Some((Rank::Minor, format!("The flapping link from {from} to {to} goes {way}.")))
+    }
+
+    /// The caption for the commit of log entries `first` to `last`. `request` is the client request behind them, and
+    /// `tally` counts the disks that hold them.
+    fn commit_text(
+        &self,
+        node: NodeId,
+        (first, last): (u64, u64),
+        request: Option<RequestId>,
+        tally: Option<QuorumTally>,
+    ) -> String {
+        let whose = self.describe_request(request).filter(|_| first == last);
+        let what = match whose {
+            Some(whose) => whose,
+            None if first == last && request.is_none() => format!("{node}'s own entry {first}"),
+            None => entry_range_text(first, last),
+        };
+        let is_one = first == last;
+        match tally.filter(|tally| tally.have >= tally.need) {
+            Some(QuorumTally { have, of, .. }) if is_one => {
+                format!("{} is on {have} of {of} disks: it is committed.", capitalize(&what))
+            }
+            Some(QuorumTally { have, of, .. }) => {
+                format!("{} are committed: the last is on {have} of {of} disks.", capitalize(&what))
+            }
+            None => format!(
+                "{node} learns that {} is committed.",
+                self.describe_request(request)
+                    .filter(|_| first == last)
+                    .unwrap_or_else(|| entry_range_text(first, last))
+            ),
+        }
+    }
+
+    /// The caption for a node's rejection of a client's attempt. `None` if the operation ends with it, since the
+    /// outcome has its own caption.
+    fn rejection_caption(&self, request: RequestId, node: NodeId, refusal: Refusal, when: TracePoint) -> RankedText {
+        if self.ends_at(request.op, when) {
+            return None;
+        }
+        let client = self.names.client(request.client);
+        let text = match refusal {
+            Refusal::NotLeader { hint: Some(leader) } => {
+                format!("{node} rejects {client}'s request, because it follows {leader}.")
+            }
+            Refusal::NotLeader { hint: None } => format!("{node} rejects {client}'s request: it knows no leader."),
+            Refusal::Down => format!("{node} is down, so {client}'s request is rejected."),
+            // The storage's rejection has its own caption.
+            Refusal::OldToken { .. } => return None,
+            Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable => {
+                format!("{node} rejects {client}'s request: {refusal}.")
+            }
+        };
+        Some((Rank::Minor, text))
+    }
+
+    /// The caption for a client's attempt that got no definite response. `None` if the operation ends with it, since
+    /// the outcome has its own caption.
+    fn no_response_caption(&self, request: RequestId, node: NodeId, end: AttemptEnd, when: TracePoint) -> RankedText {
+        if self.ends_at(request.op, when) {
+            return None;
+        }
+        let client = self.names.client(request.client);
+        let text = match end {
+            AttemptEnd::Reset => format!("{client}'s connection to {node} broke, so the outcome is unknown."),
+            AttemptEnd::GaveUp => format!("{node} heard from too few replicas, and tells {client} so."),
+            AttemptEnd::Answered | AttemptEnd::Refused(_) | AttemptEnd::TimedOut => format!(
+                "{client}'s request to {node} times out after {}, so {client} retries.",
+                self.names.timeout(request.client)
+            ),
+        };
+        Some((Rank::Quorum, text))
+    }
+
+    /// The caption for a client whose request or response was dropped on a cut link, which only the observer can see.
+    fn dropped_message_caption(&self, request: RequestId, node: NodeId, is_response: bool) -> RankedText {
+        let client = self.names.client(request.client);
+        let what = operation_noun(self.trace_index.operation(request.op)?);
+        let text = match is_response {
+            true => format!("{client} waits: {node} responded, but the response was lost on a cut link."),
+            false => format!("{client} waits: the {what} to {node} was lost on a cut link."),
+        };
+        Some((Rank::Quorum, text))
+    }
+
+    /// Whether the operation ends at the same moment: the caption of its outcome says more.
+    fn ends_at(&self, op: OpId, when: TracePoint) -> bool {
+        let ended = self.trace_index.operation(op).and_then(|op_span| op_span.ended.as_ref());
+        ended.is_some_and(|(end, _)| end.at == when.at)
+    }
+
+    /// The caption for log entries that a node replaced with its leader's, which says whether an acknowledged write was
+    /// lost.
+    fn lost_entries_caption(&self, loss: &LogLoss) -> (Rank, String) {
+        let node = loss.node;
+        if let Some(lost) = loss.entries.iter().find(|lost| lost.is_lost_acked_write())
+            && let Some(op_span) = lost.entry.request.and_then(|request| self.trace_index.operation(request.op))
+        {
+            let client = self.names.client(op_span.client);
+            let forms = [
+                format!(
+                    "{client}'s write was acknowledged, but {} is lost.",
+                    describe_write(&op_span.operation.key, op_span)
+                ),
+                format!("{client}'s acknowledged {} is lost.", operation_noun(op_span)),
+            ];
+            return (Rank::LostWrite, first_fitting(&forms));
+        }
+        let what = match loss.entries.len() {
+            1 => "1 entry".to_owned(),
+            several => format!("{several} entries"),
+        };
+        let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
+        let leader = if self.trace_index.is_primary_backup() { "primary" } else { "leader" };
+        let text = if was_acknowledged {
+            format!("{node} replaces {what} with the {leader}'s.")
+        } else {
+            format!("{node} replaces {what} with the {leader}'s. Nothing acknowledged is dropped.")
+        };
+        (Rank::Quorum, text)
+    }
+
+    fn is_read(&self, op: OpId) -> bool {
+        self.trace_index.operation(op).is_some_and(|op_span| op_span.operation.update.is_read())
+    }
+
+    /// Names a request by its client and kind: "Alice's write".
+    pub(super) fn describe_request(&self, request: Option<RequestId>) -> Option<String> {
+        let op_span = self.trace_index.operation(request?.op)?;
+        Some(format!("{}'s {}", self.names.client(op_span.client), operation_noun(op_span)))
+    }
+}
+
+/// The noun for an operation in a caption: "read", "write", "compare-and-set" or "request".
+pub(super) fn operation_noun(op_span: &OperationSpan) -> &'static str {
+    match op_span.operation.update {
+        Update::Read | Update::ReadAt(_) => "read",
+        Update::CompareAndSet { .. } => "compare-and-set",
+        Update::Write(_)
+        | Update::Append(_)
+        | Update::Add(_)
+        | Update::Delete
+        | Update::Include(_)
+        | Update::Exclude(_) => "write",
+        Update::Lock(_) => "request",
+    }
+}
+
+/// Names a range of log entries: "entry 3", "entries 3 to 5".
+fn entry_range_text(first: u64, last: u64) -> String {
+    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
+}
+
+/// Turns a one-line description into a sentence, by capitalizing it and adding a full stop.
+fn to_sentence(line: &str) -> String {
+    format!("{}.", capitalize(line))
+}
+
+/// Capitalizes the first letter, except in ids such as `n1` and `c2`, which stay lower case.
+pub fn capitalize(line: &str) -> String {
+    let mut letters = line.chars();
+    let (first, second) = (letters.next(), letters.next());
+    match first {
+        Some('n' | 'c') if second.is_some_and(|letter| letter.is_ascii_digit()) => line.to_owned(),
+        Some(letter) => letter.to_uppercase().collect::<String>() + &line[letter.len_utf8()..],
+        None => String::new(),
+    }
+}

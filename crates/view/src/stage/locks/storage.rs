@@ -1,0 +1,104 @@
+//! The storage server that a lock protects, as shown on the stage and in the inspector.
+
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::storage::{Saved, Storage, StorageNote};
+use netsplit_sim::sim::World;
+
+use super::active_key;
+use crate::family::protocol_view::ProtocolView;
+use crate::panels::inspector::{InspectorPage, InspectorSection};
+use crate::playback::Playback;
+use crate::stage::nodes::blank_frame;
+use crate::stage::{DisplayRole, NodeFrame};
+use crate::text::describe::{Describe, Names};
+use crate::trace::index::{KeyEventKind, LockEvent};
+
+/// The state of the storage server that a lock protects, for display.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct StorageFrame {
+    pub node: NodeId,
+    pub is_down: bool,
+    /// The save that the file currently contains.
+    pub current_save: Option<Saved>,
+    /// The lowest fencing token that it accepts, if it checks tokens and has seen one.
+    pub min_token: Option<u64>,
+    /// The last save by a client that no longer held the lock, until another save follows.
+    pub stale_save: Option<StaleSave>,
+}
+
+/// The outcome of a save by a client that no longer held the lock.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum StaleSave {
+    /// The storage server rejected this save because of its fencing token.
+    Rejected(Saved),
+    /// The stale save overwrote this one, which came from a later lock holder.
+    Overwrote(Saved),
+}
+
+/// How many recent notable events are searched for a save by a client that no longer held the lock.
+const EVENTS_SEARCHED: usize = 256;
+
+impl StorageFrame {
+    /// The state of the storage server `node` at the playback position.
+    pub(super) fn at_cursor<P: ProtocolView>(world: &World<P>, node: NodeId, playback: &Playback) -> Self {
+        let storage = world.node(node).and_then(|slot| slot.process()).and_then(ProtocolView::storage);
+        let file = active_key(playback, true);
+        let of_file = storage.zip(file.as_ref());
+        let holds = of_file.and_then(|(storage, file)| storage.files().get(file).copied());
+        let events = playback.trace_index().key_events();
+        let passed = events[..events.partition_point(|event| event.when.record.0 < playback.records_at_cursor())]
+            .iter()
+            .rev()
+            .take(EVENTS_SEARCHED);
+        let mut late = passed.filter_map(|event| match event.kind {
+            KeyEventKind::Lock(LockEvent::Fenced { save, .. }) => {
+                Some(holds.is_none_or(|it| it.by.op < save.by.op).then_some(StaleSave::Rejected(save)))
+            }
+            KeyEventKind::Lock(LockEvent::Overwritten { save, lost }) => {
+                Some((holds == Some(save)).then_some(StaleSave::Overwrote(lost)))
+            }
+            _ => None,
+        });
+        let fence = of_file.and_then(|(storage, file)| storage.fence(file));
+        Self {
+            node,
+            is_down: storage.is_none(),
+            current_save: holds,
+            min_token: fence,
+            stale_save: late.next().flatten(),
+        }
+    }
+}
+
+/// The display state of the lock-protected storage server, which the cluster diagram draws as a node.
+pub(crate) fn storage_node_frame(id: NodeId, is_paused: bool) -> NodeFrame {
+    NodeFrame { is_paused, ..blank_frame(id, DisplayRole::Storage, "storage".to_owned(), format!("{id}, storage")) }
+}
+
+/// The inspector page for the storage server.
+pub(crate) fn storage_page(node: NodeId, storage: &Storage) -> InspectorPage {
+    let mut sheet = InspectorPage::new(format!("{node}, storage"));
+    let mut group = InspectorSection::new("Files");
+    if storage.files().is_empty() {
+        group.add_text("", "nothing was saved yet");
+    }
+    for (file, saved) in storage.files().iter().take(20) {
+        let takes = storage.fence(file).map_or("any token".to_owned(), |fence| format!("{fence} and higher"));
+        group.add_text(file.to_string(), format!("saved with token {}, takes {takes}", saved.token));
+    }
+    sheet.add_section(group);
+    sheet
+}
+
+impl Describe for StorageNote {
+    fn describe(&self, names: &Names<'_>) -> String {
+        match self {
+            Self::Took { save, .. } => {
+                format!("takes {}'s save with token {}", names.client(save.by.client), save.token)
+            }
+            Self::Refused { save, seen } => {
+                format!("rejects {}'s save with token {}: it has seen {seen}", names.client(save.by.client), save.token)
+            }
+        }
+    }
+}

@@ -1,0 +1,216 @@
+//! The mechanisms that the stage explains whenever they occur: quorums being counted, rival leaders with their logs, and
+//! merges of concurrent versions. All of it is a function of the run at the cursor. It knows nothing of the DOM.
+
+mod logs;
+mod merge;
+mod merge_words;
+mod placement;
+mod rivalry;
+mod side_notes;
+mod tallies;
+mod tally_words;
+
+pub use logs::{LogCell, NodeLog, log_tails};
+pub(crate) use merge::is_version_held;
+pub use merge::{MergeCard, MergeColumn, MergeRule, MergedVersion, Timestamps};
+pub use merge_words::quoted;
+pub use placement::{Measure, Overlay, TallyForm};
+pub use rivalry::{Rivalry, RivalryKind};
+pub use side_notes::SideNote;
+pub use tallies::{NodeTag, Tally, TallyState, TallySubject};
+pub use tally_words::Tone;
+
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
+
+use crate::playback::Playback;
+use crate::stage::{DisplayRole, Hue, SeenBy, StageFrame};
+use crate::text::describe::Names;
+use crate::trace::index::{OperationSpan, Outage, OutageKind, TraceIndex, TracePoint};
+
+/// How many entries of its log are drawn under a node.
+pub const SHOWN_ENTRIES: usize = 3;
+
+/// What the stage explains at one moment.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Mechanisms {
+    /// At most two counts towards a quorum. Empty while there is a merge card.
+    pub tallies: Vec<Tally>,
+    /// What single nodes contribute to a tally, or held before a merge.
+    pub tags: Vec<NodeTag>,
+    /// The ends of the nodes' logs, while the logs disagree.
+    pub logs: Vec<NodeLog>,
+    pub rivalry: Option<Rivalry>,
+    pub merge: Option<MergeCard>,
+    /// A line about each side of a partition, or of the one that has just healed.
+    pub side_notes: Vec<SideNote>,
+    /// The sides that have acknowledged a write since the partition began, with that write's colour.
+    side_hues: Vec<(NodeSet, Hue)>,
+}
+
+/// The things that Netsplit exists to show.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Phenomenon {
+    /// A node counts the replicas that have answered a request.
+    Quorum,
+    SplitBrain,
+    ZombieLeader,
+    LwwMerge,
+    CrdtMerge,
+    /// Concurrent versions are kept side by side.
+    Siblings,
+}
+
+impl Mechanisms {
+    /// The main thing on show, if any.
+    #[must_use]
+    pub fn phenomenon(&self) -> Option<Phenomenon> {
+        match (self.merge.as_ref().map(|merge| &merge.rule), self.rivalry.map(|rivalry| rivalry.kind)) {
+            (Some(MergeRule::Lww { .. }), _) => Some(Phenomenon::LwwMerge),
+            (Some(MergeRule::Counter { .. } | MergeRule::Set { .. }), _) => Some(Phenomenon::CrdtMerge),
+            (Some(MergeRule::Siblings), _) => Some(Phenomenon::Siblings),
+            (None, Some(RivalryKind::SplitBrain)) => Some(Phenomenon::SplitBrain),
+            (None, Some(RivalryKind::Zombie)) => Some(Phenomenon::ZombieLeader),
+            (None, _) => self.tallies.iter().any(|tally| tally.op.is_some()).then_some(Phenomenon::Quorum),
+        }
+    }
+
+    /// Whether a superseded leader is still drawn as a leader, because it can go on acknowledging writes.
+    #[must_use]
+    pub fn keeps_crown(&self, node: NodeId) -> bool {
+        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind.can_acknowledge())
+    }
+
+    /// Whether a node is a superseded primary that has stopped serving, because it has no lease.
+    #[must_use]
+    pub fn is_fenced(&self, node: NodeId) -> bool {
+        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind == RivalryKind::Fenced)
+    }
+
+    /// The same facts as sentences, for screen readers.
+    #[must_use]
+    pub fn summary(&self) -> String {
+        let mut parts: Vec<String> = self.merge.iter().map(MergeCard::summary).collect();
+        parts.extend(self.rivalry.and_then(Rivalry::stamp).map(|(name, reason)| format!("{name}: {reason}.")));
+        parts.extend(self.tallies.iter().map(Tally::summary));
+        parts.extend(self.tags.iter().map(|tag| format!("{}: {}{}.", tag.node, tag.text, tag.strong)));
+        parts.extend(self.logs.iter().map(NodeLog::summary));
+        parts.extend(self.side_notes.iter().map(|note| format!("{}{}.", note.strong, note.text)));
+        parts.join(" ")
+    }
+}
+
+impl StageFrame {
+    /// The colour of the latest write that a side has acknowledged since the partition began; neutral if there is none.
+    #[must_use]
+    pub fn side_hue(&self, side: NodeSet) -> Hue {
+        let mut hues = self.mechanisms.side_hues.iter();
+        hues.find(|(nodes, _)| !nodes.intersection(side).is_empty()).map_or(Hue::Neutral, |(_, hue)| *hue)
+    }
+}
+
+/// Works out the mechanisms of a frame that is otherwise complete, and colours the nodes that a merge has reached.
+pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_by: SeenBy) {
+    let now = Now::new(frame, playback, seen_by);
+    let mut shown = Mechanisms::default();
+    // No node or client can tell that there is a rival, a partition, or a version elsewhere.
+    if seen_by == SeenBy::Observer {
+        shown.rivalry = rivalry::find_rivalry(&now);
+        shown.side_hues = side_notes::side_hues(&now);
+        shown.logs = logs::disagreeing_logs(&now, shown.rivalry.is_some());
+        shown.merge = merge::find_merge(&now);
+    }
+    match &shown.merge {
+        Some(card) => shown.tags = card.replaced_tags(),
+        None => (shown.tallies, shown.tags) = tallies::find_tallies(&now, shown.rivalry),
+    }
+    if shown.merge.is_none()
+        && seen_by == SeenBy::Observer
+        && let Some(counts) = merge::count_tags(&now)
+    {
+        shown.tags = counts;
+    }
+    shown.side_notes = side_notes::side_notes(&now, &shown);
+    if let Some(card) = &shown.merge {
+        card.colour_discs(frame);
+    }
+    frame.mechanisms = shown;
+}
+
+/// The run as far as the cursor. The trace index goes further, so everything is read through this.
+struct Now<'a> {
+    frame: &'a StageFrame,
+    playback: &'a Playback,
+    index: &'a TraceIndex,
+    /// The number of records before the cursor.
+    records: u64,
+    seen_by: SeenBy,
+}
+
+impl<'a> Now<'a> {
+    fn new(frame: &'a StageFrame, playback: &'a Playback, seen_by: SeenBy) -> Self {
+        Self { frame, playback, index: playback.trace_index(), records: playback.records_at_cursor(), seen_by }
+    }
+
+    fn has_passed(&self, point: TracePoint) -> bool {
+        point.record.0 < self.records
+    }
+
+    /// The simulated time since a point.
+    fn age(&self, point: TracePoint) -> SimDuration {
+        self.playback.session().now().time.since(point.at)
+    }
+
+    fn names(&self) -> Names<'a> {
+        Names::new(self.playback.session().cluster().config())
+    }
+
+    /// The operations that were invoked after a point.
+    fn operations_since(&self, point: TracePoint) -> &'a [OperationSpan] {
+        let all = self.index.operations();
+        let all = &all[..all.partition_point(|op_span| op_span.record.0 < self.records)];
+        &all[all.partition_point(|op_span| op_span.record <= point.record)..]
+    }
+
+    /// Whether an operation's client has been told that it succeeded.
+    fn is_acknowledged(&self, op_span: &OperationSpan) -> bool {
+        op_span.is_acknowledged() && op_span.ended.as_ref().is_some_and(|(end, _)| self.has_passed(*end))
+    }
+
+    /// The latest write that was sent to one of these nodes after a point, and acknowledged.
+    fn acknowledged_write(&self, nodes: NodeSet, since: TracePoint) -> Option<&'a OperationSpan> {
+        let all = self.index.operations();
+        let first = all.len() - all.iter().rev().take_while(|op_span| op_span.record > since.record).count();
+        // A few requests from before may have been retried since.
+        all[first.saturating_sub(8)..].iter().rfind(|op_span| {
+            let is_there = op_span.attempts.last().is_some_and(|last| last.started > since && nodes.contains(last.to));
+            is_there && !op_span.operation.update.is_read() && self.is_acknowledged(op_span)
+        })
+    }
+
+    /// The faults that have begun.
+    fn outages(&self) -> &'a [Outage] {
+        let all = self.index.outages();
+        &all[..all.partition_point(|outage| self.has_passed(outage.from))]
+    }
+
+    /// When a link from one of the nodes `from` to one of `to` was last cut.
+    fn last_cut(&self, from: NodeSet, to: NodeSet) -> Option<&'a Outage> {
+        self.outages().iter().rfind(|outage| match outage.fault {
+            OutageKind::Link { from: one, to: other } => {
+                one.node().is_some_and(|one| from.contains(one)) && other.node().is_some_and(|other| to.contains(other))
+            }
+            _ => false,
+        })
+    }
+
+    fn all_nodes(&self) -> NodeSet {
+        self.frame.nodes.iter().map(|node| node.id).collect()
+    }
+
+    /// The nodes that believe that they lead, each after its term.
+    fn leaders(&self) -> impl Iterator<Item = (u64, NodeId)> + use<'a> {
+        let leaders =
+            self.frame.nodes.iter().filter(|it| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader));
+        leaders.filter_map(|node| Some((node.term?, node.id)))
+    }
+}

@@ -1,0 +1,366 @@
+//! The merge card: two concurrent versions of a key, the rule that merges them, and how far the result has spread.
+
+use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, Versions};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
+use netsplit_sim::data::{GCounter, PnCounter};
+use netsplit_sim::protocol::{Element, Update, Value};
+
+use super::merge_words::excerpt;
+use super::{NodeTag, Now};
+use crate::playback::Playback;
+use crate::stage::values_on_discs::displayed_key;
+use crate::stage::versions::{content_text, element_text, plain_text};
+use crate::stage::{Hue, StageFrame};
+use crate::trace::index::{OperationSpan, TracePoint, VersionConflict, joined, plain_versions, shows_update};
+
+/// How long a card stays although clients go on with reads or automatic traffic.
+const READING_TIME: SimDuration = SimDuration::from_millis(4_000);
+
+/// How long a card takes on screen to arrive at its result, in microseconds. The style sheet times its steps.
+const REVEAL_US: u64 = 2_000_000;
+
+/// The most columns of a card's table.
+const MAX_COLUMNS: usize = 5;
+
+/// The most characters of a value on a card.
+const MAX_VALUE_CHARS: usize = 24;
+
+/// A merge of two concurrent versions.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MergeCard {
+    /// When the versions first met.
+    pub when: TracePoint,
+    /// The two versions, in the order of their clients.
+    pub versions: [MergedVersion; 2],
+    /// The value that reads return after the merge.
+    pub result: String,
+    pub rule: MergeRule,
+    /// The replicas that hold exactly the result.
+    pub merged_at: NodeSet,
+    /// Whether the result has reached every running replica.
+    pub is_complete: bool,
+    /// The sides of the partition in which the versions were written, if it has healed.
+    pub former_sides: Vec<NodeSet>,
+}
+
+/// One of the two versions of a merge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MergedVersion {
+    /// The client of its latest write.
+    pub client: Option<ClientId>,
+    pub op: Option<OpId>,
+    /// That client's name.
+    pub writer: String,
+    /// What the client did: "wrote 4 + 5", "wrote at n1".
+    pub action: String,
+    pub value: String,
+    pub hue: Hue,
+    /// The replicas that held it when the versions met.
+    pub holders: NodeSet,
+    /// Whether the merge drops it.
+    pub is_discarded: bool,
+    /// Whether it was dropped, and no replica holds it any more.
+    pub is_gone: bool,
+}
+
+/// How two versions are merged.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum MergeRule {
+    /// The later timestamp wins.
+    Lww { timestamps: Timestamps },
+    /// A PN-Counter takes the maximum of each replica's count. `common` is the value that both versions share, and
+    /// `gains` is what each adds to it.
+    Counter { columns: Vec<MergeColumn>, common: i64, gains: [i64; 2] },
+    /// A set decides element by element. `name` is its data type.
+    Set { name: &'static str, columns: Vec<MergeColumn> },
+    /// Both are kept.
+    Siblings,
+}
+
+/// The timestamps of two versions: the clock in microseconds, and the node that read it, which breaks a tie.
+pub type Timestamps = [(i64, NodeId); 2];
+
+/// One replica's count or one element, in the two versions and in the result.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MergeColumn {
+    /// The replica or the element. A replica's decrements have a column of their own, after a minus sign.
+    pub label: String,
+    /// The counts; for an element, 1 if it is there.
+    pub cells: [u64; 3],
+    /// The replica whose decrements the column counts, if that is what it counts.
+    pub decrements_of: Option<NodeId>,
+}
+
+impl MergeColumn {
+    /// The version whose cell the result takes, if the two differ.
+    #[must_use]
+    pub fn winner(&self) -> Option<usize> {
+        (self.cells[0] != self.cells[1]).then_some(usize::from(self.cells[1] == self.cells[2]))
+    }
+}
+
+impl MergeCard {
+    /// Gives the nodes that hold the result the winner's colour, or both colours if it has parts of both versions.
+    pub(super) fn colour_discs(&self, frame: &mut StageFrame) {
+        let [one, other] = &self.versions;
+        for node in frame.nodes.iter_mut().filter(|node| self.merged_at.contains(node.id)) {
+            match self.rule {
+                MergeRule::Lww { .. } => {
+                    node.disc.hue = if one.is_discarded { other.hue } else { one.hue };
+                    let hue = node.disc.hue;
+                    node.disc.items.iter_mut().for_each(|item| item.hue = hue);
+                }
+                MergeRule::Counter { .. } | MergeRule::Set { .. } => {
+                    (node.disc.hue, node.disc.merged_hues) = (Hue::Neutral, Some((one.hue, other.hue)));
+                }
+                MergeRule::Siblings => {}
+            }
+        }
+    }
+}
+
+impl StageFrame {
+    /// A merge is one instant, which its card stretches out while playback holds there. Until the card arrives at the
+    /// result, this keeps the merging replicas as they were in the `previous` frame. Returns whether it did.
+    pub fn postpone_merge_result(&mut self, playback: &Playback, previous: &Self) -> bool {
+        let Some(card) = &self.mechanisms.merge else { return false };
+        let (now, pace) = (playback.session().now().time, playback.pace());
+        // After a jump to this instant, the previous frame is from another moment.
+        let is_holding = playback.is_playing() && now == card.when.at && pace.start() < now;
+        if !is_holding || playback.screen().0 >= pace.screen_at(now).0 + REVEAL_US {
+            return false;
+        }
+        for node in self.nodes.iter_mut().filter(|node| card.merged_at.contains(node.id)) {
+            if let Some(before) = previous.node(node.id).filter(|before| !before.is_hidden) {
+                node.disc = before.disc.clone();
+            }
+        }
+        self.mechanisms.tags.clear();
+        true
+    }
+}
+
+/// The merge to explain at the cursor, if any.
+pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
+    let conflict = choose_conflict(now)?;
+    let world = now.playback.session().cluster().downcast::<Leaderless>()?;
+    let key = &conflict.key;
+    let (mut merged_at, mut reached, mut is_complete, mut is_held) = (NodeSet::EMPTY, false, true, [false; 2]);
+    for (node, slot) in world.nodes() {
+        let replica = slot.process();
+        let held =
+            replica.map_or_else(|| slot.disk().durable().cells.get(key), |it| it.versions(key)).map(plain_versions);
+        let has_result = held.is_some_and(|held| joined(held, &conflict.merged) == *held);
+        if replica.is_some() && held == Some(&conflict.merged) {
+            merged_at.insert(node);
+        }
+        reached |= has_result;
+        is_complete &= has_result || replica.is_none_or(|it| !it.preference_list(key).contains(&node));
+        for (is_held, (side, _)) in is_held.iter_mut().zip(&conflict.sides) {
+            *is_held |= held == Some(&side.versions);
+        }
+    }
+    // A read merges the replies for its client, which doesn't change any replica.
+    if !reached {
+        return None;
+    }
+    let ops = [operation(now, conflict, 0)?, operation(now, conflict, 1)?];
+    let order = if (ops[0].client, ops[0].op) <= (ops[1].client, ops[1].op) { [0, 1] } else { [1, 0] };
+    let conflicts = world.protocol().conflicts_of(key);
+    let mut versions = order.map(|at| merged_version(now, (conflict, at), ops[at], is_held[at]));
+    if versions[0].hue == versions[1].hue || versions.iter().any(|version| version.hue == Hue::Neutral) {
+        (versions[0].hue, versions[1].hue) = (Hue::First, Hue::Second);
+    }
+    let [one, other] = [versions[0].value.clone(), versions[1].value.clone()];
+    versions[0].value = excerpt(&one, &other, MAX_VALUE_CHARS);
+    versions[1].value = excerpt(&other, &one, MAX_VALUE_CHARS);
+    let later = ops[0].record.max(ops[1].record);
+    let sides: Vec<NodeSet> = now.index.sides_at(later).iter().map(|side| side.nodes).collect();
+    let results: Vec<String> = conflict.merged.resolved(conflicts).iter().map(value_text).collect();
+    Some(MergeCard {
+        when: conflict.when,
+        versions,
+        result: if results.is_empty() { "deleted".to_owned() } else { results.join(" | ") },
+        rule: merge_rule(order.map(|at| &conflict.sides[at].0.versions), &conflict.merged, conflicts, now.all_nodes())?,
+        merged_at,
+        is_complete,
+        former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
+    })
+}
+
+/// Whether a running replica still holds exactly the version that a write brought to a recent conflict.
+pub(crate) fn is_version_held(playback: &Playback, write: &OperationSpan) -> bool {
+    let Some(world) = playback.session().cluster().downcast::<Leaderless>() else { return false };
+    let sides = playback.trace_index().conflicts().iter().rev().take(32).flat_map(|conflict| &conflict.sides);
+    let held = || world.nodes().filter_map(|(_, slot)| slot.process()?.versions(&write.operation.key));
+    held().any(|it| shows_update(it, write))
+        || sides
+            .filter(|(side, _)| side.op == Some(write.op))
+            .any(|(side, _)| held().any(|it| *plain_versions(it) == side.versions))
+}
+
+/// The counts that each replica of a counter holds, while the replicas differ. Only three counts fit beside a node.
+pub(super) fn count_tags(now: &Now<'_>) -> Option<Vec<NodeTag>> {
+    let world = now.playback.session().cluster().downcast::<Leaderless>().filter(|_| now.frame.nodes.len() <= 3)?;
+    let key = displayed_key(now.playback)?;
+    let tag = |node: NodeId| {
+        let Versions::Counter(counter) = plain_versions(world.node(node)?.process()?.versions(&key)?) else {
+            return None;
+        };
+        let count = |sign: &str, (actor, count): (NodeId, u64)| format!("{actor}: {sign}{count}");
+        let mut counts: Vec<String> = counter.increments().shares().map(|it| count("", it)).collect();
+        counts.extend(counter.decrements().shares().map(|it| count("−", it)));
+        (1..=3).contains(&counts.len()).then(|| NodeTag { node, text: "Shares ", strong: counts.join(", "), hue: None })
+    };
+    let tags: Vec<NodeTag> = now.all_nodes().iter().filter_map(tag).collect();
+    tags.windows(2).any(|pair| pair[0].strong != pair[1].strong).then_some(tags)
+}
+
+/// The conflict on display. It goes with the next cut or deliberate write, or once there was time to read it.
+fn choose_conflict<'a>(now: &Now<'a>) -> Option<&'a VersionConflict> {
+    let all = now.index.conflicts();
+    let all = &all[..all.partition_point(|conflict| now.has_passed(conflict.when))];
+    let is_scheduled =
+        |it: &&VersionConflict| (0..2).all(|at| operation(now, it, at).is_some_and(|op_span| op_span.is_scheduled));
+    let is_over = |it: &VersionConflict| {
+        now.age(it.when) > READING_TIME
+            && now
+                .operations_since(it.when)
+                .last()
+                .is_some_and(|last| !last.is_scheduled || last.invoked_at.since(it.when.at) > READING_TIME)
+    };
+    let last = all.last().filter(|last| !is_over(last))?;
+    let (key, cut) = (displayed_key(now.playback)?, now.last_cut(now.all_nodes(), now.all_nodes()));
+    let is_current = |it: &&VersionConflict| {
+        let is_write = |op_span: &OperationSpan| op_span.is_scheduled && !op_span.operation.update.is_read();
+        cut.is_none_or(|cut| cut.from < it.when) && !now.operations_since(it.when).iter().any(is_write)
+    };
+    // Automatic traffic goes on during the merge, and would replace the card with each write.
+    let is_same_merge = |it: &&VersionConflict| last.when.at.since(it.when.at) < READING_TIME;
+    let mut current =
+        all.iter().rev().take(32).take_while(is_same_merge).take_while(is_current).filter(|it| it.key == key);
+    let latest = current.next()?;
+    Some(if is_scheduled(&latest) { latest } else { current.last().unwrap_or(latest) })
+}
+
+/// The latest write behind one side of a conflict.
+fn operation<'a>(now: &Now<'a>, conflict: &VersionConflict, side: usize) -> Option<&'a OperationSpan> {
+    now.index.operation(conflict.sides[side].0.op?)
+}
+
+/// Describes one side of a conflict. `is_held` says whether a replica still has exactly that version.
+fn merged_version(
+    now: &Now<'_>,
+    (conflict, side): (&VersionConflict, usize),
+    op_span: &OperationSpan,
+    is_held: bool,
+) -> MergedVersion {
+    let (written, holders) = &conflict.sides[side];
+    let contents = written.versions.contents();
+    let action = match (&op_span.operation.update, contents.first().and_then(|content| content.value())) {
+        (Update::Add(amount), Some(Value::Int(sum))) if contents.len() == 1 => {
+            format!("wrote {}", sum_text(sum.saturating_sub(*amount), &[*amount]))
+        }
+        _ => now
+            .index
+            .last_reachable_contact(op_span, now.records)
+            .map(|it| format!("wrote at {it}"))
+            .unwrap_or_default(),
+    };
+    let is_discarded = matches!(conflict.merged, Versions::Lww(_)) && written.versions != conflict.merged;
+    MergedVersion {
+        client: Some(op_span.client),
+        op: Some(op_span.op),
+        writer: now.names().client(op_span.client),
+        action,
+        value: contents
+            .iter()
+            .map(|it| it.value().map_or_else(|| content_text(it), value_text))
+            .collect::<Vec<_>>()
+            .join(" | "),
+        hue: now.frame.write_colours.hue_of(op_span.op),
+        holders: *holders,
+        is_discarded,
+        is_gone: is_discarded && !is_held,
+    }
+}
+
+/// A value as text. A long list is named by its size.
+fn value_text(value: &Value) -> String {
+    match (value, plain_text(value)) {
+        (Value::List(list), text) if text.chars().count() > MAX_VALUE_CHARS && list.len() > 1 => {
+            format!("{} items", list.len())
+        }
+        (Value::List(list), _) if list.is_empty() => "no items".to_owned(),
+        (_, text) => text,
+    }
+}
+
+/// A number with amounts added to it: "4 + 5 − 3".
+pub(super) fn sum_text(first: i64, amounts: &[i64]) -> String {
+    let term = |amount: &i64| format!(" {} {}", if *amount < 0 { '−' } else { '+' }, amount.unsigned_abs());
+    first.to_string() + &amounts.iter().map(term).collect::<String>()
+}
+
+/// The rule that turns two versions into `merged`, with what it compares.
+fn merge_rule(pair: [&Versions; 2], merged: &Versions, conflicts: Conflicts, nodes: NodeSet) -> Option<MergeRule> {
+    Some(match (pair, merged) {
+        ([Versions::Lww(one), Versions::Lww(other)], _) => {
+            MergeRule::Lww { timestamps: [one.newest()?, other.newest()?].map(|it| (it.stamp.wall.0, it.stamp.writer)) }
+        }
+        ([Versions::Counter(one), Versions::Counter(other)], Versions::Counter(merged)) => {
+            let gains = [merged.value().saturating_sub(other.value()), merged.value().saturating_sub(one.value())];
+            let columns = counter_columns([one, other, merged], nodes);
+            MergeRule::Counter { columns, common: one.value().saturating_sub(gains[0]), gains }
+        }
+        _ if conflicts.is_set() => {
+            let name = match conflicts {
+                Conflicts::TwoPhaseSet => "2P-Set",
+                Conflicts::LwwSet => "LWW-Set",
+                _ => "OR-Set",
+            };
+            MergeRule::Set { name, columns: set_columns([pair[0], pair[1], merged]) }
+        }
+        _ => MergeRule::Siblings,
+    })
+}
+
+/// The counts of three counters, replica by replica. Replicas that never counted fill any room that is left.
+fn counter_columns(counters: [&PnCounter; 3], nodes: NodeSet) -> Vec<MergeColumn> {
+    let mut columns = Vec::new();
+    let mut add = |is_negative: bool, halves: [&GCounter; 3], idle: NodeSet| {
+        let mut actors: Vec<NodeId> = halves[2].shares().map(|(actor, _)| actor).chain(idle.iter()).collect();
+        netsplit_sim::base::sort(&mut actors);
+        actors.dedup();
+        for actor in actors {
+            let count = |half: &GCounter| half.shares().find(|(other, _)| *other == actor).map_or(0, |it| it.1);
+            let label = format!("{}{actor}", if is_negative { "−" } else { "" });
+            columns.push(MergeColumn { label, cells: halves.map(count), decrements_of: is_negative.then_some(actor) });
+        }
+    };
+    add(false, counters.map(PnCounter::increments), nodes);
+    add(true, counters.map(PnCounter::decrements), NodeSet::EMPTY);
+    if columns.len() > MAX_COLUMNS {
+        columns.retain(|column| column.cells[2] > 0);
+    }
+    columns
+}
+
+/// Which of three sets has each element. If there are too many, only those that differ.
+fn set_columns(sets: [&Versions; 3]) -> Vec<MergeColumn> {
+    let lists: [Vec<Element>; 3] = sets.map(|set| match set.contents().first().and_then(|content| content.value()) {
+        Some(Value::List(list)) => list.clone(),
+        _ => Vec::new(),
+    });
+    let all = lists[0].iter().chain(lists[1].iter().filter(|element| !lists[0].contains(element)));
+    let column = |element: &Element| MergeColumn {
+        decrements_of: None,
+        label: element_text(element),
+        cells: [0, 1, 2].map(|at| u64::from(lists[at].contains(element))),
+    };
+    let mut columns: Vec<MergeColumn> = all.map(column).collect();
+    if columns.len() > MAX_COLUMNS {
+        columns.retain(|column| column.winner().is_some());
+    }
+    columns
+}

@@ -1,0 +1,108 @@
+//! The line in the corner of each side of a partition, and the colour of its paper.
+
+use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_sim::base::NodeSet;
+
+use super::{Mechanisms, Now, Rivalry, RivalryKind, TallySubject};
+use crate::stage::{DisplayRole, Hue, client_hue, side_size};
+use crate::trace::sides::Side;
+
+/// From this many nodes, each side says how large it is.
+const COUNTED_NODES: usize = 7;
+
+/// A line about some nodes: `strong` in bold, then `text`.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SideNote {
+    pub nodes: NodeSet,
+    pub strong: String,
+    pub text: String,
+    /// The two parts for a small stage, if it has a shorter form.
+    pub short: Option<(String, &'static str)>,
+    pub hue: Hue,
+}
+
+/// The sides that have acknowledged a write since they were cut off, with that write's colour.
+pub(super) fn side_hues(now: &Now<'_>) -> Vec<(NodeSet, Hue)> {
+    let hue = |side: &Side| {
+        let rest = now.all_nodes().difference(side.nodes);
+        let cuts = [now.last_cut(side.nodes, rest), now.last_cut(rest, side.nodes)];
+        let cut = cuts.into_iter().flatten().map(|cut| cut.from).max()?;
+        let write = now.acknowledged_write(side.nodes, cut)?;
+        let hue = now.frame.write_colours.hue_of(write.op);
+        Some((side.nodes, if hue == Hue::Neutral { client_hue(write.client) } else { hue }))
+    };
+    now.frame.sides.iter().filter_map(hue).collect()
+}
+
+/// The notes for the sides of the partition, or else for those of a merge.
+pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
+    if let Some(card) = shown.merge.as_ref().filter(|_| now.frame.sides.is_empty()) {
+        return card.side_notes();
+    }
+    let note = |side: &Side| {
+        let hue = shown.side_hues.iter().find(|(nodes, _)| *nodes == side.nodes).map_or(Hue::Neutral, |it| it.1);
+        let note = |strong: String, text: String| SideNote { nodes: side.nodes, strong, text, short: None, hue };
+        match shown.rivalry.filter(|rivalry| rivalry.kind != RivalryKind::Zombie) {
+            Some(Rivalry { old, new, kind, .. }) if side.nodes.contains(old) && !side.nodes.contains(new) => {
+                let state =
+                    if kind.can_acknowledge() { "doesn’t know it was replaced" } else { "has lost its lease" };
+                Some(note(format!("{old} {state}"), String::new()))
+            }
+            Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
+                Some(note(format!("{new} was promoted when {old} went silent"), String::new()))
+            }
+            _ if side.total_voters == 0 => {
+                let (size, all) = (side.nodes.len(), now.frame.nodes.len());
+                let short = Some((format!("{size} of {all}"), " nodes"));
+                // A few nodes are counted at a glance.
+                let size = (all >= COUNTED_NODES).then(|| (format!("{size} of {all}"), " nodes".to_owned()));
+                let (strong, text) = missing_replicas(now, side).or(size)?;
+                Some(SideNote { short: short.filter(|_| all >= COUNTED_NODES), ..note(strong, text) })
+            }
+            _ if side.size() == 0 => None,
+            _ => {
+                let mut tallies = shown.tallies.iter();
+                let is_counted = tallies.any(|it| it.subject == TallySubject::Reach && side.nodes.contains(it.node));
+                let (strong, power, short) = majority_words(side, now.index.is_primary_backup());
+                let text = if is_counted { format!(" {power}") } else { format!(" {}, {power}", side_size(side)) };
+                Some(SideNote {
+                    short: Some((format!("{}:", side_size(side)), short)),
+                    ..note(strong.to_owned(), text)
+                })
+            }
+        }
+    };
+    now.frame.sides.iter().filter_map(note).collect()
+}
+
+/// What a side is, what it can do, and the same in short. Between a primary and its backups, a majority decides only
+/// the failover.
+fn majority_words(side: &Side, has_primary: bool) -> (&'static str, &'static str, &'static str) {
+    let name = match (2 * side.size()).cmp(&side.total_voters) {
+        std::cmp::Ordering::Less => "Minority:",
+        std::cmp::Ordering::Equal => "Half:",
+        std::cmp::Ordering::Greater => "Majority:",
+    };
+    match (side.has_quorum(), has_primary) {
+        (true, false) => (name, "has a quorum", " quorum"),
+        (false, false) => (name, "no quorum", " no quorum"),
+        (true, true) => (name, "can elect a primary", " majority"),
+        (false, true) => (name, "can’t elect a primary", " no majority"),
+    }
+}
+
+/// The note for a side of a leaderless cluster that has too few of the displayed key's replicas for a strict quorum.
+fn missing_replicas(now: &Now<'_>, side: &Side) -> Option<(String, String)> {
+    let config = now.playback.session().cluster().downcast::<Leaderless>()?.protocol();
+    let own = || now.frame.nodes.iter().filter(|it| side.nodes.contains(it.id) && it.role == DisplayRole::Replica);
+    own().next()?.key_state.as_ref()?;
+    let replicas = own().filter(|it| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_some())).count() as u8;
+    let missed = match (replicas < config.r, replicas < config.w) {
+        _ if config.sloppy => return None,
+        (false, false) => return None,
+        (true, false) => format!("R = {}", config.r),
+        (false, true) => format!("W = {}", config.w),
+        (true, true) => format!("R = {} or W = {}", config.r, config.w),
+    };
+    Some((format!("{replicas} of {} replicas:", config.n), format!(" too few for {missed}")))
+}

@@ -1,0 +1,349 @@
+//! Chooses the counts towards a quorum that the stage shows: those of requests that were made on purpose or are stuck,
+//! of elections, and of what each side of a partition can reach.
+
+use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
+use netsplit_sim::sim::AttemptEnd;
+
+use super::{Now, Rivalry};
+use crate::playback::demo_start::demo_start;
+use crate::stage::nodes::{QuorumResponse, unabridged_operation};
+use crate::stage::values_on_discs::write_hue;
+use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, last_write_quorum};
+use crate::trace::index::{KeyEventKind, MemberProgress, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
+use crate::trace::sides::Side;
+
+/// How long a finished count stays once automatic traffic or the cluster has moved on.
+const LINGER: SimDuration = SimDuration::from_millis(2_000);
+
+/// An automatic request that has waited this long for its quorum is no longer routine.
+const SLOW: SimDuration = SimDuration::from_millis(1_000);
+
+/// The most tallies that are shown at once.
+const MAX_TALLIES: usize = 2;
+
+/// A count towards a quorum.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Tally {
+    /// The leader, coordinator or candidate that counts.
+    pub node: NodeId,
+    pub subject: TallySubject,
+    /// The request that it is about, if any.
+    pub op: Option<OpId>,
+    /// What the request writes, in a few characters. Empty if it is longer.
+    pub value: String,
+    /// The node that the request was sent to, and that answers its client.
+    pub contact: NodeId,
+    /// The nodes that have been counted, in that order.
+    pub counted: Vec<NodeId>,
+    /// The nodes whose answers arrived after the quorum was reached.
+    pub late: Vec<NodeId>,
+    pub members: u8,
+    pub needed: u8,
+    pub state: TallyState,
+    /// Whether the client has been told that this attempt at its request succeeded.
+    pub is_acknowledged: bool,
+    /// Whether a leader counts. Otherwise a coordinator does, towards R or W.
+    pub has_leader: bool,
+    pub hue: Hue,
+}
+
+/// What a tally counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TallySubject {
+    /// The nodes that have stored a write.
+    Write,
+    /// The nodes that have replied to a read, or confirmed the leader that serves it.
+    Read,
+    /// The replicas that hold the result of a read, which waits until W of them do.
+    WriteBack,
+    Votes,
+    PreVotes,
+    /// The nodes that can be reached, which bounds every other count.
+    Reach,
+}
+
+/// How a count stands.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TallyState {
+    Counting,
+    /// It is short of the quorum, and no further answer can come.
+    Stuck,
+    Reached,
+}
+
+/// A few words at a node: `text`, then `strong` in bold.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NodeTag {
+    pub node: NodeId,
+    pub text: &'static str,
+    pub strong: String,
+    /// The colour of the value that it names, if it names one.
+    pub hue: Option<Hue>,
+}
+
+/// The tallies to show, and the tags that explain the only one.
+pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tally>, Vec<NodeTag>) {
+    let sides = &now.frame.sides;
+    let groups: Vec<NodeSet> = match rivalry {
+        _ if !sides.is_empty() => sides.iter().map(|side| side.nodes).collect(),
+        Some(Rivalry { old, new, .. }) => vec![NodeSet::EMPTY.with(new), NodeSet::EMPTY.with(old)],
+        None => vec![now.all_nodes()],
+    };
+    let all = now.index.rounds();
+    let all = &all[..all.partition_point(|round| now.has_passed(round.from))];
+    let rounds: Vec<&QuorumRound> = all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it)).collect();
+    let (mut tallies, mut tags) = (Vec::new(), Vec::new());
+    for (at, group) in groups.iter().enumerate() {
+        let own: Vec<&QuorumRound> = rounds.iter().copied().filter(|round| group.contains(round.node)).collect();
+        if let Some((round, tally)) = choose_round(now, &own, groups.len() > 1) {
+            if groups.len() == 1 && is_scheduled(now, round) {
+                tags = member_tags(now, round, &tally);
+            }
+            tallies.push(tally);
+            continue;
+        }
+        let can_elect = sides.get(at).is_none_or(Side::has_quorum);
+        let elections = if can_elect { election_tallies(now, *group) } else { Vec::new() };
+        if elections.is_empty() && sides.len() == MAX_TALLIES {
+            tallies.extend(reach_tally(now, &sides[at]));
+        }
+        tallies.extend(elections.into_iter().take(if groups.len() == 1 { MAX_TALLIES } else { 1 }));
+    }
+    tallies.truncate(MAX_TALLIES);
+    (tallies, tags)
+}
+
+/// Whether a round still says something about the cluster: its node is visible and in the same role, and it hasn't
+/// ended before the last fault began or ended.
+fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
+    let Some(node) = now.frame.node(round.node).filter(|it| !it.is_hidden && it.role != DisplayRole::Down) else {
+        return false;
+    };
+    let leads_group = matches!(round.kind, RoundKind::GroupEntry { .. })
+        && matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader);
+    let leads = leads_group
+        || node.role == DisplayRole::Replica
+        || now.leaders().any(|it| it == (round.term.max(1), round.node));
+    let end = round.end.map(|(end, _)| end).filter(|end| now.has_passed(*end));
+    let mut changes =
+        now.outages().iter().rev().take(64).flat_map(|outage| [Some(outage.from), outage.until]).flatten();
+    // A crash or restart of the node itself ends its rounds without a record.
+    let has_restarted = now
+        .outages()
+        .iter()
+        .rev()
+        .take_while(|outage| outage.from > round.from)
+        .any(|outage| outage.fault == OutageKind::Down(round.node));
+    let is_outdated = now.seen_by == SeenBy::Observer
+        && end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)));
+    // The requests that set up a demonstration are no part of it.
+    let opening = demo_start(now.playback.session().scenario());
+    let is_prelude = opening.is_some_and(|start| round.from.at < start && start <= now.playback.session().now().time);
+    leads && !has_restarted && !is_outdated && !is_prelude
+}
+
+fn is_scheduled(now: &Now<'_>, round: &QuorumRound) -> bool {
+    now.index.operation(round.request.op).is_some_and(|op_span| op_span.is_scheduled)
+}
+
+/// The round to show among those of one side, latest first. Automatic requests are shown only once they have settled,
+/// so that the count doesn't start again with each of them. With `is_divided`, a leader's successes are news too.
+fn choose_round<'a>(now: &Now<'_>, rounds: &[&'a QuorumRound], is_divided: bool) -> Option<(&'a QuorumRound, Tally)> {
+    let has_lingered = |round: &QuorumRound| {
+        round.end.is_some_and(|(end, _)| {
+            now.has_passed(end) && now.age(end) > LINGER && now.operations_since(end).iter().any(|it| !it.is_scheduled)
+        })
+    };
+    if let Some(round) = rounds.iter().find(|round| is_scheduled(now, round)).filter(|round| !has_lingered(round)) {
+        return Some((round, round_tally(now, round)?));
+    }
+    let mut seen: Vec<(NodeId, TallySubject)> = Vec::new();
+    let mut best: Option<(u8, &QuorumRound, Tally)> = None;
+    for round in rounds {
+        let Some(tally) = round_tally(now, round) else { continue };
+        let is_settled = tally.state != TallyState::Counting || now.age(round.from) > SLOW;
+        if !is_settled || seen.contains(&(tally.node, tally.subject)) {
+            continue;
+        }
+        seen.push((tally.node, tally.subject));
+        let rank = match (tally.state, tally.subject) {
+            (TallyState::Reached, TallySubject::Write) if is_divided && tally.has_leader => 1,
+            (TallyState::Reached, _) => continue,
+            _ if has_lingered(round) => continue,
+            (_, TallySubject::Write) => 3,
+            _ => 2,
+        };
+        if best.as_ref().is_none_or(|(other, ..)| rank > *other) {
+            best = Some((rank, round, tally));
+        }
+    }
+    best.map(|(_, round, tally)| (round, tally))
+}
+
+/// A round's count at the cursor.
+fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
+    let op_span = now.index.operation(round.request.op)?;
+    let holds_data = |node: &NodeId| now.frame.node(*node).is_some_and(|it| it.role != DisplayRole::Arbiter);
+    let members: NodeSet = round.members.iter().filter(holds_data).collect();
+    let is_read = op_span.operation.update.is_read();
+    let mut counted = round.counted(now.records);
+    counted.retain(holds_data);
+    let end = round.end.filter(|(end, _)| now.has_passed(*end));
+    let is_late = |node: &mut NodeId| {
+        end.is_some_and(|(end, _)| round.progress(*node, end.record.0 + 1) != Some(MemberProgress::Counted))
+    };
+    let late = counted.extract_if(.., is_late).collect();
+    // A retry may have been acknowledged by another node.
+    let attempt = op_span.attempts.get(usize::from(round.request.attempt).saturating_sub(1))?;
+    let is_answered = matches!(attempt.ended, Some((_, AttemptEnd::Answered)));
+    let state = match end {
+        Some((_, true)) => TallyState::Reached,
+        Some((_, false)) => TallyState::Stuck,
+        None if is_stuck(now, round.node, members, &counted) => TallyState::Stuck,
+        None => TallyState::Counting,
+    };
+    let is_observed = now.seen_by == SeenBy::Observer;
+    let mut tally = Tally {
+        node: round.node,
+        subject: match round.kind {
+            RoundKind::WriteBack(_) => TallySubject::WriteBack,
+            _ if is_read => TallySubject::Read,
+            _ => TallySubject::Write,
+        },
+        op: Some(op_span.op),
+        // Half a value says less than "it".
+        value: unabridged_operation(&op_span.operation).unwrap_or_default(),
+        contact: attempt.to,
+        counted,
+        late,
+        members: members.len() as u8,
+        needed: round.needed,
+        state,
+        is_acknowledged: is_observed && is_answered && now.is_acknowledged(op_span),
+        has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
+        hue: if is_observed && !is_read {
+            write_hue(now.playback, &now.frame.write_colours, op_span.op)
+        } else {
+            Hue::Neutral
+        },
+    };
+    if round.kind == RoundKind::TooFewAlive {
+        let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
+        (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
+    } else if tally.needs_no_quorum() {
+        // The backups' acknowledgements arrive too, but nothing waits for them.
+        tally.counted.retain(|node| *node == round.node);
+        tally.late.clear();
+        // A primary may acknowledge a write that it has only in memory.
+        if tally.is_acknowledged {
+            (tally.counted, tally.state) = (vec![round.node], TallyState::Reached);
+        }
+    }
+    Some(tally)
+}
+
+/// Whether every member that `node` can reach has been counted. Only the observer knows that.
+fn is_stuck(now: &Now<'_>, node: NodeId, members: NodeSet, counted: &[NodeId]) -> bool {
+    let is_reachable = |member: NodeId| {
+        let is_running = now.frame.node(member).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
+        let link = now.frame.link(node.into(), member.into());
+        is_running && link.is_none_or(|link| link.passes_forward && link.passes_backward)
+    };
+    now.seen_by == SeenBy::Observer && members.iter().all(|member| counted.contains(&member) || !is_reachable(member))
+}
+
+/// How far each member of a round has got. For a leaderless read, also where its quorum overlaps the last write's.
+fn member_tags(now: &Now<'_>, round: &QuorumRound, tally: &Tally) -> Vec<NodeTag> {
+    let is_read = matches!(round.kind, RoundKind::Read(_));
+    let is_open =
+        tally.subject == TallySubject::Write && tally.counted.len() + tally.late.len() < usize::from(tally.members);
+    if now.seen_by != SeenBy::Observer || tally.needs_no_quorum() || !(is_read || is_open) {
+        return Vec::new();
+    }
+    let key = now.index.operation(round.request.op).map(|op_span| &op_span.operation.key);
+    let written = key.filter(|_| is_read).and_then(|key| last_write_quorum(key, now.playback)).unwrap_or_default();
+    let read: NodeSet = tally.counted.iter().copied().collect();
+    let tag = |node: &NodeFrame| {
+        let (text, strong) = match round.progress(node.id, now.records) {
+            _ if is_read && read.contains(node.id) && written.contains(node.id) => ("In ", "both quorums"),
+            _ if is_read && read.contains(node.id) => ("In the ", "read quorum"),
+            _ if is_read && written.contains(node.id) => ("In the ", "write quorum"),
+            _ if is_read || node.id == round.node || !round.members.contains(node.id) => return None,
+            _ if tally.late.contains(&node.id) => ("Stored, ", "ack not needed"),
+            Some(MemberProgress::Counted) => ("Stored, ", "ack counted"),
+            _ if matches!(node.role, DisplayRole::Down | DisplayRole::Arbiter) => return None,
+            Some(MemberProgress::Answered) => ("Stored, ", "ack on its way"),
+            Some(MemberProgress::AnswerLost) => ("Stored, ", "ack lost"),
+            Some(MemberProgress::Received) => ("Writing to disk", ""),
+            // A failed leaderless round is no longer followed, and a repair may have brought the write since.
+            None if !tally.has_leader && round.end.is_some_and(|(end, _)| now.has_passed(end)) => return None,
+            None => ("Not stored yet", ""),
+        };
+        Some(NodeTag { node: node.id, text, strong: strong.to_owned(), hue: None })
+    };
+    now.frame.nodes.iter().filter_map(tag).collect()
+}
+
+/// A tally that is about no request.
+fn plain_tally(node: NodeId, subject: TallySubject, (nodes, members): (NodeSet, u8), state: TallyState) -> Tally {
+    let own = nodes.contains(node).then_some(node);
+    Tally {
+        node,
+        subject,
+        op: None,
+        value: String::new(),
+        contact: node,
+        counted: own.into_iter().chain(nodes.without(node).iter()).collect(),
+        late: Vec::new(),
+        members,
+        needed: members / 2 + 1,
+        state,
+        is_acknowledged: false,
+        has_leader: true,
+        hue: Hue::Neutral,
+    }
+}
+
+/// The votes of the candidates among these nodes, or of the one that has just won.
+fn election_tallies(now: &Now<'_>, nodes: NodeSet) -> Vec<Tally> {
+    let clients = &now.playback.session().cluster().config().clients;
+    // A cluster with automatic traffic elects its first leader only to get going.
+    if now.outages().is_empty() && clients.iter().any(|client| client.workload.is_some()) {
+        return Vec::new();
+    }
+    let events = now.index.key_events();
+    let events = events[..events.partition_point(|event| now.has_passed(event.when))].iter().rev();
+    let won = events.take_while(|event| now.age(event.when) < SLOW).find_map(|event| match event.kind {
+        KeyEventKind::Elected { node, term, votes, voters, .. }
+            if nodes.contains(node) && votes.len() > usize::from(voters / 2) && voters > 1 =>
+        {
+            let tally = plain_tally(node, TallySubject::Votes, (votes, voters), TallyState::Reached);
+            now.leaders().any(|leader| leader == (term, node)).then_some(tally)
+        }
+        _ => None,
+    });
+    let candidacy = |node: &NodeFrame| {
+        let progress = node.quorum_progress.filter(|_| nodes.contains(node.id))?;
+        let subject = match progress.counted {
+            QuorumResponse::Votes => TallySubject::Votes,
+            QuorumResponse::PreVotes => TallySubject::PreVotes,
+            QuorumResponse::Stored | QuorumResponse::Replies => return None,
+        };
+        let mut tally = plain_tally(node.id, subject, (progress.voters, progress.members), TallyState::Counting);
+        if is_stuck(now, node.id, now.all_nodes(), &tally.counted) {
+            tally.state = TallyState::Stuck;
+        }
+        Some(tally)
+    };
+    won.map_or_else(|| now.frame.nodes.iter().filter_map(candidacy).collect(), |won| vec![won])
+}
+
+/// How many voters a side of a consensus cluster has, shown at its leader or else at its first node.
+fn reach_tally(now: &Now<'_>, side: &Side) -> Option<Tally> {
+    let first = side.running_voters.iter().next()?;
+    let is_consensus = now.frame.node(first)?.term.is_some() && !now.index.is_primary_backup();
+    let node = now.leaders().filter(|(_, node)| side.running_voters.contains(*node)).max().map_or(first, |it| it.1);
+    let state = if side.has_quorum() { TallyState::Reached } else { TallyState::Stuck };
+    let tally = plain_tally(node, TallySubject::Reach, (side.running_voters, side.total_voters), state);
+    (is_consensus && side.reach == side.size()).then_some(tally)
+}

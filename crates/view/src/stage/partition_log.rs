@@ -1,0 +1,82 @@
+//! A Kafka topic partition: each broker's log by offset, and each leader's in-sync replicas and high watermark.
+
+use netsplit_protocols::backup::node::{Backup, Entry, EntryContent, Terminology};
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Update;
+
+use crate::stage::SeenBy;
+use crate::stage::nodes::short_value;
+use crate::text::describe::list;
+
+const VISIBLE_RECORDS: usize = 4;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PartitionLog {
+    pub offsets: std::ops::Range<usize>,
+    pub brokers: Vec<BrokerLog>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct BrokerLog {
+    pub node: NodeId,
+    pub is_leader: bool,
+    /// The records at the visible offsets, and whether the broker knows each to be below the high watermark.
+    pub records: Vec<(String, bool)>,
+    /// A leader's in-sync replicas and high watermark, if the model tracks them.
+    pub in_sync: Option<(String, usize)>,
+}
+
+/// The entries of a log that are records, each after its index. The entry that opens an epoch takes no offset in Kafka.
+fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
+    (1..).zip(broker.log().iter()).filter(|(_, entry)| entry.content != EntryContent::Opening)
+}
+
+fn record_text(entry: &Entry) -> String {
+    let value = match &entry.content {
+        EntryContent::Operation(it) => {
+            if let Update::Write(value) = &it.update {
+                Some(value)
+            } else {
+                None
+            }
+        }
+        EntryContent::Data(data) => data.first().map(|(_, value)| value),
+        EntryContent::Opening => None,
+    };
+    value.map(short_value).filter(|text| text.chars().count() <= 3).unwrap_or_else(|| "•".to_owned())
+}
+
+impl PartitionLog {
+    /// `None` unless the cluster uses Kafka's terminology.
+    #[must_use]
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
+        let world = cluster.downcast::<Backup>()?;
+        (world.protocol().options().terminology == Terminology::Kafka).then_some(())?;
+        let visible = || {
+            world
+                .nodes()
+                .filter(|(id, _)| seen_by.can_see((*id).into()))
+                .filter_map(|(id, it)| Some((id, it.process()?)))
+        };
+        let first = visible().map(|(_, it)| records(it).count()).max()?.saturating_sub(VISIBLE_RECORDS);
+        let has_set = world.protocol().has_in_sync_set();
+        let broker = |(node, it): (NodeId, &Backup)| {
+            let is_committed = |index: u64| !has_set || index <= it.commit_index();
+            let (is_leader, watermark) =
+                (it.leadership().is_some(), records(it).filter(|it| is_committed(it.0)).count());
+            // A smaller set counts only once the controllers have stored it, so this isn't the one that it has proposed.
+            let awaited = it.awaited_backups().filter(|_| has_set);
+            BrokerLog {
+                node,
+                is_leader,
+                records: records(it)
+                    .skip(first)
+                    .map(|(index, entry)| (record_text(entry), is_committed(index)))
+                    .collect(),
+                in_sync: awaited.map(|others| (list(others.with(node).iter()), watermark)),
+            }
+        };
+        Some(Self { offsets: first..first + VISIBLE_RECORDS, brokers: visible().map(broker).collect() })
+    }
+}

@@ -1,0 +1,5 @@
+//! Words for what happens in a run, shared by captions, the event log and the panels.
+
+pub mod describe;
+pub mod numbers;
+pub mod terms;

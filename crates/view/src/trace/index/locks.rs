@@ -1,0 +1,54 @@
+//! Key events of locks: lease expiry, and storage writes by clients that no longer hold the lock.
+
+use netsplit_sim::base::{ClientId, NodeId};
+use netsplit_sim::protocol::LockOp;
+use netsplit_sim::protocol::storage::{Saved, StorageNote};
+
+use super::key_events::KeyEventKind;
+use super::spans::TracePoint;
+use super::tables::Tables;
+
+/// A key event at the lock service, at a lock holder, or at the storage that the lock protects.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LockEvent {
+    /// The lock service expired a client's lease.
+    LeaseEnded { client: ClientId },
+    /// One of Redlock's independent nodes expired the lease locally.
+    ExpiredAtNode { node: NodeId, client: ClientId },
+    /// A client sees on its own clock that its lease has expired.
+    ExpiredAtClient { client: ClientId },
+    /// The storage rejected the write `save`, because it has seen the higher fencing token `seen`.
+    Fenced { save: Saved, seen: u64 },
+    /// The storage accepted `save` from an earlier lock holder, overwriting `lost`, which a later holder wrote.
+    Overwritten { save: Saved, lost: Saved },
+}
+
+/// Adds a key event if the lock-protected storage reports that it fenced off a write, or that it let a stale lock
+/// holder overwrite a newer one.
+pub(super) fn index_storage_note(note: StorageNote, when: TracePoint, tables: &mut Tables) {
+    let event = match note {
+        StorageNote::Refused { save, seen } => LockEvent::Fenced { save, seen },
+        StorageNote::Took { save, over: Some(lost) } if acquired_lock_earlier(tables, save, lost) => {
+            LockEvent::Overwritten { save, lost }
+        }
+        StorageNote::Took { .. } => return,
+    };
+    tables.push_event(when, KeyEventKind::Lock(event));
+}
+
+/// Whether the writer of `one` acquired the lock before the writer of `other`. Random tokens are unordered, so the
+/// trace decides.
+fn acquired_lock_earlier(tables: &Tables, one: Saved, other: Saved) -> bool {
+    let acquired_at = |save: Saved| {
+        let own = tables
+            .operations
+            .iter()
+            .rev()
+            .filter(|op_span| op_span.op < save.by.op && op_span.client == save.by.client);
+        let mut acquisitions = own.filter(|op_span| op_span.operation.update.lock() == Some(LockOp::Acquire));
+        acquisitions
+            .find(|op_span| crate::stage::locks::wording::granted_token(op_span, u64::MAX) == Some(save.token))
+            .map(|op_span| op_span.record)
+    };
+    one.by.client != other.by.client && acquired_at(one) < acquired_at(other)
+}

@@ -1,0 +1,122 @@
+//! The tables of a trace index, and their truncation: spans started by a removed record are removed, and spans ended by
+//! one are reopened. The indexer fills them.
+
+use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
+
+use super::key_events::{KeyEvent, KeyEventKind};
+use super::replicas::conflicts::VersionConflict;
+use super::rounds::{QuorumRound, ROUNDS_FOLLOWED};
+use super::spans::{
+    Commit, LeadershipSpan, Locations, LogLoss, MembershipChange, Merge, MessageSpan, OperationSpan, Outage,
+    QuorumWrite, TermChange, TracePoint,
+};
+use super::stranded::StrandedWrite;
+use crate::panels::readings::is_incident;
+
+/// All tables of a trace index, each ordered by record.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Tables {
+    pub(super) messages: Vec<MessageSpan>,
+    pub(super) operations: Vec<OperationSpan>,
+    pub(super) leadership_spans: Vec<LeadershipSpan>,
+    pub(super) terms: Vec<TermChange>,
+    pub(super) outages: Vec<Outage>,
+    /// Entries dropped from nodes' logs.
+    pub(super) losses: Vec<LogLoss>,
+    pub(super) stranded: Vec<StrandedWrite>,
+    pub(super) commits: Vec<Commit>,
+    pub(super) commit_indexes: Vec<(TracePoint, NodeId, u64)>,
+    pub(super) key_events: Vec<KeyEvent>,
+    pub(super) memberships: Vec<MembershipChange>,
+    pub(super) merges: Vec<Merge>,
+    pub(super) quorum_writes: Vec<QuorumWrite>,
+    pub(super) locations: Vec<Locations>,
+    pub(super) rounds: Vec<QuorumRound>,
+    pub(super) conflicts: Vec<VersionConflict>,
+}
+
+impl Tables {
+    /// Appends a key event (a notable event such as an election or a fault) at the trace point `when`.
+    pub(super) fn push_event(&mut self, when: TracePoint, kind: KeyEventKind) {
+        self.key_events.push(KeyEvent { when, kind });
+    }
+
+    /// The index of the message that this record sent or duplicated.
+    pub(super) fn message_index(&self, message: RecordId) -> Option<usize> {
+        self.messages.binary_search_by_key(&message, |span| span.message).ok()
+    }
+
+    pub(super) fn operation(&self, op: OpId) -> Option<&OperationSpan> {
+        self.operations.get((op.0 as usize).checked_sub(1)?)
+    }
+
+    pub(super) fn operation_mut(&mut self, op: OpId) -> Option<&mut OperationSpan> {
+        self.operations.get_mut((op.0 as usize).checked_sub(1)?)
+    }
+
+    /// Removes what a report of incidents doesn't need. The first `filtered` key events have been through this before.
+    /// Returns how many are left.
+    pub(super) fn forget_detail(&mut self, filtered: usize) -> usize {
+        self.rounds.drain(..self.rounds.len().saturating_sub(ROUNDS_FOLLOWED));
+        self.commit_indexes.clear();
+        self.terms.clear();
+        self.merges.clear();
+        self.conflicts.clear();
+        self.quorum_writes.clear();
+        let new = self.key_events.split_off(filtered);
+        self.key_events.extend(new.into_iter().filter(|event| is_incident(&event.kind)));
+        self.key_events.len()
+    }
+
+    /// Removes everything from record `first` on.
+    pub(super) fn truncate(&mut self, first: RecordId) {
+        let is_new = |point: &TracePoint| point.record >= first;
+        self.messages.truncate(self.messages.partition_point(|span| span.message < first));
+        for span in &mut self.messages {
+            span.end = span.end.filter(|end| end.record < first);
+            span.dequeued = span.dequeued.filter(|end| end.record < first);
+            span.promoted_at = span.promoted_at.filter(|news| !is_new(news));
+        }
+        self.operations.truncate(self.operations.partition_point(|op_span| op_span.record < first));
+        for op_span in &mut self.operations {
+            op_span.attempts.retain(|attempt| !is_new(&attempt.started));
+            for attempt in &mut op_span.attempts {
+                attempt.ended = attempt.ended.filter(|(point, _)| !is_new(point));
+            }
+            op_span.ended = op_span.ended.take().filter(|(point, _)| !is_new(point));
+            op_span.committed = op_span.committed.filter(|point| !is_new(point));
+        }
+        self.leadership_spans.truncate(self.leadership_spans.partition_point(|role_span| !is_new(&role_span.from)));
+        for role_span in &mut self.leadership_spans {
+            role_span.until = role_span.until.filter(|until| !is_new(until));
+        }
+        self.terms.truncate(self.terms.partition_point(|change| !is_new(&change.from)));
+        self.outages.truncate(self.outages.partition_point(|outage| !is_new(&outage.from)));
+        for outage in &mut self.outages {
+            outage.until = outage.until.filter(|until| !is_new(until));
+        }
+        self.losses.truncate(self.losses.partition_point(|loss| !is_new(&loss.when)));
+        self.stranded.truncate(self.stranded.partition_point(|write| !is_new(&write.from)));
+        for write in &mut self.stranded {
+            write.until = write.until.filter(|until| !is_new(until));
+        }
+        self.commits.truncate(self.commits.partition_point(|commit| !is_new(&commit.when)));
+        self.commit_indexes.truncate(self.commit_indexes.partition_point(|(when, ..)| !is_new(when)));
+        self.memberships.truncate(self.memberships.partition_point(|membership| !is_new(&membership.from)));
+        self.quorum_writes.truncate(self.quorum_writes.partition_point(|write| !is_new(&write.when)));
+        self.locations.truncate(self.locations.partition_point(|places| !is_new(&places.from)));
+        self.merges.truncate(self.merges.partition_point(|merge| !is_new(&merge.when)));
+        self.conflicts.truncate(self.conflicts.partition_point(|conflict| !is_new(&conflict.when)));
+        self.rounds.truncate(self.rounds.partition_point(|round| !is_new(&round.from)));
+        for round in &mut self.rounds {
+            round.steps.retain(|(record, ..)| *record < first);
+            round.end = round.end.filter(|(end, _)| !is_new(end));
+        }
+        self.key_events.truncate(self.key_events.partition_point(|event| !is_new(&event.when)));
+    }
+
+    /// The index of the first key event at or after a time.
+    pub(super) fn first_event_at(&self, time: SimTime) -> usize {
+        self.key_events.partition_point(|event| event.when.at < time)
+    }
+}
