@@ -12,9 +12,9 @@ use netsplit_format::lesson::text::Prose;
 use netsplit_load::application::Harm;
 
 use super::shared::{CARD, NAME, reject_duplicate_cards};
-use super::task::{ID, IDS};
 use super::{POINT, figures};
 use crate::design::{DESIGN_FORMAT, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing, Whiteboard};
+use crate::file::shared::{ID, IDS};
 use crate::{AnyQuestion, Interview, Passage, Scenarios};
 
 /// The keywords for seniority levels in a question file, such as `senior`.

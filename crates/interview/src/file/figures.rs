@@ -4,12 +4,12 @@ use netsplit_format::keys::{Form, TableDef};
 use netsplit_format::kinds::{Flag, Integer, List, MapOf, Text};
 use netsplit_format::lesson::text::Paragraph;
 
-use super::task::ID;
+use crate::file::shared::ID;
 use crate::{ClarifyingQuestion, Estimate, format_number};
 
 /// Reads the clarifying questions and the estimates, and stores their named numbers in the reader, so that scenarios
 /// can use them as numbers of virtual users.
-pub(super) fn requirements(form: &mut Form<'_, '_>) -> (Vec<ClarifyingQuestion>, Vec<Estimate>) {
+pub(crate) fn requirements(form: &mut Form<'_, '_>) -> (Vec<ClarifyingQuestion>, Vec<Estimate>) {
     let clarify = form.optional(
         "clarify",
         List { of: CLARIFY, min: 1, max: 8 },

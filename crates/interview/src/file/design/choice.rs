@@ -8,8 +8,7 @@ use netsplit_load::Setting;
 use super::{check_ids, index_of, resolve, setup};
 use crate::design::coverage::OPTIONS_MAX;
 use crate::design::{Changes, Choice, DesignOption, Slot, Trial};
-use crate::file::shared::NAME;
-use crate::file::task::{ID, IDS};
+use crate::file::shared::{ID, IDS, NAME};
 
 /// The most combinations of options that a question may have, because checking it enumerates them all.
 const DESIGNS_MAX: usize = 50_000;

@@ -8,8 +8,7 @@ use netsplit_sim::base::{SimTime, sort_by_key};
 use super::setup::{self, WORDS, WrittenWords};
 use super::{HARM, LEVEL, check_ids, index_of, resolve};
 use crate::design::{Choice, Requirement, Trial, Words};
-use crate::file::shared::SENTENCE;
-use crate::file::task::ID;
+use crate::file::shared::{ID, SENTENCE};
 
 /// The length limits for a short label: a trial's name, or a verdict on a requirement.
 const SHORT: Text = Text { min: 1, max: 32 };

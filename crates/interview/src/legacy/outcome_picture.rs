@@ -5,7 +5,7 @@ use std::fmt::Write;
 
 use netsplit_sim::base::{SimDuration, SimTime};
 
-use super::{BusinessMetric, CountedRun, ValueTrail};
+use crate::{BusinessMetric, CountedRun, ValueTrail};
 
 /// A grid of dots one unit apart, sorted by the outcome that each stands for.
 #[derive(Clone, Debug, PartialEq, Eq)]

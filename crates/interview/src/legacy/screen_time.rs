@@ -7,7 +7,7 @@ use netsplit_sim::sim::Command;
 use netsplit_view::playback::pace::{ScreenTime, TimedSegment};
 use netsplit_view::trace::index::{KeyEventKind, TraceIndex};
 
-use super::CountedRun;
+use crate::CountedRun;
 
 /// The longest that a run takes on screen.
 pub const SCREEN_TIME_MAX: ScreenTime = ScreenTime(11_000_000);
@@ -21,7 +21,7 @@ const MARGIN: SimDuration = SimDuration::from_millis(250);
 
 /// The times of the events worth showing: faults, requests and responses, a client pool's first and last activity, and
 /// elections.
-pub(super) fn key_times(scenario: &Scenario, trace_index: &TraceIndex, decided: SimTime) -> Vec<SimTime> {
+pub(crate) fn key_times(scenario: &Scenario, trace_index: &TraceIndex, decided: SimTime) -> Vec<SimTime> {
     // Commands that only set the scene get no screen time.
     let is_seen = |command: &Command| {
         !matches!(command, Command::Order { .. } | Command::SetService { .. } | Command::SetLink { .. })

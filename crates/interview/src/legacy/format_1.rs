@@ -1,5 +1,5 @@
 //! Questions in format 1, in which the candidate sets the two PACELC switches for each operation. These files are still
-//! read and proven, and converted to [`Interview`](super::Interview)s for the page.
+//! read and proven, and converted to [`Interview`](crate::Interview)s for the page.
 
 #[cfg(feature = "files")]
 pub mod format;
@@ -21,7 +21,7 @@ use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use serde::{Deserialize, Serialize};
 
-use super::{BusinessMetric, Card, ClarifyingQuestion, Counts};
+use crate::{BusinessMetric, Card, ClarifyingQuestion, Counts};
 
 /// The version number of format 1, in which the candidate picks a PACELC class for each operation.
 pub const QUESTION_FORMAT: u32 = 1;

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use super::waiting::{PA_EC, Waiting};
 use super::{EndingV1, QuestionV1};
-use crate::counting::{CountedRun, CountingRules};
+use crate::legacy::counting::{CountedRun, CountingRules};
 use crate::{Counts, replace_cas_with_read_then_write};
 
 /// Identifies a run by its operation, the candidate's choice and the follow-up.

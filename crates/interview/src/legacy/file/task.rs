@@ -13,13 +13,9 @@ use netsplit_released::lesson::System;
 use netsplit_session::lesson::text::TextSpan;
 use netsplit_sim::protocol::Key;
 
-use super::shared::{METRIC_LABELS, NAME, PartialScenario, SENTENCE, read_metric_bounds};
+use crate::file::shared::{ID, IDS, NAME, SENTENCE};
+use crate::legacy::file::shared::{METRIC_LABELS, PartialScenario, read_metric_bounds};
 use crate::{Alternative, BusinessMetric, CountingRules, Ending, Price, Service};
-
-/// The length limits for the id of an operation, follow-up, decision, alternative or estimate.
-pub(super) const ID: Text = Text { min: 1, max: 30 };
-/// A list of ids of design alternatives or decisions.
-pub(super) const IDS: List<Text> = List { of: ID, min: 0, max: 12 };
 
 /// How a design alternative changes a run, besides the keys of its `scenario`: the database, conflict resolution and so
 /// on.

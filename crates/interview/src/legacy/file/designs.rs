@@ -7,8 +7,8 @@ use netsplit_session::lesson::text::TextSpan;
 use netsplit_sim::sim::Command;
 use toml::de::{DeTable, DeValue};
 
-use super::shared::scenario;
 use super::task::{DesignChange, RawDecision, RawFollowUp, RawTask};
+use crate::legacy::file::shared::scenario;
 use crate::{Decision, DesignRun, Ending, Scenarios, Task, replace_cas_with_read_then_write};
 
 /// A decision with its index in the question and its TOML source.

@@ -7,7 +7,7 @@ use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{ClientConfig, UserAction};
 use serde::{Deserialize, Serialize};
 
-use super::{CountedRun, Interview};
+use crate::{CountedRun, Interview};
 
 /// Identifies a simulation run of an interview question: the index of its task (an operation or follow-up), and of its
 /// design within that task.
@@ -49,7 +49,7 @@ pub struct Scenarios {
 
 impl Scenarios {
     /// Stores a scenario, and returns the indexes of its deduplicated parts: protocol settings, clients, and the rest.
-    pub(super) fn add(&mut self, mut scenario: Scenario) -> [usize; 3] {
+    pub(crate) fn add(&mut self, mut scenario: Scenario) -> [usize; 3] {
         /// The index of a value in `all`, which is appended first unless an equal one is already there.
         fn intern<T: PartialEq>(all: &mut Vec<T>, it: T) -> usize {
             all.iter().position(|other| *other == it).unwrap_or_else(|| {
@@ -96,7 +96,7 @@ impl Interview {
     }
 
     /// The alternatives chosen in a run.
-    pub fn design(&self, id: RunId) -> impl Iterator<Item = &super::Alternative> {
+    pub fn design(&self, id: RunId) -> impl Iterator<Item = &crate::Alternative> {
         let picks = self.tasks[id.task].decisions.iter().zip(&self.run(id).picks);
         picks.map(|(decision, pick)| &self.decisions[*decision].alternatives[*pick])
     }

@@ -18,7 +18,8 @@ use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use toml::de::{DeTable, DeValue};
 
 use super::{AnswerClaim, BusinessMetric, ClarifyingQuestion, EndingV1, FollowUp, OperationV1, QuestionV1, RunIdV1};
-use crate::file::shared::{self, CARD, METRIC_LABELS, NAME, PartialScenario, read_metric_bounds, scenario};
+use crate::file::shared::{self, CARD, NAME};
+use crate::legacy::file::shared::{METRIC_LABELS, PartialScenario, read_metric_bounds, scenario};
 
 /// Parses a question. `file` is its name in messages; `stem`, if it is known, is what its id must be.
 ///

@@ -42,13 +42,13 @@ impl ValueTrail {
     }
 
     /// The times at which the key took a new value.
-    pub(super) fn changes(&self) -> impl Iterator<Item = SimTime> {
+    pub(crate) fn changes(&self) -> impl Iterator<Item = SimTime> {
         self.values.iter().map(|(at, _)| *at)
     }
 }
 
 /// The histories of the services' keys. Each value is read from the node that acknowledged the change, at that moment.
-pub(super) fn value_trails(services: &[Service], scenario: &Scenario, trace_index: &TraceIndex) -> Vec<ValueTrail> {
+pub(crate) fn value_trails(services: &[Service], scenario: &Scenario, trace_index: &TraceIndex) -> Vec<ValueTrail> {
     if services.is_empty() {
         return Vec::new();
     }

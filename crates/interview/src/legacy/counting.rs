@@ -12,9 +12,9 @@ use netsplit_sim::sim::{ClientConfig, Kind, Outcome, Workload};
 use netsplit_view::trace::index::{OperationSpan, TraceIndex};
 use serde::{Deserialize, Serialize};
 
-use super::Counts;
 use super::screen_time::key_times;
 use super::services::{Service, ValueTrail, value_trails};
+use crate::Counts;
 
 /// How to count the business outcomes of an interview question's runs: which clients are users, and what counts as
 /// slow, stale or oversold.
@@ -96,7 +96,7 @@ pub struct CountedRun {
     /// neither is known earlier.
     pub decided: SimTime,
     /// The times of the events worth showing, in order.
-    pub(super) key_times: Vec<SimTime>,
+    pub(crate) key_times: Vec<SimTime>,
 }
 
 impl CountingRules {
@@ -135,7 +135,7 @@ impl CountingRules {
     }
 
     /// Whether the client with index `slot` counts as a user rather than as a component of the system.
-    pub(super) fn is_user(&self, slot: usize, client: &ClientConfig) -> bool {
+    pub(crate) fn is_user(&self, slot: usize, client: &ClientConfig) -> bool {
         self.first_format.as_ref().map_or_else(|| !self.machines.contains(&client.name), |all| all.contains(&slot))
     }
 
@@ -246,7 +246,7 @@ impl CountedRun {
     }
 
     /// The users who had their final outcome by `now`.
-    pub(super) fn finished_users(&self, now: SimTime) -> impl Iterator<Item = &SimulatedUser> {
+    pub(crate) fn finished_users(&self, now: SimTime) -> impl Iterator<Item = &SimulatedUser> {
         self.people.iter().filter(move |it| it.left.is_some_and(|left| left <= now))
     }
 

@@ -99,7 +99,7 @@ impl Counts {
     pub fn longest_wait(&self) -> String {
         match self.longest.0.div_ceil(1_000) {
             ms @ ..1_000 => format!("{ms} ms"),
-            ms => format!("{} s", super::format_number(((ms + 50) / 100) as f64 / 10.0)),
+            ms => format!("{} s", crate::format_number(((ms + 50) / 100) as f64 / 10.0)),
         }
     }
 
