@@ -1,12 +1,12 @@
-//! Rules that the compiler and clippy don't enforce: how long files and functions are, and that no work is left unfinished. Each
-//! rule is a function of one file's text, and is itself tested with a text that breaks it.
+//! Rules that the compiler and clippy don't enforce: how long files and functions are, which layers they name, and that no work is
+//! left unfinished. Each rule is a function of one file's text, and is itself tested with a text that breaks it.
 #![cfg(not(target_arch = "wasm32"))]
 
 #[path = "support/tidy/mod.rs"]
 mod rules;
 
 use rules::source::Source;
-use rules::{broken_in, shape, words};
+use rules::{broken_in, layers, shape, words};
 use std::path::{Path, PathBuf};
 
 /// Every Rust file of the product, its tests and its tasks, in the order of their names.
@@ -49,6 +49,11 @@ fn files_and_functions_are_short_and_say_what_they_own() {
 #[test]
 fn nothing_is_left_undone() {
     check(&[words::nothing_is_left_undone]);
+}
+
+#[test]
+fn code_names_only_lower_layers() {
+    check(&[layers::names_only_lower_layers]);
 }
 
 #[test]

@@ -2,14 +2,14 @@
 
 use leptos::prelude::*;
 
-use super::canvas_colours::provide_palette;
-use super::deferred::provide_deferred_mount;
-use super::not_found::NotFoundPage;
-use super::other_pages::OtherPage;
-use super::page_layout::PageLayout;
-use super::panic_screen::remove_boot_message;
-use super::prefs::{apply_stored, provide_theme};
-use super::url_parameters::{Query, Route};
+use crate::ui::kit::canvas_colours::provide_palette;
+use crate::ui::kit::deferred::provide_deferred_mount;
+use crate::ui::kit::not_found::NotFoundPage;
+use crate::ui::kit::panic_screen::remove_boot_message;
+use crate::ui::kit::prefs::{apply_stored, provide_theme};
+use crate::ui::kit::url_parameters::{Query, Route};
+use crate::ui::pages::OtherPage;
+use crate::ui::playground::page_layout::PageLayout;
 
 /// The root component: sets up theme and preferences, and shows the page that the URL asks for.
 #[component]

@@ -10,7 +10,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::thread;
 
-/// The name of the second module, as `src/ui/other_pages.rs` declares it.
+/// The name of the second module, as `src/ui/pages.rs` declares it.
 const MODULE: &str = "other_pages";
 
 /// How the name of the second module's file starts in the built page.

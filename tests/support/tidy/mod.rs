@@ -1,5 +1,6 @@
 //! The rules of `tests/tidy.rs`, one family to a file.
 
+pub(crate) mod layers;
 pub(crate) mod shape;
 pub(crate) mod source;
 pub(crate) mod words;

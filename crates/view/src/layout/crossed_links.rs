@@ -1,4 +1,4 @@
-//! Finds the links that a pointer stroke crosses. `src/ui/interventions.rs` decides which of them to cut.
+//! Finds the links that a pointer stroke crosses. `src/ui/playground/interventions.rs` decides which of them to cut.
 
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 

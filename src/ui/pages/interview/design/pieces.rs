@@ -1,0 +1,77 @@
+//! The small views that the stage, the outcome and the texts share.
+
+use leptos::prelude::*;
+use netsplit_interview::design::stage::Picture;
+use netsplit_interview::design::{Strip, Ticket, Verdict};
+use netsplit_load_view::load::Phrase;
+
+use super::state::State;
+use crate::ui::kit::icon::Icon;
+use crate::ui::pages::lessons::blocks;
+use crate::ui::pages::load::drawing::scaled;
+
+/// A ticket shows this many claims as dots, and more as a number.
+const DOTS_MAX: u32 = 4;
+
+/// The headline, with a button beside it and a line under it.
+pub(super) fn head(headline: Signal<String>, detail: Signal<String>, button: AnyView) -> AnyView {
+    view! { <div class="replay-head"><h1 id="headline" tabindex="-1">{headline}</h1> {button} <p>{detail}</p></div> }
+        .into_any()
+}
+
+/// A main column with a text, which scrolls.
+pub(super) fn text_column(headline: Signal<String>, detail: Signal<String>, button: AnyView, body: AnyView) -> AnyView {
+    view! {
+        <div class="replay-main has-text">
+            {head(headline, detail, button)}
+            <div class="text-sheet interview" tabindex="0" role="group" aria-labelledby="headline">{body}</div>
+        </div>
+    }
+    .into_any()
+}
+
+pub(super) fn interviewer(words: AnyView) -> AnyView {
+    view! { <div class="says"><small>"Interviewer"</small> {words}</div> }.into_any()
+}
+
+pub(super) fn prompt(state: State) -> AnyView {
+    interviewer(blocks(&state.progress.question().prompt).into_any())
+}
+
+pub(super) fn button(label: impl Into<Signal<String>>, class: &'static str, act: impl Fn() + 'static) -> AnyView {
+    view! { <button type="button" class=class on:click=move |_| act()>{label.into()}</button> }.into_any()
+}
+
+pub(super) fn phrase(Phrase { before, strong, after, tone }: Phrase) -> AnyView {
+    view! { {before}<b class=tone.class()>{strong}</b>{after} }.into_any()
+}
+
+pub(super) fn picture(Picture { drawing, size }: Picture) -> AnyView {
+    let px = |length: f64| format!("{}px", length as u32);
+    view! { <div class="sketch" style:width=px(size.0) style:height=px(size.1)>{scaled(drawing, size)}</div> }
+        .into_any()
+}
+
+pub(super) fn verdict(verdict: Verdict, text: String) -> AnyView {
+    let (icon, word) = if verdict.is_met() { ("check", "Met: ") } else { ("cross", "Missed: ") };
+    view! { <span class=format!("verdict-pill {}", verdict.tone().class())><Icon name=icon /><span class="unseen">{word}</span>{text}</span> }.into_any()
+}
+
+/// The counts beside it say the same in words, so screen readers skip it.
+pub(super) fn strip(Strip { tickets, more }: Strip) -> AnyView {
+    let ticket = |Ticket { number, claims, tone, is_marked }| {
+        let dots = if claims <= DOTS_MAX {
+            (0..claims).map(|_| view! { <i></i> }).collect_view().into_any()
+        } else {
+            format!("×{claims}").into_any()
+        };
+        view! { <li class=format!("{} {}", tone.class(), if is_marked { "is-marked" } else { "" })>{number} <b>{dots}</b></li> }
+    };
+    let is_long = tickets.len() > 20;
+    view! {
+        <ol class="tickets" class:is-long=is_long aria-hidden="true" hidden=tickets.is_empty()>
+            {tickets.iter().copied().map(ticket).collect_view()} {(more > 0).then(|| view! { <li>{format!("+{more}")}</li> })}
+        </ol>
+    }
+    .into_any()
+}

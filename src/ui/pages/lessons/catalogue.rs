@@ -1,0 +1,207 @@
+//! The list of lessons: the parts of the course, a card for each lesson, and the learner's progress.
+
+use std::collections::BTreeMap;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::lessons::course::Part;
+use netsplit_session::lesson::{LessonEntry, Topic};
+
+use super::saved_progress::{self, LessonProgress};
+use super::{fetching, thumbnail};
+use crate::ui::kit::header::Header;
+use crate::ui::kit::icon::Icon;
+use crate::ui::kit::storage;
+use crate::ui::pages::list_place;
+use crate::ui::pages::search::{Search, SearchField, SearchResults};
+use crate::ui::pages::thumbnails::ThumbnailQueue;
+
+/// What the learner has set at the top of the list.
+#[derive(Clone, Default)]
+struct Filter {
+    topic: Option<Topic>,
+    /// Whether the topics of lectures and the links to the teacher's packs are shown.
+    is_for_teachers: bool,
+}
+
+/// A lesson and the learner's progress in it.
+struct Card {
+    lesson: LessonEntry,
+    /// The index of its part.
+    part: usize,
+    /// Its number in its course, from 1.
+    number: usize,
+    is_done: bool,
+    /// The index of the step at which the learner left it unfinished.
+    left_at: Option<usize>,
+    /// Whether it is the lesson to take now: the first unfinished one that was begun, or else the first unfinished one.
+    is_next: bool,
+}
+
+/// The page that fetches and lists all lessons.
+#[component]
+pub(crate) fn CataloguePage() -> impl IntoView {
+    document().set_title("Lessons – Netsplit");
+    let filter = RwSignal::new(Filter::default());
+    let search = Search::new();
+    let thumbnails = ThumbnailQueue::new(search);
+    let lessons = RwSignal::new(None);
+    spawn_local(async move { lessons.set(Some(fetching::fetch_parts().await)) });
+    let toggle = move |_| filter.update(|it| (it.is_for_teachers, it.topic) = (!it.is_for_teachers, None));
+    let topic = |(_, topic, _): (&str, Topic, &str)| {
+        let is_chosen = move || filter.read().topic == Some(topic);
+        let choose = move |_| filter.update(|it| it.topic = (it.topic != Some(topic)).then_some(topic));
+        view! { <button type="button" class="go quiet" aria-pressed=move || is_chosen().to_string() on:click=choose>{topic.title()}</button> }
+    };
+    view! {
+        <Header />
+        <main class="list-page course" class:for-teachers=move || filter.read().is_for_teachers>
+            <div class="course-head">
+                <div>
+                    <h1>"Learn distributed systems by breaking them."</h1>
+                    <p>"Short lessons on real runs. Predict what will happen, then watch it run."</p>
+                </div>
+                <button type="button" class="go quiet" aria-pressed=move || filter.read().is_for_teachers.to_string() on:click=toggle>"For teachers"</button>
+                <SearchField search examples="Raft, Spanner, retry" />
+            </div>
+            <div class="topics" role="group" aria-label="Topics of lectures">{Topic::ALL.map(topic).into_iter().collect_view()}</div>
+            {(!storage::is_available()).then(|| view! {
+                <p class="card" role="status">"Your progress is not saved, because this browser’s storage is full or blocked. The lessons still work."</p>
+            })}
+            <SearchResults search topic=Signal::derive(move || filter.read().topic) />
+            {move || match lessons.get() {
+                None => view! { <p role="status">"Loading …"</p> }.into_any(),
+                Some(Err(error)) => view! {
+                    <p class="trouble" role="alert">
+                        "The list of lessons could not be loaded: " {error.to_string()} ". " <a href="?page=lessons">"Try again"</a>
+                    </p>
+                }
+                .into_any(),
+                Some(Ok(lessons)) => view! { <div hidden=move || search.is_active()>{course_view(lessons, filter, thumbnails)}</div> }.into_any(),
+            }}
+        </main>
+    }
+}
+
+/// The parts of the course with the lessons that pass the filter.
+fn course_view(all: Vec<Part>, filter: RwSignal<Filter>, thumbnails: ThumbnailQueue) -> AnyView {
+    list_place::restore_and_keep();
+    let (progress, status) = (RwSignal::new(saved_progress::load_all()), RwSignal::new(String::new()));
+    let parts = move || {
+        let (cards, filter) = (cards(&all, &progress.read()), filter.read());
+        let passes = |card: &Card| filter.topic.is_none_or(|topic| card.lesson.topics.contains(&topic));
+        status.set(match cards.iter().filter(|card| passes(card)).count() {
+            some if some < cards.len() => format!("{some} of {} lessons", cards.len()),
+            _ => String::new(),
+        });
+        let (links, sections): (Vec<_>, Vec<_>) =
+            all.iter().enumerate().map(|(at, part)| part_views(at, part, &cards, &passes, thumbnails)).unzip();
+        view! { <nav class="course-parts" aria-label="Parts of the course">{links}</nav> {sections} }
+    };
+    let reload = move || progress.set(saved_progress::load_all());
+    saved_progress::follow(reload);
+    let is_asking = RwSignal::new(false);
+    let forget = move |_| {
+        if is_asking.get_untracked() {
+            saved_progress::delete_all();
+            reload();
+        }
+        is_asking.update(|is_asking| *is_asking = !*is_asking);
+    };
+    view! {
+        <p id="found" role="status">{move || status.get()}</p>
+        {parts}
+        <p class="forget" hidden=move || progress.read().is_empty()>
+            "Your progress is kept in this browser only. Safari deletes it after seven days without a visit. "
+            <button type="button" class="link" on:click=forget>
+                {move || if is_asking.get() { "Press again to delete your progress, written answers and homework" } else { "Forget it" }}
+            </button>
+        </p>
+    }
+    .into_any()
+}
+
+/// Joins the lessons with the learner's progress, which is stored by lesson id.
+fn cards(parts: &[Part], progress: &BTreeMap<String, LessonProgress>) -> Vec<Card> {
+    let mut cards = Vec::<Card>::new();
+    for (part, lesson) in parts.iter().enumerate().flat_map(|(at, part)| part.lessons.iter().map(move |it| (at, it))) {
+        // The built-in parts are one course, and keep their numbers whatever comes before them.
+        let before = cards.last().filter(|it| it.part == part || parts[it.part].number.is_some());
+        let number = before.map_or(1, |it| it.number + 1);
+        let is_done = progress.get(&lesson.id).is_some_and(|it| it.is_finished);
+        let begun = progress.get(&lesson.id).filter(|_| !is_done);
+        let left_at = begun.and_then(|it| lesson.steps.iter().position(|step| *step == it.current_step));
+        cards.push(Card { lesson: lesson.clone(), part, number, is_done, left_at, is_next: false });
+    }
+    if let Some(next) =
+        cards.iter().position(|it| it.left_at.is_some()).or_else(|| cards.iter().position(|it| !it.is_done))
+    {
+        cards[next].is_next = true;
+    }
+    cards
+}
+
+/// A part's progress bar, and its heading with the cards that `passes` accepts.
+fn part_views(
+    at: usize,
+    part: &Part,
+    cards: &[Card],
+    passes: &dyn Fn(&Card) -> bool,
+    thumbnails: ThumbnailQueue,
+) -> (AnyView, AnyView) {
+    let own: Vec<&Card> = cards.iter().filter(|card| card.part == at).collect();
+    let (title, id) = match part.number {
+        Some(number) => (format!("{number} · {}", part.title), format!("part-{number}")),
+        None => (part.title.clone(), format!("course-{}", at + 1)),
+    };
+    let minutes: u32 = own.iter().filter(|it| !it.is_done).map(|it| u32::from(it.lesson.minutes)).sum();
+    let state = match own.iter().filter(|it| it.is_done).count() {
+        0 if own.len() == 1 => format!("1 lesson · about {minutes} min"),
+        0 => format!("{} lessons · about {minutes} min", own.len()),
+        done if done == own.len() => format!("All {done} done"),
+        done => format!("{done} of {} done · about {minutes} min left", own.len()),
+    };
+    let pip =
+        |card: &&Card| view! { <i class=if card.is_next { "here" } else if card.is_done { "done" } else { "" }></i> };
+    // A link to a fragment would reload the page, since fragments hold runs.
+    let target = id.clone();
+    let scroll = move |_| document().get_element_by_id(&target).iter().for_each(web_sys::Element::scroll_into_view);
+    let link = view! {
+        <button type="button" on:click=scroll>{title.clone()} <span class="lesson-progress">{own.iter().map(pip).collect_view()}</span></button>
+    };
+    let shown: Vec<AnyView> =
+        own.into_iter().filter(|card| passes(card)).map(|card| card_view(card, thumbnails)).collect();
+    let is_empty = shown.is_empty();
+    let section = view! {
+        <section id=id hidden=is_empty><h2>{part.number.map(|_| "Part ")} {title} " " <small>{state}</small></h2> <ol class="lessons">{shown}</ol></section>
+    };
+    (link.into_any(), section.into_any())
+}
+
+/// A lesson's card, all of which is a link to it.
+fn card_view(card: &Card, thumbnails: ThumbnailQueue) -> AnyView {
+    let LessonEntry { id, title, summary, minutes, steps, .. } = &card.lesson;
+    let begin = format!("?lesson={id}");
+    let of_lesson = || view! { <span class="unseen">": " {title.clone()}</span> };
+    let (length, way) = match card.left_at {
+        Some(at) => {
+            (format!("Step {} of {}", at + 1, steps.len()), Some(("Continue", format!("{begin}&step={}", steps[at]))))
+        }
+        None => (format!("{minutes} min"), card.is_next.then(|| ("Start", begin.clone()))),
+    };
+    let class = if card.is_next { "go" } else { "go quiet" };
+    view! {
+        <li class=if card.is_next { "card next" } else { "card" } id=id.clone()>
+            {thumbnails.view(thumbnail::compute(id.clone()))}
+            <h3><span class="number">{card.number}</span> " " <a href=begin>{title.clone()}</a></h3>
+            <p>{summary.clone()}</p>
+            <div class="facts">
+                {length}
+                {card.is_done.then(|| view! { <span class="promised"><Icon name="check" />"Done"</span> })}
+                {way.map(|(label, address)| view! { <a class=class href=address>{label} {of_lesson()}</a> })}
+                <a class="to-pack" href=format!("?page=pack&lesson={id}")>"Teacher’s pack" {of_lesson()}</a>
+            </div>
+        </li>
+    }
+    .into_any()
+}

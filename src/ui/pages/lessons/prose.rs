@@ -1,0 +1,73 @@
+//! Renders a lesson's text: blocks and spans as elements, and glossary terms as buttons with their meaning.
+
+use leptos::prelude::*;
+use netsplit_guide::glossary::TermFinder;
+use netsplit_session::lesson::Citation;
+use netsplit_session::lesson::text::{Block, TextSpan};
+
+use crate::ui::kit::glossary::Term;
+use crate::ui::playground::new_window;
+use crate::ui::playground::run_state::RunState;
+
+/// Renders a line of lesson text with its inline formatting.
+pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
+    line_with_terms(spans, &mut TermFinder::default())
+}
+
+/// Renders a line, with a button for each glossary term that `terms` hasn't seen yet.
+pub(super) fn line_with_terms(spans: &[TextSpan], terms: &mut TermFinder) -> Vec<AnyView> {
+    spans.iter().map(|it| span(it, terms)).collect()
+}
+
+/// Renders one piece of lesson text as plain, bold, emphasised or code.
+fn span(span: &TextSpan, terms: &mut TermFinder) -> AnyView {
+    let piece = |(text, meaning): (&str, Option<Vec<TextSpan>>)| match meaning {
+        Some(meaning) => view! { <Term word=text.to_owned() place="term">{line(&meaning)}</Term> }.into_any(),
+        None => text.to_owned().into_any(),
+    };
+    let text: Vec<AnyView> = terms.split(span).into_iter().map(piece).collect();
+    match span {
+        TextSpan::Plain(_) => text.into_any(),
+        TextSpan::Strong(_) => view! { <strong>{text}</strong> }.into_any(),
+        TextSpan::Em(_) => view! { <em>{text}</em> }.into_any(),
+        TextSpan::Code(_) => view! { <code>{text}</code> }.into_any(),
+    }
+}
+
+/// Renders paragraphs and lists of lesson text, without turning glossary terms into buttons.
+pub(crate) fn blocks(blocks: &[Block]) -> impl IntoView + use<> {
+    blocks_with_terms(blocks, &mut TermFinder::default())
+}
+
+/// Renders paragraphs and lists, with a button for each glossary term that `terms` hasn't seen yet.
+pub(super) fn blocks_with_terms(blocks: &[Block], terms: &mut TermFinder) -> Vec<AnyView> {
+    blocks.iter().map(|it| block(it, terms)).collect()
+}
+
+fn block(block: &Block, terms: &mut TermFinder) -> AnyView {
+    let mut items = |items: &[Vec<TextSpan>]| {
+        items.iter().map(|item| view! { <li>{line_with_terms(item, terms)}</li> }.into_any()).collect::<Vec<AnyView>>()
+    };
+    match block {
+        Block::Paragraph(spans) => view! { <p>{line_with_terms(spans, terms)}</p> }.into_any(),
+        Block::Bullets(list) => view! { <ul>{items(list)}</ul> }.into_any(),
+        Block::Numbers(list) => view! { <ol>{items(list)}</ol> }.into_any(),
+        Block::Break => ().into_any(),
+    }
+}
+
+/// A collapsible list of the citations that a step uses, given as indexes into `all`; `None` if there are none.
+pub(super) fn sources(all: &[Citation], used: &[usize]) -> Option<impl IntoView + use<>> {
+    let items: Vec<AnyView> = used.iter().filter_map(|at| all.get(*at)).map(source).collect();
+    (!items.is_empty())
+        .then(|| view! { <details class="sources"><summary>"Sources"</summary><ul>{items}</ul></details> })
+}
+
+/// Renders a citation as a list item, linked if it has a URL.
+fn source(source: &Citation) -> AnyView {
+    let (run_state, title) = (use_context::<RunState>(), source.title.clone());
+    match source.url.clone() {
+        Some(url) => view! { <li><a href=url target="_blank" rel="noopener noreferrer" on:click=move |event| run_state.into_iter().for_each(|it| new_window::handle_click(it, &event))>{title}</a></li> }.into_any(),
+        None => view! { <li>{title}</li> }.into_any(),
+    }
+}

@@ -1,0 +1,38 @@
+//! Chooses the frame that a lesson's card shows.
+
+use netsplit_load_view::load::lesson_run;
+use netsplit_session::lesson::StepKeyword;
+use netsplit_session::session::walk::Walk;
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::thumbnail::Thumbnail;
+use netsplit_view::stage::{SeenBy, StageFrame};
+
+use super::compute::run_to_completion;
+use super::fetching::{Fetched, fetch};
+use crate::ui::pages::thumbnails::Picture;
+
+/// How many of a lesson's runs are searched for an eventful picture.
+const RUNS_SEARCHED: usize = 3;
+
+/// The end of the lesson's first run in which something can be seen. `None` if the lesson can't be loaded or has no run.
+pub(super) async fn compute(id: String) -> Option<Picture> {
+    let Fetched { lesson, under_load } = fetch(&id).await.ok()?;
+    if let Some(under_load) = under_load {
+        let deciding =
+            lesson.steps.iter().position(|step| step.kind.word() == StepKeyword::Predict).map_or(0, |at| at + 1);
+        let (scenario, topic) = lesson_run(&under_load, deciding.min(lesson.steps.len() - 1), None);
+        return Picture::under_load(scenario, topic).await;
+    }
+    let runs = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].kind.word() == StepKeyword::Run);
+    let mut picture = None;
+    for step in runs.take(RUNS_SEARCHED) {
+        let start = run_to_completion(Walk::jump_to(&lesson, step).ok()?).await.ok()?;
+        let end = run_to_completion(Walk::solve(&lesson, start).ok()?).await.ok()?;
+        let playback = Playback::without_invariants(end.trunk, Speed::Story { skip_quiet: true });
+        if picture.insert(Thumbnail::of(&StageFrame::at_cursor(&playback, SeenBy::Observer))).is_eventful() {
+            break;
+        }
+    }
+    picture.map(Picture::Cluster)
+}

@@ -1,0 +1,186 @@
+//! The page of a run under load, and the page of a sweep.
+
+pub(crate) mod controls;
+pub(crate) mod drawing;
+pub(crate) mod panel;
+pub(crate) mod player;
+
+pub(crate) mod source;
+mod sweep;
+pub(crate) mod transport;
+
+use leptos::html::Div;
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_load_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
+use netsplit_sim::base::SimTime;
+
+use crate::ui::kit::element_size::use_size;
+use crate::ui::kit::header::Header;
+use crate::ui::kit::url_parameters::Query;
+use drawing::picture;
+use player::Player;
+use source::Opened;
+use transport::Transport;
+
+/// Opens what the address asks for, as a run or as a sweep.
+#[component]
+pub(crate) fn LoadPage(query: Query, is_sweep: bool) -> impl IntoView {
+    let opened = RwSignal::new(None::<Result<Opened, String>>);
+    let shows_header = !query.is_scene;
+    spawn_local(async move { opened.set(Some(Opened::from_address(&query, is_sweep).await)) });
+    let content = move || {
+        let view = opened.get().map(|it| if is_sweep { sweep::sweep_view(it?) } else { run_view(&it?) });
+        match view {
+            None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
+            Some(Ok(view)) => view,
+            Some(Err(why)) => view! {
+                <main class="page replay-empty">
+                    <h1>"This run can’t be opened"</h1>
+                    <p role="alert">{sentence(&why)}</p>
+                    <p><a href="?page=explore">"All scenarios"</a></p>
+                </main>
+            }
+            .into_any(),
+        }
+    };
+    view! { <div class="replay under-load">{shows_header.then(|| view! { <Header /> })} {content}</div> }
+}
+
+/// An error message of the engine, as a sentence.
+fn sentence(message: &str) -> String {
+    let mut letters = message.chars().filter(|letter| *letter != '`');
+    letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).chain(['.']).collect()
+}
+
+pub(crate) fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
+    let bar = move |text: String| {
+        let dismiss = move |_| error.set(None);
+        view! { <p class="replay-error" role="alert">{sentence(&text)} " " <button type="button" class="link" on:click=dismiss>"Dismiss"</button></p> }
+    };
+    move || error.get().map(bar)
+}
+
+fn run_view(opened: &Opened) -> Result<AnyView, String> {
+    document().set_title(&format!("{} – Netsplit", opened.scenario.title));
+    let player = Player::start(opened)?;
+    Ok(view! {
+        {error_bar(player.error)}
+        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
+            {run_column(player, main_action(player).into_any(), Signal::stored(None))}
+            {panel::panel(player, opened)}
+        </main>
+    }
+    .into_any())
+}
+
+/// The button with the fault or repair that suits the moment.
+pub(crate) fn main_action(player: Player) -> impl IntoView {
+    let action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
+    view! { <button type="button" class="go" on:click=move |_| player.act(action.get_untracked().action)>{move || action.read().label.clone()}</button> }
+}
+
+/// The headline with a `button` beside it, the stage and the timeline. `detail` replaces the line under the headline.
+pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<&'static str>>) -> AnyView {
+    let narration = Memo::new(move |_| {
+        let (moment, time) = (player.moment.read(), player.time.get());
+        match player.is_catching_up() {
+            true => Narration {
+                headline: format!("Simulating up to {} s …", time.0 / 1_000_000),
+                detail: "The picture is catching up with the playhead.".to_owned(),
+            },
+            false => moment.narration(),
+        }
+    });
+    let has_lanes = Memo::new(move |_| player.moment.read().topic.is_about_shards());
+    view! {
+        <div class="replay-main">
+            <div class="replay-head">
+                <h1>{move || narration.read().headline.clone()}</h1>
+                {button}
+                <p>{move || detail.get().map_or_else(|| narration.read().detail.clone(), str::to_owned)}</p>
+            </div>
+            {stage(player)}
+            {timeline(player, has_lanes)}
+        </div>
+    }
+    .into_any()
+}
+
+fn stage(player: Player) -> impl IntoView {
+    let element = NodeRef::<Div>::new();
+    let [width, height] = use_size(element);
+    let drawing = Memo::new(move |_| match width.get() {
+        0.0 => Default::default(),
+        width => player.moment.read().stage(width, height.get(), player.selected()),
+    });
+    let targets = Memo::new(move |_| drawing.read().shards.clone());
+    let target = move |(shard, (area, name)): (usize, (Area, String))| {
+        let px = |length: f64| format!("{}px", length.round());
+        view! {
+            <button
+                type="button"
+                aria-label=name
+                aria-pressed=move || (player.selected() == shard).to_string()
+                style:left=px(area.x)
+                style:top=px(area.y)
+                style:width=px(area.width)
+                style:height=px(area.height)
+                on:click=move |_| player.chosen_shard.set(Some(shard))
+            ></button>
+        }
+    };
+    let least = move || format!("{}px", player.moment.read().stage_height(width.get()));
+    view! {
+        <div class="load-stage" node_ref=element style:min-height=least>
+            {picture(drawing, [width, height])}
+            {move || targets.get().into_iter().enumerate().map(target).collect_view()}
+        </div>
+    }
+}
+
+fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
+    let element = NodeRef::<Div>::new();
+    let [width, height] = use_size(element);
+    let drawing = Memo::new(move |_| match width.get() {
+        0.0 => Default::default(),
+        width => player.read(|run| run.timeline(&player.moment.read(), width, height.get())),
+    });
+    let margins = move || TIMELINE_MARGINS[usize::from(has_lanes.get())];
+    let seconds = |time: SimTime| (time.0 as f64 / 1e6).to_string();
+    let end = move || {
+        player.moment.track();
+        seconds(player.read(LoadRun::axis_end).max(player.time.get()))
+    };
+    let seek = move |event| {
+        let tenths = event_target_value(&event).parse::<f64>().map_or(0, |it| (it * 10.0).round() as u64);
+        player.seek(SimTime(tenths * 100_000));
+    };
+    let transport = Transport {
+        can_undo: Signal::derive(move || player.can_undo()),
+        undo: Callback::new(move |()| player.undo()),
+        is_playing: player.is_playing,
+        toggle: Callback::new(move |()| player.toggle()),
+        speed: player.speed,
+    };
+    view! {
+        <div class="load-timeline" class:has-lanes=has_lanes>
+            {transport.buttons()}
+            <div class="replay-plot" node_ref=element>
+                {picture(drawing, [width, height])}
+                <input
+                    type="range"
+                    aria-label="Time in seconds"
+                    min="0"
+                    step="0.1"
+                    max=end
+                    prop:value=move || seconds(player.time.get())
+                    style:left=move || format!("{}px", margins()[0])
+                    style:width=move || format!("calc(100% - {}px)", margins()[0] + margins()[1])
+                    on:input=seek
+                    on:change=move |_| player.update_address()
+                />
+            </div>
+        </div>
+    }
+}

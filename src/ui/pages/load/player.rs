@@ -1,0 +1,272 @@
+//! Plays a run under load. The run lives outside the reactive graph, and the moment on screen is published as a signal.
+
+use std::sync::Arc;
+use std::time::Duration;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
+use netsplit_load_view::load::{LoadRun, Moment, Topic};
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::source::{Opened, keep_in_address};
+use crate::ui::kit::prefs::prefers_reduced_motion;
+use crate::ui::kit::time_slice::{TimeSlice, now};
+
+const TIMER: Duration = Duration::from_millis(25);
+const FIRST_SAMPLE: SimTime = SimTime(SAMPLE_INTERVAL.0);
+/// While a run catches up, drawing it more often than this would only slow that down.
+const CATCH_UP_FRAME_MS: f64 = 250.0;
+
+#[derive(Clone, Copy)]
+pub(crate) struct Player {
+    run: StoredValue<LoadRun, LocalStorage>,
+    /// Where the playhead is. `moment` is earlier while the run is behind.
+    pub(crate) time: RwSignal<SimTime>,
+    pub(crate) moment: RwSignal<Arc<Moment>>,
+    /// The settings at the playhead.
+    pub(crate) settings: RwSignal<Settings>,
+    pub(crate) is_playing: RwSignal<bool>,
+    pub(crate) is_behind: RwSignal<bool>,
+    pub(crate) speed: RwSignal<u8>,
+    pub(crate) chosen_shard: RwSignal<Option<usize>>,
+    pub(crate) error: RwSignal<Option<String>>,
+    /// Where playing again starts, and where playback stops if that is before the run's end.
+    span: StoredValue<(SimTime, Option<SimTime>)>,
+    /// A lesson's run isn't kept in the address bar, and has less room.
+    is_in_lesson: bool,
+}
+
+/// A run with its first sample, and that moment.
+fn begin(scenario: LoadScenario, topic: Topic) -> Result<(LoadRun, Moment), String> {
+    let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
+    run.step_towards(FIRST_SAMPLE);
+    let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
+    Ok((run, first))
+}
+
+/// Simulates a run that isn't on the stage.
+pub(crate) async fn simulate_in_slices(run: &mut LoadRun, until: SimTime) {
+    let mut slice = TimeSlice::start();
+    while run.step_towards(until.max(FIRST_SAMPLE)) {
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+}
+
+impl Player {
+    /// A player that is paused at the beginning of a run.
+    pub(crate) fn new(scenario: LoadScenario, topic: Topic, is_in_lesson: bool) -> Result<Self, String> {
+        let (run, first) = begin(scenario, topic)?;
+        let player = Self {
+            run: StoredValue::new_local(run),
+            time: RwSignal::new(FIRST_SAMPLE),
+            settings: RwSignal::new(first.settings),
+            moment: RwSignal::new(Arc::new(first)),
+            is_playing: RwSignal::new(false),
+            is_behind: RwSignal::new(false),
+            speed: RwSignal::new(1),
+            chosen_shard: RwSignal::new(None),
+            error: RwSignal::new(None),
+            span: StoredValue::new((SimTime::ZERO, None)),
+            is_in_lesson,
+        };
+        player.start_timer();
+        Ok(player)
+    }
+
+    pub(super) fn start(opened: &Opened) -> Result<Self, String> {
+        let player = Self::new(opened.scenario.clone(), opened.topic, false)?;
+        // With reduced motion, nothing plays by itself, so the run opens after its first events.
+        let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
+        let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
+        player.is_playing.set(start.is_none());
+        player.go_to(start.unwrap_or(FIRST_SAMPLE));
+        Ok(player)
+    }
+
+    /// Switches to another run, paused at `start`. The run on the stage is kept if it is the same one and hasn't got further,
+    /// since its timeline would give the future away.
+    pub(crate) fn open(self, scenario: LoadScenario, topic: Topic, start: SimTime, stop: Option<SimTime>) {
+        if !self.read(|run| **run.scenario() == scenario && run.reached() <= start && !run.can_undo()) {
+            match begin(scenario, topic) {
+                Ok((run, _)) => self.run.set_value(run),
+                Err(why) => return self.error.set(Some(why)),
+            }
+        }
+        self.span.set_value((if stop == Some(start) { SimTime::ZERO } else { start }, stop));
+        self.chosen_shard.set(None);
+        self.seek(start);
+    }
+
+    /// Whether the moment on screen is far from the playhead, so that its figures would mislead.
+    pub(crate) fn is_catching_up(self) -> bool {
+        self.time.get().0.abs_diff(self.moment.read().time.0) > 2_000_000 && self.is_behind.get()
+    }
+
+    /// Where playback stops.
+    fn end(self) -> SimTime {
+        let end = self.read(LoadRun::end);
+        self.span.get_value().1.map_or(end, |stop| stop.min(end))
+    }
+
+    /// Plays, unless the playhead is at the end.
+    pub(crate) fn play_on(self) {
+        self.is_playing.set(self.time.get_untracked() < self.end());
+    }
+
+    fn start_timer(self) {
+        // When the timer last fired, and the simulated microseconds that haven't made a whole sample yet.
+        let clock = StoredValue::new((now(), 0_u64));
+        let advance = move || {
+            let (last, rest) = clock.get_value();
+            let is_running = self.is_playing.get_untracked() && !self.is_behind.get_untracked() && !document().hidden();
+            let elapsed = if is_running { ((now() - last).min(250.0) * 1e3) as u64 } else { 0 };
+            let due = rest + elapsed * u64::from(self.speed.get_untracked());
+            clock.set_value((now(), due % SAMPLE_INTERVAL.0));
+            let time = self.time.get_untracked();
+            if due >= SAMPLE_INTERVAL.0 {
+                self.go_to(time + SimDuration(due));
+            } else if is_running && due >= SAMPLE_INTERVAL.0 / 2 {
+                // With fifty shards, simulating a sample and drawing it don't fit into one frame together.
+                let next = (time + SAMPLE_INTERVAL).min(self.end());
+                self.run.write_value().step_towards(next);
+            }
+        };
+        if let Ok(timer) = set_interval_with_handle(advance, TIMER) {
+            on_cleanup(move || timer.clear());
+        }
+    }
+
+    pub(crate) fn read<T>(self, of: impl FnOnce(&LoadRun) -> T) -> T {
+        self.run.with_value(of)
+    }
+
+    pub(crate) fn selected(self) -> usize {
+        self.moment.read().selected_shard(self.chosen_shard.get())
+    }
+
+    /// Moves the playhead, and simulates up to it in time slices.
+    fn go_to(self, time: SimTime) {
+        let time = SimTime(time.0 - time.0 % SAMPLE_INTERVAL.0).min(self.end()).max(FIRST_SAMPLE);
+        self.time.set(time);
+        self.settings.set(self.read(|run| run.settings_at(time)));
+        let mut slice = TimeSlice::start();
+        if self.is_behind.get_untracked() || self.simulate(&slice) {
+            return self.publish();
+        }
+        self.is_behind.set(true);
+        spawn_local(async move {
+            let mut drawn_at = now();
+            loop {
+                slice.yield_now().await;
+                if self.simulate(&slice) {
+                    break;
+                }
+                if now() - drawn_at >= CATCH_UP_FRAME_MS {
+                    drawn_at = now();
+                    self.publish();
+                }
+            }
+            self.is_behind.set(false);
+            self.publish();
+        });
+    }
+
+    /// Returns whether the run has reached the playhead.
+    fn simulate(self, slice: &TimeSlice) -> bool {
+        let (time, mut run) = (self.time.get_untracked(), self.run.write_value());
+        while run.step_towards(time) {
+            if slice.is_over() {
+                return run.reached() >= time;
+            }
+        }
+        true
+    }
+
+    fn publish(self) {
+        let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.end());
+        let moment = self.run.write_value().moment(time);
+        if let Some(mut moment) = moment {
+            moment.is_compact = self.is_in_lesson;
+            self.moment.set(Arc::new(moment));
+        }
+        if time >= end {
+            self.is_playing.set(false);
+        }
+    }
+
+    pub(crate) fn seek(self, time: SimTime) {
+        self.is_playing.set(false);
+        self.go_to(time);
+    }
+
+    pub(crate) fn toggle(self) {
+        if self.is_playing.get_untracked() {
+            self.is_playing.set(false);
+            return self.update_address();
+        }
+        if self.time.get_untracked() >= self.end() {
+            self.go_to(self.span.get_value().0);
+        }
+        self.is_playing.set(true);
+    }
+
+    pub(crate) fn update_address(self) {
+        if !self.is_in_lesson {
+            self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
+        }
+    }
+
+    /// Makes a change at the playhead, or shows why it can't be made.
+    fn edit(self, change: impl FnOnce(&mut LoadRun, SimTime) -> Result<(), Problem>) {
+        let time = self.time.get_untracked();
+        let was_over = time >= self.end();
+        let result = change(&mut self.run.write_value(), time);
+        self.error.set(result.err().map(|problem| problem.message));
+        if was_over {
+            self.is_playing.set(true);
+        }
+        self.go_to(time);
+        self.update_address();
+    }
+
+    /// A lesson's step can't run on past its end, so a change made there replays it.
+    pub(crate) fn set(self, setting: Setting, value: u64) {
+        if let (start, Some(_)) = self.span.get_value()
+            && self.time.get_untracked() >= self.end()
+        {
+            self.go_to(start);
+            self.is_playing.set(true);
+        }
+        self.edit(|run, time| run.set(time, setting, value));
+    }
+
+    /// A fault shows only once time moves on, so this plays the run.
+    pub(crate) fn act(self, action: Action) {
+        // Otherwise the selection would move on to another shard once this one is healed.
+        self.chosen_shard.set(Some(untrack(|| self.selected())));
+        self.is_playing.set(true);
+        self.edit(|run, time| run.act(time, action));
+    }
+
+    pub(crate) fn replay_with_changes(self) {
+        self.edit(LoadRun::apply_from_the_start);
+        self.go_to(SimTime::ZERO);
+        self.is_playing.set(true);
+        self.update_address();
+    }
+
+    pub(crate) fn can_undo(self) -> bool {
+        self.moment.track();
+        self.read(LoadRun::can_undo)
+    }
+
+    pub(crate) fn undo(self) {
+        self.edit(|run, _| {
+            run.undo();
+            Ok(())
+        });
+    }
+}

@@ -1,0 +1,125 @@
+//! Loads a bundled recording or the user's own, and simulates its database.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_load_view::recording::Comparison;
+use netsplit_recording::Recording;
+use netsplit_session::lesson::{KnownSystem, SystemCard};
+use web_sys::{File, HtmlInputElement};
+
+use crate::ui::kit::dropped_files::{self, RECORDING_PAGE};
+use crate::ui::kit::{catalogue, fetch};
+
+pub(super) struct Loaded {
+    pub(super) known: KnownSystem,
+    pub(super) card: SystemCard,
+    pub(super) comparison: Comparison,
+    /// `None` for a bundled recording.
+    pub(super) file_name: Option<String>,
+    /// Every database that has a recording, in the order of the list.
+    pub(super) recorded: Vec<(KnownSystem, SystemCard)>,
+}
+
+#[derive(Clone, Copy)]
+pub(super) struct Loader {
+    /// It stays if a later load fails.
+    pub(super) loaded: RwSignal<Option<Arc<Loaded>>>,
+    pub(super) error: RwSignal<Option<String>>,
+    pub(super) is_loading: RwSignal<bool>,
+}
+
+impl Loader {
+    /// Loads the named database's recording, or else the file that this tab opened last.
+    pub(super) fn start(system: Option<String>) -> Self {
+        let loader = Self { loaded: RwSignal::new(None), error: RwSignal::new(None), is_loading: RwSignal::new(true) };
+        dropped_files::listen(move |file| loader.open(file));
+        spawn_local(async move {
+            match (system, dropped_files::kept_recording()) {
+                (Some(word), _) => loader.finish(load_bundled(&word).await),
+                (None, Some((name, text))) => {
+                    loader.finish(load_own(&name, &text).await.map_err(|why| rejection(&name, &why)))
+                }
+                (None, None) => {}
+            }
+            loader.is_loading.set(false);
+        });
+        loader
+    }
+
+    fn finish(self, result: Result<Loaded, String>) {
+        self.error.set(result.map(|loaded| self.loaded.set(Some(Arc::new(loaded)))).err());
+    }
+
+    fn open(self, file: File) {
+        spawn_local(async move {
+            let load = async {
+                Recording::check_size(file.size() as usize).map_err(|error| error.to_string())?;
+                let text = dropped_files::read(&file).await?;
+                let loaded = load_own(&file.name(), &text).await?;
+                // With both of these, a reload shows the same file.
+                dropped_files::keep_recording(&file.name(), &text);
+                let _ =
+                    window().history().and_then(|it| it.replace_state_with_url(&"".into(), "", Some(RECORDING_PAGE)));
+                Ok(loaded)
+            };
+            self.finish(load.await.map_err(|why: String| rejection(&file.name(), &why)));
+        });
+    }
+
+    pub(super) fn file_picker(self) -> impl IntoView {
+        let pick = move |event| {
+            let input: HtmlInputElement = event_target(&event);
+            if let Some(file) = input.files().and_then(|files| files.get(0)) {
+                self.open(file);
+            }
+            // Otherwise choosing the same file again would do nothing.
+            input.set_value("");
+        };
+        view! { <label class="replay-open">"Open a file"<input type="file" class="unseen" on:change=pick /></label> }
+    }
+}
+
+fn rejection(name: &str, why: &str) -> String {
+    // The command line's way of marking keywords would show as stray characters here.
+    format!("{name} cannot be opened: {}", why.replace('`', ""))
+}
+
+/// Fetches a bundled recording by its system's id.
+pub(super) async fn fetch_recording(id: &str) -> Result<Recording, String> {
+    let file = format!("recordings/{id}.jsonl");
+    let text = fetch::text(&file).await.map_err(|error| error.to_string())?;
+    Recording::parse(&text).map_err(|error| rejection(&file, &error.to_string()))
+}
+
+async fn recorded_databases() -> Result<Vec<(KnownSystem, SystemCard)>, String> {
+    let all = catalogue::fetch_cards().await.map_err(|error| error.to_string())?;
+    Ok(all.into_iter().filter(|(_, card)| card.recorded.is_some()).map(|(it, card)| (it.system, card)).collect())
+}
+
+async fn load_bundled(word: &str) -> Result<Loaded, String> {
+    let all = recorded_databases().await?;
+    let (known, _) =
+        all.iter().find(|(it, _)| it.is_called(word)).ok_or(format!("There is no recording of “{word}”"))?;
+    compare(fetch_recording(&known.id).await?, None, all)
+}
+
+async fn load_own(name: &str, text: &str) -> Result<Loaded, String> {
+    compare(
+        Recording::parse(text).map_err(|error| error.to_string())?,
+        Some(name.to_owned()),
+        recorded_databases().await?,
+    )
+}
+
+fn compare(
+    real: Recording,
+    file_name: Option<String>,
+    recorded: Vec<(KnownSystem, SystemCard)>,
+) -> Result<Loaded, String> {
+    let found = recorded.iter().find(|(it, _)| it.id == real.setup.system).cloned();
+    let (known, card) = found.ok_or("this version of the page has no model of the system in its header")?;
+    let comparison = Comparison::new(&known, card.recorded.as_ref().expect("the list was filtered"), real);
+    Ok(Loaded { known, card, comparison, file_name, recorded })
+}

@@ -1,0 +1,150 @@
+//! The panel beside a replay: the figures of both runs, the real error texts, and the setting that matters.
+
+use leptos::prelude::*;
+use netsplit_load_view::recording::{Figure, Lane, connection_summary, most_common_message};
+use netsplit_recording::{Client, Recording, Setup};
+
+use super::Replay;
+use super::load::{Loaded, Loader};
+use crate::ui::kit::catalogue::recording_url;
+use crate::ui::kit::copy_field::copy;
+use crate::ui::kit::icon::Icon;
+
+pub(super) fn panel(replay: Replay, loader: Loader) -> impl IntoView {
+    let loaded = replay.loaded.get_value();
+    let clients = move || {
+        let (loaded, lane) = (replay.loaded.get_value(), replay.lane.get());
+        let real = loaded.run(true);
+        let settings = real.setup.connections.iter().find(|it| it.name == lane.connection && !lane.is_main());
+        let summary =
+            settings.map(|it| view! { <p>{format!("{}. {}", it.settings, connection_summary(real, &it.name))}</p> });
+        (summary, Client::BOTH.map(|client| message_view(real, &lane, client)).into_iter().collect_view())
+    };
+    let (command, status) = (format!("netsplit record {}", loaded.known.id), RwSignal::new("Copy".to_owned()));
+    let shown = command.clone();
+    let press = move |_| copy(command.clone(), status, "Copied".to_owned(), "Can’t copy".to_owned());
+    view! {
+        <aside class="replay-panel" aria-label="About this recording">
+            <div>
+                <section>{title(&loaded)} {figures(&loaded, replay)}</section>
+                <section><h2>"What the real clients saw"</h2> {clients}</section>
+                {setting(&loaded, replay)}
+                <section>{setup(&loaded)}</section>
+            </div>
+            <footer>
+                <div><h2>"Record it yourself"</h2> {loader.file_picker()}</div>
+                <p><code>{shown}</code> <button type="button" aria-live="polite" on:click=press>{move || status.get()}</button></p>
+            </footer>
+        </aside>
+    }
+}
+
+/// The database's name, which is also the menu of the others.
+fn title(loaded: &Loaded) -> impl IntoView + use<> {
+    let options = loaded.recorded.iter().map(|(it, _)| {
+        view! { <option value=it.id.clone() selected={it.id == loaded.known.id}>{it.name.clone()}</option> }
+    });
+    let version = &loaded.run(true).setup.versions[0];
+    let evidence = match &loaded.file_name {
+        Some(name) => view! { <small>{format!("Your recording of {version}: {name}. A link doesn’t include it, so share the file.")}</small> }.into_any(),
+        None => view! { <small class="evidence"><Icon name="check" />{format!("Checked against {version}")}</small> }
+            .into_any(),
+    };
+    let open = |event| drop(window().location().set_href(&recording_url(&event_target_value(&event))));
+    view! {
+        <div>
+            <div class="replay-title">
+                <h2>{loaded.known.name.clone()}</h2> <Icon name="down" />
+                <select aria-label="Database" autocomplete="off" on:change=open>{options.collect_view()}</select>
+            </div>
+            {evidence}
+        </div>
+    }
+}
+
+fn figures(loaded: &Loaded, replay: Replay) -> impl IntoView + use<> {
+    let rows = loaded.comparison.figures().map(|Figure { label, simulated, real, is_harmful }| {
+        view! { <tr><th scope="row">{label}</th><td>{simulated}</td><td class:is-harmful=is_harmful>{real}</td></tr> }
+    });
+    let verdict = match &loaded.comparison.disagreements()[..] {
+        [] if loaded.file_name.is_some() => "The two agree during the partition.".to_owned(),
+        found => found.join(" "),
+    };
+    let differs = loaded.card.recorded.as_ref().map(|it| it.differs.clone());
+    view! {
+        <table>
+            <thead><tr><td>{move || (!replay.lane.read().is_main()).then_some("Main connection")}</td><th scope="col">"Simulated"</th><th scope="col">"Real"</th></tr></thead>
+            <tbody>{Vec::from(rows)}</tbody>
+        </table>
+        <small><b>{verdict}</b> " " {differs}</small>
+    }
+}
+
+/// What a client's driver reported during the partition.
+pub(super) fn message_view(recording: &Recording, lane: &Lane, client: Client) -> AnyView {
+    let name = client.name();
+    match most_common_message(recording, client, &lane.connection, lane.kind) {
+        None => view! { <p>{format!("{name} got no errors during the partition.")}</p> }.into_any(),
+        // The recorder's own remark, which mustn't look like the driver's text.
+        Some(own) if own.starts_with('(') => {
+            view! { <p>{format!("{name}: {}.", own.trim_matches(['(', ')']))}</p> }.into_any()
+        }
+        Some(text) => {
+            view! { <p class="driver-message">{format!("{name} got: ")}<samp>{text.to_owned()}</samp></p> }.into_any()
+        }
+    }
+}
+
+fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
+    let remedy = loaded.known.remedy.clone()?;
+    let other = recording_url(&remedy.system);
+    let open =
+        move |_| drop(window().location().set_href(&format!("{other}&requests={}", replay.lane.read_untracked().id())));
+    let mut positions = vec![
+        view! { <button type="button" aria-pressed="true">{remedy.here}</button> }.into_any(),
+        view! { <button type="button" aria-pressed="false" on:click=open>{remedy.there.clone()}</button> }.into_any(),
+    ];
+    // The default comes first on both pages, so the buttons don't swap places under the pointer.
+    if loaded.recorded.iter().any(|(it, card)| it.id == remedy.system && card.position < loaded.card.position) {
+        positions.reverse();
+    }
+    let there = loaded.recorded.iter().find(|(it, _)| it.id == remedy.system)?.1.recorded.as_ref()?.lost;
+    let effect = match (loaded.card.recorded.as_ref()?.lost, there) {
+        (0, 0) => format!(": {} {}", remedy.saves, remedy.costs),
+        (_, 0) => format!(", no acknowledged write is lost. {}", remedy.costs),
+        (here, _) => format!(
+            ", {}{there} acknowledged writes are lost. {}",
+            if there < here { "only " } else { "" },
+            remedy.saves
+        ),
+    };
+    Some(view! {
+        <section>
+            <h2>"The setting that matters"</h2>
+            <div class="replay-setting">
+                <code>{remedy.setting.clone()}</code> <div class="segmented" role="group" aria-label=remedy.setting>{positions}</div>
+            </div>
+            <p>{if loaded.file_name.is_some() { "In the bundled recording with " } else { "With " }}<b>{remedy.there}</b>{effect}</p>
+        </section>
+    })
+}
+
+fn setup(loaded: &Loaded) -> impl IntoView + use<> {
+    let Setup { versions, driver, settings, connections, .. } = &loaded.run(true).setup;
+    let lines = [
+        format!("Servers: {}", versions.join(", ")),
+        format!("Settings: {}", settings.join("; ")),
+        format!("Driver: {driver}"),
+    ];
+    let lines =
+        lines.into_iter().chain(connections.iter().map(|it| format!("Connection “{}”: {}", it.name, it.settings)));
+    view! {
+        <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster in the playground"</a>
+        <details>
+            <summary>"How it was recorded"</summary>
+            <ul>{lines.map(|line| view! { <li>{line}</li> }).collect_view()}</ul>
+            <p>"The menu under the timeline chooses the connection. A request counts as rejected if it certainly had no effect, even if connecting timed out."</p>
+            <p>"A node has a client’s colour while the other side lacks its latest write. It is dashed if that write wasn’t acknowledged."</p>
+        </details>
+    }
+}

@@ -1,0 +1,7 @@
+//! What some runs show beside the cluster: apps, clocks, locks and logs.
+
+pub(crate) mod apps;
+pub(crate) mod clock_board;
+pub(crate) mod locks;
+pub(crate) mod log_board;
+pub(crate) mod partition_log;

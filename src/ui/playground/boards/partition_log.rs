@@ -1,0 +1,45 @@
+//! Draws Kafka's logs and in-sync replicas on a board beside the cluster.
+
+use leptos::prelude::*;
+use netsplit_view::stage::partition_log::{BrokerLog, PartitionLog};
+
+use crate::ui::kit::url_parameters::Query;
+use crate::ui::playground::run_state::use_run_state;
+
+#[component]
+pub(crate) fn PartitionLogBoard() -> impl IntoView {
+    let run_state = use_run_state();
+    // Interviews and comparisons need the room for their outcomes.
+    let has_room = run_state.id_prefix.is_empty() && !Query::read().is_interview();
+    let log = Memo::new(move |_| {
+        run_state.frame.track();
+        let seen_by = Some(run_state.seen_by.get()).filter(|_| has_room && run_state.comparison.read().is_none())?;
+        run_state.with_playback(|playback| PartitionLog::from_cluster(playback.session().cluster(), seen_by)).flatten()
+    });
+    move || {
+        let PartitionLog { offsets, brokers } = log.get()?;
+        let offsets: Vec<_> = offsets.map(|offset| view! { <span>{offset.to_string()}</span> }).collect();
+        let sets = brokers.iter().filter_map(|BrokerLog { node, in_sync, .. }| {
+            let (members, watermark) = in_sync.clone()?;
+            Some(view! { <p>{format!("{node}’s ISR: ")}<b>{members}</b>{format!(". High watermark\u{a0}{watermark}.")}</p> })
+        });
+        Some(view! {
+            <div class="board logs partition-log" role="group" aria-label="The log of each broker" tabindex="0">
+                <table>
+                    <thead><tr><th scope="col">"Log offset"</th><th scope="col"><div>{offsets}</div></th></tr></thead>
+                    <tbody>{brokers.iter().map(broker_row).collect_view()}</tbody>
+                </table>
+                {sets.collect_view()}
+            </div>
+        })
+    }
+}
+
+fn broker_row(broker: &BrokerLog) -> AnyView {
+    let role = if broker.is_leader { "leader" } else { "follower" };
+    let records = broker.records.iter().map(|(text, is_committed)| {
+        let (class, state) = if *is_committed { ("entry committed", "") } else { ("entry", ", not committed") };
+        view! { <span class=class role="img" aria-label=format!("{text}{state}")>{text.clone()}</span> }
+    });
+    view! { <tr class=role><th scope="row">{format!("{} {role}", broker.node)}</th><td><div>{records.collect_view()}</div></td></tr> }.into_any()
+}

@@ -1,0 +1,51 @@
+//! The dialogs. They are native `<dialog>` elements: the browser handles focus, Escape and the backdrop.
+
+pub(crate) mod embed_snippet;
+pub(crate) mod export_picture;
+pub(crate) mod file;
+pub(crate) mod keyboard_help;
+pub(crate) mod partition_preview;
+pub(crate) mod preferences;
+pub(crate) mod share;
+
+use leptos::prelude::*;
+
+use self::partition_preview::PartitionDialog;
+use super::run_state::{Dialog, use_run_state};
+use crate::ui::kit::copy_field::CopyField;
+use crate::ui::kit::modal::modal;
+use crate::ui::playground::guided_views::GuidedView;
+use crate::ui::playground::side_by_side::ComparisonDialog;
+use keyboard_help::KeyboardHelp;
+use preferences::Preferences;
+use share::Share;
+pub(crate) use share::{page_url, share_url};
+
+/// Renders whichever modal dialog is open, such as sharing, keyboard help or preferences.
+#[component]
+pub(crate) fn Dialogs() -> impl IntoView {
+    let run_state = use_run_state();
+    move || {
+        run_state.dialog.get().map(|dialog| {
+            let (title, body) = match dialog {
+                Dialog::Partition => ("Partition the network", view! { <PartitionDialog /> }.into_any()),
+                Dialog::Share => ("Share this run", view! { <Share /> }.into_any()),
+                Dialog::Keyboard => ("Keyboard", view! { <KeyboardHelp /> }.into_any()),
+                Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
+                Dialog::Comparison => ("A second run beside this one", view! { <ComparisonDialog /> }.into_any()),
+                Dialog::BlockedWindow(address) => ("No new window", view! { <BlockedWindow address /> }.into_any()),
+                Dialog::HandIn(file, tasks) => ("Hand in", GuidedView::HandIn(file, tasks).view()),
+            };
+            modal(title, body, Callback::new(move |()| run_state.dialog.set(None)))
+        })
+    }
+}
+
+/// Shown when the browser refused to open a link in a new window.
+#[component]
+fn BlockedWindow(address: String) -> impl IntoView {
+    view! {
+        <p>"This browser, or the page around this one, does not allow new windows here. Open this address yourself:"</p>
+        <CopyField label="Address" text=address id="elsewhere" />
+    }
+}

@@ -1,0 +1,126 @@
+//! The Embed tab of the share dialog: a preview, a snippet to paste into a page or slide, and image export for places
+//! that can't show an iframe.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use web_sys::Url;
+
+use super::file::{save_data_url, save_text};
+use super::share::{page_url, share_url};
+use crate::ui::kit::copy_field::CopyField;
+use crate::ui::playground::dialogs::export_picture;
+use crate::ui::playground::run_state::{RunState, use_run_state};
+
+/// The kind of document that an embed snippet is written for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum EmbedTarget {
+    Page,
+    Reveal,
+    Slidev,
+    Markdown,
+}
+
+impl EmbedTarget {
+    /// Every kind of document to embed a run in, with its label in the drop-down.
+    const ALL: [(Self, &'static str); 4] = [
+        (Self::Page, "Web page (HTML)"),
+        (Self::Reveal, "reveal.js"),
+        (Self::Slidev, "Slidev"),
+        (Self::Markdown, "Markdown (a link)"),
+    ];
+
+    fn is_slide(self) -> bool {
+        matches!(self, Self::Reveal | Self::Slidev)
+    }
+
+    /// The HTML or Markdown to paste into this kind of document to embed the URL `address`.
+    fn snippet(self, address: &str, title: &str) -> String {
+        let (address, title) = (escape_html(address), escape_html(title));
+        match self {
+            Self::Page => format!(
+                "<iframe src=\"{address}\" title=\"Netsplit: {title}\" width=\"960\" height=\"540\" loading=\"lazy\" \
+                 allow=\"fullscreen; clipboard-write\" style=\"border: 0; max-width: 100%\"></iframe>"
+            ),
+            Self::Reveal => format!(
+                "<section><iframe data-src=\"{address}\" data-preload title=\"Netsplit: {title}\" \
+                 style=\"width: 100%; height: 600px; border: 0\"></iframe></section>"
+            ),
+            // Slidev's front matter is YAML, so the URL must not be HTML-escaped.
+            Self::Slidev => format!("---\nlayout: iframe\nurl: \"{}\"\n---\n", address.replace("&amp;", "&")),
+            Self::Markdown => format!("[{}]({})", title.replace(['[', ']'], " "), address.replace("&amp;", "&")),
+        }
+    }
+}
+
+/// Escapes a text for HTML or XML, as content or in a quoted attribute.
+pub(crate) fn escape_html(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
+}
+
+/// The URL that embeds the current run in the kind of document `place`. The untouched home page is embedded as its
+/// intro, not as a shared run.
+fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
+    let is_fresh = lab.is_untouched_home() && lab.node_positions.read_untracked().is_empty();
+    let address = if is_fresh { page_url() } else { share_url(lab)? };
+    let Ok(address) = Url::new(&address) else { return Err("this page has no address".to_owned()) };
+    if place != EmbedTarget::Markdown {
+        address.search_params().set("embed", "1");
+    }
+    if place.is_slide() {
+        address.search_params().set("mode", "present");
+    }
+    Ok(address.href())
+}
+
+/// The share dialog's Embed tab: a preview, the code to paste, and buttons that save the diagram as PNG or SVG.
+#[component]
+pub(super) fn EmbedTab() -> impl IntoView {
+    let lab = use_run_state();
+    let place = RwSignal::new(EmbedTarget::Page);
+    let title = lab.title_and_summary().0;
+    let said = RwSignal::new(String::new());
+    let save_svg = move |_| match export_picture::svg() {
+        Some(svg) => said.set(save_text(&svg, "image/svg+xml", "netsplit.svg")),
+        None => said.set("There is no picture yet.".to_owned()),
+    };
+    let save_png = move |_| {
+        spawn_local(async move {
+            said.set(match export_picture::png().await {
+                Ok(address) => save_data_url(&address, "netsplit.png"),
+                Err(why) => format!("No picture: {why}."),
+            });
+        });
+    };
+    let options = EmbedTarget::ALL.map(|(it, words)| {
+        view! { <option value=words selected=it == EmbedTarget::Page>{words}</option> }
+    });
+    let choose = move |event| {
+        let chosen = event_target_value(&event);
+        place.set(EmbedTarget::ALL.iter().find(|(_, words)| *words == chosen).map_or(EmbedTarget::Page, |(it, _)| *it));
+    };
+    view! {
+        <div class="embed-code">
+        <label class="address">"For " <select id="embed-for" on:change=choose>{options.into_iter().collect_view()}</select></label>
+        {move || match embed_url(lab, place.get()) {
+            Err(why) => view! { <p>"This run does not fit into an address: " {why} "."</p> }.into_any(),
+            Ok(address) => {
+                let text = place.get().snippet(&address, &title);
+                let preview = (place.get() != EmbedTarget::Markdown).then(|| {
+                    view! { <div class="preview"><iframe src=address.clone() title="What it will look like"></iframe></div> }
+                });
+                view! {
+                    {preview}
+                    <CopyField label="Code" text id="embed-code" />
+                }
+                .into_any()
+            }
+        }}
+        <p>"If you can't embed a frame, export a picture of the stage as it is now."</p>
+        <div class="run-file">
+            <button type="button" class="go quiet" on:click=save_png>"Save as PNG"</button>
+            <button type="button" class="go quiet" on:click=save_svg>"Save as SVG"</button>
+            <p role="status">{move || said.get()}</p>
+        </div>
+        </div>
+    }
+}

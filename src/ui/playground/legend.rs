@@ -1,0 +1,59 @@
+//! The legend under the stage: one line that explains the marks on it.
+
+use leptos::prelude::*;
+use netsplit_view::stage::legend::{self, LegendEntry, Mark, legend_entries};
+use netsplit_view::stage::messages_in_flight::LabelTone;
+
+use super::run_state::{Selected, use_run_state};
+use crate::ui::kit::icon::Icon;
+use crate::ui::kit::time_slice::now;
+
+/// The legend. Screen readers skip it, because the stage tells them the same in words.
+#[component]
+pub(crate) fn Legend() -> impl IntoView {
+    let run_state = use_run_state();
+    let held = StoredValue::new((String::new(), legend::Legend::default(), ""));
+    let is_playing = Memo::new(move |_| run_state.status.read().is_playing);
+    let entries = Memo::new(move |_| {
+        let (frame, is_playing) = (run_state.frame.read(), is_playing.get());
+        let is_selected = matches!(run_state.selected.get(), Some(Selected::Node(_)));
+        let traffic = run_state.traffic.read_untracked();
+        let has_ack = traffic.labels.iter().any(|label| label.tone == LabelTone::Ack);
+        let has_dropped = traffic.dropped.iter().any(|message| message.is_drawn(is_playing));
+        let marks = [(is_selected, Mark::Selected), (has_ack, Mark::Ack), (has_dropped, Mark::Dropped)];
+        let also_drawn: Vec<Mark> = marks.into_iter().filter_map(|(is_drawn, mark)| is_drawn.then_some(mark)).collect();
+        let Some(scenario) = run_state.scenario() else { return Vec::new() };
+        let mut held = held.write_value();
+        // The marks of another scenario or protocol won't come back.
+        let is_same_run = held.0 == scenario.id && held.2 == scenario.system.name();
+        held.0.clone_from(&scenario.id);
+        held.2 = scenario.system.name();
+        held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
+    });
+    view! { <div class="stage-legend" aria-hidden="true">{move || entries.read().iter().map(entry).collect_view()}</div> }
+}
+
+/// One entry: an icon, or a sample that the style sheet draws, and its meaning.
+fn entry(entry: &LegendEntry) -> AnyView {
+    let (class, icon) = match entry.mark {
+        Mark::Value(hue) => (hue.class(), None),
+        Mark::Merged => ("is-merged", None),
+        Mark::Uncommitted => ("is-uncommitted", None),
+        Mark::Leader => ("", Some("crown")),
+        Mark::Zombie => ("", Some("ghost")),
+        Mark::Term => ("is-term", None),
+        Mark::NoOp => ("is-no-op", None),
+        Mark::Ack => ("", Some("check")),
+        Mark::CutLink => ("is-cut", None),
+        Mark::Dropped => ("", Some("cross")),
+        Mark::Seam => ("is-seam", None),
+        Mark::Selected => ("is-selection", Some("selected")),
+        Mark::Message => ("is-message", None),
+        Mark::Link => ("is-link", None),
+        Mark::Connection => ("is-connection", None),
+        Mark::Remark => ("is-remark", None),
+    };
+    let class =
+        if icon.is_none() && entry.mark != Mark::Remark { format!("{class} has-sample") } else { class.to_owned() };
+    view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
+}

@@ -1,0 +1,467 @@
+//! Loads what the URL asks for: a scenario by name, a run from a link, a lesson, or the home run.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::databases;
+use netsplit_guide::story::{Demo, HOME_SCENARIO, MainEventSearch, StorySchedule};
+use netsplit_session::lesson::editions::earlier_edition;
+use netsplit_session::lesson::{Lesson, Remedy, Scenario};
+use netsplit_session::session::link::{self, LinkError};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
+use netsplit_sim::base::{NodeId, SimDuration, SimTime};
+use netsplit_view::playback::changed_run_notice::divergence_notice;
+use netsplit_view::playback::{PlaybackLoader, SavedComparison, SavedView, decode_positions};
+use netsplit_view::stage::SeenBy;
+
+use crate::ui::kit::deferred::use_deferred_mount;
+use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::kit::url_parameters::Query;
+use crate::ui::kit::{catalogue, prefs};
+use crate::ui::playground::run_state::{ComparisonRun, RunState};
+use crate::ui::playground::stage::fetch_coast;
+use crate::ui::playground::{saved_cluster, story};
+
+/// The scenario that has no story and plays at once, since it is there to be tried out.
+const SANDBOX_SCENARIO: &str = "own-cluster";
+
+/// The URL parameter with the positions of dragged nodes, beside a shared run.
+pub(crate) const POSITIONS_PARAMETER: &str = "positions";
+
+/// The run of a share link, and which of the runs that a step compares it is.
+pub(crate) type SharedRun = StoredValue<Option<(Session, Option<usize>)>, LocalStorage>;
+
+/// What the main page has loaded, or why loading failed.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum LoadState {
+    /// Loading is pending.
+    Waiting,
+    /// The home run, a scenario, or a run from a link.
+    Scenario,
+    /// A lesson, the step to begin with, and the run of a link, if there is one.
+    Lesson(Arc<Lesson>, usize, SharedRun),
+    /// An interview question in format 1 or 2, which the page around this one has fetched.
+    Interview,
+    /// The lesson could not be loaded, and why.
+    NoLesson(String),
+    /// The URL names a scenario or database that doesn't exist, and which.
+    NotFound(String),
+    /// The run could not be loaded, and why.
+    Failed(String),
+    /// The run in the URL can't be decoded, and why.
+    Unreadable(String),
+}
+
+/// Context: the lesson that the URL names and the step to begin with, or why it couldn't be fetched.
+#[derive(Clone)]
+pub(crate) struct FetchedLesson(pub(crate) Result<(Arc<Lesson>, usize), String>);
+
+/// Starts loading what the URL asks for.
+pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
+    let loaded = RwSignal::new(LoadState::Waiting);
+    let (lesson, linked) = (use_context::<FetchedLesson>(), SharedRun::new_local(None));
+    let (query, mount) = (query.clone(), use_deferred_mount());
+    // Lessons and interviews keep their own progress.
+    let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview();
+    let owner = Owner::current();
+    spawn_local(async move {
+        let was_restored = match saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit()) {
+            Some(saved) => restore(run_state, saved).await.is_ok(),
+            None => false,
+        };
+        let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, lesson, linked).await };
+        if let Some(owner) = owner.filter(|_| is_saved) {
+            owner.with(|| {
+                saved_cluster::keep_saved(run_state, was_restored);
+                name_the_window(run_state);
+            });
+            listen_for_history(run_state);
+        }
+        loaded.set(came.unwrap_or_else(LoadState::Failed));
+        if !run_state.status.get_untracked().is_playing {
+            mount.mount_rest();
+        }
+    });
+    loaded
+}
+
+/// Loads the lesson, interview, shared run or scenario that the URL asks for. A shared run within a lesson is put in
+/// `linked`.
+async fn load(
+    run_state: RunState,
+    query: &Query,
+    lesson: Option<FetchedLesson>,
+    linked: SharedRun,
+) -> Result<LoadState, String> {
+    let record = match link::decode(&query.fragment) {
+        Ok(record) => Some(record),
+        Err(LinkError::NoRun) => None,
+        // Show no other run instead: it would be taken for the one that was shared.
+        Err(error) if query.lesson.is_none() => return Ok(LoadState::Unreadable(error.to_string())),
+        Err(error) => {
+            run_state.notice.set(Some(format!(
+                "The run in this link cannot be opened: {error}. The step starts from the \
+                                         beginning"
+            )));
+            None
+        }
+    };
+    if let Some(FetchedLesson(fetched)) = lesson {
+        let (lesson, step) = match fetched {
+            Ok(found) => found,
+            Err(reason) => return Ok(LoadState::NoLesson(reason)),
+        };
+        if let Some(record) = record {
+            match replay_record(run_state, record).await {
+                Ok(run) => linked.set_value(Some((run.session, query.option()))),
+                Err(error) => run_state.notice.set(Some(format!("The link cannot be opened: {error}"))),
+            }
+        }
+        return Ok(LoadState::Lesson(lesson, step, linked));
+    }
+    if query.is_interview() && !query.is_scene {
+        // Some questions use the map, and nothing may be fetched later.
+        fetch_coast(run_state);
+        return Ok(LoadState::Interview);
+    }
+    if let Some(record) = record {
+        let run = replay_record(run_state, record).await?;
+        let positions = Query::pairs().into_iter().find(|(name, _)| name == POSITIONS_PARAMETER);
+        run_state.node_positions.set(positions.map_or(Vec::new(), |(_, text)| decode_positions(&text)));
+        show_run(run_state, run).await;
+        story::resume_demo(run_state);
+        return Ok(LoadState::Scenario);
+    }
+    load_scenario(run_state, query).await
+}
+
+/// Loads the scenario or database that the URL names, or else the home run, and starts its story.
+async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, String> {
+    let (scenario, reference) = match requested_scenario(query).await {
+        Ok(found) => found,
+        Err(reason) => return missing_or_failed(query, reason).await,
+    };
+    if let Some(word) = &query.system
+        && let Some(warning) = databases::alias_warning(&catalogue::fetch_system(word).await?.system, word)
+    {
+        run_state.notice.set(Some(warning.trim_end_matches('.').to_owned()));
+    }
+    let seed = requested_seed(run_state, query, &scenario);
+    let mut run = LoadedRun::new(&scenario, seed, reference)?;
+    if scenario.id == HOME_SCENARIO && query.source.is_none() && query.start.is_none() {
+        run_state.load(run.session, run.reference);
+        story::start_first_minute(run_state, !query.is_scene);
+        return Ok(LoadState::Scenario);
+    }
+    let start = requested_start(run_state, query);
+    if start > SimTime::ZERO {
+        run_to(&mut run.session, start.min(scenario.until)).await;
+        show_run(run_state, run).await;
+        return Ok(LoadState::Scenario);
+    }
+    let course = find_event(&mut run.session).await;
+    if let (Some(course), Some((store, _))) = (course, &mut run.second_store) {
+        run_to(store, course.start).await;
+    }
+    show_run(run_state, run).await;
+    if let Some(course) = course {
+        if let Some(word) = query.beside.as_ref().filter(|_| query.scenario.is_none()) {
+            show_beside(run_state, &scenario, word, course.start).await?;
+        }
+        story::start_story(run_state, course, !query.is_scene);
+    } else if scenario.id == SANDBOX_SCENARIO && !query.is_scene && !prefs::prefers_reduced_motion() {
+        run_state.play();
+    }
+    Ok(LoadState::Scenario)
+}
+
+/// Tells an unknown scenario or database from one that failed to load for `reason`.
+async fn missing_or_failed(query: &Query, reason: String) -> Result<LoadState, String> {
+    if let (Some(word), Ok(all)) = (&query.system, catalogue::fetch_systems().await)
+        && databases::find_by_name(&all, word).is_none()
+    {
+        return Ok(LoadState::NotFound(format!("There is no database “{word}”")));
+    }
+    match (&query.scenario, catalogue::fetch_list().await) {
+        (Some(id), Ok(all)) if all.iter().all(|entry| entry.id != *id) => {
+            Ok(LoadState::NotFound(format!("There is no scenario “{id}”")))
+        }
+        _ => Err(reason),
+    }
+}
+
+/// Opens a comparison run of the database named `word`, under the same partition.
+async fn show_beside(run_state: RunState, scenario: &Scenario, word: &str, from: SimTime) -> Result<(), String> {
+    let (own, other) = (catalogue::fetch_system(&scenario.id).await?, catalogue::fetch_system(word).await?);
+    let remedy = databases::remedy(&own, &other);
+    let (own, other) = (own.system, other.system);
+    let beside = other.partition_scenario_beside(&own);
+    let mut session = Session::new(&beside, beside.seed).map_err(|error| error.to_string())?;
+    run_to(&mut session, from).await;
+    let comparison = run_state.new_comparison();
+    comparison.load(session, ScenarioRef::Inline(Box::new(beside)));
+    let value = |of: fn(&Remedy) -> &String| remedy.as_ref().map(|it| format!("{} = {}", it.setting, of(it)));
+    let labels = (value(|it| &it.here).unwrap_or(own.name), value(|it| &it.there).unwrap_or(other.name));
+    let remedy = remedy.map(Arc::new);
+    run_state.set_comparison(Some(ComparisonRun {
+        run_state: comparison,
+        main_label: Some(labels.0),
+        label: Some(labels.1),
+        lesson_start: None,
+        stores: None,
+        remedy,
+    }));
+    Ok(())
+}
+
+/// The seed in the URL, or else the scenario's own.
+fn requested_seed(run_state: RunState, query: &Query, scenario: &Scenario) -> u32 {
+    let own = scenario.seed;
+    query.seed().map_or_else(
+        |text| {
+            let words = "is not a seed. Seeds are whole numbers from 0 to";
+            let instead = format!("This run uses the scenario's own seed, {own}, instead");
+            run_state.notice.set(Some(format!("“{text}” {words} {}. {instead}", u32::MAX)));
+            own
+        },
+        |asked| asked.unwrap_or(own),
+    )
+}
+
+/// The start time in the URL, or else zero.
+fn requested_start(run_state: RunState, query: &Query) -> SimTime {
+    query.start().unwrap_or_else(|text| {
+        let words =
+            "is not a moment to start at: that must be a number of simulated milliseconds. The run starts from the \
+             beginning";
+        run_state.notice.set(Some(format!("“{text}” {words}")));
+        SimTime::ZERO
+    })
+}
+
+/// Simulates until the main event of the scenario's narration is found, then seeks to where playback starts and returns
+/// its timing.
+async fn find_event(session: &mut Session) -> Option<StorySchedule> {
+    let mut search = MainEventSearch::new(session.scenario(), session.seed());
+    let (mut reached, mut slice) = (SimTime::ZERO, TimeSlice::start());
+    while reached < search.deadline() && !search.is_found(session) {
+        reached = (reached + SIM_TIME_PER_CHECK).min(search.deadline());
+        session.seek(reached);
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+    search.open_story(session)
+}
+
+/// Fetches the scenario that the URL names, or else the home run's.
+async fn requested_scenario(query: &Query) -> Result<(Rc<Scenario>, ScenarioRef), String> {
+    if let Some(source) = &query.source {
+        let scenario = catalogue::fetch_external(source).await?;
+        let reference = ScenarioRef::Inline(Box::new((*scenario).clone()));
+        return Ok((scenario, reference));
+    }
+    let scenario = async |id: &str| catalogue::fetch_scenario(id).await.map_err(|error| error.to_string());
+    if let Some(word) = &query.system {
+        let known = catalogue::fetch_system(word).await?.system;
+        let it = match (&query.scenario, &query.beside) {
+            (Some(id), _) => databases::scenario_on_database(&known, &*scenario(id).await?),
+            (None, Some(other)) => known.partition_scenario_beside(&catalogue::fetch_system(other).await?.system),
+            (None, None) => known.partition_scenario(),
+        };
+        return Ok((Rc::new(it.clone()), ScenarioRef::Inline(Box::new(it))));
+    }
+    let id = query.scenario.clone().unwrap_or_else(|| HOME_SCENARIO.to_owned());
+    Ok((scenario(&id).await?, ScenarioRef::Named(id)))
+}
+
+/// Runs a session up to a time, in time slices.
+async fn run_to(session: &mut Session, time: SimTime) {
+    let (mut reached, mut slice) = (SimTime::ZERO, TimeSlice::start());
+    while reached < time {
+        reached = (reached + SIM_TIME_PER_CHECK).min(time);
+        session.seek(reached);
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+}
+
+/// Replaces the run with a bundled scenario and plays it. Undo and the browser's Back return to the previous run.
+///
+/// # Errors
+/// If the scenario can't be fetched. Nothing has changed then.
+pub(crate) async fn replace_with_scenario(run_state: RunState, id: &str) -> Result<(), String> {
+    let scenario = catalogue::fetch_scenario(id).await.map_err(|error| error.to_string())?;
+    let mut run = LoadedRun::new(&scenario, scenario.seed, ScenarioRef::Named(id.to_owned()))?;
+    saved_cluster::start_new_entry(run_state);
+    // Undo can't bring two stores back.
+    if run_state.other_store().is_none() {
+        run_state.save_for_undo(&run.session);
+    }
+    let demo = Demo::schedule(&scenario);
+    run.session.seek(demo.map_or(SimTime::ZERO, |demo| demo.start));
+    clear_stage(run_state, Vec::new());
+    run_state.load(run.session, run.reference);
+    match demo {
+        Some(demo) => story::start_story(run_state, demo, true),
+        None => story::start_first_minute(run_state, true),
+    }
+    // Forward must find this run, however soon the user goes back.
+    saved_cluster::save(run_state);
+    Ok(())
+}
+
+/// Removes what belonged to the previous run from the stage, and puts the nodes at `positions`.
+fn clear_stage(run_state: RunState, positions: Vec<(NodeId, f32, f32)>) {
+    run_state.set_comparison(None);
+    run_state.scenarios_by_class.set_value(Vec::new());
+    run_state.seen_by.set(SeenBy::Observer);
+    run_state.node_positions.set(positions);
+}
+
+/// Shows the cluster that was saved in a history entry.
+async fn restore(run_state: RunState, saved: SavedView) -> Result<(), String> {
+    let run = replay_fragment(run_state, &saved.fragment).await?;
+    let course = match saved.story {
+        Some(_) => find_event(&mut run.session.clone()).await,
+        None => None,
+    };
+    clear_stage(run_state, saved.positions);
+    show_run(run_state, run).await;
+    if let Some(SavedComparison { fragment, labels: [main_label, label] }) = saved.comparison {
+        let (run, second) = (replay_fragment(run_state, &fragment).await?, run_state.new_comparison());
+        show_run(second, run).await;
+        let comparison =
+            ComparisonRun { run_state: second, main_label, label, lesson_start: None, stores: None, remedy: None };
+        run_state.set_comparison(Some(comparison));
+    }
+    if let Some((course, story)) = course.zip(saved.story) {
+        story::set_story(run_state, course, story.answer);
+    }
+    if saved.is_playing {
+        run_state.play();
+    }
+    Ok(())
+}
+
+/// Keeps the scenario's title in the window's, since the headline moves on to what happens.
+fn name_the_window(run_state: RunState) {
+    let home_title = document().title();
+    Effect::new(move |_| match run_state.tracked_scenario().filter(|scenario| scenario.id != HOME_SCENARIO) {
+        Some(_) => document().set_title(&format!("{} – Netsplit", run_state.title_and_summary().0)),
+        None => document().set_title(&home_title),
+    });
+}
+
+/// Restores a history entry's cluster when the user goes back or forward to it within the page.
+fn listen_for_history(run_state: RunState) {
+    let _ = window_event_listener_untyped("popstate", move |_| {
+        // The run on the stage belongs to the entry that was left, and must not overwrite this one.
+        run_state.is_saved.set_value(false);
+        let Some(saved) = saved_cluster::read() else { return };
+        spawn_local(async move {
+            if let Err(error) = restore(run_state, saved).await {
+                run_state.notice.set(Some(format!("That run can’t be opened: {error}")));
+            }
+            run_state.is_saved.set_value(true);
+        });
+    });
+}
+
+/// A run that is ready to be shown.
+pub(super) struct LoadedRun {
+    pub(super) session: Session,
+    /// The session of a second data store on the same nodes, and the scenario that has both.
+    pub(super) second_store: Option<(Session, Scenario)>,
+    /// How share links refer to the scenario.
+    reference: ScenarioRef,
+}
+
+impl LoadedRun {
+    /// A run before its first event.
+    fn new(scenario: &Scenario, seed: u32, reference: ScenarioRef) -> Result<Self, String> {
+        let begin = |store: &Scenario| Session::new(store, seed).map_err(|error| error.to_string());
+        let stores = scenario.per_store();
+        let session = begin(&stores[0])?;
+        let store = stores.get(1).map(begin).transpose()?.map(|store| (store, scenario.clone()));
+        Ok(Self { session, second_store: store, reference })
+    }
+}
+
+/// Replays the run in a share link's fragment.
+async fn replay_fragment(run_state: RunState, fragment: &str) -> Result<LoadedRun, String> {
+    replay_record(run_state, link::decode(fragment).map_err(|error| error.to_string())?).await
+}
+
+/// Replays a recorded run in time slices, so that the page stays responsive.
+pub(super) async fn replay_record(run_state: RunState, record: RunRecord) -> Result<LoadedRun, String> {
+    let mut reference = record.scenario.clone();
+    let scenario: Scenario = match &record.scenario {
+        ScenarioRef::Named(id) => {
+            let edition = earlier_edition(id, &record.engine);
+            let fetched = match &edition {
+                Some(edition) => catalogue::fetch_file(edition).await,
+                None => catalogue::fetch_scenario(id).await,
+            };
+            let scenario = (*fetched.map_err(|error| error.to_string())?).clone();
+            if edition.is_some() {
+                // In a link made now, the id would mean today's scenario.
+                reference = ScenarioRef::Inline(Box::new(scenario.clone()));
+            }
+            scenario
+        }
+        ScenarioRef::Inline(scenario) => (**scenario).clone(),
+    };
+    let beside = record.of_store(0);
+    let mut run = LoadedRun::new(&scenario, record.seed, reference)?;
+    run.session = replay_session(run_state, run.session.scenario(), record).await?;
+    if let Some(((session, _), record)) = run.second_store.as_mut().zip(beside) {
+        *session = replay_session(run_state, session.scenario(), record).await?;
+    }
+    Ok(run)
+}
+
+/// Replays one store's record in time slices, and warns the user if the trace hash differs from the recorded one.
+async fn replay_session(run_state: RunState, scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
+    let mut replay = Replay::new(scenario, record.clone()).map_err(|error| error.to_string())?;
+    let mut slice = TimeSlice::start();
+    while !replay.advance_lenient(EVENTS_PER_CHECK) {
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+    let left_out = replay.skipped_count();
+    let session = replay.finish().map_err(|error| error.to_string())?;
+    // A run that stops at the memory limit has a notice of its own.
+    if session.trace_hash() != record.hash && !session.cluster().is_out_of_memory() {
+        run_state.notice.set(Some(divergence_notice(scenario, &record, left_out)));
+    }
+    Ok(session)
+}
+
+/// Puts a run on the page. One that has already advanced may be long, so it is indexed in time slices.
+pub(super) async fn show_run(run_state: RunState, run: LoadedRun) {
+    if run.session.now().events == 0 {
+        run_state.load(run.session, run.reference.clone());
+    } else {
+        let (mut opening, mut slice) = (PlaybackLoader::new(run.session), TimeSlice::start());
+        while !opening.advance_some(EVENTS_PER_CHECK) {
+            if slice.is_over() {
+                slice.yield_now().await;
+            }
+        }
+        run_state.load_playback(opening.finish(run_state.speed.get_untracked()), run.reference.clone());
+    }
+    if let Some((session, scenario)) = run.second_store {
+        run_state.show_store(session, &scenario, run.reference);
+    }
+}
+
+/// How many events are simulated between two checks of whether to yield to the browser.
+const EVENTS_PER_CHECK: u64 = 500;
+
+/// How much time is simulated between two checks of whether to yield to the browser.
+const SIM_TIME_PER_CHECK: SimDuration = SimDuration::from_millis(100);

@@ -1,0 +1,193 @@
+//! Publishes a run to the page's signals: messages on every frame, everything else less often. Never affects the run
+//! itself.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_view::playback::caption::{Caption, Rank};
+use netsplit_view::playback::halt_notice::halt_notice;
+use netsplit_view::playback::pace::{Rate, Skip, Speed};
+use netsplit_view::playback::{Playback, progress_counts};
+use netsplit_view::stage::messages_in_flight::{FlyingMessage, MessageAnimations};
+use netsplit_view::stage::{SeenBy, StageFrame};
+
+use super::{PlaybackStatus, RunState};
+use crate::ui::kit::animation_loop::NextFrame;
+use crate::ui::kit::prefs::{self, choice};
+use crate::ui::kit::time_slice;
+
+/// The minimum time between two updates of all the page's signals while the run plays, in milliseconds. Messages move
+/// on every frame; nodes, clock and texts cost several times as much, and eyes cannot tell the difference.
+const PUBLISH_INTERVAL_MS: f64 = 40.0;
+
+/// The minimum time between updates of all the page's signals, in milliseconds, when the run is too fast to follow
+/// individual messages.
+const FAST_PUBLISH_INTERVAL_MS: f64 = 200.0;
+
+/// About the shortest wait for a requested animation frame, in milliseconds. A page update that is due within that time
+/// counts as due now.
+const FRAME_SLACK_MS: f64 = 5.0;
+
+/// The minimum time between two screen reader announcements, in milliseconds.
+const ANNOUNCEMENT_INTERVAL_MS: f64 = 1_500.0;
+
+impl RunState {
+    /// If `has_happened`, notes that the run has events that the page does not show yet, so that the cluster is
+    /// redrawn.
+    pub(crate) fn mark_dirty(self, has_happened: bool) {
+        self.dirty.update_value(|owes| *owes |= has_happened);
+    }
+
+    /// Updates the page's signals for the messages in flight, and all others too if `is_due`. Then does the same for
+    /// the comparison run.
+    pub(crate) fn publish(self, is_due: bool) {
+        let seen_by = self.seen_by.get_untracked();
+        // Publish the traffic before the frame: the legend updates with the frame, and reads both.
+        let Some(mut traffic) = self.with_playback(|playback| MessageAnimations::at_cursor(playback, seen_by)) else {
+            return;
+        };
+        if prefs::prefers_reduced_motion() {
+            traffic = traffic.with_reduced_motion();
+        }
+        let before = self.traffic.read_untracked();
+        let rests = |traffic: &MessageAnimations| traffic.in_flight.is_empty() && traffic.dropped.is_empty();
+        let moves = !(rests(&traffic) && rests(&before));
+        let was_there =
+            |mover: &FlyingMessage| before.in_flight.binary_search_by_key(&mover.message, |it| it.message).is_ok();
+        self.has_trackable_message.set_value(traffic.in_flight.iter().any(was_there));
+        let lights = std::mem::take(&mut traffic.streaks);
+        let is_other = (is_due || moves) && *before != traffic;
+        drop(before);
+        // Setting a signal redraws its subscribers, so skip unchanged values.
+        if *self.lights.read_untracked() != lights {
+            self.lights.set(lights);
+        }
+        if is_other {
+            self.traffic.set(traffic);
+        }
+        if is_due {
+            self.publish_all(seen_by);
+        }
+        if let Some(comparison) = self.comparison.get_untracked() {
+            comparison.run_state.sync_with(self, is_due);
+        }
+    }
+
+    /// Whether it is time to update all the page's signals during playback, to the nearest animation frame.
+    pub(crate) fn is_publish_due(self) -> bool {
+        time_slice::now() - self.last_publish_ms.get_value() + FRAME_SLACK_MS >= self.publish_interval_ms()
+    }
+
+    /// The minimum time between updates of all the page's signals at the current playback speed, in milliseconds.
+    fn publish_interval_ms(self) -> f64 {
+        if self.is_too_fast_to_follow() { FAST_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
+    }
+
+    /// Whether the run is too fast for an eye to follow a message.
+    pub(crate) fn is_too_fast_to_follow(self) -> bool {
+        matches!(self.speed.get_untracked(), Speed::Fixed(rate) if rate >= Rate::BLURRED)
+    }
+
+    /// When the next animation frame is wanted: at once, unless the run is too fast to follow and no message stays in
+    /// flight from one frame to the next. Then the loop waits until all signals are due to be updated.
+    pub(crate) fn next_frame(self) -> NextFrame {
+        let beside = || {
+            self.comparison
+                .get_untracked()
+                .is_some_and(|comparison| comparison.run_state.has_trackable_message.get_value())
+        };
+        let rest = self.publish_interval_ms() - (time_slice::now() - self.last_publish_ms.get_value()) - FRAME_SLACK_MS;
+        if !self.is_too_fast_to_follow() || rest < 1.0 || self.has_trackable_message.get_value() || beside() {
+            return NextFrame::Frame;
+        }
+        NextFrame::After(rest as u32)
+    }
+
+    /// Updates the signals for the playback status, the caption and, if events have happened, the cluster as `seen_by`
+    /// sees it.
+    fn publish_all(self, seen_by: SeenBy) {
+        self.last_publish_ms.set_value(time_slice::now());
+        let turn = self.status.get_untracked().revision;
+        let has_events = self.dirty.try_update_value(std::mem::take).unwrap_or(true);
+        let beside = self.comparison.get_untracked().and_then(|comparison| comparison.run_state.with_playback(pace_of));
+        let shown = self.with_playback(|playback| {
+            let session = playback.session();
+            let (now, furthest) = (session.now(), session.furthest().now().time);
+            let (mut rate, mut skip) = pace_of(playback);
+            if let Some((slower, other)) = beside {
+                // `None` is a hold, which is slower than any rate and sorts first.
+                (rate, skip) = (rate.min(slower), skip.and(other));
+            }
+            skip = skip.filter(|_| playback.is_playing());
+            let clock = PlaybackStatus {
+                time: now.time,
+                events: now.events,
+                furthest,
+                is_playing: playback.is_playing(),
+                rate,
+                skip,
+                revision: turn,
+            };
+            let mut frame = has_events.then(|| StageFrame::at_cursor(playback, seen_by));
+            if let Some(frame) = frame.as_mut().filter(|it| it.mechanisms.merge.is_some())
+                && !prefs::prefers_reduced_motion()
+            {
+                self.mark_dirty(frame.postpone_merge_result(playback, &self.frame.read_untracked()));
+            }
+            (clock, frame, playback.caption().cloned())
+        });
+        let Some((clock, frame, caption)) = shown else { return };
+        self.announce_caption(caption.as_ref());
+        if *self.caption.read_untracked() != caption {
+            self.caption.set(caption);
+        }
+        if let Some(frame) = frame {
+            self.frame_position
+                .set_value(self.with_playback(|playback| progress_counts(playback.session())).unwrap_or_default());
+            self.frame.set(Arc::new(frame));
+        }
+        self.status.set(clock);
+        self.publish_halt();
+    }
+
+    /// Shows a notice when the run stops at a limit, and removes it when the run is rewound or replaced.
+    fn publish_halt(self) {
+        let notice = self.with_playback(|playback| halt_notice(playback.session().cluster())).flatten();
+        if self.was_halted.get_value() != notice.is_some() {
+            self.was_halted.set_value(notice.is_some());
+            self.main().halt_notice.set(notice);
+        }
+    }
+
+    /// Moves this run to the time of `other` and updates its signals: all if `is_due`, otherwise only those for
+    /// messages.
+    fn sync_with(self, other: RunState, is_due: bool) {
+        let went = other.with_playback(|other| self.update_unpublished(|own| own.sync_with(other))).flatten();
+        let happened = self.with_playback(|playback| progress_counts(playback.session()));
+        self.mark_dirty(went == Some(true) || happened != Some(self.frame_position.get_value()));
+        self.publish(is_due);
+    }
+
+    /// Announces a new caption to screen readers, at most once per `ANNOUNCEMENT_INTERVAL_MS`. A caption that comes too
+    /// soon is announced later, if it is still shown then.
+    fn announce_caption(self, caption: Option<&Caption>) {
+        let now = time_slice::now();
+        // Captions tell what the observer knows. From another perspective, they would tell too much.
+        // In the playground, its headline is announced instead.
+        let sees_all = self.seen_by.get_untracked() == SeenBy::Observer && !self.is_home.get_untracked();
+        let is_due = sees_all && now - self.last_announcement_ms.get_value() >= ANNOUNCEMENT_INTERVAL_MS;
+        let is_new = |caption: &&Caption| self.last_announcement.with_value(|said| said.as_ref() != Some(*caption));
+        let least = if prefs::preference(choice::ANNOUNCEMENTS) == "outcomes" { Rank::Leader } else { Rank::Minor };
+        if let Some(caption) = caption.filter(|caption| is_due && caption.rank > least).filter(is_new) {
+            self.last_announcement_ms.set_value(now);
+            self.last_announcement.set_value(Some(caption.clone()));
+            self.announcement.set(caption.text.clone());
+        }
+    }
+}
+
+/// The current playback rate (`None` while holding on an event), and the quiet period that is being skipped, if any.
+fn pace_of(playback: &Playback) -> (Option<Rate>, Option<Skip>) {
+    let (pace, screen) = (playback.pace(), playback.screen());
+    (pace.rate_at(screen), pace.skip_at(screen))
+}

@@ -1,0 +1,167 @@
+//! Opens a comparison run: the differences on offer, and the dialog that chooses one.
+
+use leptos::prelude::*;
+use netsplit_guide::settings::{class_obstacle, comparison_class, reassign_cut_off_clients, with_class};
+use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
+use netsplit_protocols::raft::node::{Break, RaftConfig, ReadPath};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session};
+use netsplit_sim::protocol::Class;
+
+use crate::ui::playground::run_state::{ComparisonRun, Dialog, RunState, use_run_state};
+
+/// A difference that a comparison run can have: its label, and the change to the system.
+type Variation = (&'static str, fn(&mut System));
+
+/// The ways in which the user can make a comparison run differ from the main run. Each changes one thing, and leaves
+/// other protocols' systems alone.
+const VARIATIONS: [Variation; 12] = [
+    ("With check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = true)),
+    ("Without check-quorum", |system| edit_raft(system, |raft| raft.check_quorum = false)),
+    ("With pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = true)),
+    ("Without pre-vote", |system| edit_raft(system, |raft| raft.pre_vote = false)),
+    ("Leader answers reads by itself (leases)", |system| edit_raft(system, |raft| raft.reads = ReadPath::Lease)),
+    ("Leader asks a majority before each read", |system| edit_raft(system, |raft| raft.reads = ReadPath::ReadIndex)),
+    ("Acknowledges before replicating (a rule off)", |system| {
+        edit_raft(system, |raft| raft.break_it = raft.break_it.with(Break::AcknowledgeBeforeReplicating));
+    }),
+    ("The last writer wins", |system| edit_leaderless(system, |it| it.conflicts = Conflicts::LastWriterWins)),
+    ("Conflicting versions stay side by side", |system| {
+        edit_leaderless(system, |it| it.conflicts = Conflicts::Siblings)
+    }),
+    ("A read waits for one more replica", |system| edit_leaderless(system, |it| it.r = it.n.min(it.r + 1))),
+    ("Fallback nodes cover for dead replicas", |system| edit_leaderless(system, |it| it.sloppy = true)),
+    ("Reads repair before they answer", |system| edit_leaderless(system, |it| it.read_repair = ReadRepair::Blocking)),
+];
+
+/// Applies `change` to the system's configuration if it is Raft, and otherwise does nothing.
+fn edit_raft(system: &mut System, change: impl FnOnce(&mut RaftConfig)) {
+    if let System::Raft(raft) = system {
+        change(raft);
+    }
+}
+
+/// Applies `change` to the system's configuration if it is leaderless, and otherwise does nothing.
+fn edit_leaderless(system: &mut System, change: impl FnOnce(&mut LeaderlessConfig)) {
+    if let System::Leaderless(leaderless) = system {
+        change(leaderless);
+    }
+}
+
+/// The dialog that opens a side-by-side comparison run, in which the user chooses how it differs from the main run.
+#[component]
+pub(crate) fn ComparisonDialog() -> impl IntoView {
+    let run_state = use_run_state();
+    let Some(record) = run_state.record() else { return view! { <p>"There is no run yet."</p> }.into_any() };
+    let Some(scenario) = run_state.scenario() else { return ().into_any() };
+    let now = scenario.system.clone();
+    let changes = VARIATIONS.into_iter().filter(|(_, change)| {
+        let mut changed = now.clone();
+        change(&mut changed);
+        changed != now
+    });
+    let open = move |scenario: Scenario, record: RunRecord, difference: &str| {
+        open_comparison(run_state, scenario, record, (Some("Original run".to_owned()), Some(difference.to_owned())));
+        run_state.dialog.set(None);
+    };
+    let last = record.commands.get((record.applied as usize).wrapping_sub(1)).cloned();
+    let without_last = last.map(|_| {
+        let (scenario, mut record) = ((*scenario).clone(), record.clone());
+        record.commands.truncate(record.applied as usize - 1);
+        record.applied -= 1;
+        view! {
+            <button type="button" class="choice" on:click=move |_| open(scenario.clone(), record.clone(), "Without the last intervention")>
+                "Without the last intervention"
+            </button>
+        }
+    });
+    let buttons = changes.map(|(words, change)| {
+        let (mut changed, record) = ((*scenario).clone(), record.clone());
+        change(&mut changed.system);
+        view! {
+            <button type="button" class="choice" on:click=move |_| open(changed.clone(), record.clone(), words)>
+                {words}
+            </button>
+        }
+    });
+    let own = scenario.system.class(scenario.world.nodes);
+    let others =
+        Class::ALL.into_iter().filter(|class| Some(*class) != own && class_obstacle(*class, &scenario).is_none());
+    let classes = others.map(|class| {
+        let choose = move |_| {
+            compare_with_class(run_state, class);
+            run_state.dialog.set(None);
+        };
+        view! { <button type="button" class="choice" on:click=choose>{class.as_twin()}</button> }
+    });
+    let classes = classes.collect_view();
+    view! {
+        <p>"A second run beside this one, with the same seed, the same commands and the same clock. Choose what differs:"</p>
+        <div class="choices">{classes} {without_last} {buttons.collect_view()}</div>
+    }
+    .into_any()
+}
+
+/// Opens a comparison run. The two labels are for the main run and the new one.
+fn open_comparison(
+    run_state: RunState,
+    scenario: Scenario,
+    record: RunRecord,
+    (own, difference): (Option<String>, Option<String>),
+) {
+    match replay_in(&scenario, record) {
+        Ok(session) => {
+            let comparison = run_state.new_comparison();
+            comparison.load(session, ScenarioRef::Inline(Box::new(scenario)));
+            run_state.set_comparison(Some(ComparisonRun {
+                run_state: comparison,
+                main_label: own,
+                label: difference,
+                lesson_start: None,
+                stores: None,
+                remedy: None,
+            }));
+        }
+        Err(error) => run_state.notice.set(Some(format!("This second run is not possible: {error}"))),
+    }
+}
+
+/// Opens a comparison run in the PACELC class that contrasts most with the current one.
+pub(crate) fn compare_with_contrasting_class(run_state: RunState) {
+    let Some(scenario) = run_state.scenario() else { return };
+    let own = scenario.system.class(scenario.world.nodes);
+    compare_with_class(run_state, own.map_or(Class::ALL[0], |own| comparison_class(own, &scenario)));
+}
+
+/// Opens a comparison run in the given PACELC class.
+pub(crate) fn compare_with_class(run_state: RunState, class: Class) {
+    let (Some(record), Some(scenario)) = (run_state.record(), run_state.scenario()) else { return };
+    let mut other = with_class(class, &scenario, &run_state.scenarios_by_class.get_value());
+    reassign_cut_off_clients(&mut other, &record.commands);
+    open_comparison(run_state, other, record, (None, None));
+}
+
+/// Replays a record's commands, at their original times, in another scenario.
+fn replay_in(scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
+    let at = record.at.time;
+    let mut session = Replay::new(scenario, record).and_then(Replay::finish).map_err(|error| error.to_string())?;
+    session.seek(at);
+    Ok(session)
+}
+
+/// The button that opens the dialog for a side-by-side comparison run, or closes that run if one is open.
+#[component]
+pub(crate) fn ComparisonButton() -> impl IntoView {
+    let run_state = use_run_state();
+    let has_twin = Memo::new(move |_| run_state.comparison.read().is_some());
+    view! {
+        <button
+            type="button"
+            class="go quiet"
+            aria-pressed=move || if has_twin.get() { "true" } else { "false" }
+            on:click=move |_| if has_twin.get_untracked() { run_state.set_comparison(None) } else { run_state.dialog.set(Some(Dialog::Comparison)) }
+        >
+            "Second run"
+        </button>
+    }
+}

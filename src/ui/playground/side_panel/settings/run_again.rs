@@ -1,0 +1,106 @@
+//! Reruns the same seed and commands with another scenario, in time slices, so that the page stays responsive.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::settings::{Rerun, prepare_rerun, with_system};
+use netsplit_guide::story::url_for;
+use netsplit_session::lesson::{KnownSystem, LinkTarget, Scenario, ScenarioError};
+use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
+
+use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::playground::run_state::RunState;
+use crate::ui::playground::story::show_event_again;
+
+/// How many simulation events are replayed between two checks of whether to yield to the browser.
+const EVENTS_PER_CHECK: u64 = 500;
+
+/// Reruns a session, replaces the current run with it, and lists `changed` in a notice. Omit changes that a control
+/// already shows, since a notice shifts the stage. A second store on the same nodes is rerun too.
+pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[String]) {
+    let left_out = prepared.dropped_commands.clone();
+    let store = run_state.other_store();
+    let beside = store.and_then(|store| {
+        store.with_playback(|playback| {
+            prepare_rerun(playback.session(), playback.session().scenario().on_nodes_of(&prepared.scenario))
+        })
+    });
+    let done = match beside {
+        None => execute_rerun(prepared).await.map(|run| vec![(run_state, run)]),
+        Some(Err(problems)) => Err(problems.iter().map(ToString::to_string).collect::<Vec<_>>().join("; ")),
+        Some(Ok(beside)) => match (execute_rerun(prepared).await, execute_rerun(beside).await) {
+            (Ok(own), Ok(beside)) => {
+                Ok([(run_state, own)].into_iter().chain(store.map(|store| (store, beside))).collect())
+            }
+            (Err(error), _) | (_, Err(error)) => Err(error),
+        },
+    };
+    match done {
+        Ok(runs) => {
+            for (run_state, (session, reference)) in runs {
+                run_state.replace_run(session, reference);
+            }
+            show_event_again(run_state);
+            run_state.notice.set(rerun_notice(changed, &left_out));
+        }
+        Err(error) => run_state.notice.set(Some(format!("Nothing changed: {error}"))),
+    }
+}
+
+/// Replays a run with changed settings and seeks to the previous playback time. Returns the new session and its
+/// scenario.
+async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef), String> {
+    let mut session = replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
+    session.seek(prepared.cursor_time);
+    Ok((session, ScenarioRef::Inline(Box::new(prepared.scenario))))
+}
+
+/// Replays a recorded run in a scenario, yielding to the browser between time slices.
+async fn replay(scenario: &Scenario, record: RunRecord) -> Result<Session, SessionError> {
+    let mut replay = Replay::new(scenario, record)?;
+    let mut slice = TimeSlice::start();
+    while !replay.advance_some(EVENTS_PER_CHECK)? {
+        if slice.is_over() {
+            slice.yield_now().await;
+        }
+    }
+    replay.finish()
+}
+
+/// The notice after a rerun: what was changed, and which commands had to be left out. `None` if there is neither.
+fn rerun_notice(changed: &[String], left_out: &[String]) -> Option<String> {
+    let changed = (!changed.is_empty()).then(|| changed.join(", "));
+    let lost = (!left_out.is_empty())
+        .then(|| format!("Left out, because those nodes no longer exist: {}", left_out.join("; ")));
+    let all: Vec<String> = changed.into_iter().chain(lost).collect();
+    let start = "Replayed with everything you did";
+    (!all.is_empty()).then(|| format!("{start}. {}. Undo brings back the run before", all.join(". ")))
+}
+
+/// Reruns the current run with the settings of a known database.
+pub(crate) fn switch_to_system(run_state: RunState, known: &KnownSystem) {
+    if run_state.scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
+        // This scenario's title, timing and explanation are specific to its database, so load the other database's own.
+        let _ = window().location().set_href(&url_for(&LinkTarget::System(known.id.clone())));
+        return;
+    }
+    rerun_with(run_state, Some(known.name.clone()), |scenario| with_system(scenario, &known.system));
+}
+
+/// Reruns the current run in a modified scenario. `changed` is shown as a notice, for changes that no control displays.
+pub(crate) fn rerun_with(run_state: RunState, changed: Option<String>, change: impl FnOnce(&Scenario) -> Scenario) {
+    let prepared =
+        run_state.with_playback(|playback| prepare_rerun(playback.session(), change(playback.session().scenario())));
+    match prepared {
+        Some(Ok(prepared)) => {
+            spawn_local(async move { run_again(run_state, prepared, changed.as_slice()).await });
+        }
+        Some(Err(problems)) => report_problems(run_state, &problems),
+        None => {}
+    }
+}
+
+/// Tells the user why a change was rejected.
+pub(crate) fn report_problems(run_state: RunState, problems: &[ScenarioError]) {
+    let words: Vec<String> = problems.iter().map(ToString::to_string).collect();
+    run_state.notice.set(Some(format!("Nothing changed: {}", words.join("; "))));
+}

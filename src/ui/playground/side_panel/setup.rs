@@ -1,0 +1,136 @@
+//! The CP | AP | PACELC switch and the Setup tab. Each control stands for one [`Change`], which replays the run.
+
+mod controls;
+mod load;
+mod protocol_menu;
+mod widgets;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
+use netsplit_session::lesson::Scenario;
+use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::nodes::SERVICE_TIME;
+
+use super::settings::run_again::{report_problems, run_again};
+use crate::ui::kit::icon::Icon;
+use crate::ui::playground::run_state::{RunState, use_run_state};
+use controls::Offers;
+pub(crate) use protocol_menu::ProtocolMenu;
+use widgets::{button, stepper};
+
+/// How many replaced scenarios are kept for switching back, besides the first.
+const REMEMBERED_SCENARIOS: usize = 32;
+
+/// Replays the run with a change. Undo takes it back.
+pub(crate) fn change_setup(run_state: RunState, change: Change) {
+    spawn_local(change_setup_now(run_state, change));
+}
+
+/// Replays the run with a change, and returns once the new run is shown.
+async fn change_setup_now(run_state: RunState, change: Change) {
+    let run_state = run_state.main();
+    let earlier = run_state.scenarios_by_class;
+    let prepared = run_state.with_playback(|playback| {
+        let session = playback.session();
+        (session.scenario_shared(), earlier.with_value(|earlier| prepare_change(session, &change, earlier)))
+    });
+    match prepared {
+        Some((before, Ok(prepared)))
+            if prepared.scenario.system != before.system || prepared.scenario.world != before.world =>
+        {
+            earlier.update_value(|earlier| {
+                earlier.retain(|other| other.id == before.id);
+                if earlier.len() > REMEMBERED_SCENARIOS {
+                    earlier.remove(1);
+                }
+                earlier.push(before);
+            });
+            run_again(run_state, prepared, &[]).await;
+        }
+        Some((_, Err(problems))) => report_problems(run_state, &problems),
+        _ => {}
+    }
+}
+
+/// Whether the user may add and remove clients.
+pub(crate) fn can_change_clients(run_state: RunState) -> bool {
+    run_state.guided.allowed_tools.read_untracked().is_none()
+        && untrack(|| current_setup(run_state)).is_some_and(|setup| !setup.is_fixed)
+}
+
+/// The state of the controls. Tracked.
+fn current_setup(run_state: RunState) -> Option<Setup> {
+    let mut setup = Setup::of(&*run_state.tracked_scenario()?);
+    setup.is_fixed |= run_state.comparison.read().as_ref().is_some_and(|other| other.is_second_store());
+    Some(setup)
+}
+
+/// CP | AP | PACELC, with a sentence on what the settings do. The compact form, for embeds, has no PACELC.
+#[component]
+pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
+    let run_state = use_run_state();
+    let is_predicting = Memo::new(move |_| run_state.hides_after().is_some());
+    let content = move || {
+        let setup = current_setup(run_state);
+        let selected = setup.and_then(|setup| if is_compact { setup.cap.mode } else { setup.mode });
+        let all =
+            [(Mode::Cp, "CP", "consistent"), (Mode::Ap, "AP", "available"), (Mode::Pacelc, "PACELC", "plus latency")];
+        let buttons = all[..if is_compact { 2 } else { 3 }].iter().map(|&(mode, name, meaning)| {
+            let is_selected = selected == Some(mode);
+            let change = setup.filter(|setup| !setup.is_fixed).map(|_| Change::Mode(mode));
+            button(run_state, name, if is_compact { "" } else { meaning }, Some(is_selected), change)
+        });
+        let (qualifier, sentence) = match setup {
+            None => ("", ""),
+            Some(setup) if is_compact => ("", setup.cap.summary()),
+            Some(_) if selected == Some(Mode::Pacelc) => {
+                ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
+            }
+            // The reason would answer the story's question.
+            Some(setup) if setup.cap.mode.is_none() && is_predicting.get() => {
+                (setup.cap.qualifier, "The reason is shown once you have answered the question.")
+            }
+            Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
+        };
+        view! {
+            <div class="modes" role="group" aria-label="Trade-off">{buttons.collect_view()}</div>
+            <p aria-live="polite"><b>{qualifier}</b> " " {run_state.reword(sentence)}</p>
+        }
+    };
+    view! { <div class=if is_compact { "mode-switch compact" } else { "mode-switch" }>{content}</div> }
+}
+
+/// The Setup tab: the protocol, the nodes and clients, and the protocol's most important settings.
+#[component]
+pub(crate) fn SetupTab() -> impl IntoView {
+    let run_state = use_run_state();
+    let offers = Memo::new(move |before: Option<&Offers>| {
+        let has_zombie = run_state.frame.read().nodes.iter().any(|node| node.role == DisplayRole::StaleLeader);
+        let run = run_state.scenario().map(|it| it.id.clone()).unwrap_or_default();
+        // The switch stays after it has done away with the zombie.
+        let check_quorum = has_zombie || before.is_some_and(|it| it.check_quorum && it.run == run);
+        Offers { run, check_quorum, forwarding: run_state.with_playback(was_rejected_by_follower) == Some(true) }
+    });
+    let content = move || {
+        let setup = current_setup(run_state)?;
+        let add_client = move |_| change_setup(run_state, Change::AddClient);
+        let note = format!(
+            "A node now needs {SERVICE_TIME} per message. Once its queue outlasts the timeout, no reply arrives in time. Changing the load replays the run."
+        );
+        Some(view! {
+            {load::load_menu(run_state, setup)}
+            <small hidden=setup.load.is_none()>{note} " " <a href="?page=load">"More load scenarios"</a></small>
+            <div class="setup-row">
+                "Nodes"
+                {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}
+                <button type="button" class="go quiet" disabled={setup.is_fixed || !setup.can_add_client} on:click=add_client>
+                    <Icon name="plus" />
+                    "Add client"
+                </button>
+            </div>
+            {controls::render(run_state, setup, &offers.read())}
+        })
+    };
+    view! { <div class="setup"><ProtocolMenu /> {content}</div> }
+}

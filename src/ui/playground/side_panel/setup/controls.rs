@@ -1,0 +1,188 @@
+//! The lower part of the Setup tab: the settings that matter most for the running protocol, or the PACELC classes.
+
+use leptos::prelude::*;
+use netsplit_guide::setup::{Change, Controls, Setup};
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::protocol::Class;
+
+use super::widgets::{button, stepper, switch};
+use crate::ui::playground::boards::locks::FencingSwitch;
+use crate::ui::playground::run_state::RunState;
+
+/// The remedies that are offered because of what has happened in a run.
+#[derive(PartialEq)]
+pub(super) struct Offers {
+    /// The scenario's id.
+    pub(super) run: String,
+    /// There has been a zombie leader.
+    pub(super) check_quorum: bool,
+    /// A follower has just rejected a request by the user.
+    pub(super) forwarding: bool,
+}
+
+pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {
+    match setup.controls {
+        Controls::Classes(current) => classes(run_state, current, setup.nodes),
+        Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
+            quorum(run_state, setup.nodes, check_quorum.filter(|_| offers.check_quorum), reads || writes && offers.forwarding)
+        }
+        Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
+        Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
+            view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap([n, r, w], has_fallbacks)} {conflict_rule(run_state, conflicts)}</div> }
+                .into_any()
+        }
+        Controls::Locks => view! { <div class="setup-card"><FencingSwitch /></div> }.into_any(),
+    }
+}
+
+/// The four PACELC classes as a selector.
+fn classes(run_state: RunState, current: Option<Class>, nodes: u8) -> AnyView {
+    let cell = |at: usize, examples: &'static str, least_nodes: u8| {
+        let class = Class::ALL[at];
+        let change = (nodes >= least_nodes).then_some(Change::Class(class));
+        button(run_state, class.name(), examples, Some(current == Some(class)), change)
+    };
+    // One node has no class, and of two, neither can take over without the other.
+    view! {
+        <div class="setup-classes" role="group" aria-label="PACELC class">
+            <b>"In a\npartition"</b>
+            <b>"Else, on a healthy network"</b>
+            <span>"stay consistent"</span>
+            <span>"keep latency low"</span>
+            <p>"stay\nconsistent"</p>
+            {cell(0, "etcd,\nSpanner", 2)}
+            {cell(1, "ZooKeeper,\nPNUTS", 2)}
+            <p>"stay\navailable"</p>
+            {cell(2, "MongoDB\nwith w: 1", 3)}
+            {cell(3, "Cassandra,\nRiak", 2)}
+        </div>
+    }
+    .into_any()
+}
+
+/// What a side with and without a majority can do.
+fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_reject: bool) -> AnyView {
+    let quorum = nodes / 2 + 1;
+    let side = |connected: u8, name: String, effect: &'static str| {
+        let pip = |at: u8| {
+            let class = if at < connected {
+                "in"
+            } else if at < quorum {
+                "needed"
+            } else {
+                ""
+            };
+            view! { <i class=class class:last={at + 1 == quorum}></i> }
+        };
+        view! {
+            <div class="setup-side">
+                <span aria-hidden="true">{(0..nodes).map(pip).collect_view()}</span>
+                <p>{name} <small>{effect}</small></p>
+            </div>
+        }
+    };
+    let title = match nodes {
+        1 => "A single node is its own quorum".to_owned(),
+        _ => format!("A quorum is {quorum} of these {nodes} nodes"),
+    };
+    let or = |is_range: bool, words: &'static str| if is_range { words } else { "" };
+    let enough = format!("{quorum}{} connected", or(quorum < nodes, " or more"));
+    let too_few = format!("{}{}", quorum - 1, if quorum > 2 { " or fewer" } else { " on its own" });
+    let steps_down =
+        |is_on| switch(run_state, "CheckQuorum", "(a zombie steps down)".to_owned(), is_on, Change::CheckQuorum);
+    let forward = || {
+        let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
+        view! { <p class="setup-offer">"Followers reject requests. " {offer}</p> }
+    };
+    view! {
+        {(followers_reject && nodes > 1).then(forward)}
+        <div class="setup-slot setup-quorum">
+            <h3>{title}</h3>
+            {side(quorum, enough, "They elect a leader and keep answering.")}
+            {(nodes > 1).then(|| side(quorum - 1, too_few, "They can’t commit, so requests fail or time out."))}
+            {check_quorum.map(steps_down)}
+        </div>
+    }
+    .into_any()
+}
+
+/// The two remedies for split brain and lost writes.
+fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>) -> AnyView {
+    let fence = |is_on: bool| {
+        let effect = "It stops when its lease expires, and only then is a replica promoted. This prevents split brain.";
+        let replay = if is_on { "Replay without fencing" } else { "Replay with fencing" };
+        view! {
+            <div class="setup-card" class:advised=!is_on>
+                {switch(run_state, "Fence the old primary", effect.to_owned(), is_on, Change::Fencing)}
+                {button(run_state, replay, "", None, Some(Change::Fencing(!is_on)))}
+            </div>
+        }
+    };
+    let effect = match waits_for {
+        Some(0) if fencing.is_some() => "With fencing, this also prevents lost writes.".to_owned(),
+        Some(0) => "The primary would wait for its replicas.".to_owned(),
+        Some(count) => format!("Each write waits for {count} of the replicas."),
+        None => "Each write waits for all in-sync replicas.".to_owned(),
+    };
+    view! {
+        <div class="setup-slot">
+            {fencing.map(fence)}
+            <div class="setup-card minor">
+                {switch(run_state, "Synchronous replication", effect, waits_for != Some(0), Change::Synchronous)}
+            </div>
+        </div>
+    }
+    .into_any()
+}
+
+/// The steppers for N, R and W.
+fn quorum_sizes(run_state: RunState, nodes: u8, sizes: [u8; 3]) -> AnyView {
+    let fields = [
+        ("N", " replicas", ["Raise N", "Lower N"], nodes),
+        ("R", " per read", ["Raise R", "Lower R"], sizes[0]),
+        ("W", " per write", ["Raise W", "Lower W"], sizes[0]),
+    ];
+    let fields = fields.into_iter().enumerate().map(|(at, (letter, meaning, names, max))| {
+        let change = |value| {
+            let mut sizes = sizes;
+            sizes[at] = value;
+            Change::Quorums { n: sizes[0], r: sizes[1], w: sizes[2] }
+        };
+        view! { <div><small><b>{letter}</b> {meaning}</small> {stepper(run_state, names, sizes[at], max, &change)}</div> }
+    });
+    view! { <div class="setup-sizes">{fields.collect_view()}</div> }.into_any()
+}
+
+/// Whether read and write quorums overlap, and what follows.
+fn overlap([n, r, w]: [u8; 3], has_fallbacks: bool) -> AnyView {
+    let overlaps = r + w > n;
+    let (tone, effect) = match overlaps {
+        false => ("tone-wait", "A trade-off: small quorums answer sooner, but may not overlap, so reads can be stale."),
+        true if has_fallbacks => {
+            ("tone-wait", "But the quorums are sloppy: with fallback nodes, they may not overlap.")
+        }
+        true => ("tone-ok", "Every read quorum includes a replica with the last acknowledged write."),
+    };
+    let sign = if overlaps { '>' } else { '≤' };
+    view! {
+        <p class=format!("setup-overlap {tone}")>
+            <b>{format!("R + W {sign} N ")}</b> <b>{format!("{r} + {w} {sign} {n} ")}</b> <span>{effect}</span>
+        </p>
+    }
+    .into_any()
+}
+
+/// LWW | CRDT | Siblings.
+fn conflict_rule(run_state: RunState, current: Conflicts) -> AnyView {
+    // A set or a text is a CRDT already, and must not become a counter.
+    let crdt = if current.is_crdt() { current } else { Conflicts::Counter };
+    let options = [("LWW", Conflicts::LastWriterWins), ("CRDT", crdt), ("Siblings", Conflicts::Siblings)];
+    let option = |(name, rule)| button(run_state, name, "", Some(rule == current), Some(Change::Conflicts(rule)));
+    view! {
+        <div class="setup-row">
+            "Conflicts"
+            <div class="segmented" role="group" aria-label="Conflicts">{options.into_iter().map(option).collect_view()}</div>
+        </div>
+    }
+    .into_any()
+}

@@ -1,0 +1,257 @@
+//! The clients on the stage: each one's card, with its latest request and the outcome, and its connection to a node.
+
+mod form;
+
+use leptos::prelude::*;
+use netsplit_session::lesson::Tool;
+use netsplit_sim::base::ClientId;
+use netsplit_view::layout::Rect;
+use netsplit_view::stage::Hue;
+use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
+
+use super::gestures::Gestures;
+use super::keyboard_navigation::on_key_down;
+use super::layout_state::LayoutState;
+use crate::ui::kit::icon::Icon;
+use crate::ui::kit::text_width::measure;
+use crate::ui::playground::embedded;
+use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
+use crate::ui::playground::stage::highlights::is_marked;
+
+/// The width and height of a card with its form, in pixels.
+const FULL_SIZE: (f32, f32) = (148.0, 158.0);
+
+/// The least width and height of a card whose form is one row, in pixels.
+const ROW_SIZE: (f32, f32) = (132.0, 100.0);
+
+/// How many clients have their form open from the start.
+const OPEN_FORMS: usize = 2;
+
+/// The dotted line from each client's card to the node that it talks to, and its place on a map.
+#[component]
+pub(super) fn Clients() -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let looks = Memo::new(move |_| {
+        let frame = run_state.frame.read();
+        let hue = |id| frame.cards.iter().find(|card| card.client == id).map_or(Hue::Neutral, |card| card.hue);
+        frame.clients.iter().map(|it| (it.id, hue(it.id), it.is_cut_off || it.is_hidden)).collect::<Vec<_>>()
+    });
+    let lines = move || {
+        let layout = placing.layout.read();
+        let line = |&(id, hue, is_faint): &(ClientId, Hue, bool)| {
+            let place = layout.client(id)?;
+            let mut path = place.curve.map(|curve| curve.path()).unwrap_or_default();
+            let pin = place.map_pin.map(|at| {
+                let edge = place.card.clamp(at);
+                path += &format!("M{:.1} {:.1}L{:.1} {:.1}", edge.x, edge.y, at.x, at.y);
+                format!("M{:.1} {:.1}h0", at.x, at.y)
+            });
+            let class = format!("client-line {}{}", hue.class(), if is_faint { " faint" } else { "" });
+            Some(
+                view! { <g class=class><path class="tie" d=path></path><path class="pin" d=pin.unwrap_or_default()></path></g> },
+            )
+        };
+        looks.read().iter().filter_map(line).collect_view()
+    };
+    view! { <g aria-hidden="true">{lines}</g> }
+}
+
+/// The clients' cards, as HTML above the stage's SVG.
+#[component]
+pub(super) fn ClientCards() -> impl IntoView {
+    let run_state = use_run_state();
+    let ids =
+        Memo::new(move |_| run_state.frame.read().clients.iter().map(|client| client.id).collect::<Vec<ClientId>>());
+    view! { <div class="client-cards"><For each=move || ids.get() key=|id| *id children=client_card /></div> }
+}
+
+/// Whether the user may make requests from a card. Locks and shared texts have controls of their own. Tracked.
+fn allows_forms(run_state: RunState) -> bool {
+    let frame = run_state.frame.read();
+    run_state.allows(Tool::Write) && frame.lock.is_none() && frame.texts.is_empty() && embedded::has_tools()
+}
+
+/// The clients whose cards have a form, and so need the most room. Tracked.
+pub(super) fn clients_with_form(run_state: RunState) -> Vec<ClientId> {
+    let count = if allows_forms(run_state) && run_state.main().comparison.read().is_none() { OPEN_FORMS } else { 0 };
+    run_state.frame.read().clients.iter().map(|client| client.id).take(count).collect()
+}
+
+/// Whether a card shows its form.
+#[derive(Clone, Copy, PartialEq)]
+enum FormState {
+    Absent,
+    /// The layout has left room for it.
+    Fixed,
+    Collapsed,
+    /// The card has grown over its surroundings to show it.
+    Expanded,
+}
+
+/// Everything that a card draws, apart from its place and its form.
+#[derive(Clone, PartialEq)]
+struct Shown {
+    card: ClientCardContent,
+    text: CardText,
+    /// The accessible name of the card's header.
+    spoken: String,
+    class: String,
+}
+
+/// What a client's card shows, given its shape, its width and whether it can fold.
+/// While a lesson asks for a prediction, the outcome is hidden. Tracked.
+fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Shown {
+    let frame = run_state.frame.read();
+    let client = frame.clients.iter().find(|client| client.id == id);
+    let blank = || ClientCardContent::blank(id, client.map(|client| client.name.clone()).unwrap_or_default());
+    let mut card = frame.cards.iter().find(|card| card.client == id).cloned().unwrap_or_else(blank);
+    // A lesson's requests count as the user's, and must not hide the loss that it is about.
+    if let Some(later) = card.after_loss.take().filter(|_| run_state.allows(Tool::Read)) {
+        card = *later;
+    }
+    // A lesson's two runs list every request below the stage, so the card can stay with the write that failed.
+    let is_listed = run_state.main().comparison.read().as_ref().is_some_and(|pair| pair.lesson_start.is_some());
+    let is_routine = is_listed && card.status == ResponseStatus::Ok && !run_state.allows(Tool::Read);
+    if let Some(write) = card.rejected_write.take().filter(|_| is_routine) {
+        card = *write;
+    }
+    let predictions = run_state.guided.predictions.read();
+    if let Some(prediction) = predictions.iter().find(|it| it.client == id) {
+        card.predict(prediction);
+    } else if run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle {
+        card.hide_outcome("?");
+    }
+    let region = frame.map.as_ref().and_then(|map| map.site(id.into())).map(|site| site.name.to_string());
+    let when = |holds: bool, words: &'static str| if holds { words } else { "" };
+    let mut spoken = card.name.clone();
+    for part in [
+        region.as_deref().unwrap_or_default(),
+        &card.request,
+        &card.response,
+        when(card.status == ResponseStatus::Lost, "lost"),
+        when(client.is_some_and(|client| client.is_cut_off), "cut off from its node"),
+    ] {
+        spoken += when(!part.is_empty(), ", ");
+        spoken += part;
+    }
+    let is_hidden = client.is_some_and(|client| client.is_hidden);
+    let class = format!(
+        "client-card {} {} is-{}{}{}{}{}{}",
+        room.0.class(),
+        card.hue.class(),
+        card.status.class(),
+        when(card.is_pending, " is-pending"),
+        when(card.is_predicted, " is-predicted"),
+        when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
+        when(is_marked(run_state, id.into()), " marked"),
+        when(is_hidden, " dim"),
+    );
+    let mut text = card.fitted(region.as_deref().unwrap_or_default(), room, &measure);
+    if is_hidden {
+        // This viewpoint doesn't know that there are no requests.
+        text.request.clear();
+    }
+    Shown { card, text, spoken, class }
+}
+
+/// One client's card. Its form is built once, so that the field keeps its text and the focus while the run plays.
+fn client_card(id: ClientId) -> AnyView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let is_expanded = RwSignal::new(false);
+    let form = Memo::new(move |_| {
+        let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
+        let has_room = card.width >= ROW_SIZE.0 && card.height >= ROW_SIZE.1;
+        match () {
+            () if !allows_forms(run_state) => FormState::Absent,
+            () if has_room && clients_with_form(run_state).contains(&id) => FormState::Fixed,
+            () if is_expanded.get() => FormState::Expanded,
+            () => FormState::Collapsed,
+        }
+    });
+    let has_form = Memo::new(move |_| matches!(form.get(), FormState::Fixed | FormState::Expanded));
+    let room = Memo::new(move |_| {
+        let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
+        let (width, height) = if form.get() == FormState::Expanded { FULL_SIZE } else { (card.width, card.height) };
+        let can_fold = matches!(form.get(), FormState::Collapsed | FormState::Expanded);
+        (CardShape::of(width, height, has_form.get()), width.floor(), can_fold)
+    });
+    let shown = Memo::new(move |_| shown(run_state, id, room.get()));
+    let place = move || {
+        let layout = placing.layout.read();
+        let mut card = layout.client(id).map_or_else(Rect::default, |place| place.card);
+        if form.get() == FormState::Expanded {
+            (card.width, card.height) = FULL_SIZE;
+            card.x = card.x.min(layout.size.width - card.width - 4.0);
+            card.y = card.y.min(layout.size.height - card.height - 4.0).max(0.0);
+        }
+        let Rect { x, y, width, height } = card;
+        format!("{y:.0}px calc(100% - {:.0}px) calc(100% - {:.0}px) {x:.0}px", x.round() + width, y.round() + height)
+    };
+    let toggle = move || {
+        let (can_fold, is_open) = (room.get().2, is_expanded.get());
+        can_fold.then(|| view! {
+            <button type="button" class="fold" aria-label="Show the form" aria-expanded=is_open.to_string() on:click=move |_| is_expanded.set(!is_open)>
+                <Icon name="down" />
+            </button>
+        })
+    };
+    view! {
+        <div class=move || shown.read().class.clone() role="group" aria-label=move || shown.read().card.name.clone() style:inset=place>
+            <div class="face">
+                {header(id, shown)}
+                {lines(shown)}
+                {toggle}
+                {move || has_form.get().then(|| form::request_form(id, shown))}
+            </div>
+        </div>
+    }
+    .into_any()
+}
+
+/// The button that covers a card: it opens the client's menu, and drags the client on a map. It has no text of its own,
+/// because its accessible name says more than the card has room for.
+fn header(id: ClientId, shown: Memo<Shown>) -> AnyView {
+    let (run_state, placing, gestures) =
+        (use_run_state(), expect_context::<LayoutState>(), expect_context::<Gestures>());
+    let which = Selected::Client(id);
+    view! {
+        <div
+            id=format!("{}client-{id}", run_state.id_prefix)
+            role="button"
+            aria-haspopup="menu"
+            aria-expanded=move || if gestures.has_menu(which) { "true" } else { "false" }
+            aria-label=move || shown.read().spoken.clone()
+            tabindex=move || if gestures.is_tab_stop(which) { "0" } else { "-1" }
+            on:focus=move |_| gestures.focus(which)
+            on:click=move |event| gestures.click(which, &event)
+            on:pointerdown=move |event| gestures.on_pointer_down(&event)
+            on:pointermove=move |event| gestures.on_pointer_move(&event)
+            on:pointerup=move |event| gestures.on_pointer_up(&event)
+            on:pointercancel=move |_| gestures.cancel()
+            on:contextmenu=move |event| gestures.context_menu(&event)
+            on:keydown=move |event| on_key_down(run_state, placing, gestures, &event)
+        ></div>
+    }
+    .into_any()
+}
+
+/// A card's text. It changes with every request, so it is updated in place.
+fn lines(shown: Memo<Shown>) -> AnyView {
+    let text = move |part: fn(&CardText) -> String| move || part(&shown.read().text);
+    let class = move |at: usize, usual: &'static str, tight: &'static str| {
+        move || if shown.read().text.is_tight[at] { tight } else { usual }
+    };
+    view! {
+        <p class="who" aria-hidden="true">
+            <i>{text(|it| it.initial.clone())}</i>
+            <b>{text(|it| it.name.clone())}</b>
+            <small>{text(|it| it.region.clone())}</small>
+        </p>
+        <p class="lines" class:has-outcome=move || !shown.read().text.response.is_empty() aria-hidden="true">
+            <span class=class(0, "request", "request tight")>{text(|it| it.request.clone())}</span>
+            <b class=class(1, "told", "told tight")>{text(|it| it.response.clone())}</b>
+            <mark>{move || if shown.read().card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>
+        </p>
+    }
+    .into_any()
+}

@@ -1,0 +1,173 @@
+//! Draws the mechanisms above the stage: tallies, tags, logs, stamps, merge cards and the sides' notes. The view model
+//! decides what is shown and where.
+
+mod merge_card;
+
+use leptos::prelude::*;
+use netsplit_guide::lessons::ledger::healed_partition;
+use netsplit_guide::story::HOME_SCENARIO;
+use netsplit_session::lesson::Panel;
+use netsplit_view::layout::{Layout, Point, Rect};
+use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::mechanisms::{self, LogCell, Overlay, RivalryKind, Tally, TallyForm};
+
+use super::layout_state::LayoutState;
+use crate::ui::kit::icon::Icon;
+use crate::ui::kit::text_width::measure;
+use crate::ui::playground::embedded::is_embedded;
+use crate::ui::playground::run_state::{RunState, use_run_state};
+
+/// The mechanisms that are on show. Screen readers get them as sentences.
+#[component]
+pub(crate) fn Mechanisms() -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let shown = Memo::new(move |_| visible_mechanisms(run_state));
+    // Both of two compared runs show where their partition was, also the one that has nothing to merge.
+    let healed_sides = Memo::new(move |_| {
+        let is_compared = run_state.main().comparison.read().is_some() && run_state.seen_by.get() == SeenBy::Observer;
+        is_compared.then(|| run_state.frame.track())?;
+        run_state.with_playback(healed_partition).flatten().map(|(_, sides)| sides)
+    });
+    let content = move || {
+        let (shown, healed_sides) = (shown.read(), healed_sides.get());
+        if *shown == mechanisms::Mechanisms::default() && healed_sides.is_none() {
+            return None;
+        }
+        let layout = placing.layout.read();
+        let sides = shown.merge.as_ref().map(|card| &card.former_sides).filter(|sides| !sides.is_empty());
+        let torn = sides.map(|sides| layout.torn_into(sides));
+        let seam = torn.as_ref().map(Layout::tear_path).or_else(|| Some(layout.torn_into(&healed_sides?).tear_path()));
+        // On a tall stage, the seam ends above the cards.
+        let cards = layout.clients.iter().filter(|_| layout.is_tall);
+        let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min).max(0.0));
+        let placed = shown.place(&layout, torn.and_then(|torn| torn.tear_top()), &measure);
+        // Each kind has its own list, so that an overlay keeps its element, and with it its animation, while others come
+        // and go.
+        let mut lists: [Vec<AnyView>; 4] = Default::default();
+        for (rect, overlay) in &placed {
+            let list = match overlay {
+                Overlay::Merge(..) => 0,
+                Overlay::Tally(..) => 1,
+                Overlay::Stamp(..) => 2,
+                _ => 3,
+            };
+            lists[list].push(overlay_view(*rect, overlay));
+        }
+        let lists: Vec<AnyView> = lists.into_iter().map(|list| group("", list)).collect();
+        Some(view! {
+            <p class="unseen">{run_state.reword(&shown.summary())}</p>
+            <div aria-hidden="true"><svg class="healed-seam" height=seam_end><path d=seam /></svg>{lists}</div>
+        })
+    };
+    view! { <div class="mechanisms">{content}</div> }
+}
+
+/// The frame's mechanisms, without any that would answer an open question, or the logs that a lesson's board shows.
+pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
+    let frame = run_state.frame.read();
+    let mut shown = mechanisms::Mechanisms::default();
+    if !run_state.guided.hides_outcomes.get() && run_state.hides_after().is_none() {
+        shown.clone_from(&frame.mechanisms);
+    }
+    shown.logs = match run_state.guided.panels.read().contains(&Panel::Logs) {
+        true => Vec::new(),
+        false => frame.mechanisms.logs.clone(),
+    };
+    // A slide of the playground has one point: which side answers. The roles and the sides' notes make it.
+    let is_home = || run_state.scenario().is_some_and(|scenario| scenario.id == HOME_SCENARIO);
+    if !frame.sides.is_empty() && is_embedded() && is_home() {
+        (shown.tallies, shown.tags, shown.logs) = Default::default();
+        shown.rivalry.take_if(|rivalry| rivalry.kind == RivalryKind::Zombie);
+    }
+    shown
+}
+
+/// An element that holds others.
+fn group(class: &str, children: Vec<AnyView>) -> AnyView {
+    let class = class.to_owned();
+    view! { <div class=class>{children}</div> }.into_any()
+}
+
+/// An element that holds a text.
+fn text(class: &str, text: &str) -> AnyView {
+    let (class, text) = (class.to_owned(), text.to_owned());
+    view! { <span class=class>{text}</span> }.into_any()
+}
+
+fn icon(name: &'static str) -> AnyView {
+    view! { <Icon name=name /> }.into_any()
+}
+
+/// An element at a place on the stage.
+fn pinned(rect: Rect, class: String, children: Vec<AnyView>) -> AnyView {
+    let [left, top, width, height] = [rect.x, rect.y, rect.width, rect.height].map(|length| format!("{length:.0}px"));
+    view! { <div class=class style:left=left style:top=top style:width=width style:height=height>{children}</div> }
+        .into_any()
+}
+
+/// Draws one overlay in its place.
+fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
+    let (class, children) = match *overlay {
+        Overlay::Merge(card, true) => ("merge-card brief".to_owned(), merge_card::brief(card)),
+        Overlay::Merge(card, false) => ("merge-card".to_owned(), merge_card::full(card)),
+        Overlay::Tally(tally, tip, form) => {
+            let form = match form {
+                TallyForm::Full => "",
+                TallyForm::Compact => " compact",
+                TallyForm::Small => " compact small",
+            };
+            let class = format!("quorum-tally {}{form}", tally.hue.class());
+            (class, tally_parts(tally, rect, tip))
+        }
+        Overlay::Stamp(name, reason, is_split) => {
+            let class = format!(
+                "rivalry-stamp{}{}",
+                if is_split { " split" } else { "" },
+                if reason.is_empty() { " small" } else { "" }
+            );
+            (class, vec![text("strong", name), text("detail", &use_run_state().reword(reason))])
+        }
+        Overlay::Log(log) => ("node-log".to_owned(), log.entries.iter().map(log_cell).collect()),
+        Overlay::Tag(tag) => {
+            let class = tag.hue.map_or_else(|| "node-tag".to_owned(), |hue| format!("node-tag was {}", hue.class()));
+            (class, vec![text("", tag.text), text("strong", &tag.strong)])
+        }
+        Overlay::Note(note, strong, plain) => {
+            let lines = if rect.height > 24.0 { " stacked" } else { "" };
+            (format!("side-note {}{lines}", note.hue.class()), vec![text("strong", strong), text("", plain)])
+        }
+        Overlay::Healed => ("node-tag healed".to_owned(), vec![icon("join"), text("", "Healed")]),
+    };
+    pinned(rect, class, children)
+}
+
+/// A tally's pips with the quorum's line, its words, and the tail from its place `rect` to `tip`.
+fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
+    let pip = |at: u8| {
+        let line = if at + 1 == tally.needed { " last" } else { "" };
+        match tally.counted.iter().chain(&tally.late).nth(usize::from(at)) {
+            Some(node) if tally.late.contains(node) => text(&format!("late{line}"), &node.to_string()),
+            Some(node) => text(&format!("counted{line}"), &node.to_string()),
+            None => text(&format!("{}{line}", if at < tally.needed { "needed" } else { "spare" }), ""),
+        }
+    };
+    let (title, detail, tone) = tally.words();
+    let (is_below, x) = (tip.y < rect.y, (tip.x - rect.x).clamp(18.0, (rect.width - 18.0).max(18.0)) - 11.0);
+    let tail = match is_below {
+        // A tally beside its node needs no tail.
+        _ if !(rect.x..rect.right()).contains(&tip.x) => Rect::default(),
+        true => Rect::new(x, tip.y - rect.y, 20.0, rect.y - tip.y),
+        false => Rect::new(x, rect.height - 2.0, 20.0, (tip.y - rect.bottom()).max(0.0) + 1.0),
+    };
+    vec![
+        group("quorum-pips", (0..tally.members).map(pip).collect()),
+        group(tone.class(), vec![text("strong", &title), text("detail", &detail)]),
+        pinned(tail, format!("tail{}", if is_below { " up" } else { "" }), vec![group("", Vec::new())]),
+    ]
+}
+
+fn log_cell(cell: &LogCell) -> AnyView {
+    let long = if cell.is_wide() { " long" } else { "" };
+    let class = format!("{}{long}{}", cell.hue.class(), if cell.is_committed { "" } else { " uncommitted" });
+    group(&class, vec![text("strong", &cell.text), text("", &format!("t{}", cell.term))])
+}

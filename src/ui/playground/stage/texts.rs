@@ -1,0 +1,89 @@
+//! The replicated text on each side of a partition. While its nodes hold several versions, each gets a line that names
+//! its holders. When versions merge, the letters from both sides slide into place one by one, like a zip closing.
+
+use leptos::prelude::*;
+use netsplit_sim::base::NodeSet;
+use netsplit_sim::data::LetterId;
+use netsplit_view::layout::Rect;
+use netsplit_view::stage::disc_text::MIN_FONT_SIZE;
+use netsplit_view::stage::{Hue, TextVersion, newly_merged_chars};
+use netsplit_view::text::describe::list;
+
+use super::layout_state::LayoutState;
+use crate::ui::kit::text_width::Ruler;
+use crate::ui::kit::time_slice;
+use crate::ui::playground::run_state::use_run_state;
+
+/// The minimum height of a line of the replicated text in the cluster diagram, in pixels.
+const MIN_LINE_HEIGHT: f32 = 15.0;
+
+/// How long letters take to slide into place when two versions of the replicated text merge.
+const MERGE_ANIMATION_MS: f64 = 1_200.0;
+/// How long letters keep their side's colour after two versions of the replicated text merge.
+const MERGE_HIGHLIGHT_MS: f64 = 6_000.0;
+
+/// The current versions of the replicated text, and the state of the animation of their latest merge.
+#[derive(Clone, Default, PartialEq)]
+struct TextAnimation {
+    texts: Vec<TextVersion>,
+    /// The letters that the latest merge interleaved, with their hues.
+    merged_letters: Vec<(LetterId, Hue)>,
+    /// When the merge animation started, so that redrawn lines continue from where it is.
+    merge_started_ms: f64,
+}
+
+/// Draws the replicated text on each side of a partition, and animates the merging of its versions.
+#[component]
+pub(super) fn Texts() -> impl IntoView {
+    let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
+    let texts = Memo::new(move |before: Option<&TextAnimation>| {
+        let (texts, before) = (run_state.frame.read().texts.clone(), before.cloned().unwrap_or_default());
+        match newly_merged_chars(&before.texts, &texts) {
+            teeth if teeth.is_empty() => TextAnimation { texts, ..before },
+            teeth => TextAnimation { texts, merged_letters: teeth, merge_started_ms: time_slice::now() },
+        }
+    });
+    let all = move || {
+        placing.layout.read().text_areas.iter().map(|place| version_lines(&texts.read(), *place)).collect_view()
+    };
+    view! { <g class="sheet-text" aria-hidden="true">{all}</g> }
+}
+
+/// Draws a line in `room` for each version of the replicated text that the nodes in `piece` hold, as far as they fit.
+fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl IntoView + use<> {
+    let own: Vec<&TextVersion> = shown.texts.iter().filter(|it| !it.nodes.intersection(piece).is_empty()).collect();
+    let count = own.len().min((room.height / MIN_LINE_HEIGHT) as usize);
+    let height = room.height / count.max(1) as f32;
+    let line = |(at, text): (usize, &&TextVersion)| {
+        let holders = text.nodes.intersection(piece);
+        let whose = if holders == piece { String::new() } else { format!("{}: ", list(holders.iter())) };
+        let words = text.runs.iter().fold(whose.clone(), |words, (run, _)| words + run);
+        let largest = (0.8 * height).min((0.5 * room.height).max(1.4 * MIN_LINE_HEIGHT));
+        let fitting = largest * (room.width / Ruler(largest).bold_width(&words).max(1.0)).min(1.0);
+        // Below the smallest size, the letters are condensed instead.
+        let (size, length) =
+            (fitting.max(MIN_FONT_SIZE), (fitting < MIN_FONT_SIZE).then(|| format!("{:.0}", room.width)));
+        let y = room.y + height * (at as f32 + 0.5) + 0.35 * size;
+        view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y textLength=length lengthAdjust="spacingAndGlyphs">{whose} {spans(text, shown)}</text> }
+    };
+    own.iter().take(count).enumerate().map(line).collect_view()
+}
+
+/// One version of the replicated text as coloured SVG spans, or as single letters while a merge is animated.
+fn spans(text: &TextVersion, shown: &TextAnimation) -> impl IntoView + use<> {
+    let age = time_slice::now() - shown.merge_started_ms;
+    let span = |words: String, hue: Hue, tooth: Option<usize>| {
+        let delay = tooth
+            .map(|at| format!("{:.0}ms", MERGE_ANIMATION_MS * at as f64 / shown.merged_letters.len() as f64 - age));
+        let class = format!("{}{}", hue.class(), if tooth.is_some() { " tooth" } else { "" });
+        view! { <tspan class=class style:animation-delay=delay>{words}</tspan> }
+    };
+    if age > MERGE_HIGHLIGHT_MS || !text.contains_both_sides(&shown.merged_letters) {
+        return text.runs.iter().map(|(run, hue)| span(run.clone(), *hue, None)).collect::<Vec<_>>();
+    }
+    let letter = |(letter, hue, id): (char, Hue, Option<LetterId>)| {
+        let tooth = shown.merged_letters.iter().position(|(tooth, _)| Some(*tooth) == id);
+        span(letter.to_string(), tooth.map_or(hue, |at| shown.merged_letters[at].1), tooth)
+    };
+    text.chars().map(letter).collect()
+}

@@ -1,0 +1,132 @@
+//! Carries out the actions that the narration offers, from a button or a presentation remote.
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::setup::{Change, Mode};
+use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_view::panels::partition_preview::suggested_sides;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::{SeenBy, StageFrame};
+
+use super::set_story;
+use crate::ui::kit::prefs;
+use crate::ui::playground::run_state::RunState;
+use crate::ui::playground::side_panel::settings::run_again::run_again;
+use crate::ui::playground::side_panel::setup::change_setup;
+use crate::ui::playground::{interventions, show_me};
+
+/// The most frames that are simulated to skip to the next narration: 20 s in all.
+const MAX_SKIPPED_FRAMES: usize = 200;
+/// The duration of each of these frames, in microseconds.
+const SKIPPED_FRAME_US: u64 = 100_000;
+
+/// Carries out an action on the run.
+pub(crate) fn perform(run_state: RunState, action: StoryAction) {
+    let change = match action {
+        StoryAction::Partition => return partition_cluster(run_state),
+        StoryAction::ReplayAsAvailable | StoryAction::WriteOnBothSides => return rerun_as_available(run_state),
+        StoryAction::Heal | StoryAction::HealAll => return heal_cluster(run_state),
+        StoryAction::NextMessage => return run_state.update(Playback::step_to_next_message).unwrap_or_default(),
+        StoryAction::Restart => return show_me::open(run_state, HOME_SCENARIO),
+        // It changes only what the head shows.
+        StoryAction::AskDatabase => return,
+        StoryAction::ReplayWithoutQuorum => Change::Mode(Mode::Ap),
+        StoryAction::ReplayWithQuorum => Change::Mode(Mode::Cp),
+        StoryAction::ReplayWithFencing => Change::Fencing(true),
+        StoryAction::ReplayWithCheckQuorum => Change::CheckQuorum(true),
+        StoryAction::ReplayWithCrdt => Change::Conflicts(Conflicts::Counter),
+        StoryAction::ReplayWithLww => Change::Conflicts(Conflicts::LastWriterWins),
+        StoryAction::TryClass(class) => Change::Class(class),
+    };
+    change_setup(run_state, change);
+}
+
+/// The next action of the playground's story; `None` while the current part is still playing out. Tracked.
+pub(crate) fn next_action(run_state: RunState) -> Option<StoryAction> {
+    let frame = run_state.frame.get();
+    run_state.with_playback(|playback| StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action())?
+}
+
+/// Whether a presentation remote's Next key can still advance the playground's story. Tracked.
+pub(crate) fn has_more(run_state: RunState) -> bool {
+    let Some(end) = run_state.reader.read().as_ref().map(|reader| reader.schedule.end) else {
+        // The story ends where its buttons start to offer other settings.
+        return next_action(run_state).is_none_or(StoryAction::advances_story);
+    };
+    run_state.status.read().time < end
+}
+
+/// Advances the playground's story by one press of a remote. Returns whether there was anything left to show.
+pub(crate) fn advance(run_state: RunState) -> bool {
+    if !untrack(|| has_more(run_state)) {
+        return false;
+    }
+    match (run_state.reader.get_untracked(), untrack(|| next_action(run_state))) {
+        (Some(_), _) if !run_state.status.get_untracked().is_playing => run_state.play(),
+        (Some(reader), _) => {
+            run_state.pause();
+            run_state.update(|playback| playback.seek(reader.schedule.end));
+        }
+        (None, Some(action)) => perform(run_state, action),
+        (None, None) => skip_to_next_narration(run_state),
+    }
+    true
+}
+
+/// Partitions the cluster into the suggested sides on the user's behalf, and resumes playback.
+fn partition_cluster(run_state: RunState) {
+    let frame = run_state.frame.get_untracked();
+    run_state.apply(&first_minute::partition_command(&suggested_sides(&frame), frame.clients.len()));
+    resume(run_state);
+}
+
+/// Heals all links, and resumes playback. A story is extended to cover the heal.
+fn heal_cluster(run_state: RunState) {
+    if let Some(reader) = run_state.reader.get_untracked() {
+        let clients = run_state.frame.read_untracked().clients.len();
+        heal_commands(clients).iter().for_each(|command| run_state.apply(command));
+        set_story(run_state, reader.schedule.extended_for_heal(run_state.status.get_untracked().time), reader.answer);
+    } else {
+        interventions::heal_all(run_state);
+    }
+    resume(run_state);
+}
+
+/// Replays the same partition under AP, with a write on each side.
+fn rerun_as_available(run_state: RunState) {
+    let earlier = run_state.scenarios_by_class;
+    let prepared =
+        run_state.with_playback(|playback| first_minute::replay_as_available(playback, &earlier.get_value()));
+    let Some(Ok(prepared)) = prepared else { return };
+    // Switching back to CP restores these settings.
+    earlier.update_value(|earlier| earlier.extend(run_state.scenario()));
+    spawn_local(async move {
+        run_again(run_state, prepared, &[]).await;
+        resume(run_state);
+    });
+}
+
+/// Lets time run after an action, or skips straight to the result under reduced motion.
+pub(crate) fn resume(run_state: RunState) {
+    if prefs::prefers_reduced_motion() { skip_to_next_narration(run_state) } else { run_state.play() }
+}
+
+/// Fast-forwards to a story's prediction or end, or else until the narration offers the next action, and pauses there.
+fn skip_to_next_narration(run_state: RunState) {
+    let reader = run_state.reader.get_untracked();
+    run_state.update(|playback: &mut Playback| {
+        if let Some(reader) = reader.filter(|reader| reader.is_on_script(playback)) {
+            return playback.seek(reader.spoiler_cutoff().unwrap_or(reader.schedule.end));
+        }
+        playback.play();
+        for _ in 0..MAX_SKIPPED_FRAMES {
+            playback.tick(SKIPPED_FRAME_US);
+            let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+            if StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action().is_some() {
+                break;
+            }
+        }
+        playback.pause();
+    });
+}

@@ -1,0 +1,154 @@
+//! The playback bar: undo, Play, speed, and the timeline as a slider over the run. The timeline is redrawn only when
+//! its content changes; the playhead moves with the clock.
+
+mod picture;
+mod scrubber;
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_view::panels::timeline::{
+    TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses,
+};
+
+use crate::ui::kit::text_width::Ruler;
+use crate::ui::kit::time_slice::now;
+use crate::ui::playground::playback::{LessonStepButtons, PlayButton, SpeedButton, UndoButton};
+use crate::ui::playground::run_state::{RunState, use_run_state};
+use crate::ui::playground::side_by_side::run_label;
+pub(crate) use picture::{Chip, response_chip};
+pub(crate) use scrubber::{Slider, Viewport};
+
+/// The minimum time between two redraws of the timeline while the run plays, in milliseconds.
+const REDRAW_INTERVAL_MS: f64 = 250.0;
+
+/// A slider lower than this has room for the strands only, in pixels.
+const FULL_HEIGHT: f64 = 96.0;
+
+/// The playback bar: buttons for undo, lesson steps, play and speed, and the timeline slider.
+#[component]
+pub(crate) fn PlaybackBar() -> impl IntoView {
+    view! {
+        <section class="playback" aria-label="Playback">
+            <div class="keys">
+                <UndoButton />
+                <LessonStepButtons />
+                <PlayButton />
+                <SpeedButton />
+            </div>
+            <TimelineView />
+        </section>
+    }
+}
+
+/// The width of a label's text in pixels.
+fn measure(text: &str) -> f64 {
+    f64::from(Ruler(12.0).bold_width(text))
+}
+
+/// The timeline of the run beside the main one, on the main run's scale.
+fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> Option<Timeline> {
+    let (seen_by, hides) = (second.seen_by.get_untracked(), second.main().guided.hides_outcomes.get_untracked());
+    second.with_playback(|playback| {
+        let wrong = find_bad_responses(playback);
+        let input = TimelineInput { bad_responses: &wrong, ..TimelineInput::from_playback(playback, seen_by, hides) };
+        Timeline::on_scale(&input, size, scale, &measure)
+    })
+}
+
+/// A signal with the timeline of the run and of the run beside it, recomputed when their content or the slider's width
+/// changes.
+fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline>> {
+    let timelines = RwSignal::new(Vec::<Timeline>::new());
+    let drawn = StoredValue::new((f64::MIN, 0_u32));
+    let made_of = StoredValue::new(None);
+    Effect::new(move |_| {
+        let (clock, width) = (run_state.status.get(), slider.width.get());
+        let second = run_state.comparison.read().as_ref().map(|comparison| comparison.run_state);
+        let shape = match second {
+            _ if slider.height.get() < FULL_HEIGHT => TimelineShape::Compact,
+            Some(_) => TimelineShape::Half,
+            None => TimelineShape::Full,
+        };
+        let (size, second) = (TimelineSize { width, shape }, second.filter(|_| shape == TimelineShape::Half));
+        let is_other = timelines.read_untracked().first().is_none_or(|timeline| timeline.size != size);
+        if width < 1.0 {
+            return;
+        }
+        slider.update(&clock, |playback, sight| {
+            let (at, turn) = drawn.get_value();
+            let is_due = !clock.is_playing || is_other || turn != clock.revision || now() - at >= REDRAW_INTERVAL_MS;
+            if !is_due && let Some(scale) = slider.compatible_scale(sight) {
+                return scale;
+            }
+            drawn.set_value((now(), clock.revision));
+            // A seek within the known run only moves the playhead, and laying out a long timeline costs more than the
+            // seek itself.
+            let (wrong, run) = (find_bad_responses(playback), playback.session().furthest().trace_hash());
+            let shown = (sight.record_count, sight.end_time, sight.seen_by, size);
+            let parts = Some((run_state.scenario(), run, shown, wrong.clone()));
+            if second.is_none() && made_of.with_value(|before| *before == parts) {
+                return slider.scale.get_value();
+            }
+            made_of.set_value(parts);
+            let (own, scale) = Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..*sight }, size, &measure);
+            let mut new = vec![own];
+            new.extend(second.and_then(|second| second_timeline(second, size, &scale)));
+            if *timelines.read_untracked() != new {
+                timelines.set(new);
+            }
+            scale
+        });
+    });
+    timelines
+}
+
+/// The names of the timeline's rows: the clients and the nodes, or two runs.
+fn row_names(run_state: RunState, timelines: &[Timeline]) -> Vec<String> {
+    let name = |run: RunState, label: Option<String>| {
+        run_label(label, run.scenario().and_then(|it| it.system.class(it.world.nodes)))
+    };
+    match (timelines, run_state.comparison.get()) {
+        ([_, _], Some(pair)) => vec![name(run_state, pair.main_label), name(pair.run_state, pair.label)],
+        ([only], _) if only.size.shape == TimelineShape::Full => {
+            vec![only.row_names[0].clone(), "Nodes".to_owned(), only.row_names[1].clone()]
+        }
+        _ => Vec::new(),
+    }
+}
+
+/// The timeline slider, after the names of its rows.
+#[component]
+fn TimelineView() -> impl IntoView {
+    let run_state = use_run_state();
+    let slider = Slider::new(run_state);
+    let timelines = track_timelines(run_state, slider);
+    let names = Memo::new(move |_| row_names(run_state, &timelines.read()));
+    let names = move || names.get().into_iter().map(|name| view! { <span>{name}</span> });
+    let (count, playhead) = (Memo::new(move |_| timelines.read().len()), Signal::derive(move || slider.cursor_x()));
+    let draw = move |at: usize| {
+        picture::draw(Memo::new(move |_| timelines.read().get(at).cloned().unwrap_or_default()), playhead)
+    };
+    view! {
+        <div class="row-names" aria-hidden="true">{move || names().collect_view()}</div>
+        <div
+            class="cable"
+            node_ref=slider.element
+            role="slider"
+            tabindex="0"
+            aria-label="Moment of the run"
+            aria-valuemin="0"
+            aria-valuemax=move || slider.aria.read().max_ms.to_string()
+            aria-valuenow=move || slider.aria.read().now_ms.to_string()
+            aria-valuetext=move || slider.aria.read().text.clone()
+            aria-disabled=move || (!slider.is_enabled()).then_some("true")
+            on:keydown=move |event| slider.on_key_down(&event)
+            on:pointerdown=move |event| slider.on_pointer_down(&event)
+            on:pointermove=move |event| slider.on_pointer_move(&event)
+        >
+            {picture::by_index(count.into(), Arc::new(draw))}
+            <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
+            <div class="now" style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
+        </div>
+    }
+}
