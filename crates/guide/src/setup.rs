@@ -8,7 +8,7 @@ mod load;
 mod members;
 mod systems;
 
-pub use cap::{Cap, Mode, cap, mode};
+pub use cap::{Cap, Mode, cap, switch_position};
 pub(crate) use choices::fencing_switch;
 pub use choices::{Controls, Protocol, Setup, was_rejected_by_follower};
 pub use counter::is_counter;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_guide::settings::Rerun;
-use netsplit_guide::setup::{Change, Mode, mode, prepare_change};
+use netsplit_guide::setup::{Change, Mode, prepare_change, switch_position};
 use netsplit_guide::story::first_minute::{FIRST_LESSON, START_TIME, partition_command, replay_as_available};
 use netsplit_guide::story::{Audience, HEADLINE_MAX, HOME_SCENARIO, StoryAction, StoryPanel};
 use netsplit_protocols::leaderless::node::Conflicts;
@@ -200,11 +200,11 @@ fn the_first_minute_carries_its_number_from_cp_to_ap() {
     let told = story(&playback);
     assert_eq!(told.headline, "The majority goes on, and the minority waits.");
     assert!(told.detail.contains("n1 is now a zombie leader"), "{told:?}");
-    assert_eq!(mode(playback.session().scenario()), Some(Mode::Cp));
+    assert_eq!(switch_position(playback.session().scenario()), Some(Mode::Cp));
     let number = numbers(&playback)[3];
 
     let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
-    assert_eq!(mode(playback.session().scenario()), Some(Mode::Ap));
+    assert_eq!(switch_position(playback.session().scenario()), Some(Mode::Ap));
     assert_eq!(numbers(&playback), [number; 5]);
     play_until(&mut playback, |playback| story(playback).headline.starts_with("AP:")).expect("it is cut again");
     assert!(story(&playback).detail.contains("the last writer wins"));

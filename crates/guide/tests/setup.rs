@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_guide::databases::scenario_on_database;
-use netsplit_guide::setup::{Change, Mode, Protocol, Setup, cap, mode, prepare_change};
+use netsplit_guide::setup::{Change, Mode, Protocol, Setup, cap, prepare_change, switch_position};
 use netsplit_guide::story::{Audience, StoryPanel};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
@@ -129,7 +129,10 @@ fn every_class_works_around_the_globe() {
         for nodes in [3, 5] {
             let mut run = Run::quiet();
             run.change(Change::Nodes(nodes)).change(Change::Mode(Mode::Pacelc)).change(Change::Class(class));
-            assert_eq!((mode(run.scenario()), run.scenario().system.class(nodes)), (Some(Mode::Pacelc), Some(class)));
+            assert_eq!(
+                (switch_position(run.scenario()), run.scenario().system.class(nodes)),
+                (Some(Mode::Pacelc), Some(class))
+            );
             run.assert_works(&format!("{class} on {nodes} nodes"));
         }
     }
@@ -172,10 +175,10 @@ fn switching_back_restores_the_settings_and_leaves_the_map() {
 fn a_map_that_the_scenario_came_with_stays() {
     let mut run = Run::open("across-oceans");
     let regions = run.scenario().world.regions.clone();
-    assert_eq!(mode(run.scenario()), Some(Mode::Cp));
+    assert_eq!(switch_position(run.scenario()), Some(Mode::Cp));
     for to in [Mode::Pacelc, Mode::Ap] {
         run.change(Change::Mode(to));
-        assert_eq!((mode(run.scenario()), &run.scenario().world.regions), (Some(to), &regions));
+        assert_eq!((switch_position(run.scenario()), &run.scenario().world.regions), (Some(to), &regions));
     }
 }
 

@@ -60,9 +60,9 @@ impl Cap {
     }
 }
 
-/// The position of the switch that describes a scenario; `None` if none does.
+/// Where the page's CP | AP | PACELC switch stands for a scenario. `None` if its settings are none of the three.
 #[must_use]
-pub fn mode(scenario: &Scenario) -> Option<Mode> {
+pub fn switch_position(scenario: &Scenario) -> Option<Mode> {
     if spans_the_globe(scenario) { Some(Mode::Pacelc) } else { cap(scenario).mode }
 }
 

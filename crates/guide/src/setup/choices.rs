@@ -11,7 +11,7 @@ use netsplit_view::playback::Playback;
 
 use super::load::{can_take_load, load_of};
 use super::members::CLIENT_NAMES;
-use super::{Cap, Mode, cap, mode};
+use super::{Cap, Mode, cap, switch_position};
 
 /// How many of the latest requests are searched for one that a follower rejected.
 const REQUESTS_SEARCHED: usize = 64;
@@ -100,7 +100,7 @@ impl Setup {
     pub fn of(scenario: &Scenario) -> Self {
         let (system, world) = (&scenario.system, &scenario.world);
         let has_locks = Protocol::of(system).is_none() || world.clients.iter().any(|client| client.holder.is_some());
-        let mode = mode(scenario);
+        let mode = switch_position(scenario);
         let controls = match system {
             _ if has_locks => Controls::Locks,
             _ if mode == Some(Mode::Pacelc) => Controls::Classes(system.class(world.nodes)),

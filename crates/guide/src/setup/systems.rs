@@ -11,7 +11,7 @@ use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_sim::sim::{Contact, Pace};
 
 use super::members::{resize_contact, usual_home};
-use super::{Change, Draft, Mode, Protocol, mode};
+use super::{Change, Draft, Mode, Protocol, switch_position};
 use crate::settings::{
     TEACHING_DELAY, clear_regions, raft_system_for, spans_the_globe, spread_over_the_globe, with_system,
 };
@@ -31,11 +31,11 @@ impl<'a> Draft<'a> {
             return self.enter_map();
         }
         let is_leaderless = Protocol::of(&self.scenario.system) == Some(Protocol::Leaderless);
-        let keeps_settings = to == Mode::Ap && is_leaderless && mode(&self.scenario).is_none();
+        let keeps_settings = to == Mode::Ap && is_leaderless && switch_position(&self.scenario).is_none();
         self.leave_map();
-        match self.latest(&|it| mode(it) == Some(to)) {
+        match self.latest(&|it| switch_position(it) == Some(to)) {
             Some(earlier) if !keeps_settings => self.restore(earlier),
-            _ if mode(&self.scenario) == Some(to) => {}
+            _ if switch_position(&self.scenario) == Some(to) => {}
             _ if to == Mode::Cp => self.set_class(Class::new(OnPartition::Refuse, Otherwise::Wait)),
             _ => self.set_class(Class::new(OnPartition::Answer, Otherwise::BeFast)),
         }

@@ -9,7 +9,7 @@ use netsplit_view::trace::sides::Side;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
-use crate::setup::{Mode, mode};
+use crate::setup::{Mode, switch_position};
 
 impl Situation<'_> {
     /// The narration of a cluster on the map: what its PACELC class trades while there is no partition.
@@ -51,7 +51,8 @@ impl Situation<'_> {
     /// opposite class. `is_available` says whether every node answers on its own.
     pub(super) fn pacelc_in_partition(&self, mut panel: StoryPanel, is_available: bool) -> StoryPanel {
         let scenario = self.scenario();
-        let class = scenario.system.class(scenario.world.nodes).filter(|_| mode(scenario) == Some(Mode::Pacelc));
+        let class =
+            scenario.system.class(scenario.world.nodes).filter(|_| switch_position(scenario) == Some(Mode::Pacelc));
         let Some(class) = class else { return panel };
         let raft = scenario.system.as_raft();
         let does = match (class.when_cut, class.otherwise) {

@@ -75,8 +75,9 @@ impl PendingWaits {
         *answered = (*answered).max(through.number);
     }
 
-    /// Records that a member has responded to this wait only.
-    pub(super) fn answered_one(&mut self, member: NodeId, id: WaitId) {
+    /// Stops waiting for `member` in the wait `id`, because it has responded. Unlike `answered`, this leaves the node's earlier
+    /// waits for it open.
+    pub(super) fn record_single_response(&mut self, member: NodeId, id: WaitId) {
         if let Some(wait) = self.open.get_mut(&id) {
             wait.members.remove(member);
         }

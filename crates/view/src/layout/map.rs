@@ -136,9 +136,10 @@ impl Layout {
         }
     }
 
-    /// Whether a rectangle is on the sheet and covers no node, role, card, pin or end of a stub.
+    /// Whether a label fits into a rectangle: it lies within the stage, and covers no node, role label, client card, client's
+    /// marker on the map, or loose end of a cut link.
     #[must_use]
-    pub fn is_free(&self, rect: Rect) -> bool {
+    pub fn has_room_at(&self, rect: Rect) -> bool {
         let mut ends = self.links.iter().filter_map(super::LinkLayout::loose_ends).flatten();
         let mut pins = self.clients.iter().filter_map(|client| client.map_pin);
         rect.is_within(self.sheet().grown(-4.0, -4.0))

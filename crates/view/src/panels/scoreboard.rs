@@ -102,7 +102,8 @@ impl Score {
             score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
         }
         let discarded = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
-        let (doomed, merged_away): (Vec<_>, Vec<_>) = discarded.partition(|write| is_served(playback, write.op));
+        let (doomed, merged_away): (Vec<_>, Vec<_>) =
+            discarded.partition(|write| is_write_still_readable(playback, write.op));
         for write in readings.violations.lost_writes.iter().chain(merged_away) {
             score.lost_writes.add(write.at, write.op, since);
         }
@@ -153,18 +154,19 @@ pub fn seek_to_incident(playback: &mut Playback, at: SimTime, op: OpId) {
     let (mut served, mut gone) = (at, playback.session().now().time);
     playback.pause();
     playback.seek(at);
-    if !(lost_writes(playback).contains(&op) && is_served(playback, op)) {
+    if !(lost_writes(playback).contains(&op) && is_write_still_readable(playback, op)) {
         return;
     }
     while served.0 + 1 < gone.0 {
         let middle = SimTime(served.0.midpoint(gone.0));
         playback.seek(middle);
-        *(if is_served(playback, op) { &mut served } else { &mut gone }) = middle;
+        *(if is_write_still_readable(playback, op) { &mut served } else { &mut gone }) = middle;
     }
     playback.seek(gone);
 }
 
-fn is_served(playback: &Playback, op: OpId) -> bool {
+/// Whether some replica would still return the value that the write `op` stored.
+fn is_write_still_readable(playback: &Playback, op: OpId) -> bool {
     playback.trace_index().operation(op).is_some_and(|write| is_still_served(playback, write))
 }
 

@@ -91,8 +91,8 @@ impl Hints {
         }
     }
 
-    /// Adds the hint beside the lowest node, or in the upper right corner of a narrow stage.
-    fn add_move(&mut self, layout: &Layout, taken: &[Rect]) {
+    /// Adds the hint "Drag a node" beside the lowest node, or in the upper right corner of a narrow stage.
+    fn add_drag_hint(&mut self, layout: &Layout, taken: &[Rect]) {
         let Some(node) = lowest_node(layout) else { return };
         let (wish, plain) = match layout.is_tall {
             true => (Point::new(layout.size.width - 60.0, 24.0), ""),
@@ -135,7 +135,7 @@ pub(super) fn due_hints(run_state: RunState, placing: LayoutState, gestures: Ges
             hints.add_stroke(&layout, &taken);
         }
         if is_due(Hint::Move) {
-            hints.add_move(&layout, &taken);
+            hints.add_drag_hint(&layout, &taken);
         }
         if let Some(words) = cue {
             // Tallies take the top of the stage, and the names of the sides its bottom corners.

@@ -89,8 +89,9 @@ impl StrandBundle {
         self.segments[self.segment_at(x)].gap_y
     }
 
-    /// Whether the partition at `start` leaves a gap for a note from `left` to `right`.
-    pub(super) fn is_open_between(&self, start: f64, left: f64, right: f64) -> bool {
+    /// Whether a note from `left` to `right` fits into the gap that the timeline draws between the two sides of the partition
+    /// at `start`. All three are x coordinates.
+    pub(super) fn has_gap_for_note(&self, start: f64, left: f64, right: f64) -> bool {
         let (at, segment) = (self.segment_at(start), &self.segments[self.segment_at(start)]);
         segment.gap_y.is_some() && left >= segment.x + segment.transition_width && self.segment_at(right) == at
     }

@@ -114,7 +114,7 @@ pub(super) fn place_notes(
                     && meets(left, it.left, it.width)
             };
             left + width <= bundle.width
-                && (row.is_some() || bundle.is_open_between(start, left, left + width))
+                && (row.is_some() || bundle.has_gap_for_note(start, left, left + width))
                 && !notes.iter().any(|note| note.row == row && meets(left, note.left, note.width))
                 && !responses.iter().any(is_hit)
         };

@@ -54,7 +54,7 @@ struct Labels<'a> {
 
 impl Labels<'_> {
     fn is_free(&self, rect: Rect) -> bool {
-        self.layout.is_free(rect) && !self.taken.iter().any(|other| other.overlaps(rect))
+        self.layout.has_room_at(rect) && !self.taken.iter().any(|other| other.overlaps(rect))
     }
 
     /// Whether a client's connection runs through a rectangle. A time there would seem to be the connection's.

@@ -54,7 +54,7 @@ fn labels_name_places_and_round_trips_and_cover_nothing() {
         let measure = |text: &str| 7.8 * text.chars().count() as f32;
         let labels = map.labels((&layout, &[]), (None, &map.round_trips), &[Contact::ReadsNear(NODES[2])], &measure);
         for (at, label) in labels.iter().enumerate() {
-            assert!(layout.is_free(label.rect), "{label:?} at {width}");
+            assert!(layout.has_room_at(label.rect), "{label:?} at {width}");
             assert!(labels[..at].iter().all(|other| !other.rect.overlaps(label.rect)), "{label:?} at {width}");
         }
         let texts: Vec<String> = labels.iter().map(|label| format!("{}{}", label.text, label.note)).collect();
