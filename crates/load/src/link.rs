@@ -1,6 +1,8 @@
 //! Share links of runs under load. A link holds the whole scenario, so it doesn't depend on any bundled file.
 
-use netsplit_session::session::base64;
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
+use netsplit_session::session::link::is_base64;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::base::packing::{pack, unpack};
 use xxhash_rust::xxh64::xxh64;
@@ -37,7 +39,7 @@ pub fn encode(scenario: &LoadScenario, time: SimTime) -> String {
     let record = pack(&(bare, time), Vec::new());
     // With its length in front, the record can be told apart from any text that follows the link.
     let bytes = [&(record.len() as u16).to_le_bytes()[..], &checksum(&record), &record].concat();
-    format!("{KEY}{VERSION}.{}", base64::encode(&bytes))
+    format!("{KEY}{VERSION}.{}", BASE64.encode(&bytes))
 }
 
 /// Reads the scenario and the playback time from a URL or its `#` fragment, or returns `None` if that isn't a link to a
@@ -56,9 +58,12 @@ pub fn decode(text: &str) -> Option<Result<(LoadScenario, SimTime), LinkError>> 
 
 /// Decodes a link's Base64 payload into a validated scenario and a playback time within its run.
 fn read(letters: &str) -> Result<(LoadScenario, SimTime), LinkError> {
-    let letters: String = letters.chars().filter(|letter| base64::is_in_alphabet(*letter)).take(LETTERS_MAX).collect();
+    let letters: String = letters.chars().filter(|letter| is_base64(*letter)).take(LETTERS_MAX).collect();
     let bytes = |from: usize, count: usize| {
-        letters.get(from..from + (count * 4).div_ceil(3)).and_then(base64::decode).ok_or(LinkError::Damaged)
+        letters
+            .get(from..from + (count * 4).div_ceil(3))
+            .and_then(|part| BASE64.decode(part).ok())
+            .ok_or(LinkError::Damaged)
     };
     let head = bytes(0, 6)?;
     let record = bytes(8, u16::from_le_bytes([head[0], head[1]]).into())?;

@@ -2,8 +2,6 @@
 //! [`AnyWorld`] hides which protocol runs. Knows nothing of Leptos.
 
 mod any_world;
-#[doc(hidden)]
-pub mod base64;
 mod branch;
 mod checkpoints;
 mod ensemble;

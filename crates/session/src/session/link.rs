@@ -1,10 +1,11 @@
 //! Share links: a run record in the fragment of a URL, as `s=1.` and base64url. Owns the text around a record and the checksum
 //! that shows whether it is complete; [`RunRecord`] knows what the record holds. Old links always decode.
 
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use percent_encoding::percent_decode_str;
 use xxhash_rust::xxh64::xxh64;
 
-use super::base64;
 use super::record::{RecordError, RunRecord};
 
 /// The longest link, in characters of the fragment: too many programs that pass links on cut off longer ones.
@@ -73,7 +74,7 @@ pub fn encode(record: &RunRecord) -> Result<String, TooLong> {
 pub fn encode_whole(record: &RunRecord) -> String {
     let mut bytes = record.encode();
     bytes.extend(checksum(&bytes));
-    format!("{KEY}{VERSION}.{}", base64::encode(&bytes))
+    format!("{KEY}{VERSION}.{}", BASE64.encode(&bytes))
 }
 
 /// Reads the run from a file, a URL, or a URL's fragment with or without the `#`. Tolerates what chat and mail programs add
@@ -96,15 +97,20 @@ pub fn decode(text: &str) -> Result<RunRecord, LinkError> {
         return Err(newer.map_or(LinkError::NotOurs, LinkError::Newer));
     }
     // Drop line breaks, quotation marks, brackets and invisible characters: programs that passed the link on have inserted them.
-    let letters: String =
-        letters.split('&').take(1).flat_map(str::chars).filter(|&it| base64::is_in_alphabet(it)).collect();
-    if let Some(bytes) = base64::decode(&letters)
+    let letters: String = letters.split('&').take(1).flat_map(str::chars).filter(|&it| is_base64(it)).collect();
+    if let Ok(bytes) = BASE64.decode(&letters)
         && let Some((record, stored_checksum)) = bytes.split_last_chunk::<CHECKSUM_LEN>()
         && *stored_checksum == checksum(record)
     {
         return Ok(RunRecord::decode(record)?);
     }
     decode_with_trailing_text(&letters).ok_or(LinkError::Damaged)
+}
+
+/// Whether a character is in the URL-safe alphabet of base64, in which links and homework are written.
+#[must_use]
+pub fn is_base64(letter: char) -> bool {
+    letter.is_ascii_alphanumeric() || matches!(letter, '-' | '_')
 }
 
 /// The query and the fragment of a URL, even if a program has encoded the `#` before a run as `%23`, or `&` as an HTML entity.
@@ -150,11 +156,11 @@ fn find_run(text: &str) -> Option<&str> {
 /// chat programs use for italics, so only the record itself shows where it ends.
 fn decode_with_trailing_text(letters: &str) -> Option<RunRecord> {
     let missing = letters.len().next_multiple_of(4) - letters.len();
-    let bytes = base64::decode(&format!("{letters}{}", &"AAA"[..missing]))?;
+    let bytes = BASE64.decode(format!("{letters}{}", &"AAA"[..missing])).ok()?;
     let (record, rest) = RunRecord::decode_start(&bytes).ok()?;
     let (own, stored_checksum) = (&bytes[..bytes.len() - rest.len()], rest.first_chunk::<CHECKSUM_LEN>()?);
     let is_whole =
-        *stored_checksum == checksum(own) && letters.starts_with(&base64::encode(&bytes[..own.len() + CHECKSUM_LEN]));
+        *stored_checksum == checksum(own) && letters.starts_with(&BASE64.encode(&bytes[..own.len() + CHECKSUM_LEN]));
     is_whole.then_some(record)
 }
 
@@ -262,7 +268,7 @@ mod tests {
     fn a_whole_link_to_a_record_that_cannot_be_read_says_so() {
         let mut bytes = vec![9, 1, 2, 3];
         bytes.extend(checksum(&bytes));
-        let fragment = format!("#s=1.{}", base64::encode(&bytes));
+        let fragment = format!("#s=1.{}", BASE64.encode(&bytes));
         assert_eq!(decode(&fragment), Err(LinkError::Record(RecordError::Newer(9))));
     }
 

@@ -4,12 +4,14 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use netsplit_sim::base::packing::{self, UnpackError};
 use xxhash_rust::xxh64::xxh64;
 
 use super::{Homework, StepWork};
 use crate::lesson::hands::command_keyword;
-use crate::session::base64;
+use crate::session::link::is_base64;
 
 /// The prefix before the format version. A dot follows the version, and another ends the encoded data.
 pub(super) const KEY: &str = "homework=";
@@ -62,7 +64,7 @@ impl HomeworkFile {
         let (version, mut bytes) =
             if self.written.is_empty() { (1, bytes) } else { (2, packing::pack(&self.written, bytes)) };
         bytes.extend(checksum(&bytes));
-        let (name, lines, code) = (&self.homework.name, self.summary(), base64::encode(&bytes));
+        let (name, lines, code) = (&self.homework.name, self.summary(), BASE64.encode(&bytes));
         format!("Netsplit homework\n{NAME} {name}\n{lines}\n{KEY}{version}.{code}.\n")
     }
 
@@ -91,8 +93,8 @@ impl HomeworkFile {
             Ok(3..) => return Err(HomeworkFileError::Newer),
             Ok(0) | Err(_) => return Err(HomeworkFileError::Damaged),
         };
-        let letters: String = letters.chars().filter(|letter| base64::is_in_alphabet(*letter)).collect();
-        let bytes = base64::decode(&letters).ok_or(HomeworkFileError::Damaged)?;
+        let letters: String = letters.chars().filter(|letter| is_base64(*letter)).collect();
+        let bytes = BASE64.decode(letters).map_err(|_| HomeworkFileError::Damaged)?;
         let checked = bytes.split_last_chunk().filter(|(body, sum)| checksum(body) == **sum);
         let (body, _) = checked.ok_or(HomeworkFileError::Damaged)?;
         let unreadable = |error| match error {
