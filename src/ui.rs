@@ -2,7 +2,7 @@
 //!
 //! The run lives outside the reactive graph: `run_state` holds it, advances it on each animation frame and publishes
 //! what is visible as signals. Components read those signals and send commands. Everything they show about a protocol
-//! comes from `view`.
+//! comes from `view`, `guide` and `load-view`.
 //!
 //! `kit` is used by `playground`, and both by `pages`. Where a lower layer needs a higher one, it takes a context.
 

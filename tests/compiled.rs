@@ -1,5 +1,5 @@
 //! The files that the page loads, compiled from `assets` by the command line once for each run of the tests. The
-//! crates `session`, `view` and `interview` prove them.
+//! crates `session`, `load-view` and `interview` prove them.
 
 use std::fs;
 use std::path::{Path, PathBuf};

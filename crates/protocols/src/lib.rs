@@ -1,5 +1,4 @@
-//! The protocol families, one folder each, and the list from which most code with a case for each family is generated. The list
-//! also defines `System` and `Cluster`, which are released as exhaustive enums, so it can't grow.
+//! The protocol families, one folder each, and the list from which most code with a case for each family is generated.
 //!
 //! A family has a `node` (the protocol and its settings) and `monitors` (its invariants) here. The crates `format`, `swarm` and
 //! `view` each have a module `family` with the rest.

@@ -41,8 +41,8 @@ pub(super) fn needs_local_versions(conflicts: Conflicts, update: &Update) -> boo
         && (conflicts != Conflicts::LastWriterWins || !matches!(update, Update::Write(_) | Update::Delete))
 }
 
-/// Whether a fallback node can apply an update while all the key's replicas are unreachable, because it does not depend
-/// on the current value. Counters and sets track each node's updates separately, so those made here are merged later.
+/// Whether a fallback node can serve a request while all the key's replicas are unreachable: a read of anything but a text, or
+/// an update that doesn't depend on the current value. Counters and sets track each node's updates, and are merged later.
 pub(super) fn works_on_fallback(conflicts: Conflicts, update: &Update) -> bool {
     match update {
         Update::Read | Update::ReadAt(_) => conflicts != Conflicts::Text,
