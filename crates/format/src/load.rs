@@ -58,6 +58,7 @@ pub fn tables() -> String {
     extension_tables(schema, &[])
 }
 
+/// A load scenario as read from a file, with what is needed to trace a scheduled action back to its source.
 struct Parsed {
     scenario: LoadScenario,
     /// For each scheduled action, which `[[at]]` it came from.
@@ -67,6 +68,7 @@ struct Parsed {
 const SCENARIO: TableDef<Parsed> =
     TableDef { name: "load scenario", heading: "the scenario", doc: "The top level of the file.", form: scenario };
 
+/// Reads the top level of a load scenario file: its metadata, the run, its claims and its default sweep.
 fn scenario(form: &mut Form<'_, '_>) -> Option<Parsed> {
     let (about, run) = (read_metadata(form), run(form));
     let claims = form.optional("claim", List { of: CLAIM, min: 0, max: CLAIMS_MAX }, "What the run must show.");

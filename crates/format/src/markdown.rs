@@ -54,6 +54,7 @@ fn render_definition(definition: &Definition) -> String {
     out
 }
 
+/// Converts the first character to upper case.
 fn capitalize(name: &str) -> String {
     let mut letters = name.chars();
     let first = letters.next().map(char::to_uppercase).into_iter().flatten();

@@ -104,6 +104,7 @@ struct SourceLine {
 }
 
 impl SourceLine {
+    /// Decodes line `index` (from 0) of `source`. `starts` holds the byte offset at which each line begins.
     fn new(source: &str, starts: &[usize], index: usize) -> Self {
         let text = source[starts[index]..].lines().next().unwrap_or("");
         Self { index, chars: text.char_indices().map(|(at, letter)| (starts[index] + at, letter)).collect() }

@@ -41,6 +41,7 @@ pub struct TermFinder {
     terms: Vec<Sought>,
 }
 
+/// A glossary term to look for in a lesson's text: its spellings, its definition, and whether it has occurred yet.
 #[derive(Clone, Debug)]
 struct Sought {
     forms: Vec<String>,
@@ -73,6 +74,7 @@ impl TermFinder {
         finder
     }
 
+    /// Marks the terms that occur in `blocks` as used, so that later text doesn't explain them again.
     fn skip(&mut self, blocks: &[Block]) {
         for span in blocks.iter().flat_map(Block::lines).flatten() {
             self.split(span);
@@ -109,6 +111,7 @@ impl TermFinder {
     }
 }
 
+/// Whether a character can be part of a word: a letter, a digit or a hyphen.
 fn is_in_word(letter: char) -> bool {
     letter.is_alphanumeric() || letter == '-'
 }

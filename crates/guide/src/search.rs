@@ -46,6 +46,7 @@ pub struct Results<'a> {
 }
 
 impl SearchIndex {
+    /// Builds an inverted index of the documents, and stems their titles and aliases.
     #[must_use]
     pub fn new(documents: Vec<Document>) -> Self {
         let mut postings: BTreeMap<String, Vec<(usize, f32)>> = BTreeMap::new();

@@ -165,6 +165,7 @@ impl SettingField {
         told.collect::<Vec<_>>().join(" ")
     }
 
+    /// The help text for the field: the setting's own, or for the upper end of a range, a note that values are random.
     #[must_use]
     pub fn help_text(self) -> &'static str {
         if self.range_end == Some(RangeEnd::Max) {

@@ -35,6 +35,7 @@ impl fmt::Display for ParseError {
 
 impl std::error::Error for ParseError {}
 
+/// A JSON line that records an event: its name under `event`, with its own fields beside it.
 #[derive(Serialize)]
 struct EventLine<T> {
     event: &'static str,
@@ -42,6 +43,7 @@ struct EventLine<T> {
     fields: T,
 }
 
+/// A JSON line that records one client request and its outcome. `start` and `end` are in seconds.
 #[derive(Serialize, Deserialize)]
 struct RequestLine {
     client: Client,
@@ -59,6 +61,7 @@ struct RequestLine {
     warning: Option<String>,
 }
 
+/// Serializes an event as one JSON object, with no trailing newline.
 fn event_line(event: &'static str, fields: impl Serialize) -> String {
     serde_json::to_string(&EventLine { event, fields }).expect("the fields have names")
 }
@@ -159,6 +162,7 @@ impl Recording {
         Ok(recording)
     }
 
+    /// Parses and validates one JSON line of a recording file, and adds its contents to the recording.
     fn read_line(&mut self, line: &str) -> Result<(), String> {
         let line: Value = serde_json::from_str(line).map_err(|error| match error.is_eof() {
             true => "the line is cut off".to_owned(),
@@ -205,6 +209,7 @@ impl Recording {
         Ok(())
     }
 
+    /// Validates a request line and appends it: an `add` as a write, a `read` as a read. A `write` line is ignored.
     fn add_request(&mut self, line: RequestLine) -> Result<(), String> {
         let RequestLine { client, value, start, end, outcome: status, .. } = line;
         let kind = match line.op.as_str() {
@@ -223,6 +228,8 @@ impl Recording {
         Ok(())
     }
 
+    /// Checks that a fully read recording has a valid header, its partition, heal and end in order, and a final read of
+    /// every key.
     fn check_complete(&self) -> Result<(), String> {
         let Setup { versions, connections, .. } = &self.setup;
         let moments = [("end", self.end), ("heal", self.heal), ("partition", self.partition)];
@@ -246,6 +253,7 @@ impl Recording {
     }
 }
 
+/// Deserializes a JSON value into `T`. An error message is truncated to 120 characters.
 fn fields<'v, T: Deserialize<'v>>(value: &'v Value) -> Result<T, String> {
     // The message quotes the value, which may be as long as the file.
     T::deserialize(value).map_err(|error| error.to_string().chars().take(120).collect())

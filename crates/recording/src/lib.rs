@@ -68,6 +68,7 @@ impl Client {
         ["Alice", "Bob"][self as usize]
     }
 
+    /// The other of the two clients: Bob for Alice, and Alice for Bob.
     #[must_use]
     pub fn other(self) -> Self {
         [Self::Bob, Self::Alice][self as usize]
@@ -98,6 +99,7 @@ pub enum Status {
     Unknown,
 }
 
+/// One read or write, as its client saw it. `start` and `end` are in seconds on the recording's clock.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Request {
     pub client: Client,

@@ -21,6 +21,7 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    /// The outcome as lower-case text for display: "timed out".
     #[must_use]
     pub fn word(self) -> &'static str {
         match self {
@@ -59,6 +60,8 @@ impl Recording {
         left.zip(write.value).is_some_and(|(left, value)| left.values.binary_search(&value).is_ok())
     }
 
+    /// Classifies a request in hindsight. An acknowledged write is lost if the final read lacks it. A read is stale if
+    /// it misses a write on the other client's main connection that was acknowledged before the read began.
     #[must_use]
     pub fn outcome(&self, request: &Request) -> Outcome {
         let is_missed =

@@ -32,6 +32,7 @@ pub fn next_sample(now: f64) -> f64 {
     next(now, TICK, 0.225)
 }
 
+/// The first time strictly after `now` that is `offset` plus a multiple of `period`. All are in seconds.
 fn next(now: f64, period: f64, offset: f64) -> f64 {
     // The margin keeps a rounding error from giving the same moment twice.
     (((now - offset + 1e-4) / period).floor() + 1.0) * period + offset

@@ -47,6 +47,7 @@ const HEX: TableDef<Arc<[u8]>> = TableDef {
     },
 };
 
+/// Decodes pairs of hexadecimal digits into bytes. `None` if their number is odd or a character isn't a hex digit.
 fn decode_hex(digits: &str) -> Option<Vec<u8>> {
     let digits: Option<Vec<u8>> = digits.chars().map(|digit| digit.to_digit(16).map(|digit| digit as u8)).collect();
     let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;

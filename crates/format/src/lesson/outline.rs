@@ -118,6 +118,7 @@ fn heading(cursor: &mut MarkdownCursor<'_>, span: Range<usize>, steps: &mut Vec<
 }
 
 impl RawStep {
+    /// A step with no text or `toml` block yet. `heading` is the byte range of its heading in the source.
     fn new(heading: Range<usize>, id: String, kind: String) -> Self {
         let said_at = heading.clone();
         Self { heading, id, kind, text: Vec::new(), text_span: said_at, block: None }

@@ -83,6 +83,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>, lessons: &[String]) 
     Ok(LoadLessonFile { lesson, course, position, warnings: Problems::new(file, source, warnings).all })
 }
 
+/// Builds the lesson from its parsed parts. The scenarios lose their names and take the lesson's title.
 fn assemble(front: FrontMatter, scenarios: Vec<(String, LoadScenario)>, steps: Vec<Step>) -> LoadLesson {
     let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
     let FrontMatter { glossary, sources, topics, .. } = front;

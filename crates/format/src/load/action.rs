@@ -23,6 +23,7 @@ const DEGRADE: TableDef<(SimDuration, u32)> = TableDef {
     },
 };
 
+/// Reads one `[[at]]` table: its time and its actions. Reports a `shard` or `node` that the action doesn't take.
 fn entry(form: &mut Form<'_, '_>) -> Option<(SimTime, Vec<Action>)> {
     let time = form.required("time", Instant, "When it happens.");
     let shard =
@@ -40,6 +41,8 @@ fn entry(form: &mut Form<'_, '_>) -> Option<(SimTime, Vec<Action>)> {
     Some((time?, actions))
 }
 
+/// Reads the one action key of an `[[at]]` table, aiming a fault at `target`. `set` yields an action for each setting
+/// that it names, and every other key yields one.
 fn read_actions(form: &mut Form<'_, '_>, target: Target) -> Option<Vec<Action>> {
     let (mut choice, shard) = (form.choice("an action"), target.shard);
     choice.case("set", Changes, "Changes the settings that it names.", |changes| {

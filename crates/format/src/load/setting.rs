@@ -47,6 +47,7 @@ impl FieldKind for Changes {
     }
 }
 
+/// The kind of field whose value is the name of a load setting, which it parses into a `Setting`.
 #[derive(Clone, Copy)]
 pub struct SettingName;
 
@@ -67,6 +68,7 @@ impl FieldKind for SettingName {
 #[derive(Clone, Copy)]
 pub(super) struct SettingValue(pub(super) Option<Setting>);
 
+/// The kind of field that accepts a duration from `min` to `max` microseconds.
 fn duration(min: u64, max: u64) -> DurationKind {
     DurationKind { min: SimDuration(min), max: SimDuration(max) }
 }

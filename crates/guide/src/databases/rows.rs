@@ -10,6 +10,8 @@ use crate::setup::{Mode, cap};
 /// A statement, and a smaller line that qualifies it.
 pub type Cell = (String, String);
 
+/// One database's row in the list: how writes and reads fare on the minority side of a partition, its failover,
+/// durability and classification, and the evidence for them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub writes: Cell,
@@ -26,11 +28,13 @@ fn cell(text: &str, detail: &str) -> Cell {
     (text.to_owned(), detail.to_owned())
 }
 
+/// Formats a duration rounded to the nearest second: "3 s".
 fn whole_seconds(time: SimDuration) -> String {
     format!("{} s", (time.0 + 500_000) / 1_000_000)
 }
 
 impl Row {
+    /// Builds a database's row from its recording if it has one, and otherwise from its documented behaviour.
     #[must_use]
     pub fn new(known: &KnownSystem, card: &SystemCard) -> Self {
         let recorded = card.recorded.as_ref();
@@ -54,6 +58,7 @@ impl Row {
     }
 }
 
+/// The words for an outcome after "Writes" or "Reads". Lost writes are "acknowledged", as their client saw them.
 fn verb(outcome: Outcome) -> &'static str {
     match outcome {
         Outcome::Lost => "acknowledged",
@@ -62,12 +67,14 @@ fn verb(outcome: Outcome) -> &'static str {
     }
 }
 
+/// Says when the first outcome gave way to another: "for 5 s, then rejected". Empty if it never did.
 fn later_outcome(outcomes: Outcomes, recorded: &Recorded) -> String {
     let Some((then, after)) = outcomes.then else { return String::new() };
     let range = recorded.varies.map(|it| format!("{}–{}", it.min.0 / 1_000_000, whole_seconds(it.max)));
     format!("for {}, then {}", range.unwrap_or_else(|| whole_seconds(after)), verb(then))
 }
 
+/// The cell for writes on the minority side of a partition, according to a recording of the real database.
 fn recorded_writes(recorded: &Recorded) -> Cell {
     let text = format!("Writes {}", verb(recorded.writes.first));
     match (recorded.writes.then, recorded.loses_after_heal) {
@@ -79,6 +86,7 @@ fn recorded_writes(recorded: &Recorded) -> Cell {
     }
 }
 
+/// The cell for reads on the minority side of a partition, according to a recording of the real database.
 fn recorded_reads(recorded: &Recorded) -> Cell {
     let reads = recorded.reads;
     match (reads.first, reads.then) {
@@ -87,6 +95,7 @@ fn recorded_reads(recorded: &Recorded) -> Cell {
     }
 }
 
+/// The cell for writes on the minority side of a partition, for a database that has no recording.
 fn documented_writes(write: MinorityWrite) -> Cell {
     match write {
         MinorityWrite::Lost => cell("Writes acknowledged", "by the old leader"),
@@ -98,6 +107,7 @@ fn documented_writes(write: MinorityWrite) -> Cell {
     }
 }
 
+/// The cell for reads on the minority side of a partition, for a database that has no recording.
 fn documented_reads(read: MinorityRead, card: &SystemCard) -> Cell {
     match read {
         MinorityRead::Refused if card.has_stale_reads => cell("Reads can be stale", "for a while, then fail"),
@@ -109,6 +119,7 @@ fn documented_reads(read: MinorityRead, card: &SystemCard) -> Cell {
     }
 }
 
+/// The cell that says whether a partition makes the database lose acknowledged writes.
 fn durability(write: MinorityWrite, card: &SystemCard) -> Cell {
     match (write, card.recorded.as_ref().filter(|it| it.varies.is_none()).and_then(|it| it.writes.then)) {
         (MinorityWrite::Lost, Some((Outcome::Rejected, after))) => {
@@ -121,6 +132,7 @@ fn durability(write: MinorityWrite, card: &SystemCard) -> Cell {
     }
 }
 
+/// The database's CAP classification: "CP", "CP for writes", "AP" or "not CP or AP".
 fn cap_label(known: &KnownSystem, card: &SystemCard) -> &'static str {
     let cap = cap(&known.scenario());
     match cap.mode {

@@ -43,6 +43,8 @@ enum Response {
 }
 
 impl Response {
+    /// The response that a client sees for an outcome. An unknown outcome and a pending request both count as
+    /// unanswered.
     fn from_outcome(outcome: ClaimedOutcome) -> Self {
         match outcome {
             ClaimedOutcome::Ok => Self::Acknowledged,
@@ -51,6 +53,7 @@ impl Response {
         }
     }
 
+    /// The labels that can stand for this response on a client's card, the most specific first.
     fn wordings(&self) -> Vec<String> {
         let words: &[&str] = match self {
             Self::Read(values) => &[values],

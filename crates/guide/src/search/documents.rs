@@ -6,6 +6,7 @@ use netsplit_session::lesson::{KnownSystem, LessonEntry, ScenarioEntry, Scenario
 use crate::glossary::{Term, terms};
 use crate::story::url_for;
 
+/// The type of content that a search result leads to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     Lesson,
@@ -128,6 +129,7 @@ pub fn documents(lessons: &[LessonEntry], systems: &[KnownSystem], scenarios: &S
     all
 }
 
+/// The search document for a lesson. Its key phrases are its id, its headings and the glossary terms that it teaches.
 fn lesson(entry: &LessonEntry, glossary: &[Term]) -> Document {
     let (headings, text) = entry.keywords.split_once('\n').unwrap_or((&entry.keywords, ""));
     let taught = glossary.iter().filter(|term| term.lesson == entry.id).map(|term| term.name);
@@ -140,6 +142,7 @@ fn lesson(entry: &LessonEntry, glossary: &[Term]) -> Document {
     }
 }
 
+/// The search document for a known database. Its remedy, if it has one, supplies the key phrases.
 fn database(system: &KnownSystem) -> Document {
     let mut document = Document::new(Kind::Database, format!("?system={}", system.id), &system.name, &system.setup);
     document.aliases.clone_from(&system.also);
@@ -155,6 +158,7 @@ fn database(system: &KnownSystem) -> Document {
     document
 }
 
+/// The search document for a scenario, which is found by its title, summary and id.
 fn scenario(entry: &ScenarioEntry) -> Document {
     Document {
         key_phrases: vec![entry.id.clone()],

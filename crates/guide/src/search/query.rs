@@ -26,6 +26,7 @@ pub(super) struct Term {
     pub(super) strengths: Vec<f32>,
 }
 
+/// A parsed search query: its words and pairs of adjacent words, weighted and matched against every document.
 #[derive(Default)]
 pub(super) struct Query {
     pub(super) words: Vec<Term>,
@@ -36,6 +37,8 @@ pub(super) struct Query {
 }
 
 impl Query {
+    /// Parses the first `MAX_WORDS` words of a query: drops stop words, adds synonyms, guesses at words that no
+    /// document has, and weights each term by its rarity in `index`.
     pub(super) fn parse(text: &str, index: &SearchIndex) -> Self {
         let typed: Vec<String> = split(text).take(MAX_WORDS).collect();
         let mut query = Self::default();

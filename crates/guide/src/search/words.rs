@@ -62,6 +62,7 @@ pub(super) fn split(text: &str) -> impl Iterator<Item = String> {
     text.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).map(str::to_ascii_lowercase)
 }
 
+/// Whether a word is a stop word, such as "about" or "explain", which search ignores.
 pub(super) fn is_filler(word: &str) -> bool {
     static ALL: std::sync::LazyLock<std::collections::BTreeSet<&str>> =
         std::sync::LazyLock::new(|| FILLERS.split(' ').collect());

@@ -37,6 +37,7 @@ impl Cap {
         Self { mode: Some(Mode::Cp), qualifier: "", explanation }
     }
 
+    /// A CP classification that is qualified as holding only for writes.
     const fn cp_for_writes(explanation: &'static str) -> Self {
         Self { mode: Some(Mode::Cp), qualifier: "CP for writes.", explanation }
     }
@@ -45,6 +46,7 @@ impl Cap {
         Self { mode: Some(Mode::Ap), qualifier: "", explanation }
     }
 
+    /// The classification of settings that are neither CP nor AP.
     const fn neither(explanation: &'static str) -> Self {
         Self { mode: None, qualifier: "Neither CP nor AP.", explanation }
     }
@@ -85,6 +87,7 @@ pub fn cap(scenario: &Scenario) -> Cap {
     }
 }
 
+/// The CAP classification of primary/backup replication on `nodes` nodes, which is never AP.
 fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
     let is_unfenced = config.has_failover() && !config.fencing;
     if !config.preserves_acked_writes(nodes) {
@@ -103,6 +106,7 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
     }
 }
 
+/// The CAP classification of leaderless replication on `nodes` nodes, given the PACELC `class` of its settings.
 fn leaderless_cap(config: &LeaderlessConfig, nodes: u8, class: Class) -> Cap {
     let has_fallbacks = config.sloppy && config.n < nodes;
     let minority_reads = config.r <= minority(nodes) && (has_fallbacks || 2 * config.r <= config.n);

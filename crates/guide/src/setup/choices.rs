@@ -96,6 +96,7 @@ pub struct Setup {
 }
 
 impl Setup {
+    /// Derives what the Setup tab shows and offers for a scenario.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let (system, world) = (&scenario.system, &scenario.world);

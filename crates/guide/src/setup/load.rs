@@ -14,6 +14,7 @@ pub const LOADS: [u8; 5] = [5, 10, 20, 30, 40];
 /// The pace that a client returns to if its own is no longer known, as in a run from a link.
 const UNHURRIED: Pace = Pace::Open { interval: Distribution::Constant(SimDuration::from_secs(1)) };
 
+/// An open-loop pace with Poisson arrivals, averaging `rate` requests per second.
 fn pace(rate: u8) -> Pace {
     let mean = SimDuration(1_000_000 / u64::from(rate));
     Pace::Open { interval: Distribution::Exponential { min: SimDuration::ZERO, mean } }
@@ -24,10 +25,12 @@ fn is_steady(workload: &Workload) -> bool {
     workload.errand.is_empty() && workload.operations.is_none()
 }
 
+/// The clients' workloads that keep sending requests indefinitely, and so have a rate.
 fn steady_workloads(scenario: &Scenario) -> impl Iterator<Item = &Workload> {
     scenario.world.clients.iter().filter_map(|client| client.workload.as_ref()).filter(|it| is_steady(it))
 }
 
+/// Whether a scheduled command is the one that a load adds: it sets a constant `SERVICE_TIME` at time zero.
 fn sets_service_time((time, command): &(SimTime, Command)) -> bool {
     let is_ours = matches!(command, Command::SetService { service, .. } if service.constant() == Some(SERVICE_TIME));
     is_ours && *time == SimTime::ZERO

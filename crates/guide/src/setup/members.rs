@@ -39,6 +39,8 @@ pub(super) fn resize_contact(mut contact: Contact, slot: usize, from: u8, to: u8
 }
 
 impl Draft<'_> {
+    /// Resizes the cluster to `nodes`, clamped to the allowed range, and adjusts the protocol's settings and the
+    /// clients' contacts. Removed nodes drop out of faults, and new ones share the faults of the previously last node.
     pub(super) fn set_nodes(&mut self, nodes: u8) {
         let (from, to) = (self.scenario.world.nodes, nodes.clamp(1, Scenario::NODES_MAX));
         resize_system(&mut self.scenario.system, from, to);

@@ -26,6 +26,8 @@ const GLOBAL_CLIENT_TIMEOUT: SimDuration = SimDuration::from_secs(2);
 const ATTEMPTS_WITH_REDIRECT: u16 = 3;
 
 impl<'a> Draft<'a> {
+    /// Moves the CP | AP | PACELC switch. PACELC spreads the cluster over the world map. CP and AP leave the map, and
+    /// usually restore the settings last used in that mode, or else apply PC/EC or PA/EL.
     pub(super) fn set_mode(&mut self, to: Mode) {
         if to == Mode::Pacelc {
             return self.enter_map();
@@ -85,6 +87,8 @@ impl<'a> Draft<'a> {
         }
     }
 
+    /// Adopts a known database's protocol, settings and node count. Only a database with a primary can shrink the
+    /// cluster.
     pub(super) fn set_database(&mut self, known: &KnownSystem) {
         // What a primary guarantees depends on its number of backups.
         let least = if known.system.capabilities().has_primary() { 0 } else { self.scenario.world.nodes };
@@ -177,6 +181,8 @@ impl<'a> Draft<'a> {
         }
     }
 
+    /// Switches to the PACELC world map: spreads the cluster over the globe, raises timeouts to match, and shifts
+    /// readers out of step with the writer.
     fn enter_map(&mut self) {
         spread_over_the_globe(&mut self.scenario);
         // A reader in step with a writer would never catch a replica while it lags, so it gets its own interval.
@@ -191,6 +197,8 @@ impl<'a> Draft<'a> {
         self.fit_timeouts_to_the_globe();
     }
 
+    /// Raises election and client timeouts that are too short for intercontinental round trips. The heartbeat interval
+    /// follows a raised election timeout.
     fn fit_timeouts_to_the_globe(&mut self) {
         if let Some((timeout, heartbeat)) = election_timers(&mut self.scenario.system)
             && timeout.min < GLOBAL_ELECTION_TIMEOUT

@@ -45,6 +45,8 @@ impl ComparedRun {
         if self.name.contains(' ') { format!("“{}”", self.name) } else { self.name.clone() }
     }
 
+    /// Sums up the run in a sentence: its name, how many finished requests succeeded, and how many writes were lost, if
+    /// any.
     fn describe(&self) -> String {
         let lost = format!(", {} lost", count(self.lost as u64, "write", "writes"));
         let ended = count(self.ended as u64, "request", "requests");

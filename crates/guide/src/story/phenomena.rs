@@ -25,6 +25,8 @@ impl Situation<'_> {
         merge.or_else(|| mechanisms.rivalry.as_ref().map(|rivalry| self.rivalry(rivalry)))
     }
 
+    /// The narration of a merge of conflicting versions, by last writer wins, a CRDT or siblings. Once the merge is
+    /// complete, it offers a next step, usually a replay with a different merge rule.
     fn merge(&self, merge: &MergeCard) -> StoryPanel {
         let (panel, action) = match &merge.rule {
             MergeRule::Lww { timestamps: [one, other] } => {
@@ -59,6 +61,8 @@ impl Situation<'_> {
         StoryPanel { is_finished: merge.is_complete && has_settled && self.is_idle(), ..panel }
     }
 
+    /// The narration of a last-writer-wins merge: which value won, and which acknowledged write was lost, if any.
+    /// `is_tie` says that the two timestamps are equal.
     fn lww_merge(&self, merge: &MergeCard, is_tie: bool) -> StoryPanel {
         const HEADLINE: &str = "LWW merge: the last writer wins.";
         let [first, second] = &merge.versions;
@@ -98,6 +102,8 @@ impl Situation<'_> {
         self.frame.node(merge.merged_at.iter().next()?)?.number.filter(|_| is_pair)?.checked_add(amount)
     }
 
+    /// The narration of an old and a new leader that coexist: split brain, two primaries, a fenced primary or a zombie
+    /// leader.
     fn rivalry(&self, rivalry: &Rivalry) -> StoryPanel {
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.playback.trace_index().term_name(), rivalry.new_term);

@@ -31,7 +31,8 @@ const CATCH_UP: SimDuration = SimDuration::from_millis(600);
 /// How long the conclusion about a healed partition stays in the headline.
 const CONCLUSION_LASTS: SimDuration = SimDuration::from_secs(5);
 
-/// A run at the playback position, with its latest partition.
+/// The input from which the narration's headline, detail and buttons are derived: a read-only view of a run at the
+/// playback position, with when its latest network partition began and whether that has just been healed.
 pub(super) struct Situation<'a> {
     pub(super) playback: &'a Playback,
     pub(super) frame: &'a StageFrame,
@@ -44,6 +45,8 @@ pub(super) struct Situation<'a> {
 }
 
 impl<'a> Situation<'a> {
+    /// Scans the commands before the playback position to find when the latest partition began, whether the last
+    /// command healed it, and whether anything but links was changed since. `frame` is the stage at that position.
     pub(super) fn new(playback: &'a Playback, frame: &'a StageFrame) -> Self {
         let events = playback.trace_index().key_events();
         let passed = events.partition_point(|event| event.when.record.0 < playback.records_at_cursor());
@@ -163,6 +166,8 @@ impl<'a> Situation<'a> {
         Some(self.pacelc_in_partition(panel, false))
     }
 
+    /// The narration while the network is partitioned: what each side can do, and where it applies, what that means in
+    /// PACELC terms.
     fn partitioned(&self) -> StoryPanel {
         let nodes = self.scenario().world.nodes;
         let is_available = matches!(&self.scenario().system, System::Leaderless(config)

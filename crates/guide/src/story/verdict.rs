@@ -80,6 +80,7 @@ impl RequestResult {
     /// The bad results, in the order in which they are listed.
     const BAD: [Self; 5] = [Self::Lost, Self::Stale, Self::Refused, Self::Unanswered, Self::Late];
 
+    /// The verb phrase that follows a client's name in the verdict: "lost a write".
     fn phrase(self) -> &'static str {
         match self {
             Self::Answered => "was answered",

@@ -17,6 +17,7 @@ pub struct CubicBezier {
 const SEGMENTS: u8 = 16;
 
 impl CubicBezier {
+    /// A straight line from `start` to `end`, with evenly spaced control points.
     pub(super) fn straight(start: Point, end: Point) -> Self {
         Self { start, control1: start.towards(end, 1.0 / 3.0), control2: start.towards(end, 2.0 / 3.0), end }
     }
@@ -34,6 +35,7 @@ impl CubicBezier {
             .towards(self.evaluate(f32::from(piece + 1) / f32::from(SEGMENTS)), within)
     }
 
+    /// The arc length in pixels, approximated by straight segments.
     #[must_use]
     pub fn length(&self) -> f32 {
         self.segments().map(|(from, to)| from.distance(to)).sum()

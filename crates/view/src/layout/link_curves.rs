@@ -29,6 +29,7 @@ pub struct LinkLayout {
 }
 
 impl LinkLayout {
+    /// An intact, visible link: a straight line between the edges of the two nodes' discs.
     fn new(from: &NodeLayout, to: &NodeLayout) -> Self {
         let way = to.centre.minus(from.centre).unit();
         let length = from.centre.distance(to.centre);

@@ -30,6 +30,7 @@ pub struct NodeLayout {
 }
 
 impl NodeLayout {
+    /// Lays out a node's disc, with an outline that also covers its halo and the role label above it.
     pub(super) fn new(node: NodeId, centre: Point, radius: f32) -> Self {
         let mut place = Self { node, centre, radius, outline: Rect::default() };
         let (halo, top) = (place.halo_radius(), radius + ROLE_HEIGHT.min(1.3 * radius));

@@ -160,6 +160,7 @@ impl Layout {
         Some(Rect::around(centre, size.0, size.1))
     }
 
+    /// The centre of the bounding box of all the nodes' discs.
     fn ring_centre(&self) -> Point {
         self.nodes.iter().map(NodeLayout::disc_rect).fold(Rect::default(), Rect::union).centre()
     }

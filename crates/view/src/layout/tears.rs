@@ -29,6 +29,7 @@ impl SheetPiece {
         self.cells.iter().map(|corners| polyline(corners) + "Z").collect()
     }
 
+    /// Whether a point lies inside, or on the edge of, one of the piece's convex cells.
     fn contains(&self, point: Point) -> bool {
         self.cells.iter().any(|corners| {
             let next = |at: usize| corners[(at + 1) % corners.len()];
@@ -120,6 +121,7 @@ impl Layout {
         (0.6 * self.radius()).min(0.05 * self.size.width.min(self.size.height)).clamp(8.0, 22.0)
     }
 
+    /// The centre of the node nearest to `point`, or `point` itself if there are no nodes.
     fn nearest_centre(&self, point: Point) -> Point {
         self.nearest_node(point).map_or(point, |node| node.centre)
     }

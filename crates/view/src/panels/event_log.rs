@@ -130,6 +130,7 @@ impl EventLog {
         self.through = world.trace().len();
     }
 
+    /// Whether a record passes the log's filter: by category, viewpoint and endpoint, and by whether it is routine.
     fn matches_filter<P: Vocabulary>(
         &self,
         record: &TraceRecord<P>,

@@ -134,6 +134,7 @@ impl Lookahead {
 }
 
 impl RewindableMonitor {
+    /// A monitor that has checked the invariants on the initial world `start`, and keeps that as its first snapshot.
     fn new(start: &dyn AnyWorld) -> Self {
         let mut invariants = Invariants::default();
         // What happened before the first event can only be observed now.

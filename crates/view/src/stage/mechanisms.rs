@@ -151,6 +151,7 @@ impl<'a> Now<'a> {
         Self { frame, playback, index: playback.trace_index(), records: playback.records_at_cursor(), seen_by }
     }
 
+    /// Whether a point in the trace lies before the playback cursor.
     fn has_passed(&self, point: TracePoint) -> bool {
         point.record.0 < self.records
     }

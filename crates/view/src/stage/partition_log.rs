@@ -11,12 +11,15 @@ use crate::text::describe::list;
 
 const VISIBLE_RECORDS: usize = 4;
 
+/// The logs of one Kafka topic partition as the stage shows them: the latest `offsets`, at each visible, running
+/// broker.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartitionLog {
     pub offsets: std::ops::Range<usize>,
     pub brokers: Vec<BrokerLog>,
 }
 
+/// One broker's replica of a Kafka topic partition, as the stage shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerLog {
     pub node: NodeId,
@@ -32,6 +35,7 @@ fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
     (1..).zip(broker.log().iter()).filter(|(_, entry)| entry.content != EntryContent::Opening)
 }
 
+/// The label of a record's cell: the value written if it fits in three characters, and otherwise "•".
 fn record_text(entry: &Entry) -> String {
     let value = match &entry.content {
         EntryContent::Operation(it) => {

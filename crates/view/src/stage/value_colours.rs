@@ -286,6 +286,7 @@ impl WriteColours {
 }
 
 impl Connectivity<'_> {
+    /// Whether the nodes are split into more than one group.
     fn is_partitioned(&self) -> bool {
         self.groups.len() > 1
     }

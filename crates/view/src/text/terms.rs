@@ -24,11 +24,14 @@ impl Terms {
     const GENERAL: Self = Self { leader: "primary", follower: "backup", epoch: "epoch" };
     pub const CONSENSUS: Self = Self { leader: "leader", follower: "follower", epoch: "term" };
 
+    /// The terms of the database that a system models, or leader, follower and term if it has no terminology of its
+    /// own.
     #[must_use]
     pub fn of(system: &System) -> Self {
         system.capabilities().terminology().map_or(Self::CONSENSUS, Self::of_database)
     }
 
+    /// A database's own terms, or primary, backup and epoch if none are listed for it.
     pub(crate) fn of_database(terminology: Terminology) -> Self {
         let (leader, follower, epoch) = match terminology {
             Terminology::Kafka => ("leader", "follower", "epoch"),

@@ -119,6 +119,8 @@ impl TraceIndex {
         self.halted_at = None;
     }
 
+    /// Indexes the records of the world's trace that haven't been indexed yet. At regular intervals it saves a
+    /// checkpoint, or, in an index for a report, discards detail instead.
     pub(crate) fn index_new_records<P: Indexable>(&mut self, world: &World<P>) {
         let trace = world.trace();
         self.is_primary_backup = P::IS_PRIMARY_BACKUP;

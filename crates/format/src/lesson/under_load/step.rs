@@ -39,6 +39,8 @@ fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Step> {
     Some(Step { id, title: title?, say, alt: alt?, sources, notes, scene: scene?, task: Task::Run, claims })
 }
 
+/// Reads the optional `[[claim]]` tables of a step or an option: assertions that a metric of the run stays within
+/// bounds, which back up the lesson's text. They are only parsed here, not checked against a run.
 fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
     let claims = List { of: CLAIM, min: 0, max: CLAIMS_MAX };
     form.optional("claim", claims, "What the text says about the run.").unwrap_or_default()
@@ -64,6 +66,8 @@ fn inherited_scene(form: &mut Form<'_, '_>) -> Option<Scene> {
     Some(Scene { scenario: scenario?, with: Vec::new(), start: SimTime::ZERO, until: SimTime::ZERO, speed: 1 })
 }
 
+/// Reads which scenario a step plays, with which settings, over which time range and at what speed. Also stores the
+/// scene in the reader, for the next step to continue.
 fn scene(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Scene> {
     let inherited = inherited_scene(form);
     let mut end = LoadScenario::UNTIL_MAX;
@@ -100,6 +104,7 @@ fn scene(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Scene> {
     Some(scene)
 }
 
+/// Reads a `predict` step: a multiple-choice question with exactly one right answer.
 fn predict(form: &mut Form<'_, '_>) -> Option<Step> {
     let step = common(form, StepKeyword::Predict);
     let question = form.required("question", Paragraph { words: 40 }, "The question.");
@@ -147,6 +152,7 @@ const CONDITION: TableDef<Condition> = TableDef {
     },
 };
 
+/// Reads an `explain` step: an open question and its model answer.
 fn explain(form: &mut Form<'_, '_>) -> Option<Step> {
     let step = common(form, StepKeyword::Explain);
     let question = form.required("question", Paragraph { words: 40 }, "The question.");
@@ -154,6 +160,7 @@ fn explain(form: &mut Form<'_, '_>) -> Option<Step> {
     Some(Step { task: Task::Explain { question: question?, model: model? }, ..step? })
 }
 
+/// Reads a `goal` step: the conditions to reach, the settings that the learner may change, hints and a solution.
 fn goal(form: &mut Form<'_, '_>) -> Option<Step> {
     let step = common(form, StepKeyword::Goal);
     let allow =
@@ -167,6 +174,7 @@ fn goal(form: &mut Form<'_, '_>) -> Option<Step> {
     Some(Step { task: Task::Goal(goal), ..step? })
 }
 
+/// Reads a `vary` step: the alternative runs that the learner chooses from and compares.
 fn vary(form: &mut Form<'_, '_>) -> Option<Step> {
     let step = common(form, StepKeyword::Vary);
     let options = form.required("option", List { of: OPTION, min: 2, max: 9 }, "The runs to choose from.");
@@ -186,6 +194,7 @@ const OPTION: TableDef<Variant> = TableDef {
     },
 };
 
+/// Reads an `explore` step, which has only the keys that all steps share.
 fn explore(form: &mut Form<'_, '_>) -> Option<Step> {
     Some(Step { task: Task::Explore, ..common(form, StepKeyword::Explore)? })
 }

@@ -77,10 +77,12 @@ impl LogTable {
     }
 }
 
+/// The log index of the last of these entries, or 0 if there are none.
 fn last_index(log: &NodeLog) -> u64 {
     log.entries.last().map_or(0, |entry| entry.index)
 }
 
+/// The entries of a node's log, or none if `logs` doesn't include that node.
 fn entries_of(logs: &[NodeLog], node: NodeId) -> &[LogCell] {
     logs.iter().find(|log| log.node == node).map_or(&[], |log| &log.entries)
 }

@@ -12,6 +12,7 @@ use super::RunPrefix;
 struct RunningSums(Vec<(RecordId, i128, i128)>);
 
 impl RunningSums {
+    /// Builds the sums from signed amounts, each with its trace record. They may come in any order.
     fn new(mut additions: Vec<(RecordId, i64)>) -> Self {
         netsplit_sim::base::sort(&mut additions);
         let (mut up, mut down) = (0, 0);

@@ -207,6 +207,7 @@ impl IncrementalChecker {
 }
 
 impl CheckerState {
+    /// Checkers for the scenario that haven't read any of the history yet.
     fn new(scenario: &Scenario) -> Self {
         let (live, registers) =
             (LiveLinearizability::new(checker_setup(scenario)), LiveRegisters::new(checker_setup(scenario)));

@@ -51,6 +51,7 @@ impl LossKind {
 }
 
 impl LostWrite {
+    /// Describes the acknowledged write `op_span` as lost or undone at time `at`, naming its client.
     pub(super) fn new(run: &RunPrefix<'_>, op_span: &OperationSpan, kind: LossKind, at: SimTime) -> Self {
         let who = run.names().client(op_span.client);
         let what = if kind == LossKind::Undone { "Undone" } else { "Lost" };

@@ -85,6 +85,7 @@ impl CaptionWriter<'_> {
         }
     }
 
+    /// The caption for a set element that a union merge brought back, although its `removal` was acknowledged.
     fn element_back_caption(&self, removal: OpId, element: &Element) -> ReplicaCaption {
         let who = self.client_name(removal)?;
         let forms = [
@@ -94,6 +95,7 @@ impl CaptionWriter<'_> {
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
 
+    /// The caption for a write that was reported as lost, but turns out to survive on another replica.
     fn restored_caption(&self, op: OpId) -> ReplicaCaption {
         Some((
             Rank::Quorum,

@@ -164,6 +164,7 @@ impl Flight {
         (u128::from(self.duration()) * SCALE / u128::from(least)).max(1) as u64
     }
 
+    /// How long the message is in flight, in simulated microseconds.
     pub(super) fn duration(&self) -> u64 {
         self.end - self.sent
     }

@@ -31,6 +31,7 @@ struct CurvePiece {
 }
 
 impl Curve {
+    /// An empty curve that begins at the simulated time `from`.
     pub(super) fn new(from: SimTime) -> Self {
         Self { from, pieces: Vec::new() }
     }

@@ -50,6 +50,7 @@ struct RoundTrip {
 }
 
 impl RequestPlanner {
+    /// A planner that starts planning at the simulated time `from`.
     pub(super) fn new(from: SimTime) -> Self {
         Self { planned_through: from.0, last_pause_at: None }
     }

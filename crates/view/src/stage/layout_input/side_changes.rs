@@ -19,6 +19,7 @@ struct SideChange {
 }
 
 impl SideChange {
+    /// Whether the drop's command is among those that the active branch has applied up to the cursor.
     fn is_in_effect(&self, session: &Session) -> bool {
         let mut applied = session.active_branch().commands().iter().take(session.applied());
         applied.any(|(moment, command)| moment.time == self.time && *command == self.command)

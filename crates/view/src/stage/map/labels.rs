@@ -53,6 +53,7 @@ struct Labels<'a> {
 }
 
 impl Labels<'_> {
+    /// Whether a label fits at `rect`: the layout has room there, and it overlaps nothing in `taken`.
     fn is_free(&self, rect: Rect) -> bool {
         self.layout.has_room_at(rect) && !self.taken.iter().any(|other| other.overlaps(rect))
     }

@@ -147,6 +147,7 @@ impl<'a> Placer<'a, '_> {
         (rect.is_within(stage) && !blocked.any(|other| other.overlaps(rect))).then_some(rect)
     }
 
+    /// Places a merge card in the middle of the stage: in full if it fits, otherwise in its brief form, or not at all.
     fn add_merge(&mut self, card: &'a MergeCard) {
         let layout = self.layout;
         if self.add(layout.middle_rect((self.card_width(card), CARD_SIZE.1)), Overlay::Merge(card, false)) {
@@ -180,6 +181,8 @@ impl<'a> Placer<'a, '_> {
         (body.max(bold(&card.title(), 13.0)) + 26.0).max(CARD_SIZE.0)
     }
 
+    /// Places the verdict on two leaders, drawn like a rubber stamp: `name` with its `reason`, or `name` alone if space
+    /// is short. `is_split` says whether the verdict is split brain.
     fn add_stamp(&mut self, name: &'static str, reason: &'static str, is_split: bool) {
         let width = (self.measure)(name, if is_split { 20.0 } else { 15.0 }, true) + 26.0;
         let full = self.layout.stamp_rect((width.max(138.0), if is_split { 80.0 } else { 72.0 }), &self.taken);
@@ -192,6 +195,7 @@ impl<'a> Placer<'a, '_> {
         }
     }
 
+    /// Places the card that counts a quorum at its node, in the largest form that fits, if any does.
     fn add_tally(&mut self, tally: &'a Tally) {
         let (title, detail, _) = tally.words();
         let pips = f32::from(tally.members);
@@ -215,6 +219,7 @@ impl<'a> Placer<'a, '_> {
         }
     }
 
+    /// Places a node's row of log entries below the node, or else on any side of it that has room.
     fn add_log(&mut self, log: &'a NodeLog) {
         let size = (log.entries.iter().map(|cell| if cell.is_wide() { 44.0 } else { 30.0 }).sum::<f32>() - 2.0, 32.0);
         let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
@@ -238,6 +243,8 @@ impl<'a> Placer<'a, '_> {
         self.add(touching.or_else(|| self.beside(tag.node, (width, 22.0), directions)), Overlay::Tag(tag));
     }
 
+    /// Places the note on one side of a partition: its long wording if that fits, otherwise its short one, or not at
+    /// all.
     fn add_note(&mut self, note: &'a SideNote) {
         let long = (!self.layout.is_small()).then_some((note.strong.as_str(), note.text.as_str()));
         for (strong, text) in long.into_iter().chain(note.short.as_ref().map(|(strong, text)| (strong.as_str(), *text)))

@@ -142,6 +142,7 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
     leads && !has_restarted && !is_outdated && !is_prelude
 }
 
+/// Whether the round's request was made by hand or scheduled by the scenario, rather than being automatic traffic.
 fn is_scheduled(now: &Now<'_>, round: &QuorumRound) -> bool {
     now.index.operation(round.request.op).is_some_and(|op_span| op_span.is_scheduled)
 }

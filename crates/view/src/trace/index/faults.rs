@@ -40,6 +40,7 @@ pub(super) struct FaultTracker {
 }
 
 impl FaultTracker {
+    /// A tracker for this many nodes and clients, with no faults yet.
     pub(super) fn new(nodes: u8, clients: u8) -> Self {
         Self { node_count: nodes, client_count: clients, has_quorum: true, ..Self::default() }
     }

@@ -49,10 +49,12 @@ impl LogModel {
         &self.in_memory.entries
     }
 
+    /// The entry at a log index in memory. `None` if it is in the snapshot or beyond the end of the log.
     pub(super) fn get(&self, index: u64) -> Option<&Arc<TracedEntry>> {
         self.in_memory.get(index)
     }
 
+    /// The term at a log index in memory, which is known for the entries and for the snapshot's last index.
     pub(super) fn term_at(&self, index: u64) -> Option<u64> {
         self.in_memory.term_at(index)
     }
@@ -67,6 +69,7 @@ impl LogModel {
         self.durable_index
     }
 
+    /// Appends an entry to the log in memory, but not on disk.
     pub(super) fn push(&mut self, entry: Arc<TracedEntry>) {
         self.in_memory.entries.push(entry);
     }
@@ -162,6 +165,7 @@ impl LogImage {
         gone
     }
 
+    /// The index of the last entry, or the snapshot's last index if no entry follows it.
     fn last_index(&self) -> u64 {
         self.base.0 + self.entries.len() as u64
     }
@@ -171,10 +175,12 @@ impl LogImage {
         index.checked_sub(self.base.0 + 1).map(|at| at as usize)
     }
 
+    /// The entry at a log index. `None` if it is in the snapshot or beyond the end of the log.
     fn get(&self, index: u64) -> Option<&Arc<TracedEntry>> {
         self.entries.get(self.position(index)?)
     }
 
+    /// The term at a log index, which is known for the entries and for the snapshot's last index.
     fn term_at(&self, index: u64) -> Option<u64> {
         if index == self.base.0 { Some(self.base.1) } else { self.get(index).map(|entry| entry.term) }
     }

@@ -87,6 +87,7 @@ struct LwwWrite {
 }
 
 impl ReplicaTracker {
+    /// A tracker for a leaderless cluster at the start of a run, with the world's initial data.
     pub(super) fn new(config: &LeaderlessConfig, world: &WorldConfig) -> Self {
         let mut setup = Setup::new(Model::Any);
         setup.data = world.data.iter().map(|(key, value)| (key.name().clone(), Datum::from(value))).collect();

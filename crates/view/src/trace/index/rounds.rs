@@ -15,7 +15,8 @@ use super::tables::Tables;
 /// How many of the latest rounds are followed. The counts of earlier ones may be incomplete.
 pub(crate) const ROUNDS_FOLLOWED: usize = 48;
 
-/// One node's attempt to gather a quorum for a client's request.
+/// A round: one node's attempt to gather a quorum of replies for one client request, such as the acknowledgements of a
+/// log entry. It is not an election round or a Raft term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct QuorumRound {
     pub(crate) from: TracePoint,
@@ -118,14 +119,16 @@ impl QuorumRound {
 }
 
 impl Indexer {
-    /// The latest rounds of a node, without those of a term that it has left.
+    /// A node's quorum rounds, open or ended, among the last `ROUNDS_FOLLOWED` of the table, newest first. Those from
+    /// before its current term are left out.
     fn rounds_of<'a>(&mut self, node: NodeId, tables: &'a mut Tables) -> Vec<&'a mut QuorumRound> {
         let term = self.node(node).term;
         let latest = tables.rounds.iter_mut().rev().take(ROUNDS_FOLLOWED);
         latest.filter(|round| round.node == node && round.term >= term).collect()
     }
 
-    /// Adds a round to the table, and returns it.
+    /// Opens a round, in which `node` needs replies from `needed` of the `members` for a client's request, and returns
+    /// it.
     fn begin_round<'a>(
         &mut self,
         (node, request, kind): (NodeId, RequestId, RoundKind),
@@ -222,7 +225,8 @@ impl Indexer {
         round.advance(node, MemberProgress::Counted, when);
     }
 
-    /// Begins the round of a primary or a group's leader with its append, and ends the rounds of the entries that a note commits.
+    /// Updates a node's quorum rounds from one of its protocol notes. An append by a primary or a Raft group's leader
+    /// opens a round, a commit ends rounds as reached, and stepping down in a group ends that group's rounds as failed.
     pub(super) fn on_round_note(&mut self, node: NodeId, note: &NoteSummary, when: TracePoint, tables: &mut Tables) {
         match *note {
             NoteSummary::Appended { index, term, request } => {
@@ -257,7 +261,9 @@ impl Indexer {
         }
     }
 
-    /// Ends a node's open rounds for the entries of a Raft group up to the index `last`.
+    /// Ends the rounds (attempts to gather a quorum for a request) that `node` still has open for log entries of the
+    /// Raft group numbered `of`, up to and including index `last`. `end` is when they ended, and whether the quorum was
+    /// reached: true if the entries were committed, false if the leader stepped down.
     fn end_group_rounds(&mut self, node: NodeId, (of, last): (u8, u64), end: (TracePoint, bool), tables: &mut Tables) {
         for round in self.rounds_of(node, tables) {
             if matches!(round.kind, RoundKind::GroupEntry { group, index } if group == of && index <= last) {
@@ -266,7 +272,8 @@ impl Indexer {
         }
     }
 
-    /// Ends the round of a leaderless wait. If its coordinator gave up, a note says so next.
+    /// Ends a leaderless coordinator's round as having reached its quorum, because its `wait` for replicas is over. If
+    /// the coordinator gave up instead, `on_round_given_up` corrects that next.
     pub(super) fn on_round_settled(&mut self, node: NodeId, wait: WaitFor, when: TracePoint, tables: &mut Tables) {
         let WaitFor::Replicas(_, number) = wait else { return };
         for round in self.rounds_of(node, tables) {
@@ -277,7 +284,8 @@ impl Indexer {
         }
     }
 
-    /// Marks the round of a request that a leaderless coordinator gave up on or rejected as failed.
+    /// Marks a request's round as having missed its quorum when `note` says that the leaderless coordinator gave up. If
+    /// it rejected the request because too few replicas seemed alive, adds a round that has already failed.
     pub(super) fn on_round_given_up(
         &mut self,
         node: NodeId,

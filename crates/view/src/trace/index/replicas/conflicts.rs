@@ -67,10 +67,12 @@ impl ReplicaStates {
         self.writes_in_flight.remove(&message);
     }
 
+    /// Whether the message sent in this trace record is in flight and replicates a client's write.
     pub(super) fn carries_write(&self, message: RecordId) -> bool {
         self.writes_in_flight.contains_key(&message)
     }
 
+    /// The versions of a key that a node holds, as reconstructed from the trace.
     pub(super) fn held_by(&self, node: NodeId, key: &Key) -> Option<&Versions> {
         self.held.get(&(node, key.clone())).map(|held| &held.versions)
     }

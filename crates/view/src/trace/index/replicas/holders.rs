@@ -37,11 +37,14 @@ struct ProcessWrites {
 }
 
 impl ProcessWrites {
+    /// How many of these writes a node may hold, as the length of a prefix of `ops`.
     fn held_by(&self, node: NodeId) -> usize {
         let steps = self.held.iter().find(|(holder, _)| *holder == node);
         steps.and_then(|(_, steps)| steps.last()).map_or(0, |(_, length)| *length)
     }
 
+    /// Records that a node may hold the first `length` writes, after starting `disk_writes` disk writes. Does nothing
+    /// if it already holds that many.
     fn hold(&mut self, node: NodeId, length: usize, disk_writes: u64) {
         if length > self.held_by(node) {
             let at = self.held.iter().position(|(holder, _)| *holder == node).unwrap_or_else(|| {
@@ -68,6 +71,7 @@ impl WriteHolders {
         *self.applications.get_or_insert_with(op, || 0) += 1;
     }
 
+    /// Records that the message sent in `record` may carry every write that its sender holds of the keys in it.
     pub(super) fn on_sent(&mut self, (record, from): (RecordId, NodeId), message: &LeaderlessMessage, tables: &Tables) {
         if self.keys.is_empty() {
             return;
@@ -82,12 +86,14 @@ impl WriteHolders {
         }
     }
 
+    /// Records that the network's duplicate of a message carries the same writes as the original.
     pub(super) fn on_duplicated(&mut self, original: RecordId, copy: RecordId) {
         if let Some(carried) = self.in_flight.get(&original).cloned() {
             self.in_flight.insert(copy, carried);
         }
     }
 
+    /// Records that `node` may now hold the writes that a message carried, after starting `disk_writes` disk writes.
     pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, disk_writes: u64) {
         for (key, prefixes) in self.in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
             for (writes, length) in self.keys.get_mut(key).into_iter().flatten().zip(prefixes) {

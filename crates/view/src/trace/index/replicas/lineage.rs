@@ -21,6 +21,7 @@ pub(super) struct Lineage {
     greatest: SharedMap<Key, (Value, OpId)>,
 }
 
+/// The siblings that aren't tombstones. Empty if the key doesn't keep siblings.
 fn siblings(versions: &Versions) -> Vec<&SiblingValue> {
     match versions {
         Versions::Siblings(siblings) => siblings.values().filter(|it| it.content != VersionContent::Deleted).collect(),
@@ -104,6 +105,7 @@ impl Lineage {
         self.greatest.get(key).into_iter().flat_map(|(_, op)| self.ancestors(*op)).map(|(_, op)| op)
     }
 
+    /// The addition or append that produced a sibling of a key, if one did.
     fn update_behind(&self, key: &Key, sibling: &SiblingValue) -> Option<OpId> {
         self.by_sibling.get(&(key.clone(), sibling.clone())).copied()
     }

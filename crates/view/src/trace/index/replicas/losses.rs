@@ -137,6 +137,7 @@ impl ReplicaTracker {
         self.restore(included.map(|(_, parent)| parent).collect(), when, tables);
     }
 
+    /// Stops treating these writes as lost, and emits a `Restored` event for each one whose loss had been reported.
     fn restore(&mut self, ops: Vec<OpId>, when: TracePoint, tables: &mut Tables) {
         for op in ops {
             self.dropped_updates.remove(&op);

@@ -41,6 +41,7 @@ fn contains(versions: &Versions, element: &Element) -> Option<bool> {
     }
 }
 
+/// The current elements of a replicated set. Empty if the versions aren't a set.
 fn elements(versions: &Versions) -> Vec<&Element> {
     match versions {
         Versions::Set(set) => set.iter().collect(),

@@ -46,6 +46,7 @@ impl VersionTracker {
         self.disks.get(&node).copied().unwrap_or_default()
     }
 
+    /// How many disk writes a replica has started and not lost.
     pub(super) fn disk_writes(&self, node: NodeId) -> u64 {
         self.write_count(node).total
     }
