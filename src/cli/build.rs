@@ -2,6 +2,8 @@
 //! folder, so this script tells Cargo to watch them. The page embeds none of them, and must not be recompiled when they change.
 #![expect(clippy::disallowed_methods, reason = "Cargo describes the build through the environment")]
 
+/// The build script: makes a release build of the command line embed `assets`, and has the linker keep relocations when
+/// the page is to be split into two modules.
 fn main() {
     if cfg!(feature = "split") {
         // The splitter follows relocations to see which code only the second module needs.

@@ -37,10 +37,12 @@ macro_rules! sources {
     };
 }
 
+/// The names and contents of the files in a folder that is embedded in the program.
 fn embedded(folder: &Dir<'static>) -> Sources {
     folder.files().map(|file| (file.path().to_string_lossy().into_owned(), file.contents().into())).collect()
 }
 
+/// Reads the names and contents of the files in a folder of the checkout. Panics if the folder can't be read.
 #[cfg(not(embeds_assets))]
 fn read_folder(folder: &str) -> Sources {
     let entries = std::fs::read_dir(folder)
@@ -100,6 +102,7 @@ impl Library {
         self.sources.get(&self.file_name(id)).map(|text| &**text)
     }
 
+    /// The ids of the library's entries, which are their file names without the extension.
     pub(super) fn ids(&self) -> impl Iterator<Item = &str> {
         self.sources.keys().filter_map(|name| name.strip_suffix(self.extension)?.strip_suffix('.'))
     }

@@ -49,6 +49,7 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
     Ok(true)
 }
 
+/// Writes a heading, then each entry's id and title in aligned columns.
 fn write_section(out: &mut impl Write, heading: &str, entries: &[ListEntry]) -> std::io::Result<()> {
     writeln!(out, "{heading}")?;
     let width = entries.iter().map(|entry| entry.id.len()).max().unwrap_or(0);

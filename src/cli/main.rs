@@ -54,6 +54,7 @@ impl From<io::Error> for Failure {
     }
 }
 
+/// Parses the arguments, runs the subcommand, and turns its result into the exit code.
 fn main() -> ExitCode {
     interrupt::install();
     let arguments = Arguments::parse();

@@ -8,6 +8,8 @@ pub(super) fn expand(arguments: &[PathBuf]) -> Vec<PathBuf> {
     arguments.iter().flat_map(paths).collect()
 }
 
+/// The paths that a glob pattern matches. `None` if the argument has no wildcard, is an existing path, or matches
+/// nothing.
 fn matching(argument: &Path) -> Option<Vec<PathBuf>> {
     let pattern = argument.to_str().filter(|text| text.contains(['*', '?']) && !argument.exists())?;
     // On Windows, brackets are ordinary characters.

@@ -26,6 +26,7 @@ struct Screen {
     bar: Option<ProgressBar>,
 }
 
+/// Work in progress that is shown as a progress bar or a spinner.
 struct Task {
     label: &'static str,
     template: &'static str,
@@ -35,11 +36,13 @@ struct Task {
     started_at: WallClock,
 }
 
+/// Locks the global state of the progress display, even if the mutex is poisoned.
 fn screen() -> MutexGuard<'static, Screen> {
     SCREEN.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 impl Screen {
+    /// Registers a new task, and erases the current progress bar if the new task is shown in its place.
     fn begin(&mut self, label: &'static str, template: &'static str, total: Option<u64>) -> Arc<Task> {
         let task = Arc::new(Task { label, template, total, done: AtomicU64::new(0), started_at: WallClock::now() });
         self.tasks.push(task.clone());
@@ -49,6 +52,7 @@ impl Screen {
         task
     }
 
+    /// Removes the tasks that match `has_ended`, and erases the progress bar if it shows one of them.
     fn end(&mut self, has_ended: impl Fn(&Arc<Task>) -> bool) {
         if self.shown().is_some_and(&has_ended) {
             self.clear();
@@ -61,12 +65,14 @@ impl Screen {
         self.tasks.iter().find(|task| task.total.is_some()).or(self.tasks.first())
     }
 
+    /// Erases the progress bar from the terminal. The tasks remain.
     fn clear(&mut self) {
         if let Some(bar) = self.bar.take() {
             bar.finish_and_clear();
         }
     }
 
+    /// Draws or updates the progress bar or spinner of the task that is shown, if any.
     fn draw(&mut self) {
         let Some(task) = self.shown().cloned() else { return };
         let done = task.done.load(Ordering::Relaxed);
@@ -137,6 +143,7 @@ impl ProgressReporter {
         }
     }
 
+    /// Sets how many units of work are done in total.
     pub(super) fn set(&mut self, done: u64) {
         self.0.done.store(done, Ordering::Relaxed);
     }

@@ -52,6 +52,7 @@ pub(super) fn run(arguments: &RecordArguments) -> Result<u8, Failure> {
     Ok(if comparison.disagreements().is_empty() { 0 } else { CHECK_FAILED })
 }
 
+/// Looks up a database by name among those that can be recorded. The error lists them all.
 fn find(name: &str) -> Result<(KnownSystem, Recorded), Failure> {
     let all: Vec<_> =
         systems::load_all()?.into_iter().filter_map(|(known, card)| Some((known, card.recorded?))).collect();
@@ -61,6 +62,7 @@ fn find(name: &str) -> Result<(KnownSystem, Recorded), Failure> {
     })
 }
 
+/// The first of `ID.jsonl`, `ID-2.jsonl` and so on that doesn't exist in the current directory.
 fn unused_name(id: &str) -> PathBuf {
     let mut names = [format!("{id}.jsonl")].into_iter().chain((2_u32..).map(|number| format!("{id}-{number}.jsonl")));
     names.find(|name| fs::symlink_metadata(name).is_err()).expect("the names don't end").into()
@@ -90,6 +92,7 @@ fn run_recorder(id: &str, servers: &[PathBuf]) -> Result<Option<String>, Failure
     }
 }
 
+/// Writes the text report that compares a real recording with its simulation, and says how to use the file at `path`.
 fn write_report(out: &mut impl Write, comparison: &Comparison, recorded: &Recorded, path: &Path) -> io::Result<()> {
     let real = &comparison.real;
     writeln!(out, "\n{}, with the driver {}", real.setup.versions.join(", "), real.setup.driver)?;

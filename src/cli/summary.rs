@@ -136,6 +136,7 @@ struct ViolationSummary {
 const PERCENTILE_MIN: usize = 100;
 
 impl Summary {
+    /// Summarizes a finished run. The scenario's claims count towards the result only at its own seed and length.
     pub(super) fn new(
         scenario: &Scenario,
         seed: u32,
@@ -194,6 +195,7 @@ impl Summary {
         }
     }
 
+    /// 0 if the run passed, `UNDECIDED` if only undecided claims keep it from passing, and otherwise `CHECK_FAILED`.
     pub(super) const fn exit_code(&self) -> u8 {
         match (self.good, self.is_open) {
             (true, _) => 0,
@@ -210,6 +212,7 @@ fn summarize_claim(verdict: &netsplit_session::lesson::ClaimVerdict) -> ClaimSum
     ClaimSummary { name, holds: verdict.holds, undecided, decided_at_us }
 }
 
+/// Converts a violated invariant into its entry in the run's summary.
 fn summarize_violation(broken: &netsplit_check::InvariantBroken, report: &RunReport) -> ViolationSummary {
     ViolationSummary {
         id: broken.invariant.id(),
@@ -220,6 +223,7 @@ fn summarize_violation(broken: &netsplit_check::InvariantBroken, report: &RunRep
     }
 }
 
+/// Converts one node's period as leader into its entry in the run's summary.
 fn summarize_leadership(leadership: &LeadershipPeriod) -> LeadershipSummary {
     let LeadershipPeriod { node, term, from, until } = *leadership;
     LeadershipSummary { node: node.to_string(), term, from_us: from.0, until_us: until.map(|SimTime(us)| us) }
@@ -251,6 +255,7 @@ fn latency(history: &History, end: SimTime) -> Latency {
     }
 }
 
+/// Converts a run's timed commands into entries of its summary, each with a readable description.
 fn summarize_commands(world: &WorldConfig, commands: &[(SimTime, Command)]) -> Vec<CommandSummary> {
     let names = describe::Names::new(world);
     let shown = |(time, command): &(SimTime, Command)| CommandSummary {

@@ -36,6 +36,7 @@ struct SwarmPlan {
 }
 
 impl SwarmPlan {
+    /// Works out the target, fault classes, seed range and shard from the arguments, with defaults for what they omit.
     fn new(arguments: &SwarmArguments) -> Result<Self, Failure> {
         let tested = TestTarget::new(arguments)?;
         let mut classes: Vec<FaultClass> = arguments.class.iter().map(|&word| word.into()).collect();
@@ -163,6 +164,7 @@ fn replay(path: &Path, is_json: bool) -> Result<bool, Failure> {
     Ok(report.failures.is_empty())
 }
 
+/// Prints the report to stdout, as one line of JSON or as text.
 fn print(report: &SwarmReport, is_json: bool) -> Result<(), Failure> {
     let mut out = output::stdout();
     if is_json {

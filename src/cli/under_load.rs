@@ -14,6 +14,7 @@ use netsplit_load::{LoadScenario, Setting, Simulation, link};
 use crate::library::{LOAD_SCENARIOS, SCENARIOS};
 use crate::{Failure, interrupt, load, systems};
 
+/// An invalid-input failure with this reason as its error message.
 fn refuse(why: impl Display) -> Failure {
     Failure::Input(format!("error: {why}"))
 }

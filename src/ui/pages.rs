@@ -106,6 +106,7 @@ impl OtherPage {
     }
 }
 
+/// Renders one of the pages other than the playground.
 fn render(page: OtherPage) -> AnyView {
     match page {
         OtherPage::Runs(query) => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
@@ -123,6 +124,7 @@ fn render(page: OtherPage) -> AnyView {
     }
 }
 
+/// Renders a part of the main page that only lessons and interviews show: their panels, or the homework hand-in.
 fn render_guided(guided: GuidedView) -> AnyView {
     match guided {
         GuidedView::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),

@@ -260,6 +260,7 @@ impl HistoryBuilder {
     }
 }
 
+/// Whether the operation adds an element to a set or removes one.
 fn is_of_set(op: &&ObservedOp) -> bool {
     matches!(op.ask, OpRequest::Include(_) | OpRequest::Exclude(_))
 }

@@ -89,6 +89,7 @@ pub(super) fn format_value(value: &Datum) -> String {
     if *value == Datum::Nil { "nil".to_owned() } else { value.to_string() }
 }
 
+/// Puts the text in single quotes for a POSIX shell, unless all its characters are safe without them.
 pub(super) fn shell_quote(text: &str) -> String {
     let is_plain = |letter: char| letter.is_ascii_alphanumeric() || matches!(letter, '-' | '.' | '_' | '=');
     if text.chars().all(is_plain) { text.to_owned() } else { format!("'{}'", text.replace('\'', "'\\''")) }

@@ -25,6 +25,7 @@ pub(super) struct CheckerResult {
 }
 
 impl CheckerResult {
+    /// A result with only a verdict, and no witness order, statistics or bad pattern.
     fn from_verdict(verdict: Verdict) -> Self {
         Self::with_stats(verdict, Vec::new())
     }

@@ -190,6 +190,7 @@ impl FileReport {
         Self { reason: Some(reason), ..Self::empty(name, FileVerdict::BadInput) }
     }
 
+    /// A report with only the file's name and verdict, and no counts or details.
     fn empty(file: String, verdict: FileVerdict) -> Self {
         Self {
             file,

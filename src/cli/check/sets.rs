@@ -9,6 +9,8 @@ use netsplit_check::{Datum, EventLine, EventType};
 struct OpenOperations(BTreeMap<Datum, (Datum, String)>);
 
 impl OpenOperations {
+    /// Records the event if it is an invocation, and returns the key and function name of its process's latest
+    /// invocation.
     fn follow(&mut self, event: &EventLine) -> &(Datum, String) {
         let open = self.0.entry(event.process.clone()).or_default();
         if event.kind == EventType::Invoke {

@@ -35,6 +35,7 @@ pub(super) struct Entry {
     pub(super) content: Content,
 }
 
+/// What came of examining a submitted file.
 pub(super) enum Content {
     /// It was searched for homework.
     Searched(Findings),
@@ -100,10 +101,12 @@ fn walk(root: &Path, seen: &mut BTreeSet<PathBuf>, entries: &mut Vec<Entry>) -> 
     interrupt::check()
 }
 
+/// Whether a folder is hidden or is macOS's `__MACOSX`, and so isn't a student's work.
 fn is_system_folder(name: &str) -> bool {
     name.starts_with('.') || name == "__MACOSX"
 }
 
+/// Whether a file is operating system metadata or an Office lock file, such as `.DS_Store` or `~$essay.docx`.
 fn is_system_file(name: &str) -> bool {
     name.starts_with("._") || name.starts_with("~$") || [".DS_Store", "Thumbs.db", "desktop.ini"].contains(&name)
 }
@@ -113,10 +116,12 @@ pub(super) fn has_extension(path: &str, extensions: &str) -> bool {
     path.rsplit_once('.').is_some_and(|(_, own)| extensions.split(' ').any(|it| it.eq_ignore_ascii_case(own)))
 }
 
+/// The entry for a file that can't be searched for homework, with the reason.
 fn unreadable(path: String, why: String) -> Entry {
     Entry { path, is_named: false, content: Content::Unreadable(why) }
 }
 
+/// Whether a file's first bytes are the signature of a ZIP archive.
 fn is_zip(start: &[u8]) -> bool {
     start.starts_with(b"PK\x03\x04") || start.starts_with(b"PK\x05\x06")
 }
@@ -150,6 +155,7 @@ fn read_limited(file: impl Read, allowance: &mut Allowance) -> Result<Vec<u8>, S
     }
 }
 
+/// The reason given for a file that exceeds `FILE_MAX`.
 fn too_large() -> String {
     format!("it is larger than {} MB", FILE_MAX >> 20)
 }
@@ -201,6 +207,7 @@ fn read_archive(
     if entries.len() == first { Err("the archive is empty".to_owned()) } else { Ok(()) }
 }
 
+/// Decompresses one file of the archive into memory, within the file size limit and the remaining allowance.
 fn unpack(archive: &mut ZipArchive<impl Read + Seek>, index: usize, left: &mut Allowance) -> Result<Vec<u8>, String> {
     let file = archive.by_index(index).map_err(|error| format!("it can't be unpacked ({error})"))?;
     if file.size() > FILE_MAX { Err(too_large()) } else { read_limited(file, left) }

@@ -67,6 +67,8 @@ pub(super) fn find_in_markup(markup: &str) -> Result<Findings, String> {
     find_in_text(&String::from_utf8_lossy(&text))
 }
 
+/// Finds all homework in a text, after normalizing the hyphens, spaces and line breaks that word processors substitute.
+/// Fails if the text is too long.
 fn find_in_text(text: &str) -> Result<Findings, String> {
     if text.len() > TEXT_MAX {
         return Err(format!("it has more than {} MB of text", TEXT_MAX >> 20));

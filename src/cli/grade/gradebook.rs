@@ -26,6 +26,7 @@ struct Student<'a> {
 }
 
 impl Student<'_> {
+    /// The student's name as a CSV cell: the one in the homework, or else the submitter's.
     fn name(&self) -> String {
         let submitted_as = self.row.submitter.as_ref().map_or("", |it| &it.name);
         let name = Some(self.row.lesson_and_name().1).filter(|name| !name.is_empty()).unwrap_or(submitted_as);

@@ -25,6 +25,7 @@ struct Group {
     fallback_length: u8,
 }
 
+/// The state of the RTF parser: the current group, the code page and the text extracted so far.
 struct Reader {
     group: Group,
     encoding: &'static Encoding,
@@ -89,6 +90,7 @@ impl Reader {
         }
     }
 
+    /// Consumes and applies the control symbol after a backslash, such as a hex-encoded byte or an escaped brace.
     fn read_symbol(&mut self, rest: &mut &[u8]) {
         match rest.split_off_first() {
             Some(b'\'') => {
@@ -104,6 +106,7 @@ impl Reader {
         }
     }
 
+    /// Appends a byte of text, unless it is a fallback character to skip or is in a hidden group.
     fn add_byte(&mut self, byte: u8) {
         if self.to_skip > 0 {
             self.to_skip -= 1;
@@ -112,6 +115,7 @@ impl Reader {
         }
     }
 
+    /// Decodes the pending bytes from the document's code page, and appends them to `units`.
     fn flush(&mut self) {
         self.units.extend(self.encoding.decode_without_bom_handling(&self.bytes).0.encode_utf16());
         self.bytes.clear();

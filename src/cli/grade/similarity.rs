@@ -48,6 +48,8 @@ struct Fingerprint {
 }
 
 impl Fingerprint {
+    /// The fingerprint of a graded file, or `None` if it has no homework. `number` interns a string, so that equal
+    /// strings get equal numbers.
     fn of(row: &GradedFile, number: &mut impl FnMut(String) -> usize) -> Option<Self> {
         let Homework { lesson, name, steps, .. } = &row.work.as_ref()?.homework;
         let mut solved: Vec<&StepWork> = steps.iter().filter(|work| work.actions.is_some()).collect();
@@ -63,6 +65,8 @@ impl Fingerprint {
         })
     }
 
+    /// How this submission relates to another for the same lesson, such as a duplicate or a copy, or `None` if there is
+    /// nothing to report.
     fn relation_to(&self, other: &Self) -> Option<Relation> {
         let is_same_submitter = self.submitter.zip(other.submitter).map(|(own, other)| own == other);
         let is_copy = self.goals.is_some() && self.goals == other.goals;

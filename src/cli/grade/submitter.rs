@@ -29,6 +29,7 @@ impl Submitter {
 
 type Match<'a> = Option<(CourseSystem, &'a str, &'a str)>;
 
+/// Whether the text is one or more ASCII digits.
 fn is_number(text: &str) -> bool {
     !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit())
 }

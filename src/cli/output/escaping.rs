@@ -35,6 +35,7 @@ impl<W: Write> Write for Escaping<W> {
     }
 }
 
+/// Replaces control characters and bidirectional controls with `\uXXXX` escapes, but keeps tabs and line endings.
 pub(super) fn escape(text: &str) -> String {
     let mut escaped = String::with_capacity(text.len());
     for (at, character) in text.char_indices() {

@@ -65,6 +65,7 @@ pub(crate) fn serve(arguments: &ServeArguments) -> Result<bool, Failure> {
     Err(Failure::Interrupted)
 }
 
+/// The error for an address that the server can't bind, with advice on which option to change.
 fn cannot_listen(address: SocketAddr, error: &io::Error) -> Failure {
     let advice = match error.kind() {
         io::ErrorKind::AddrNotAvailable => "--listen takes one of this computer's addresses, or 0.0.0.0 for all",

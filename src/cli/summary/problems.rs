@@ -30,6 +30,7 @@ pub(super) struct Problems {
     stopped_nodes: Vec<Incident>,
 }
 
+/// One thing that went wrong in a run, such as a lost write: its simulated time and a description.
 #[derive(Debug, Serialize)]
 struct Incident {
     time_us: u64,
@@ -37,6 +38,8 @@ struct Incident {
 }
 
 impl Problems {
+    /// Collects a run's lost writes, stale and dirty reads, failed requests, unknown outcomes and nodes that stopped
+    /// themselves.
     pub(super) fn new(
         scenario: &Scenario,
         cluster: &dyn AnyWorld,

@@ -9,10 +9,12 @@ use super::Summary;
 /// The most leaders or commands that a run's text summary lists. The rest are only counted.
 const SHOWN_MAX: usize = 20;
 
+/// Formats microseconds as seconds with six decimals, such as `1.500000 s`.
 pub(super) fn format_seconds(us: u64) -> String {
     format!("{}.{:06} s", us / 1_000_000, us % 1_000_000)
 }
 
+/// Formats microseconds the way a `SimDuration` is displayed.
 fn format_duration(us: u64) -> String {
     SimDuration(us).to_string()
 }
@@ -45,6 +47,7 @@ impl fmt::Display for Summary {
 }
 
 impl Summary {
+    /// Writes the summary's section on leaders: the node, term and period of each, up to `SHOWN_MAX` of them.
     fn show_leaders(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.leaders.is_empty() {
             return writeln!(f, "\nleaders     none");

@@ -77,6 +77,8 @@ pub(super) struct ReductionSummary {
 }
 
 impl FailedSeed {
+    /// Describes a failed trial by its worst failure, with the others listed and a command to replay it. Panics if the
+    /// trial has no failure.
     pub(super) fn new(class: FaultClass, tested: &TestTarget, trial: &Trial) -> Self {
         let (worst, others) = trial.failures.split_first().expect("only what failed is made one of these");
         Self {
@@ -105,6 +107,7 @@ impl FailedSeed {
 }
 
 impl ReductionSummary {
+    /// Summarizes a minimized failing scenario: its remaining commands, its size and its failure.
     pub(super) fn new(reduced: &Reduced) -> Self {
         let world = &reduced.scenario.world;
         let names = describe::Names::new(world);
@@ -172,6 +175,7 @@ impl SwarmReport {
         self.totals.runs
     }
 
+    /// The number of seeds run per second of wall-clock time, or 0 if no time has passed.
     fn seeds_per_second(&self) -> f64 {
         if self.wall_seconds > 0.0 { self.totals.runs as f64 / self.wall_seconds } else { 0.0 }
     }
@@ -183,6 +187,7 @@ impl SwarmReport {
         each
     }
 
+    /// The whole report as the JSON object that `netsplit swarm --json` prints.
     pub(super) fn json(&self) -> Value {
         let totals = &self.totals;
         let coverage: Map<String, Value> =
@@ -215,10 +220,12 @@ impl SwarmReport {
     }
 }
 
+/// The count followed by the word, with an "s" unless the count is 1, such as "3 seeds".
 fn pluralize(count: usize, word: &str) -> String {
     format!("{count} {word}{}", if count == 1 { "" } else { "s" })
 }
 
+/// The number as 16 hexadecimal digits.
 fn hex(number: u64) -> String {
     format!("{number:016x}")
 }

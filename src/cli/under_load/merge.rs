@@ -12,6 +12,7 @@ use crate::{Failure, output, patterns};
 /// More than the largest sweep writes.
 const PART_BYTES_MAX: u64 = 400 << 20;
 
+/// The CSV header and the rows, by run number, collected so far from the parts of a sweep.
 #[derive(Default)]
 struct Merged {
     header: Option<StringRecord>,
@@ -20,11 +21,14 @@ struct Merged {
     rows: BTreeMap<u32, String>,
 }
 
+/// Joins a CSV record's fields with commas, without quoting them.
 fn line(record: &StringRecord) -> String {
     Vec::from_iter(record).join(",")
 }
 
 impl Merged {
+    /// Adds the rows of one part's CSV file. Fails if it is damaged, belongs to a different sweep, or contradicts an
+    /// earlier part.
     fn add(&mut self, path: &Path) -> Result<(), String> {
         let about = std::fs::metadata(path).map_err(|error| error.to_string())?;
         if !about.is_file() || about.len() > PART_BYTES_MAX {
@@ -52,6 +56,7 @@ impl Merged {
     }
 }
 
+/// Merges the CSV files of a sweep's parts into `out`, in run order. Fails if any run is missing.
 pub(super) fn run(parts: &[PathBuf], out: &Path) -> Result<bool, Failure> {
     let mut merged = Merged::default();
     for path in patterns::expand(parts) {

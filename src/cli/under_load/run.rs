@@ -20,6 +20,7 @@ const COLUMNS: [(&str, Measure); 7] = [
     ("max queue", Measure::Queue),
 ];
 
+/// The results of a load scenario's run: the finished simulation, its audit and a verdict for each claim.
 struct Report {
     run: Simulation,
     audit: Option<Audit>,
@@ -28,6 +29,8 @@ struct Report {
     claims_count: bool,
 }
 
+/// Runs a load scenario with the command line's overrides, checks its claims, prints the report, and returns the exit
+/// code.
 pub(crate) fn run(original: &LoadScenario, arguments: &RunArguments) -> Result<u8, Failure> {
     if arguments.trace.is_some() || arguments.history.is_some() || arguments.store.is_some() {
         return Err(refuse("--trace, --history and --store don't apply to a load scenario, which keeps only samples"));
@@ -60,10 +63,12 @@ pub(super) fn figure(value: Option<f64>) -> String {
     value.map_or("-".to_owned(), |value| format!("{value:.1}").trim_end_matches(".0").to_owned())
 }
 
+/// Formats a changed setting as `, key = value`, to append to a line.
 fn describe_change(&(setting, value): &(Setting, u64)) -> String {
     format!(", {} = {}", setting.describe().key, setting.describe().kind.label(value).to_lowercase())
 }
 
+/// Writes whether a claim holds, followed by its measured value and time window.
 fn write_claim(out: &mut impl Write, claim: &Claim, verdict: &Verdict) -> io::Result<()> {
     let mark = verdict.value.map_or('?', |_| if verdict.holds { '✓' } else { '✗' });
     let [from, until] = [claim.from, claim.until].map(|time| time.0 as f64 / 1e6);
@@ -73,12 +78,14 @@ fn write_claim(out: &mut impl Write, claim: &Claim, verdict: &Verdict) -> io::Re
 }
 
 impl Report {
+    /// Whether the run passed: it didn't halt, the audit found no violation, and all claims that count hold.
     fn is_good(&self) -> bool {
         self.run.halted().is_none()
             && self.audit.and_then(|audit| audit.violation()).is_none()
             && (!self.claims_count || self.verdicts.iter().all(|verdict| verdict.holds))
     }
 
+    /// The key and value of every measure, over the whole run.
     fn totals(&self) -> impl Iterator<Item = (&'static str, Option<f64>)> {
         let whole = self.run.window(SimTime::ZERO, self.run.now());
         Measure::ALL.into_iter().map(move |(key, it, _)| (key, whole.measure(it).or_else(|| self.audit?.measure(it))))
@@ -92,11 +99,13 @@ impl Report {
         (0..end).step_by(step as usize).map(move |from| (SimTime(from), SimTime(end.min(from + step))))
     }
 
+    /// The names of the safety rules that the scenario has disabled.
     fn switched_off(&self) -> Vec<&'static str> {
         let scenario = self.run.scenario();
         scenario.breaks.iter().map(|rule| rule.word()).chain(scenario.system.switched_off()).collect()
     }
 
+    /// The report as the JSON object that `netsplit run --json` prints.
     fn json(&self) -> Value {
         let scenario = self.run.scenario();
         let period = |(from, until): (SimTime, SimTime)| {
@@ -122,6 +131,7 @@ impl Report {
         })
     }
 
+    /// Writes the report as text: a table of measures over time, the totals, the claims, the audit and the run's hash.
     fn write(&self, out: &mut impl Write, arguments: &RunArguments) -> io::Result<()> {
         let scenario = self.run.scenario();
         let system = arguments.system.iter().map(|name| format!(", on {name}"));

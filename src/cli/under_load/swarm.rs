@@ -16,6 +16,8 @@ use crate::{Failure, interrupt, output, parallel};
 /// How many failures are printed with the command that repeats them.
 const SHOWN_MAX: usize = 3;
 
+/// Simulates a random load scenario about `subject` for each seed, in parallel, and prints the violations. Returns
+/// whether there were none.
 pub(crate) fn run(subject: Subject, arguments: &SwarmArguments) -> Result<bool, Failure> {
     if !arguments.class.is_empty() || arguments.each || arguments.write.is_some() {
         return Err(refuse(format!("--class, --each and --write don't apply to {}", subject.word())));

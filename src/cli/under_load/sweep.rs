@@ -63,15 +63,18 @@ fn parse_values<const N: usize>(text: &str, separator: char, example: &str) -> R
     Ok((setting, values))
 }
 
+/// Parses the `KEY=FROM:TO:STEP` of `--vary` into a sweep with the default number of seeds.
 fn parse_range(text: &str) -> Result<Sweep, String> {
     let (vary, [from, to, by]) = parse_values(text, ':', "rate=30:270:30")?;
     Ok(Sweep { vary, from, to, by, seeds: Sweep::DEFAULT_SEEDS, compare: None })
 }
 
+/// Parses the `KEY=A,B` of `--compare` into a setting and its two values.
 fn parse_pair(text: &str) -> Result<(Setting, [u64; 2]), String> {
     parse_values(text, ',', "retries=0,2")
 }
 
+/// Finds the load scenario, applies the command line's overrides to it and to its sweep, and validates the sweep.
 fn plan(path: &Path, arguments: &SweepArguments) -> Result<(LoadScenario, Sweep), Failure> {
     let Some(scenario) = find(path)? else {
         return Err(refuse(format!(
@@ -92,6 +95,7 @@ fn plan(path: &Path, arguments: &SweepArguments) -> Result<(LoadScenario, Sweep)
     Ok((scenario, sweep))
 }
 
+/// Runs `netsplit sweep`: simulates the sweep and writes its table and any CSV file, or merges parts with `--merge`.
 pub(crate) fn run(arguments: &SweepArguments) -> Result<bool, Failure> {
     let (stdout, out) = (Path::new("-"), arguments.out.as_deref());
     let Some(path) = &arguments.scenario else { return merge::run(&arguments.merge, out.unwrap_or(stdout)) };
@@ -112,6 +116,7 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<bool, Failure> {
     Ok(true)
 }
 
+/// Simulates in parallel the runs that `--shard` selects, or all of them, and returns the outcomes by run number.
 fn run_part(scenario: &LoadScenario, sweep: &Sweep, arguments: &SweepArguments) -> BTreeMap<u32, Outcome> {
     let part = arguments.shard.unwrap_or(Shard::WHOLE);
     let (runs, mut outcomes) = (part.count_of(sweep.runs().into()), BTreeMap::new());
@@ -127,6 +132,8 @@ fn run_part(scenario: &LoadScenario, sweep: &Sweep, arguments: &SweepArguments) 
     outcomes
 }
 
+/// Writes a table for each series of the sweep, with the median and range of latency, goodput and failures at each
+/// value.
 fn write_table(out: &mut impl Write, sweep: &Sweep, outcomes: &BTreeMap<u32, Outcome>) -> io::Result<()> {
     writeln!(
         out,

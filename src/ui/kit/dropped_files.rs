@@ -30,6 +30,7 @@ pub(crate) fn listen(open: impl Fn(File) + 'static) {
     });
 }
 
+/// Reads a file's contents as text.
 pub(crate) async fn read(file: &File) -> Result<String, String> {
     let text = JsFuture::from(file.text()).await.map_err(|_| "this browser could not read it")?;
     Ok(text.as_string().unwrap_or_default())

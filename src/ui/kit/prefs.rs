@@ -45,6 +45,7 @@ impl Theme {
     }
 }
 
+/// The theme signal from the context, or a new one set to the system's theme if there is none.
 pub(crate) fn use_theme() -> RwSignal<Theme> {
     use_context::<RwSignal<Theme>>().unwrap_or_else(|| RwSignal::new(Theme::System))
 }

@@ -35,6 +35,7 @@ pub(crate) fn disable() {
     IS_DISABLED.store(true, Ordering::Relaxed);
 }
 
+/// Whether this page has turned off its use of local storage with `disable`.
 pub(crate) fn is_disabled() -> bool {
     IS_DISABLED.load(Ordering::Relaxed)
 }
@@ -112,6 +113,7 @@ pub(crate) struct StoredText {
 }
 
 impl StoredText {
+    /// Loads the text stored under `name`, and keeps it in sync with changes from other tabs.
     pub(crate) fn new(name: String) -> Self {
         let text = RwSignal::new(read(&name).unwrap_or_default());
         let stored = Self { name: StoredValue::new(name.clone()), text };
@@ -124,6 +126,7 @@ impl StoredText {
         self.text.get()
     }
 
+    /// Changes the text and saves it to local storage.
     pub(crate) fn set(self, text: String) {
         write(&self.name.read_value(), &text);
         self.text.set(text);
@@ -145,10 +148,12 @@ fn store(name: &str, unsaved: &Unsaved) -> Result<(), &'static str> {
     storage.set_item(&key(name), &unsaved.value).map_err(|_| FULL)
 }
 
+/// The value that local storage itself has under this name, ignoring any unsaved value held in memory.
 fn stored(name: &str) -> Option<String> {
     local_storage()?.get_item(&key(name)).ok().flatten()
 }
 
+/// The local storage key for a name, which is the name after `KEY_PREFIX`.
 fn key(name: &str) -> String {
     format!("{KEY_PREFIX}{name}")
 }

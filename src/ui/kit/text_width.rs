@@ -28,6 +28,7 @@ struct MeasuringCanvas {
 }
 
 impl MeasuringCanvas {
+    /// Creates a detached canvas that measures text in the page's font, or `None` if the browser can't provide one.
     fn create() -> Option<MeasuringCanvas> {
         let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.unchecked_into();
         let pen = canvas.get_context("2d").ok()??.unchecked_into();
@@ -41,6 +42,7 @@ impl MeasuringCanvas {
         })
     }
 
+    /// The width of the text in pixels at this font size and weight. Results are cached.
     fn width(&self, text: &str, size: f32, is_bold: bool) -> Option<f32> {
         let (key, mut widths) = ((size.to_bits(), is_bold, text.to_owned()), self.widths.borrow_mut());
         if let Some(&width) = widths.get(&key) {

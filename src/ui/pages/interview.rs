@@ -28,6 +28,7 @@ use progress::Progress;
 
 const LIST_ADDRESS: &str = "?page=interview";
 
+/// Fetches all interview questions. Fails if they can't be loaded or their format isn't supported.
 pub(crate) async fn fetch() -> Result<Vec<AnyQuestion>, String> {
     let cannot = |why: &dyn std::fmt::Display| format!("The interview questions could not be loaded: {why}");
     let bytes = fetch::bytes("interviews/index.bin").await.map_err(|error| cannot(&error))?;

@@ -26,7 +26,8 @@ pub(super) fn restore() {
     }
 }
 
-/// Restores the list's place, and saves it when the list is left again.
+/// Restores a list page's scroll position from the browser's history entry, and saves its scroll position and search
+/// text there when the user leaves the page. The search text is restored through `initial_search`.
 pub(crate) fn restore_and_keep() {
     restore();
     let _ = window_event_listener_untyped("beforeunload", |_| {

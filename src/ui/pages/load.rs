@@ -53,6 +53,7 @@ fn sentence(message: &str) -> String {
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).chain(['.']).collect()
 }
 
+/// A dismissible alert that shows the error while there is one.
 pub(crate) fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
     let bar = move |text: String| {
         let dismiss = move |_| error.set(None);
@@ -61,6 +62,7 @@ pub(crate) fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
     move || error.get().map(bar)
 }
 
+/// Sets the document's title, starts the load scenario, and renders its stage, timeline and settings panel.
 fn run_view(opened: &Opened) -> Result<AnyView, String> {
     document().set_title(&format!("{} – Netsplit", opened.scenario.title));
     let player = Player::start(opened)?;
@@ -107,6 +109,7 @@ pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<
     .into_any()
 }
 
+/// The drawing of the system at the playhead, with a button over each shard to select it.
 fn stage(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
@@ -139,6 +142,7 @@ fn stage(player: Player) -> impl IntoView {
     }
 }
 
+/// The timeline of a run under load: its chart, the slider for seeking, and the playback buttons.
 fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);

@@ -28,6 +28,7 @@ struct Replay {
 }
 
 impl Loaded {
+    /// The real database's recording if `is_real`, or else that of its simulation.
     fn run(&self, is_real: bool) -> &Recording {
         if is_real { &self.comparison.real } else { &self.comparison.simulated }
     }
@@ -39,6 +40,7 @@ fn lane_named(recording: &Recording, id: Option<&str>) -> Lane {
     all.swap_remove(all.iter().position(|lane| Some(lane.id()) == id).unwrap_or(0))
 }
 
+/// The page that replays a real database's recording beside its simulation, or asks for a file if none is loaded.
 #[component]
 pub(crate) fn RecordingPage(query: Query) -> impl IntoView {
     let loader = Loader::start(query.system.clone());
@@ -63,6 +65,7 @@ pub(crate) fn RecordingPage(query: Query) -> impl IntoView {
     view! { <div class="replay"><Header /> {move || loader.error.get().map(error)} {content}</div> }
 }
 
+/// Sets the document's title, and renders a loaded recording's stage, timeline and side panel.
 fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
     document().set_title(&format!("{}, recorded in a partition – Netsplit", loaded.known.name));
     let requests = Query::pairs().into_iter().find(|(name, _)| name == "requests").map(|(_, id)| id);

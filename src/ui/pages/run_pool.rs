@@ -26,6 +26,8 @@ const SCRIPT: &str = "./run-worker.js";
 /// Each worker has a copy of the program, so more than this cost more memory than they save time.
 pub(crate) const WORKERS_MAX: usize = 8;
 
+/// The state that a pool's workers share: the queue of run numbers, and the callbacks that create jobs and take
+/// reports.
 struct Jobs {
     waiting: RefCell<VecDeque<u32>>,
     job_of: Box<dyn Fn(u32) -> Job>,
@@ -84,6 +86,7 @@ impl RunPool {
     }
 }
 
+/// Starts a web worker, or returns `None` if the page is a single file or the browser doesn't allow one.
 fn new_worker() -> Option<Worker> {
     let is_one_file = document().document_element()?.has_attribute("data-one-file");
     if is_one_file { None } else { Worker::new(SCRIPT).ok() }
@@ -100,16 +103,20 @@ async fn ask(worker: &Worker, message: &JsValue) -> Option<JsValue> {
 }
 
 impl Jobs {
+    /// Takes the next run number from the queue, or `None` if it is empty or the pool has been stopped.
     fn next(&self) -> Option<u32> {
         self.waiting.borrow_mut().pop_front().filter(|_| !self.is_stopped.get())
     }
 
+    /// Passes a finished run's report to the callback, unless the pool has been stopped.
     fn report(&self, run: u32, report: Report) {
         if !self.is_stopped.get() {
             (self.on_report)(run, report);
         }
     }
 
+    /// Feeds queued jobs to one web worker until none is left or it fails, which requeues its job. After the last
+    /// worker ends, any remaining jobs run on the main thread.
     async fn run_in(self: Rc<Self>, worker: Worker) {
         // `index.html` keeps the names of the program's files, which have a hash in them.
         let files = Reflect::get(&window(), &"netsplit".into()).and_then(|it| Reflect::get(&it, &"files".into()));
@@ -131,6 +138,7 @@ impl Jobs {
         }
     }
 
+    /// Runs the queued jobs on the main thread, and yields to the browser between time slices.
     async fn run_in_slices(self: Rc<Self>) {
         let mut slice = TimeSlice::start();
         while let Some(run) = self.next() {

@@ -79,6 +79,7 @@ impl Search {
     }
 }
 
+/// Fetches the lessons, scenarios, databases and interview questions, and builds the search index from them.
 async fn fetch_index() -> Result<SearchIndex, String> {
     let lessons = lessons::fetch_index().await.map_err(|error| error.to_string())?;
     let scenarios = catalogue::fetch_index().await.map_err(|error| error.to_string())?;
@@ -144,6 +145,7 @@ pub(crate) fn SearchResults(search: Search, #[prop(optional, into)] topic: Signa
     }
 }
 
+/// Renders one search result: its kind, linked title and summary.
 fn hit_view(hit: &Document) -> AnyView {
     view! {
         <li>

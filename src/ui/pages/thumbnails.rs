@@ -17,6 +17,7 @@ use crate::ui::pages::load::player::simulate_in_slices;
 /// A thumbnail is drawn once it is within this many pixels of the viewport.
 const PRELOAD_MARGIN: f64 = 400.0;
 
+/// A card's thumbnail, of a cluster's run or of a run under load.
 #[derive(Clone)]
 pub(crate) enum Picture {
     Cluster(Thumbnail),
@@ -24,6 +25,7 @@ pub(crate) enum Picture {
 }
 
 impl Picture {
+    /// Simulates a load scenario in time slices up to the moment that its thumbnail shows, and draws that moment.
     pub(crate) async fn under_load(scenario: LoadScenario, topic: Topic) -> Option<Self> {
         let mut run = LoadRun::new(scenario, topic).ok()?;
         let time = run.thumbnail_time();

@@ -23,6 +23,7 @@ pub(crate) enum GuidedView {
 pub(crate) struct RenderGuided(pub(crate) fn(GuidedView) -> AnyView);
 
 impl GuidedView {
+    /// Renders this view with the function that `pages` provides as a context.
     pub(crate) fn view(self) -> AnyView {
         (expect_context::<RenderGuided>().0)(self)
     }

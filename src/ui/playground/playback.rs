@@ -31,12 +31,14 @@ pub(crate) fn IconButton(
     }
 }
 
+/// The button that undoes the user's last action in the run.
 #[component]
 pub(crate) fn UndoButton() -> impl IntoView {
     let run_state = use_run_state();
     view! { <IconButton icon="undo" label="Undo" press=move || undo(run_state) /> }
 }
 
+/// The button that plays or pauses the run. A lesson step can disable or highlight it.
 #[component]
 pub(crate) fn PlayButton() -> impl IntoView {
     let run_state = use_run_state();

@@ -434,6 +434,7 @@ pub(crate) fn use_run_state() -> RunState {
     expect_context::<RunState>()
 }
 
+/// The default playback speed: `Requests` for the playground's own run, or else `Story`, skipping quiet periods.
 fn usual_speed(is_home: bool) -> Speed {
     if is_home { Speed::Requests } else { Speed::Story { skip_quiet: true } }
 }

@@ -77,10 +77,12 @@ impl<'t> EdnParser<'t> {
         Self { text, offset: 0, depth: 0 }
     }
 
+    /// The next byte, without consuming it.
     fn peek(&self) -> Option<u8> {
         self.text.as_bytes().get(self.offset).copied()
     }
 
+    /// The text that hasn't been parsed yet.
     fn rest(&self) -> &'t str {
         &self.text[self.offset..]
     }
@@ -199,6 +201,7 @@ impl<'t> EdnParser<'t> {
         Ok(members)
     }
 
+    /// Parses a map's entries up to its closing brace. Keys become strings, and the last of any duplicates wins.
     fn parse_map(&mut self) -> Result<Datum, EventParseError> {
         let members = self.parse_elements(b'}')?;
         if members.len() % 2 == 1 {
@@ -240,6 +243,7 @@ impl<'t> EdnParser<'t> {
         self.text[begin..self.offset].into()
     }
 
+    /// Parses a string literal, starting at its opening quote, and resolves its escapes.
     fn parse_string(&mut self) -> Result<Datum, EventParseError> {
         self.offset += 1;
         let mut text = String::new();

@@ -33,6 +33,7 @@ pub(super) fn parse<N: AsRef<str>>(fields: &[(N, Datum)]) -> Result<Record, Even
     Ok(Record::Operation(Box::new(events)))
 }
 
+/// Converts the fields of a record that holds a whole operation into its invocation and completion events.
 fn events<N: AsRef<str>>(fields: &[(N, Datum)]) -> Result<[EventLine; 2], String> {
     let field = |name: &str| fields.iter().find(|(field, _)| is_named(field.as_ref(), name)).map(|(_, value)| value);
     let given = |names: &[&str]| names.iter().filter_map(|name| field(name)).find(|value| **value != Datum::Nil);

@@ -48,6 +48,7 @@ pub(super) struct RecordParser<'t> {
 }
 
 impl<'t> RecordParser<'t> {
+    /// A parser for events that are JSON objects.
     pub(super) fn json(text: &'t str) -> Self {
         let skip = |rest: &str| Ok(rest.len() - rest.trim_start_matches(is_blank).len());
         Self {
@@ -63,10 +64,12 @@ impl<'t> RecordParser<'t> {
         }
     }
 
+    /// A parser for events that are EDN maps.
     pub(super) fn edn(text: &'t str) -> Self {
         Self { format: HistoryFormat::Edn, read: edn::parse_object, skip: edn::whitespace_len, ..Self::json(text) }
     }
 
+    /// Moves forward by this many bytes, and keeps the line number up to date.
     fn advance(&mut self, bytes: usize) {
         let passed = &self.text.as_bytes()[self.offset..self.offset + bytes];
         self.line += passed.iter().filter(|byte| **byte == b'\n').count();

@@ -83,10 +83,12 @@ pub(super) fn event_in(line: &str) -> Option<&str> {
     None
 }
 
+/// Whether the word names Jepsen's nemesis, the process that injects faults.
 fn is_nemesis(word: &str) -> bool {
     word.trim_start_matches(':').eq_ignore_ascii_case("nemesis")
 }
 
+/// Whether the word is one or more ASCII digits.
 fn is_number(word: &str) -> bool {
     !word.is_empty() && word.bytes().all(|ch| ch.is_ascii_digit())
 }

@@ -54,6 +54,7 @@ struct Wait {
 }
 
 impl Wait {
+    /// Starts timing a wait for the client, from now.
     fn start(awaited: Awaited) -> Self {
         Self { awaited, since: Instant::now() }
     }
@@ -98,6 +99,8 @@ struct WatchedStream<'w> {
 }
 
 impl WatchedStream<'_> {
+    /// Updates the connection's wait from a write's result, and returns that result. After a completed write the server
+    /// waits for the next request; during a blocked one, for the client to read.
     fn record<T>(&self, write: Poll<T>) -> Poll<T> {
         let mut wait = self.wait.lock().unwrap_or_else(PoisonError::into_inner);
         if write.is_ready() {

@@ -27,6 +27,7 @@ pub(super) struct Responder {
 }
 
 impl Responder {
+    /// Creates a responder for the site, and gzips its large file types in advance.
     pub(super) fn new(snapshot: Snapshot) -> Self {
         let large = snapshot.site.0.iter().filter(|(name, _)| COMPRESSED.iter().any(|ending| name.ends_with(ending)));
         let gzipped = large.map(|(name, bytes)| (name.clone(), gzip(bytes).into())).collect();
@@ -38,6 +39,7 @@ impl Responder {
         *self.snapshot.write().unwrap_or_else(PoisonError::into_inner) = snapshot;
     }
 
+    /// Responds to a GET or HEAD request with a file of the site, and rejects other methods and requests with a body.
     pub(super) fn respond(&self, request: &Request<Incoming>, peer: IpAddr) -> Response<Full<Bytes>> {
         // A request's body is never read, so its connection can't be used again.
         let refusal = |status| head("error.txt").status(status).header(header::CONNECTION, "close");
@@ -52,6 +54,7 @@ impl Responder {
         head.body(Full::new(body)).expect("the headers are constants")
     }
 
+    /// The response head and body for the requested path, or a 404. Only a loopback `peer` gets the live-reload files.
     fn file(&self, request: &Request<Incoming>, peer: IpAddr) -> (Builder, Bytes) {
         let served = self.snapshot.read().unwrap_or_else(PoisonError::into_inner);
         let name = request.uri().path().trim_start_matches('/');
@@ -114,6 +117,7 @@ fn html(served: &Snapshot, is_author: bool) -> String {
     lines.join("\n").replacen("</head>", &format!("{live}</head>"), 1)
 }
 
+/// The MIME type for a file name's extension.
 fn content_type(name: &str) -> &'static str {
     match name.rsplit('.').next() {
         Some("html") => "text/html; charset=utf-8",

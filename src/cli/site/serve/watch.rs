@@ -25,6 +25,7 @@ pub(super) struct Snapshot {
     pub(super) mistakes: BTreeMap<String, usize>,
 }
 
+/// A watched lesson file: its contents when last read, its last valid version and its current problems.
 #[derive(Default)]
 struct WatchedFile {
     bytes: Option<Vec<u8>>,
@@ -33,6 +34,7 @@ struct WatchedFile {
     problems: String,
 }
 
+/// Tracks an author's lesson files, so that the site can be rebuilt when they change.
 pub(super) struct Watcher<'w> {
     /// The files and folders that the command line names.
     arguments: &'w [PathBuf],

@@ -110,6 +110,7 @@ impl Batch {
         self.progress.set(None);
     }
 
+    /// Stops the batch and shows the reason as a notice.
     fn fail(self, why: String) {
         self.stop();
         self.notice.set(Some(why));
@@ -132,6 +133,8 @@ impl Batch {
         Ok(runs.into())
     }
 
+    /// Starts simulating each scenario and seed in the worker pool, and adds the results to `done` in the order of
+    /// `runs`.
     fn start_pool(self, generation: u32, runs: Rc<[(Rc<Scenario>, u32)]>) {
         let (total, jobs) = (runs.len(), Rc::clone(&runs));
         self.progress.set((total > 0).then_some(BatchProgress { done: 0, total }));

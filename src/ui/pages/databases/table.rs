@@ -18,6 +18,7 @@ const COLUMNS: [&str; 7] = [
     "Evidence",
 ];
 
+/// The table of all databases, with consecutive entries of the same product grouped together.
 pub(super) fn table(all: &[(MeasuredSystem, SystemCard)]) -> AnyView {
     let products = all.chunk_by(|(_, one), (_, other)| one.product == other.product).map(product_rows);
     view! {
@@ -34,6 +35,7 @@ fn url(card: &SystemCard) -> String {
     if card.recorded.is_some() { recording_url(&card.id) } else { format!("?system={}", card.id) }
 }
 
+/// One product's table rows: its first configuration, and a collapsible row for each other variant.
 fn product_rows(rows: &[(MeasuredSystem, SystemCard)]) -> AnyView {
     let [(first, card), variants @ ..] = rows else { unreachable!("a chunk isn't empty") };
     let is_open = RwSignal::new(false);
@@ -61,6 +63,7 @@ fn product_rows(rows: &[(MeasuredSystem, SystemCard)]) -> AnyView {
     .into_any()
 }
 
+/// The cells of a database's row after its name: writes, reads, failover, durability, class and evidence.
 fn cells(it: &MeasuredSystem, card: &SystemCard) -> Vec<AnyView> {
     let Row { writes, reads, failover, durability, class, cap, evidence } = Row::new(&it.system, card);
     let cell = |tone: &'static str, (text, detail): Cell| {

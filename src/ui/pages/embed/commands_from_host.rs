@@ -281,7 +281,8 @@ fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
     }
 }
 
-/// The clients' requests so far and their responses, in request order.
+/// The client requests that have ended by the playback position, whether they succeeded, failed or timed out, as
+/// JavaScript objects in order of invocation. Requests that are still pending are left out.
 fn history(playback: &Playback) -> Vec<JsValue> {
     let names = Names::new(playback.session().cluster().config());
     let told = |bar: &OperationSpan| {

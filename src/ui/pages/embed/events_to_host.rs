@@ -30,6 +30,7 @@ pub(super) enum ErrorCode {
 }
 
 impl ErrorCode {
+    /// The code as it appears in error messages to the host page.
     fn as_str(self) -> &'static str {
         match self {
             Self::InvalidUrl => "address",

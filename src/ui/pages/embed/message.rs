@@ -56,6 +56,7 @@ impl IncomingMessage {
         self.get(name)?.as_f64().filter(|number| number.is_finite())
     }
 
+    /// Whether the message has this field with a value that is truthy in JavaScript.
     pub(crate) fn is_truthy(&self, name: &str) -> bool {
         self.get(name).is_some_and(|value| value.is_truthy())
     }

@@ -27,6 +27,7 @@ use crate::ui::kit::header::Header;
 use crate::ui::pages::load::error_bar;
 use state::{State, View};
 
+/// The page of a design question: the main column for the open part, beside the interview panel.
 pub(super) fn page(text: Arc<Interview>, question: Arc<DesignQuestion>) -> AnyView {
     storage::prepare_design(&text, &question);
     let progress = Progress::new(text);
@@ -55,6 +56,7 @@ pub(super) fn page(text: Arc<Interview>, question: Arc<DesignQuestion>) -> AnyVi
     .into_any()
 }
 
+/// The main column of the Requirements part: the prompt, and the questions and estimates that clarify it.
 fn requirements(state: State) -> AnyView {
     let body = view! {
         {pieces::prompt(state)}

@@ -69,6 +69,7 @@ pub(crate) fn InterviewPanel() -> impl IntoView {
     }
 }
 
+/// The panel's content for one part of the interview.
 fn part_view(interview: InterviewState, part: InterviewPhase) -> AnyView {
     let question = interview.question();
     match part {
@@ -85,6 +86,7 @@ fn part_view(interview: InterviewState, part: InterviewPhase) -> AnyView {
     }
 }
 
+/// The printable summary of the candidate's attempt, with the result of each design that they ran.
 fn take_away(interview: InterviewState) -> AnyView {
     let (question, attempt) = (interview.question(), interview.attempt.get_untracked());
     let runs = attempt.seen.iter().map(|&id| {

@@ -23,6 +23,7 @@ enum Status {
     DueAgain,
 }
 
+/// The candidate's status in a question, from local storage: new, begun, done or due for review.
 fn status(question: &AnyQuestion) -> Status {
     let saved: Option<DesignAttempt> = question.design.as_ref().map(storage::load_design);
     let rating = saved.as_ref().and_then(|it| it.rating).filter(|_| !question.text.is_exercise);
@@ -35,6 +36,7 @@ fn status(question: &AnyQuestion) -> Status {
     }
 }
 
+/// The group that a question is listed under, which is `Other` for the older formats.
 fn group_of(question: &AnyQuestion) -> Group {
     question.design.as_ref().map_or(Group::Other, |it| it.listing.group)
 }
@@ -88,6 +90,7 @@ pub(super) fn page(all: Result<Vec<AnyQuestion>, String>, missing: Option<String
     .into_any()
 }
 
+/// A section of cards for each non-empty group of questions, filtered by `level`, with the suggested next one marked.
 fn groups(all: &[AnyQuestion], statuses: &[Status], level: Option<Level>) -> Vec<AnyView> {
     let first = |is_meant: fn(&Status) -> bool| statuses.iter().position(is_meant);
     let next = first(|it| matches!(it, Status::Begun(_)))
@@ -105,6 +108,7 @@ fn groups(all: &[AnyQuestion], statuses: &[Status], level: Option<Level>) -> Vec
     Group::ALL.into_iter().filter_map(|it| section(it.1)).collect()
 }
 
+/// A question's card in the list, with the candidate's progress. `is_next` highlights it and adds a button to open it.
 fn card(question: &AnyQuestion, number: usize, status: Status, is_next: bool) -> AnyView {
     let (text, listing) = (&question.text, question.design.as_ref().map(|it| &it.listing));
     let address = format!("{LIST_ADDRESS}&question={}", text.id);

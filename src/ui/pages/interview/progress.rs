@@ -17,11 +17,13 @@ pub(super) struct Progress {
     pub(super) answer: StoredText,
 }
 
+/// The open question's `Progress`, from the context. Panics if there is none.
 pub(super) fn use_progress() -> Progress {
     expect_context()
 }
 
 impl Progress {
+    /// Loads the candidate's saved attempt and written answer for a question.
     pub(super) fn new(question: Arc<Interview>) -> Self {
         let (attempt, answer) = (RwSignal::new(storage::load_attempt(&question)), storage::answer(&question.id));
         Self { question: StoredValue::new(question), attempt, answer }
@@ -37,6 +39,7 @@ impl Progress {
         Attempt { part, task, ..storage::load_attempt(&self.question()) }
     }
 
+    /// Reloads the attempt from local storage.
     pub(super) fn reload(self) {
         self.attempt.set(self.stored());
     }

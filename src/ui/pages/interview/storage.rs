@@ -77,6 +77,7 @@ pub(super) fn estimate(id: &str, at: usize) -> StoredText {
     StoredText::new(format!("{ESTIMATE_KEY_PREFIX}{id}.{at}"))
 }
 
+/// The name under which the candidate's `Attempt` at a question is kept in local storage.
 fn attempt_key(question: &Interview) -> String {
     format!("{ATTEMPT_KEY_PREFIX}{}", question.id)
 }
@@ -86,6 +87,7 @@ pub(super) fn load_attempt(question: &Interview) -> Attempt {
     Attempt::from_text(question, &storage::read(&attempt_key(question)).unwrap_or_default())
 }
 
+/// Saves the candidate's attempt at a question to local storage.
 pub(super) fn save_attempt(question: &Interview, attempt: &Attempt) {
     storage::write(&attempt_key(question), &attempt.to_text(question));
 }
@@ -95,6 +97,7 @@ pub(super) fn follow_attempt(question: &Interview, reload: impl Fn() + Clone + '
     storage::follow(&attempt_key(question), reload);
 }
 
+/// The name under which the `DesignAttempt` for the question with this id is kept in local storage.
 fn design_key(id: &str) -> String {
     format!("{DESIGN_KEY_PREFIX}{id}")
 }
@@ -108,6 +111,7 @@ pub(super) fn load_design(question: &DesignQuestion) -> DesignAttempt {
     }
 }
 
+/// Saves the candidate's design and their progress with it to local storage.
 pub(super) fn save_design(question: &DesignQuestion, attempt: &DesignAttempt) {
     storage::write(&design_key(&question.id), &attempt.to_text(question));
 }

@@ -40,6 +40,7 @@ impl NextButton {
         Self { label: label.to_owned(), action, note: String::new() }
     }
 
+    /// A disabled Next button, with a note that says why.
     pub(super) fn blocked(why: &str) -> Self {
         Self { note: why.to_owned(), ..Self::new("Next", NextAction::Nothing) }
     }
@@ -134,6 +135,7 @@ pub(super) struct Footer {
 }
 
 impl Footer {
+    /// Renders the Back and Next buttons, with Next's note and any warning that progress can't be saved.
     pub(super) fn view(self) -> AnyView {
         let Self { next, is_first, hides_back, is_shut, pulses, on_back, on_next } = self;
         let is_framed = Query::read().is_scene;

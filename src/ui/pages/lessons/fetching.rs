@@ -51,6 +51,7 @@ pub(super) struct Fetched {
     pub(super) under_load: Option<Arc<LoadLesson>>,
 }
 
+/// Fetches and decodes the lesson with this id, which may be an ordinary lesson or one under load.
 pub(super) async fn fetch(id: &str) -> Result<Fetched, String> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
         return Err("A lesson's name consists of lower-case letters, digits and hyphens".to_owned());

@@ -18,6 +18,7 @@ impl LessonPlayer {
         self.show_hand_in();
     }
 
+    /// Opens the dialog for handing in the homework, with the outcome of each task. Does nothing outside homework.
     pub(super) fn show_hand_in(self) {
         let Some(file) = self.homework.get_untracked() else { return };
         let (lesson, open) = (self.lesson(), self.open_question.get_untracked());

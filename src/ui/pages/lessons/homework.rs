@@ -77,6 +77,7 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>
 }
 
 impl LessonPlayer {
+    /// Whether the lesson is being taken as homework. Not tracked.
     pub(super) fn is_homework(self) -> bool {
         self.homework.read_untracked().is_some()
     }

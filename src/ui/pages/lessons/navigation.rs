@@ -60,6 +60,7 @@ impl LessonPlayer {
         });
     }
 
+    /// Goes to the previous step, if there is one.
     pub(super) fn go_back(self) {
         if let Some(step) = self.current_step.get_untracked().checked_sub(1) {
             self.navigate(self.request_for_step(step));
@@ -326,6 +327,7 @@ impl LessonPlayer {
         self.run_state.guided.lesson_query.set(format!("?lesson={lesson}&step={id}{option}{homework}"));
     }
 
+    /// Points the browser's URL and the share link at this step.
     fn update_url(self, step: usize) {
         self.set_share_query(step, None);
         put_step_in_address(&self.lesson().id, &self.step_id(step), self.steps_entered.get_untracked() > 1);

@@ -21,6 +21,7 @@ pub(super) struct Outline {
 }
 
 impl Outline {
+    /// Whether the learner has completed the step at this index.
     fn is_done(self, step: usize) -> bool {
         self.progress.read().completed_steps.contains(&self.lesson.read_value().steps[step].id)
     }

@@ -9,6 +9,8 @@ use crate::ui::kit::url_parameters::Query;
 use crate::ui::pages::embed::ScenePage;
 use crate::ui::playground::page_layout::{FetchedLesson, PageLayout};
 
+/// Fetches the lesson that the URL names, and shows it on the page for lessons under load, as an embedded scene, or in
+/// the playground.
 #[component]
 pub(crate) fn LessonPage(query: Query) -> impl IntoView {
     let (fetched, id) = (RwSignal::new(None), query.lesson.clone().unwrap_or_default());

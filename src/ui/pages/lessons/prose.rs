@@ -44,6 +44,7 @@ pub(super) fn blocks_with_terms(blocks: &[Block], terms: &mut TermFinder) -> Vec
     blocks.iter().map(|it| block(it, terms)).collect()
 }
 
+/// Renders a paragraph or list of a lesson's text, with its glossary terms as buttons.
 fn block(block: &Block, terms: &mut TermFinder) -> AnyView {
     let mut items = |items: &[Vec<TextSpan>]| {
         items.iter().map(|item| view! { <li>{line_with_terms(item, terms)}</li> }.into_any()).collect::<Vec<AnyView>>()

@@ -196,6 +196,7 @@ fn storage_name(lesson: &Lesson, is_homework: bool) -> String {
     if is_homework { super::homework::progress_name(&lesson.id) } else { lesson.id.clone() }
 }
 
+/// The `LessonPlayer` from the context. Panics outside a lesson.
 pub(super) fn use_lesson_player() -> LessonPlayer {
     expect_context::<LessonPlayer>()
 }

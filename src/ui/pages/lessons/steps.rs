@@ -59,6 +59,7 @@ pub(super) fn reached_text(lesson: &Lesson, step: usize) -> impl IntoView + use<
     }
 }
 
+/// The current step's closing text, which appears once the step is done.
 #[component]
 fn ClosingText() -> impl IntoView {
     let player = use_lesson_player();
@@ -107,6 +108,8 @@ impl Hints {
     }
 }
 
+/// The controls of a goal step: hints, the solution, a skip button in homework, and the text shown on reaching the
+/// goal.
 #[component]
 fn GoalControls(hints: Vec<Vec<TextSpan>>) -> impl IntoView {
     let player = use_lesson_player();
@@ -216,6 +219,8 @@ pub(super) fn written_answer(
     .into_any()
 }
 
+/// A question that the learner answers in their own words, with a model answer to reveal. Revealing it completes the
+/// step.
 #[component]
 fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
     let player = use_lesson_player();

@@ -56,6 +56,7 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>, under_load: Option<Arc<LoadLesson
     }
 }
 
+/// The section that tells a teacher how to set the lesson with this id as homework, and how to grade it.
 fn homework_section(id: &str) -> impl IntoView + use<> {
     let homework = format!("{}?lesson={id}&homework=1", page_url());
     view! {

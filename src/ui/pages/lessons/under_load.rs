@@ -40,6 +40,8 @@ pub(super) fn LoadLessonPage(text: Arc<Lesson>, lesson: Arc<LoadLesson>, query: 
     view! { <div class="replay under-load has-lesson">{(!query.is_scene).then(|| view! { <Header /> })} {content}</div> }
 }
 
+/// The layout of a lesson under load: the run's stage and timeline beside the lesson panel. If `is_homework`, it says
+/// that this lesson can't be homework.
 fn frame(guide: Guide, is_homework: bool) -> AnyView {
     let player = guide.player;
     if is_homework {
@@ -87,6 +89,7 @@ fn frame(guide: Guide, is_homework: bool) -> AnyView {
     .into_any()
 }
 
+/// The lesson's side panel: the outline, the current step's text and controls, any selected shard, and Back and Next.
 fn lesson_panel(guide: Guide) -> impl IntoView {
     let heading = NodeRef::<H2>::new();
     follow_steps(guide.steps_entered, heading, move || guide.watched.track());
@@ -120,6 +123,7 @@ fn lesson_panel(guide: Guide) -> impl IntoView {
     }
 }
 
+/// The Back and Next buttons of a lesson under load.
 fn footer(guide: Guide) -> AnyView {
     let next = Memo::new(move |_| guide.next_button());
     let guard = MisclickGuard::new(move || next.read().action == NextAction::Skip);

@@ -7,6 +7,7 @@ use web_sys::HtmlInputElement;
 
 use super::player::Player;
 
+/// Renders the slider, segmented buttons or switch for one setting of the run.
 pub(crate) fn control(player: Player, control: Control) -> AnyView {
     match control {
         Control::Slider { setting, min, max, step } => slider(player, setting, [min, max, step]),
@@ -15,6 +16,7 @@ pub(crate) fn control(player: Player, control: Control) -> AnyView {
     }
 }
 
+/// A setting's value at the playhead.
 fn value_of(player: Player, setting: Setting) -> Memo<u64> {
     Memo::new(move |_| player.settings.read().get(setting))
 }
@@ -67,6 +69,7 @@ fn slider(player: Player, setting: Setting, [min, max, step]: [u64; 3]) -> AnyVi
     .into_any()
 }
 
+/// Segmented buttons that set a setting to one of `values`.
 fn choice(player: Player, setting: Setting, values: &'static [u64]) -> AnyView {
     let (current, description) = (value_of(player, setting), setting.describe());
     let button = move |&value: &u64| {
@@ -82,6 +85,7 @@ fn choice(player: Player, setting: Setting, values: &'static [u64]) -> AnyView {
     .into_any()
 }
 
+/// A switch that toggles a setting between 0 and `on`.
 fn switch(player: Player, setting: Setting, on: u64, [label, help]: [&'static str; 2]) -> AnyView {
     let current = value_of(player, setting);
     let flip = move |event| {

@@ -36,6 +36,7 @@ pub(crate) fn scaled(drawing: Drawing, (width, height): (f64, f64)) -> AnyView {
     view! { <svg class="drawing scaled" viewBox=format!("0 0 {} {}", width as u32, height as u32) aria-hidden="true">{shapes}</svg> }.into_any()
 }
 
+/// Renders one shape of a drawing as an SVG path or text element.
 fn shape(shape: Shape) -> AnyView {
     match shape {
         Shape::Path { class, data } => view! { <path class=class d=data /> }.into_any(),

@@ -16,6 +16,7 @@ use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::icon::Icon;
 use crate::ui::pages::run_pool::RunPool;
 
+/// The side panel of a run under load: its settings, the selected shard's details and the run's results.
 pub(super) fn panel(player: Player, opened: &Opened) -> impl IntoView + use<> {
     let (topic, Controls { first, heading, second }) = (opened.topic, Controls::of(opened.topic));
     let controls = |all: Vec<_>| all.into_iter().map(|it| control(player, it)).collect_view();
@@ -49,6 +50,7 @@ pub(crate) fn note(player: Player) -> impl IntoView {
     }
 }
 
+/// The button that replays the run from the start with the current settings. It is hidden until they have changed.
 fn replay_button(player: Player) -> impl IntoView {
     let has_changes = Memo::new(move |_| player.read(|run| run.has_changes_at(player.time.get())));
     view! {
@@ -58,6 +60,7 @@ fn replay_button(player: Player) -> impl IntoView {
     }
 }
 
+/// The panel's section on the selected shard: its name, state, drawing and description.
 pub(crate) fn shard_detail(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
@@ -73,6 +76,7 @@ pub(crate) fn shard_detail(player: Player) -> impl IntoView {
     }
 }
 
+/// The bar chart of percentages that follow from the current settings, if the topic has one.
 fn bars(player: Player, topic: Topic) -> impl IntoView {
     // For resharding, the comparison stays about the first shard that is added.
     let inputs = Memo::new(move |_| player.moment.read().scenario.settings);
@@ -91,6 +95,7 @@ fn bars(player: Player, topic: Topic) -> impl IntoView {
     }
 }
 
+/// Renders one labelled figure with its unit, highlighted if it is bad.
 fn figure(Figure { value, unit, label, is_bad }: Figure) -> impl IntoView {
     view! { <div><dt>{label}</dt> <dd><b class:is-harmful=is_bad>{value}</b>{unit}</dd></div> }
 }
@@ -101,6 +106,7 @@ pub(crate) fn figures(player: Player) -> impl IntoView {
     move || figures.get().into_iter().map(figure).collect_view()
 }
 
+/// The panel's footer: the run's seed, verdict and key figures.
 fn footer(player: Player, topic: Topic) -> impl IntoView {
     let summary = Memo::new(move |_| player.moment.read().summary());
     view! {

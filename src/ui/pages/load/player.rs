@@ -18,6 +18,7 @@ const FIRST_SAMPLE: SimTime = SimTime(SAMPLE_INTERVAL.0);
 /// While a run catches up, drawing it more often than this would only slow that down.
 const CATCH_UP_FRAME_MS: f64 = 250.0;
 
+/// Plays a run under load, and exposes its playhead, settings and current moment as signals.
 #[derive(Clone, Copy)]
 pub(crate) struct Player {
     run: StoredValue<LoadRun, LocalStorage>,
@@ -76,6 +77,8 @@ impl Player {
         Ok(player)
     }
 
+    /// Creates the player for an opened scenario. It plays from the start, unless the link names a moment or the user
+    /// prefers reduced motion, in which case it opens paused.
     pub(super) fn start(opened: &Opened) -> Result<Self, String> {
         let player = Self::new(opened.scenario.clone(), opened.topic, false)?;
         // With reduced motion, nothing plays by itself, so the run opens after its first events.
@@ -116,6 +119,7 @@ impl Player {
         self.is_playing.set(self.time.get_untracked() < self.end());
     }
 
+    /// Starts the interval timer that advances the playhead while the run is playing and the tab is visible.
     fn start_timer(self) {
         // When the timer last fired, and the simulated microseconds that haven't made a whole sample yet.
         let clock = StoredValue::new((now(), 0_u64));
@@ -139,10 +143,12 @@ impl Player {
         }
     }
 
+    /// Calls `of` with the run, and returns its result. Not tracked.
     pub(crate) fn read<T>(self, of: impl FnOnce(&LoadRun) -> T) -> T {
         self.run.with_value(of)
     }
 
+    /// The index of the selected shard: the one that the user chose, or else the moment's default.
     pub(crate) fn selected(self) -> usize {
         self.moment.read().selected_shard(self.chosen_shard.get())
     }
@@ -185,6 +191,7 @@ impl Player {
         true
     }
 
+    /// Updates the `moment` signal to the playhead, or as far as has been simulated, and pauses at the end.
     fn publish(self) {
         let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.end());
         let moment = self.run.write_value().moment(time);
@@ -197,11 +204,13 @@ impl Player {
         }
     }
 
+    /// Pauses, and moves the playhead to `time`.
     pub(crate) fn seek(self, time: SimTime) {
         self.is_playing.set(false);
         self.go_to(time);
     }
 
+    /// Pauses and updates the URL, or plays, rewinding first if playback has reached its end.
     pub(crate) fn toggle(self) {
         if self.is_playing.get_untracked() {
             self.is_playing.set(false);
@@ -213,6 +222,7 @@ impl Player {
         self.is_playing.set(true);
     }
 
+    /// Writes the run's scenario and the playhead's time to the URL, except in a lesson.
     pub(crate) fn update_address(self) {
         if !self.is_in_lesson {
             self.read(|run| keep_in_address(run.scenario(), self.time.get_untracked()));
@@ -251,6 +261,7 @@ impl Player {
         self.edit(|run, time| run.act(time, action));
     }
 
+    /// Plays the run again, with the settings at the playhead applied from the start.
     pub(crate) fn replay_with_changes(self) {
         self.edit(LoadRun::apply_from_the_start);
         self.go_to(SimTime::ZERO);
@@ -258,11 +269,13 @@ impl Player {
         self.update_address();
     }
 
+    /// Whether there is a change to the run that can be undone. Tracked.
     pub(crate) fn can_undo(self) -> bool {
         self.moment.track();
         self.read(LoadRun::can_undo)
     }
 
+    /// Undoes the user's last change to the run.
     pub(crate) fn undo(self) {
         self.edit(|run, _| {
             run.undo();

@@ -16,6 +16,7 @@ pub(crate) async fn fetch_all() -> Result<Vec<LoadScenario>, FetchError> {
     fetch::packed(&format!("scenarios/{}.bin", netsplit_load::COMPILED_LIST)).await
 }
 
+/// The relative URL of a load scenario's run or, if `is_sweep`, of its sweep.
 pub(crate) fn address(id: &str, is_sweep: bool) -> String {
     format!("?page={}&scenario={id}", if is_sweep { "sweep" } else { "load" })
 }
@@ -33,6 +34,7 @@ pub(super) fn keep_in_address(scenario: &LoadScenario, time: SimTime) {
     let _ = window().history().and_then(|it| it.replace_state_with_url(&"".into(), "", Some(&address)));
 }
 
+/// The load scenario that the URL leads to, with its topic and the moment to open it at.
 #[derive(Clone, Debug)]
 pub(super) struct Opened {
     pub(super) scenario: LoadScenario,

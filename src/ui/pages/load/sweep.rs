@@ -28,6 +28,7 @@ use crate::ui::playground::dialogs::file::save_text;
 /// Runs can finish far more often than the plot is worth redrawing.
 const REDRAW: Duration = Duration::from_millis(150);
 
+/// The state of the sweep page: the results so far, and the worker pool that produces them.
 #[derive(Clone, Copy)]
 struct Sweeper {
     results: RwSignal<SweepResults>,
@@ -55,6 +56,8 @@ impl Sweeper {
         self.pool.set_value(Some(pool));
     }
 
+    /// Stores a finished run's outcome and schedules a throttled redraw, which also stops the pool once all runs are
+    /// done.
     fn add(self, run: u32, outcome: Outcome) {
         self.results.write_untracked().outcomes[run as usize] = Some(outcome);
         if !std::mem::replace(&mut *self.is_redraw_due.write_value(), true) {
@@ -69,6 +72,7 @@ impl Sweeper {
         }
     }
 
+    /// Stops the sweep's workers, and keeps the results so far.
     fn stop(self) {
         self.pool.set_value(None);
         self.started.set(None);
@@ -104,6 +108,7 @@ impl Sweeper {
         kept.map(|(_, outcomes)| results.outcomes = outcomes).is_some()
     }
 
+    /// Whether every run of the sweep has finished.
     fn is_complete(self) -> bool {
         self.results.read().outcomes.iter().all(Option::is_some)
     }
@@ -124,6 +129,7 @@ impl Sweeper {
     }
 }
 
+/// Renders the sweep page with its plot, form and results. It restores saved results, or else starts the sweep.
 pub(super) fn sweep_view(opened: Opened) -> Result<AnyView, String> {
     document().set_title(&format!("Sweep: {} – Netsplit", opened.scenario.title));
     let sweep = opened.scenario.sweep.unwrap_or_else(|| SweepResults::suggestion(&opened.scenario, Setting::Rate));
@@ -177,6 +183,7 @@ pub(super) fn sweep_view(opened: Opened) -> Result<AnyView, String> {
     .into_any())
 }
 
+/// Renders the results at one point of the sweep as a table, with a column for each series.
 fn table(SweepTable { title, columns, rows }: SweepTable) -> impl IntoView {
     let column = |(name, class): (String, &'static str)| view! { <th scope="col" class=class>{if name.is_empty() { "Result".to_owned() } else { name }}</th> };
     let row = |(name, cells): (String, Vec<String>)| {
@@ -190,6 +197,7 @@ fn table(SweepTable { title, columns, rows }: SweepTable) -> impl IntoView {
     }
 }
 
+/// The sweep's progress bar, with the count of finished runs, the time left, and buttons to pause or start over.
 fn progress(sweeper: Sweeper) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);

@@ -5,6 +5,7 @@ use netsplit_load::lesson::SPEEDS;
 
 use crate::ui::kit::icon::Icon;
 
+/// The signals and callbacks behind the playback buttons: undo, play or pause, and speed.
 pub(crate) struct Transport {
     pub(crate) can_undo: Signal<bool>,
     pub(crate) undo: Callback<()>,
@@ -14,6 +15,7 @@ pub(crate) struct Transport {
 }
 
 impl Transport {
+    /// Renders the undo, play or pause, and speed buttons.
     pub(crate) fn buttons(self) -> AnyView {
         let Self { can_undo, undo, is_playing, toggle, speed } = self;
         let faster =

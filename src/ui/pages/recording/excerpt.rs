@@ -36,6 +36,7 @@ pub(crate) fn excerpt(source: &Citation) -> Option<AnyView> {
     Some(view! { <figure class="recording-excerpt"><figcaption>{link}</figcaption> {content}</figure> }.into_any())
 }
 
+/// A static timeline of the recorded requests that `requests` names, with the partition, a legend and a summary.
 fn lane_view(recording: &Recording, requests: Option<&str>) -> AnyView {
     let lane = super::lane_named(recording, requests);
     // A connection with a special setting is there for the response that it gets.

@@ -12,6 +12,7 @@ use web_sys::{File, HtmlInputElement};
 use crate::ui::kit::dropped_files::{self, RECORDING_PAGE};
 use crate::ui::kit::{catalogue, fetch};
 
+/// A loaded recording of a real database, with that database's profile and the comparison with its simulation.
 pub(super) struct Loaded {
     pub(super) known: KnownSystem,
     pub(super) card: SystemCard,
@@ -22,6 +23,7 @@ pub(super) struct Loaded {
     pub(super) recorded: Vec<(KnownSystem, SystemCard)>,
 }
 
+/// Loads recordings, and holds the last one loaded, any error, and whether it is still loading.
 #[derive(Clone, Copy)]
 pub(super) struct Loader {
     /// It stays if a later load fails.
@@ -48,10 +50,12 @@ impl Loader {
         loader
     }
 
+    /// Shows a newly loaded recording and clears the error, or shows the error and keeps the previous recording.
     fn finish(self, result: Result<Loaded, String>) {
         self.error.set(result.map(|loaded| self.loaded.set(Some(Arc::new(loaded)))).err());
     }
 
+    /// Loads the user's recording file in the background, and keeps it so that reloading the page shows it again.
     fn open(self, file: File) {
         spawn_local(async move {
             let load = async {
@@ -68,6 +72,7 @@ impl Loader {
         });
     }
 
+    /// The "Open a file" control, which loads the recording that the user picks.
     pub(super) fn file_picker(self) -> impl IntoView {
         let pick = move |event| {
             let input: HtmlInputElement = event_target(&event);
@@ -81,6 +86,7 @@ impl Loader {
     }
 }
 
+/// The error message for a file that can't be opened as a recording.
 fn rejection(name: &str, why: &str) -> String {
     // The command line's way of marking keywords would show as stray characters here.
     format!("{name} cannot be opened: {}", why.replace('`', ""))
@@ -93,11 +99,13 @@ pub(super) async fn fetch_recording(id: &str) -> Result<Recording, String> {
     Recording::parse(&text).map_err(|error| rejection(&file, &error.to_string()))
 }
 
+/// Fetches the profiles of the databases that have a bundled recording.
 async fn recorded_databases() -> Result<Vec<(KnownSystem, SystemCard)>, String> {
     let all = catalogue::fetch_cards().await.map_err(|error| error.to_string())?;
     Ok(all.into_iter().filter(|(_, card)| card.recorded.is_some()).map(|(it, card)| (it.system, card)).collect())
 }
 
+/// Fetches the bundled recording of the database that `word` names, and compares it with its simulation.
 async fn load_bundled(word: &str) -> Result<Loaded, String> {
     let all = recorded_databases().await?;
     let (known, _) =
@@ -105,6 +113,7 @@ async fn load_bundled(word: &str) -> Result<Loaded, String> {
     compare(fetch_recording(&known.id).await?, None, all)
 }
 
+/// Parses the text of the user's recording file, and compares it with its database's simulation.
 async fn load_own(name: &str, text: &str) -> Result<Loaded, String> {
     compare(
         Recording::parse(text).map_err(|error| error.to_string())?,
@@ -113,6 +122,7 @@ async fn load_own(name: &str, text: &str) -> Result<Loaded, String> {
     )
 }
 
+/// Simulates the database that a recording's header names, and pairs the two runs. Fails if it isn't in `recorded`.
 fn compare(
     real: Recording,
     file_name: Option<String>,

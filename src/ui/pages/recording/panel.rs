@@ -10,6 +10,7 @@ use crate::ui::kit::catalogue::recording_url;
 use crate::ui::kit::copy_field::copy;
 use crate::ui::kit::icon::Icon;
 
+/// The replay's side panel: simulated and real figures, what the clients saw, the setting that matters, and the setup.
 pub(super) fn panel(replay: Replay, loader: Loader) -> impl IntoView {
     let loaded = replay.loaded.get_value();
     let clients = move || {
@@ -62,6 +63,7 @@ fn title(loaded: &Loaded) -> impl IntoView + use<> {
     }
 }
 
+/// The table of simulated and real figures, with a note on where they differ.
 fn figures(loaded: &Loaded, replay: Replay) -> impl IntoView + use<> {
     let rows = loaded.comparison.figures().map(|Figure { label, simulated, real, is_harmful }| {
         view! { <tr><th scope="row">{label}</th><td>{simulated}</td><td class:is-harmful=is_harmful>{real}</td></tr> }
@@ -95,6 +97,8 @@ pub(super) fn message_view(recording: &Recording, lane: &Lane, client: Client) -
     }
 }
 
+/// The section on the setting that matters most for this database, with a switch to the recording of its other value.
+/// `None` if there is no such pair of recordings.
 fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
     let remedy = loaded.known.remedy.clone()?;
     let other = recording_url(&remedy.system);
@@ -129,6 +133,7 @@ fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
     })
 }
 
+/// A link to the simulated cluster, and the collapsible details of how the recording was made.
 fn setup(loaded: &Loaded) -> impl IntoView + use<> {
     let Setup { versions, driver, settings, connections, .. } = &loaded.run(true).setup;
     let lines = [

@@ -11,6 +11,7 @@ use crate::ui::kit::prefs::prefers_reduced_motion;
 const FRAME: Duration = Duration::from_millis(40);
 const TOP_SPEED: u8 = 8;
 
+/// The playback state of a recording's replay: the position in seconds, whether it is playing, and its speed.
 #[derive(Clone, Copy)]
 pub(super) struct Playhead {
     pub(super) time: RwSignal<f64>,
@@ -46,6 +47,7 @@ impl Playhead {
         Self { time, tenths: Memo::new(move |_| (time.get() * 10.0 + 1e-6).floor() / 10.0), is_playing, speed, end }
     }
 
+    /// Renders the rewind, play or pause, and speed buttons.
     pub(super) fn buttons(self) -> impl IntoView {
         let Self { time, is_playing, speed, end, .. } = self;
         let toggle = move |_| {

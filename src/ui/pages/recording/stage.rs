@@ -18,6 +18,7 @@ const TEAR: [i32; 12] = [500, 492, 510, 494, 511, 490, 507, 495, 509, 489, 506, 
 
 const HUES: [&str; 2] = ["first", "second"];
 
+/// The replay's stage at the current frame: the nodes, the clients, their links, and a note for each side.
 pub(super) fn stage(frame: Memo<ReplayFrame>, playhead: Playhead) -> impl IntoView {
     let content = move || {
         let frame = frame.get();
@@ -95,6 +96,7 @@ fn write_dots(frame: &ReplayFrame) -> Vec<AnyView> {
     requests.chain([(1, 2), (2, 1)].into_iter().filter(replicates).map(|(from, to)| dot(from, to, 1))).collect()
 }
 
+/// Renders the node at index `at` on the replay's stage, with its latest write and its role.
 fn node_view((at, node): (usize, &ReplayNode)) -> AnyView {
     let hue = node.latest.filter(|_| node.is_ahead).map_or("calm", |(client, _)| HUES[client as usize]);
     let state = match () {
@@ -121,6 +123,7 @@ fn node_view((at, node): (usize, &ReplayNode)) -> AnyView {
     .into_any()
 }
 
+/// A client's card on the replay's stage: its request, the response, and what is known of it in hindsight.
 fn client_view((client, card): (Client, &ReplayClient)) -> AnyView {
     let tone = match card.outcome {
         None | Some(Outcome::TimedOut) => "tone-wait",

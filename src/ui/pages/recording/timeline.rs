@@ -17,6 +17,7 @@ fn look(outcome: Outcome) -> (&'static str, u32, f64) {
     }
 }
 
+/// The four outcomes that a read or a write can have, each with its label in the legend.
 fn outcomes(kind: Kind) -> [(Outcome, &'static str); 4] {
     let [good, bad] = match kind {
         Kind::Write => [(Outcome::Acknowledged, "Acknowledged"), (Outcome::Lost, "Acknowledged, then lost")],
@@ -28,6 +29,7 @@ fn outcomes(kind: Kind) -> [(Outcome, &'static str); 4] {
 /// A wait of this many seconds is drawn, even if a response ends it.
 const VISIBLE_WAIT: f64 = 1.2;
 
+/// A time in seconds as a CSS percentage of the recording's length, at most 100%.
 pub(super) fn percent(time: f64, recording: &Recording) -> String {
     format!("{:.2}%", 100.0 * time.min(recording.end) / recording.end)
 }
@@ -98,6 +100,7 @@ fn events(run: &Recording, lane: &Lane) -> impl IntoView + use<> {
     (failover, demotion)
 }
 
+/// The real or the simulated half of the timeline: its events, each client's requests, and the playhead.
 fn run_view(replay: Replay, is_real: bool, width: RwSignal<f64>) -> impl IntoView {
     let rows = move || {
         let (loaded, lane) = (replay.loaded.get_value(), replay.lane.get());
@@ -124,6 +127,7 @@ fn axis(replay: Replay, width: f64) -> impl IntoView {
     view! { {marks.collect_view()} <b style:left=percent(now, real)>{seconds(now)}</b> }
 }
 
+/// The drop-down that selects which connection's reads or writes are shown.
 fn lane_menu(replay: Replay) -> impl IntoView {
     let options = Lane::all(replay.loaded.read_value().run(true)).into_iter().map(move |lane| {
         let (id, label) = (lane.id().to_owned(), lane.label());
@@ -137,6 +141,7 @@ fn lane_menu(replay: Replay) -> impl IntoView {
     view! { <select aria-label="Requests to show" on:change=choose>{options.collect_view()}</select> }
 }
 
+/// The simulated and real timelines on one axis, with the partition, playback controls and legend.
 pub(super) fn timeline(replay: Replay) -> impl IntoView {
     let (loaded, playhead) = (replay.loaded.get_value(), replay.playhead);
     let real = loaded.run(true);

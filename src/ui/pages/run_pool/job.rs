@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 /// How many events make one step: well below a millisecond of work.
 const EVENTS_PER_STEP: u64 = 500;
 
+/// One simulation for the worker pool to run: a load scenario, or an ordinary scenario with a seed.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum Job {
     UnderLoad(Box<LoadScenario>),
@@ -17,6 +18,7 @@ pub(crate) enum Job {
     Traced(Box<Scenario>, u32),
 }
 
+/// The result of a job in the worker pool.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum Report {
     UnderLoad(Outcome),
@@ -45,6 +47,7 @@ pub(crate) struct RunSummary {
     pub(crate) halted: Option<String>,
 }
 
+/// A job in progress: its simulation, or the reason why it couldn't start.
 pub(super) enum Running {
     UnderLoad(Box<Simulation>),
     Traced(Box<Session>),
@@ -52,6 +55,7 @@ pub(super) enum Running {
 }
 
 impl Running {
+    /// Sets up a job's simulation without advancing it, or returns `Refused` if the scenario can't run.
     pub(super) fn start(job: Job) -> Self {
         match job {
             Job::UnderLoad(scenario) => Self::UnderLoad(Box::new(Simulation::new(*scenario))),
@@ -75,6 +79,7 @@ impl Running {
         }
     }
 
+    /// Turns the finished job into its report.
     pub(super) fn report(self) -> Report {
         match self {
             Self::UnderLoad(simulation) => Report::UnderLoad(Outcome::of(&simulation)),
@@ -84,6 +89,7 @@ impl Running {
     }
 }
 
+/// Summarizes a session's run: its trace hash, length, request outcomes, disabled rules and any reason for halting.
 fn summarize(session: &Session) -> RunSummary {
     let counters = session.cluster().counters();
     RunSummary {

@@ -6,6 +6,7 @@ use netsplit_view::stage::partition_log::{BrokerLog, PartitionLog};
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::playground::run_state::use_run_state;
 
+/// The board that shows each Kafka broker's log, with the in-sync replicas (ISR) and the high watermark.
 #[component]
 pub(crate) fn PartitionLogBoard() -> impl IntoView {
     let run_state = use_run_state();
@@ -35,6 +36,7 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
     }
 }
 
+/// A broker's table row: its role and its log's records, each marked as committed or not.
 fn broker_row(broker: &BrokerLog) -> AnyView {
     let role = if broker.is_leader { "leader" } else { "follower" };
     let records = broker.records.iter().map(|(text, is_committed)| {

@@ -29,6 +29,7 @@ impl EmbedTarget {
         (Self::Markdown, "Markdown (a link)"),
     ];
 
+    /// Whether the snippet is for a slide deck, in reveal.js or Slidev.
     fn is_slide(self) -> bool {
         matches!(self, Self::Reveal | Self::Slidev)
     }

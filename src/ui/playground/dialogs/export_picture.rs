@@ -31,6 +31,7 @@ const INLINED_PROPERTIES: [&str; 14] = [
 /// The pixels of an exported PNG per CSS pixel of the cluster diagram.
 const PNG_SCALE: f64 = 2.0;
 
+/// All elements below `root`, in document order.
 fn descendants(root: &Element) -> Vec<Element> {
     let Ok(found) = root.query_selector_all("*") else { return Vec::new() };
     (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok()).collect()

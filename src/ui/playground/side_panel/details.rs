@@ -131,6 +131,7 @@ pub(crate) struct SharedMetrics {
 }
 
 impl SharedMetrics {
+    /// Starts tracking the run's metrics, which are updated at a throttled rate.
     fn new(run_state: RunState) -> Self {
         let (tick, taken) = (throttled_tick(run_state), Meters::new());
         Self { tick, meters: taken, readings: track_metrics(run_state, tick, taken) }

@@ -92,6 +92,7 @@ pub(crate) struct Gestures {
 }
 
 impl Gestures {
+    /// Creates the stage's idle input state, whose focus is cleared whenever the scenario changes.
     pub(crate) fn new(run_state: RunState, placing: LayoutState, svg: NodeRef<Svg>) -> Gestures {
         let focus = RwSignal::new(None);
         // What had the focus may not exist in another scenario, which would leave the stage without a tab stop.

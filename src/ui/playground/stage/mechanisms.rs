@@ -166,6 +166,7 @@ fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
     ]
 }
 
+/// Renders one log entry with its term, marked if it is uncommitted.
 fn log_cell(cell: &LogCell) -> AnyView {
     let long = if cell.is_wide() { " long" } else { "" };
     let class = format!("{}{long}{}", cell.hue.class(), if cell.is_committed { "" } else { " uncommitted" });

@@ -11,6 +11,7 @@ use crate::ui::pages::interview::LIST_ADDRESS;
 /// Marks a history entry whose design was the candidate's own. Going back to it shows their design as it is now.
 const OWN_DESIGN: &str = "own design";
 
+/// The state that a design question's URL holds: the open part, the design, the trial and the load.
 pub(super) struct Address {
     pub(super) part: Option<Part>,
     pub(super) design: Option<Design>,

@@ -10,6 +10,7 @@ use super::state::State;
 use crate::ui::pages::interview::rubric::model_answer;
 use crate::ui::pages::interview::summary;
 
+/// The main column of the model answer: its whiteboard, its text and a button that loads its design.
 pub(super) fn column(state: State) -> AnyView {
     let headline = Signal::stored("A model answer.".to_owned());
     let detail =
@@ -27,10 +28,12 @@ pub(super) fn section(state: State) -> AnyView {
     .into_any()
 }
 
+/// The button that puts the model answer's design on the stage, without saving it.
 fn load_button(state: State) -> AnyView {
     button("Load this design", "go", move || state.try_out(state.question().model(), None))
 }
 
+/// The text of the model answer, in which a passage with evidence offers to play the run that supports it.
 fn passages(state: State) -> AnyView {
     let question = state.question();
     model_answer(&state.progress.question(), |at| {
@@ -39,6 +42,7 @@ fn passages(state: State) -> AnyView {
     })
 }
 
+/// The model answer's whiteboard, if the question has one: its request paths, API and data model.
 fn whiteboard(state: State) -> Option<AnyView> {
     let Whiteboard { paths, api, data } = state.question().whiteboard.clone()?;
     let path = |(name, boxes): (String, Vec<(String, String)>)| {
@@ -49,6 +53,8 @@ fn whiteboard(state: State) -> Option<AnyView> {
     Some(view! { <div class="whiteboard">{paths.into_iter().map(path).collect_view()} <h3>"API"</h3> <p>{lines(api)}</p> <h3>"Data model"</h3> <p>{lines(data)}</p></div> }.into_any())
 }
 
+/// The main column with the printable summary of the candidate's work. It first switches back to the candidate's own
+/// design.
 pub(super) fn take_away(state: State) -> AnyView {
     // The summary is of the candidate's own work.
     state.return_to_own_design();

@@ -30,6 +30,7 @@ pub(super) fn radio(
     .into_any()
 }
 
+/// The panel's section with a control for each design choice in the selected slot of the request path.
 pub(super) fn slot_section(state: State) -> AnyView {
     let slot = Memo::new(move |_| state.slot());
     let open = Memo::new(move |_| {
@@ -72,6 +73,7 @@ pub(super) fn slot_section(state: State) -> AnyView {
     .into_any()
 }
 
+/// The index of the option that the current design has for a choice.
 fn chosen(state: State, choice: usize) -> Memo<u8> {
     Memo::new(move |_| state.design().0[choice])
 }
@@ -92,6 +94,7 @@ fn radios(state: State, at: usize, open: Memo<Vec<usize>>) -> AnyView {
     view! { <div class="radios" role="radiogroup" aria-label=question.choices[at].label.clone()>{options.collect_view()}</div> }.into_any()
 }
 
+/// A one-row control for the choice at index `at`: segmented buttons if `is_short`, or else a drop-down.
 fn one_row(state: State, at: usize, is_short: bool) -> AnyView {
     let (question, chosen) = (state.question(), chosen(state, at));
     let (label, options) = (question.choices[at].label.clone(), (0..).zip(question.choices[at].options.clone()));
@@ -115,6 +118,7 @@ fn one_row(state: State, at: usize, is_short: bool) -> AnyView {
     .into_any()
 }
 
+/// The minus and plus buttons that step through the options of the numeric choice at index `at`.
 fn stepper(state: State, at: usize) -> AnyView {
     let (question, chosen) = (state.question(), chosen(state, at));
     let (label, count) = (question.choices[at].label.clone(), question.choices[at].options.len());
@@ -132,6 +136,7 @@ fn stepper(state: State, at: usize) -> AnyView {
     .into_any()
 }
 
+/// The buttons that set the traffic level, as a percentage of the usual load, and replay the run.
 fn load(state: State) -> AnyView {
     let buttons = LOADS.map(|load| {
         let set = move |_| {

@@ -19,6 +19,7 @@ struct Running {
     was_met: bool,
 }
 
+/// The state of the panel in which the interviewer asks follow-up questions.
 #[derive(Clone, Copy)]
 struct FollowUps {
     state: State,
@@ -29,6 +30,8 @@ struct FollowUps {
     total_when_solved: RwSignal<Option<usize>>,
 }
 
+/// The panel's content in the Follow-ups part: the current follow-up, or a message while runs are pending or when none
+/// is left.
 pub(super) fn panel(state: State) -> AnyView {
     let it = FollowUps {
         state,
@@ -52,6 +55,7 @@ pub(super) fn panel(state: State) -> AnyView {
 }
 
 impl FollowUps {
+    /// Whether the current design meets a requirement, or `Pending` until the necessary runs have been simulated.
     fn verdict(self, requirement: usize) -> Result<Verdict, Pending> {
         self.state.question().verdict(&self.state.design(), requirement, &|key| self.state.runner.get(key))
     }
@@ -78,6 +82,8 @@ impl FollowUps {
         begin_at("panel-title");
     }
 
+    /// The interviewer's message when no follow-up is shown. Its button leads to the review if `is_over`, and is
+    /// otherwise disabled.
     fn pause(self, title: &'static str, words: &'static str, is_over: bool) -> AnyView {
         let state = self.state;
         let next = match is_over {
@@ -114,6 +120,8 @@ impl FollowUps {
         all.clone().filter(|(to, _)| *to == own).chain(all.filter(|(to, _)| *to != own)).map(row).collect()
     }
 
+    /// The view of one follow-up: the question, the options, a field for the explanation, and buttons to run or skip
+    /// it.
     fn question(self, follow_up: FollowUp) -> AnyView {
         let (state, question, FollowUp { requirement, choice, number, total }) =
             (self.state, self.state.question(), follow_up);

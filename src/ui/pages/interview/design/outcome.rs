@@ -16,6 +16,7 @@ const SIDE_BY_SIDE: f64 = 680.0;
 const GAP: f64 = 16.0;
 const HUES: [&str; 4] = ["first", "second", "third", "calm"];
 
+/// The main column that compares the design's outcome with that of the previous design, above a timeline of both.
 pub(super) fn column(state: State) -> AnyView {
     let (sheet, plot, chart_box) = (NodeRef::<Div>::new(), NodeRef::<Div>::new(), NodeRef::<Div>::new());
     let ([width, _], chart_size @ [chart_width, chart_height]) = (use_size(sheet), use_size(chart_box));
@@ -74,17 +75,20 @@ pub(super) fn column(state: State) -> AnyView {
     .into_any()
 }
 
+/// One named row of the outcome's timeline, with its steps hidden until they have happened.
 fn lane((name, steps): (&'static str, Vec<Step>)) -> AnyView {
     let step = |it: Step| view! { <li class=it.tone.class() style:visibility=if it.has_happened { "visible" } else { "hidden" }>{it.text}</li> };
     view! { <div><b>{name}</b> <ol>{steps.into_iter().map(step).collect_view()}</ol></div> }.into_any()
 }
 
+/// A simulated user's coloured avatar, which shows their initial.
 fn avatar(user: usize) -> AnyView {
     let name = Claimant::name_of(user);
     view! { <i class=format!("avatar {}", HUES[user % HUES.len()]) role="img" aria-label=name>{&name[..1]}</i> }
         .into_any()
 }
 
+/// The card that presents one design's outcome: its verdict, main figure, illustration, cause and totals.
 fn card(it: OutcomeCard) -> AnyView {
     let length = it.figure.chars().count().to_string();
     view! {
@@ -102,6 +106,7 @@ fn card(it: OutcomeCard) -> AnyView {
     .into_any()
 }
 
+/// The illustration in an outcome card: a list of users, a bar chart or a picture.
 fn body(body: Body) -> AnyView {
     let percent = |share: f64| format!("{}%", (share * 100.0).round() as u32);
     match body {

@@ -18,6 +18,7 @@ const MINUTE_MS: f64 = 60_000.0;
 /// How many choices fit into the panel below the prompt.
 const BESIDE_PROMPT_MAX: usize = 2;
 
+/// The interview's side panel: a tab for each part, and the open part's content. On a phone it is a bottom sheet.
 pub(super) fn panel(state: State) -> AnyView {
     let (tab, is_raised, clock) = (Memo::new(move |_| state.part.get().tab()), state.is_raised, clock(state));
     let tabs = state.parts().into_iter().filter(|part| part.tab() == *part).map(|part| {
@@ -63,15 +64,18 @@ fn clock(state: State) -> Signal<String> {
     Signal::derive(move || format!("{} of {limit} min", minutes.get()))
 }
 
+/// The panel's heading, with a small note beside it.
 pub(super) fn titled(title: String, aside: Signal<String>) -> AnyView {
     view! { <div class="titled"><h2 id="panel-title" tabindex="-1">{title}</h2> <small>{aside}</small></div> }
         .into_any()
 }
 
+/// The panel's footer, with the secondary buttons before the main one.
 pub(super) fn footer(side: AnyView, main: AnyView) -> AnyView {
     view! { <footer>{side} <span id="next">{main}</span></footer> }.into_any()
 }
 
+/// The section with the text field for the candidate's own notes.
 fn notes(state: State) -> AnyView {
     let placeholder =
         "Type or dictate your answer as you would say it. It stays in this browser, and you grade it in the review.";
@@ -84,6 +88,7 @@ fn notes(state: State) -> AnyView {
     .into_any()
 }
 
+/// The panel's content in the Design part: the prompt, the selected slot's choices or the notes, and the Next button.
 fn design(state: State, clock: Signal<String>) -> AnyView {
     let (shows_notes, question) = (RwSignal::new(false), state.question());
     let (is_exercise, rows) = (state.is_exercise(), if question.is_matrix() { question.trials.len() } else { 1 });

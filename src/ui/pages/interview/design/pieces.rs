@@ -30,28 +30,34 @@ pub(super) fn text_column(headline: Signal<String>, detail: Signal<String>, butt
     .into_any()
 }
 
+/// Shows `words` in a box labelled "Interviewer".
 pub(super) fn interviewer(words: AnyView) -> AnyView {
     view! { <div class="says"><small>"Interviewer"</small> {words}</div> }.into_any()
 }
 
+/// The question's prompt, shown as the interviewer's words.
 pub(super) fn prompt(state: State) -> AnyView {
     interviewer(blocks(&state.progress.question().prompt).into_any())
 }
 
+/// A button with these CSS classes that calls `act` when clicked.
 pub(super) fn button(label: impl Into<Signal<String>>, class: &'static str, act: impl Fn() + 'static) -> AnyView {
     view! { <button type="button" class=class on:click=move |_| act()>{label.into()}</button> }.into_any()
 }
 
+/// Renders a phrase, with its emphasized part in bold and in the colour of its tone.
 pub(super) fn phrase(Phrase { before, strong, after, tone }: Phrase) -> AnyView {
     view! { {before}<b class=tone.class()>{strong}</b>{after} }.into_any()
 }
 
+/// Renders a drawing in a box of its own size in pixels.
 pub(super) fn picture(Picture { drawing, size }: Picture) -> AnyView {
     let px = |length: f64| format!("{}px", length as u32);
     view! { <div class="sketch" style:width=px(size.0) style:height=px(size.1)>{scaled(drawing, size)}</div> }
         .into_any()
 }
 
+/// A badge with `text` and a tick or a cross, for a requirement that is met or missed.
 pub(super) fn verdict(verdict: Verdict, text: String) -> AnyView {
     let (icon, word) = if verdict.is_met() { ("check", "Met: ") } else { ("cross", "Missed: ") };
     view! { <span class=format!("verdict-pill {}", verdict.tone().class())><Icon name=icon /><span class="unseen">{word}</span>{text}</span> }.into_any()

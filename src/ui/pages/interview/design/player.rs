@@ -11,6 +11,7 @@ use crate::ui::pages::load::transport::Transport;
 
 const TIMER: Duration = Duration::from_millis(50);
 
+/// The playback state of a design's run: its position, whether it is playing, and its speed.
 #[derive(Clone, Copy)]
 pub(super) struct Player {
     /// From 0 to 1.
@@ -31,11 +32,13 @@ impl Player {
         self.is_playing.set(!is_still);
     }
 
+    /// Pauses, and moves to a position between 0 and 1.
     pub(super) fn seek(self, progress: f64) {
         self.is_playing.set(false);
         self.progress.set(progress);
     }
 
+    /// Plays or pauses, and rewinds if the run is at its end.
     fn toggle(self) {
         self.is_playing.update(|it| *it = !*it);
         if self.progress.get_untracked() >= 1.0 {

@@ -16,6 +16,8 @@ pub(super) fn use_review(state: State) -> Memo<Option<Review>> {
     Memo::new(move |_| state.question().review(&state.design(), &|key| state.runner.get(key)).ok())
 }
 
+/// The main column of the review: the requirements that the design meets, and the rubric or an exercise's answer. It
+/// also saves the rating of the candidate's own design.
 pub(super) fn column(state: State) -> AnyView {
     let (review, question) = (use_review(state), state.question());
     Effect::new(move |_| {
@@ -74,6 +76,7 @@ pub(super) fn column(state: State) -> AnyView {
     text_column(headline, detail, ().into_any(), body.into_any())
 }
 
+/// One requirement in the review: its goal, verdict and estimated cost, with a button that plays its run.
 fn row_view(state: State, row: ReviewRow) -> AnyView {
     let question = state.question();
     let (requirement, it) = (row.requirement, &question.requirements[row.requirement]);
@@ -99,6 +102,7 @@ fn row_view(state: State, row: ReviewRow) -> AnyView {
     .into_any()
 }
 
+/// The collapsible form in which the candidate edits the prices behind the review's cost estimates.
 fn prices(state: State) -> AnyView {
     let question = state.question();
     let field = |HarmPrice { harm, label, .. }: HarmPrice| {
@@ -117,6 +121,7 @@ fn prices(state: State) -> AnyView {
     .into_any()
 }
 
+/// The decision matrix: a table of each option's result in each trial. `None` while runs are pending.
 fn matrix(state: State) -> Option<AnyView> {
     let question = state.question();
     let rows: Result<Vec<MatrixRow>, Pending> = question.decision_matrix(&state.design(), &|key| state.runner.get(key));

@@ -10,6 +10,7 @@ use netsplit_load::application::ApplicationRun;
 
 use crate::ui::kit::time_slice::TimeSlice;
 
+/// Simulates a question's runs on demand, one at a time in the background, and caches the results.
 #[derive(Clone, Copy)]
 pub(super) struct Runner {
     pub(super) question: StoredValue<Arc<DesignQuestion>>,
@@ -41,6 +42,8 @@ impl Runner {
         self.request(key, true)
     }
 
+    /// Returns a cached run, or else `Pending`. A missing run is scheduled if it is urgent or no other run is
+    /// scheduled.
     fn request(self, key: &RunKey, is_urgent: bool) -> Result<Arc<Run>, Pending> {
         if let Some(run) = self.done.read().get(key) {
             return Ok(run.clone());
@@ -52,6 +55,7 @@ impl Runner {
         Err(Pending)
     }
 
+    /// Simulates scheduled runs in time slices until none is left, and caches them. Does nothing if already at work.
     async fn work(self) {
         if self.is_working.get_untracked() {
             return;

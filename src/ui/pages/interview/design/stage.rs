@@ -14,6 +14,7 @@ use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::icon::Icon;
 use crate::ui::pages::load::drawing;
 
+/// The main column that plays the design's run: a headline, the request path and the timeline.
 pub(super) fn column(state: State) -> AnyView {
     let (sheet, plot) = (NodeRef::<Div>::new(), NodeRef::<Div>::new());
     let ([width, _], [plot_width, plot_height]) = (use_size(sheet), use_size(plot));
@@ -59,6 +60,7 @@ fn fault_menu(state: State) -> AnyView {
     view! { <label class="go quiet fault-menu" hidden={question.trials.len() < 2}>{label} {trial_select(state)}</label> }.into_any()
 }
 
+/// The drop-down that selects which of the question's trials is played.
 pub(super) fn trial_select(state: State) -> AnyView {
     let option = |(at, name): (usize, String)| view! { <option value=at prop:selected=move || state.trial.get() == at>{name}</option> };
     let names: Vec<String> = state.question().trials.iter().map(|trial| trial.name.clone()).collect();
@@ -66,6 +68,7 @@ pub(super) fn trial_select(state: State) -> AnyView {
     view! { <select on:change=choose>{names.into_iter().enumerate().map(option).collect_view()}</select> }.into_any()
 }
 
+/// One frame of the stage: the connected cards of the request path and the data store, with the records below.
 fn sheet_view(state: State, stage: Stage) -> AnyView {
     let is_narrow = stage.is_narrow;
     let wire = |flow: String| view! { <div class="link-to"><b>{flow}</b></div> };
@@ -94,11 +97,13 @@ fn selector(state: State, slot: Slot) -> Option<AnyView> {
     })
 }
 
+/// The header of a slot's card: the slot's name, a subtitle, and two texts for its corner.
 fn card_head(slot: Slot, subtitle: String, [first, second]: [String; 2]) -> AnyView {
     view! { <header><h2>{slot.meaning()}</h2> <span>{subtitle}</span> <b>{first}</b> <small>{second}</small></header> }
         .into_any()
 }
 
+/// The selectable card of one slot in the request path, or a placeholder if the slot is empty.
 fn card_view(state: State, card: Card, is_narrow: bool) -> AnyView {
     let class = format!(
         "slot {}{}{}",
@@ -119,6 +124,7 @@ fn card_view(state: State, card: Card, is_narrow: bool) -> AnyView {
     view! { <div class=class style=("--width", format!("{}px", card.width as u32))>{selector(state, card.slot)} {content}</div> }.into_any()
 }
 
+/// The data store's card: a tile for each shard, any migration, and a button to add a shard where that is allowed.
 fn store_view(state: State, store: Store) -> AnyView {
     let tile = |ShardTile { picture: nodes, name, state, is_row }| {
         view! { <div class="tile" class:is-row=is_row>{picture(nodes)} <p><b>{name}</b><span>{phrase(state)}</span></p></div> }.into_any()

@@ -96,10 +96,12 @@ impl State {
         self.runner.question.get_value()
     }
 
+    /// Whether the question is a short exercise, which has only a design and a review, rather than a full interview.
     pub(super) fn is_exercise(self) -> bool {
         self.progress.question().is_exercise
     }
 
+    /// The parts that this question has, in order. An exercise has only Design and Review.
     pub(super) fn parts(self) -> Vec<Part> {
         let has = |part: &Part| !self.is_exercise() || matches!(part, Part::Design | Part::Review);
         Part::ALL.into_iter().map(|it| it.1).filter(has).collect()
@@ -115,6 +117,7 @@ impl State {
         [self.saved.read().history.as_slice(), &self.borrowed_history.read()].concat()
     }
 
+    /// Adds an answered or skipped follow-up to the history, which is saved only if the design is the candidate's own.
     pub(super) fn record(self, answered: Answered) {
         if self.borrowed.read_untracked().is_some() {
             self.borrowed_history.write().push(answered);
@@ -145,6 +148,7 @@ impl State {
         chosen.or(slots.first().copied()).unwrap_or(Slot::Clients)
     }
 
+    /// Selects a slot of the request path, and opens the Design part if another is open.
     pub(super) fn select(self, slot: Slot) {
         self.chosen_slot.set(Some(slot));
         if self.part.get_untracked() != Part::Design {
@@ -161,6 +165,7 @@ impl State {
         self.saved.set(attempt);
     }
 
+    /// Sets the part, design, trial and load from the URL, and reports anything in it that the question doesn't have.
     fn follow_address(self) {
         let (Address { part, design, trial, load }, unknown) = Address::read(&self.question());
         let (saved, parts) = (self.saved.get_untracked(), self.parts());
@@ -181,6 +186,7 @@ impl State {
         }
     }
 
+    /// Writes the part, design, trial and load to the URL, in a new browser history entry if `is_new`.
     fn write_address(self, is_new: bool) {
         untrack(|| {
             let address = Address {
@@ -206,6 +212,7 @@ impl State {
         }
     }
 
+    /// Opens a part. Entering Design plays the run, and Follow-ups shows its outcome.
     pub(super) fn go_to(self, part: Part) {
         let is_on_stage = self.part.get_untracked() == Part::Design;
         self.enter(part);
@@ -223,12 +230,14 @@ impl State {
         self.write_address(false);
     }
 
+    /// Skips to the end of the run and shows its outcome, judged by `requirement` if one is given.
     pub(super) fn show_outcome(self, requirement: Option<usize>) {
         self.view.set(View::Outcome { requirement });
         self.player.seek(1.0);
         request_animation_frame(scroll_to_top);
     }
 
+    /// Selects a trial, and plays the design in it from the start.
     pub(super) fn set_trial(self, trial: usize) {
         self.trial.set(trial);
         self.play(None);
@@ -252,6 +261,7 @@ impl State {
         }
     }
 
+    /// Replaces a design from a link or the model answer with the candidate's saved one, and plays it.
     pub(super) fn return_to_own_design(self) {
         self.borrow(None);
         self.before.set(None);
@@ -272,6 +282,7 @@ impl State {
         });
     }
 
+    /// Sets one choice of the shown design, saves the result as the candidate's own, and plays it.
     pub(super) fn choose(self, choice: usize, option: u8) {
         self.adopt(untrack(|| self.design()).with(choice, option));
         self.play(None);
@@ -282,6 +293,7 @@ impl State {
         !self.earlier.read().is_empty() && self.borrowed.read().is_none()
     }
 
+    /// Restores and plays the candidate's previous design, if a change can be undone.
     pub(super) fn undo(self) {
         if untrack(|| self.can_undo())
             && let Some(design) = self.earlier.try_update(Vec::pop).flatten()

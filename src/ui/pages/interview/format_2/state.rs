@@ -86,6 +86,7 @@ impl InterviewState {
         InterviewPhase::ALL.into_iter().filter(has).collect()
     }
 
+    /// Changes the candidate's attempt at this question, and saves it.
     pub(super) fn update_attempt(self, change: impl FnOnce(&mut Attempt)) {
         self.progress.update(change);
     }

@@ -16,6 +16,7 @@ use crate::ui::pages::lessons::navigation::{open_next_lesson, put_step_in_addres
 use crate::ui::pages::lessons::saved_progress::{self, LessonProgress};
 use crate::ui::pages::load::player::Player;
 
+/// The state of a lesson under load: the current step, the learner's progress, and the player of the step's run.
 #[derive(Clone, Copy)]
 pub(super) struct Guide {
     pub(super) lesson: StoredValue<Arc<LoadLesson>>,
@@ -32,6 +33,7 @@ pub(super) struct Guide {
 }
 
 impl Guide {
+    /// Opens the lesson at `step` with the saved progress, and starts following the run and the browser's history.
     pub(super) fn start(text: Arc<Lesson>, lesson: Arc<LoadLesson>, player: Player, step: usize) -> Self {
         let id = lesson.id.clone();
         let guide = Self {
@@ -65,6 +67,7 @@ impl Guide {
         guide
     }
 
+    /// Calls `look` with the step at this index, and returns its result.
     pub(super) fn with_step<T>(self, step: usize, look: impl FnOnce(&Step) -> T) -> T {
         self.lesson.with_value(|lesson| look(&lesson.steps[step]))
     }
@@ -73,10 +76,12 @@ impl Guide {
         step + 1 == self.lesson.read_value().steps.len()
     }
 
+    /// Changes the learner's progress in this lesson, and saves it.
     fn update_progress(self, change: impl FnOnce(&mut LessonProgress)) {
         self.progress.set(saved_progress::update(&self.lesson.get_value().id, change));
     }
 
+    /// Marks the current step as completed in the saved progress.
     fn complete_step(self) {
         let id = self.with_step(self.current_step.get_untracked(), |step| step.id.clone());
         self.update_progress(|progress| _ = progress.completed_steps.insert(id));
@@ -87,6 +92,7 @@ impl Guide {
         self.with_step(step, |step| self.progress.read().answers.get(&step.id).copied())
     }
 
+    /// Saves the learner's prediction, or `None` if they skipped it, and completes the current step.
     pub(super) fn predict(self, answer: Option<usize>) {
         let id = self.with_step(self.current_step.get_untracked(), |step| step.id.clone());
         self.update_progress(|progress| _ = progress.answers.insert(id, answer));
@@ -116,11 +122,13 @@ impl Guide {
         self.player.open(scenario, topic, scene.start, (*task != Task::Explore).then_some(scene.until));
     }
 
+    /// Puts one of the step's runs to compare on the stage, and plays it.
     pub(super) fn choose(self, option: usize) {
         self.show(Some(option));
         self.player.play_on();
     }
 
+    /// Resets the step's run, applies the settings that solve its goal, and plays it.
     pub(super) fn show_solution(self, solution: &[(netsplit_load::Setting, u64)]) {
         self.show(None);
         solution.iter().for_each(|&(setting, value)| self.player.set(setting, value));
@@ -142,6 +150,7 @@ impl Guide {
         }
     }
 
+    /// The label and action that the Next button has now, or the reason why it is disabled.
     pub(super) fn next_button(self) -> NextButton {
         let (text, here, player) = (self.text.get_value(), self.current_step.get(), self.player);
         let was_done = self.progress.read().completed_steps.contains(&text.steps[here].id);
@@ -164,6 +173,7 @@ impl Guide {
         })
     }
 
+    /// Carries out the Next button's action: play, skip to the run's end, go to the next step, or leave the lesson.
     pub(super) fn press_next(self, action: NextAction) {
         let here = self.current_step.get_untracked();
         match action {

@@ -17,6 +17,7 @@ use crate::ui::pages::lessons::steps::{
 use crate::ui::pages::load::controls::control;
 use crate::ui::pages::load::panel::{figures, note};
 
+/// The controls below the text of the step at index `here`, which depend on its kind of task.
 pub(super) fn controls(guide: Guide, here: usize) -> AnyView {
     let text = guide.text.get_value();
     let is_done = Memo::new(move |_| guide.watched.read().contains(&0));
@@ -40,10 +41,12 @@ pub(super) fn controls(guide: Guide, here: usize) -> AnyView {
     }
 }
 
+/// The controls for the topic of the run in the step at index `here`.
 fn topic_controls(guide: Guide, here: usize) -> Controls {
     Controls::of(lesson_run(&guide.lesson.get_value(), here, None).1)
 }
 
+/// Renders these controls for the run's settings, followed by the run's key figures.
 fn settings(guide: Guide, controls: Vec<Control>) -> impl IntoView {
     view! {
         <div class="load-settings">
@@ -53,6 +56,7 @@ fn settings(guide: Guide, controls: Vec<Control>) -> impl IntoView {
     }
 }
 
+/// The multiple-choice question of a prediction step, which the learner may answer or skip.
 fn prediction(guide: Guide, here: usize) -> AnyView {
     let (text, answer) = (guide.text.get_value(), Memo::new(move |_| guide.answer(here)));
     let state = Callback::new(move |at| (answer.get() == Some(Some(at)), None));
@@ -74,6 +78,7 @@ fn recap(guide: Guide, here: usize, is_decided: Memo<bool>) -> Option<impl IntoV
     Some(move || recap_card(&question, answer, is_decided.get().then(|| correct_choice(&question)), true))
 }
 
+/// A question that the learner answers in their own words, with a model answer to reveal.
 fn explanation(guide: Guide, here: usize, question: &[TextSpan], model: Vec<Block>) -> AnyView {
     let text = guide.text.get_value();
     let field = private_answer(&text.id, &text.steps[here].id);
@@ -82,6 +87,7 @@ fn explanation(guide: Guide, here: usize, question: &[TextSpan], model: Vec<Bloc
     written_answer(question, model, field, Signal::stored(false), on_open)
 }
 
+/// The controls of a goal step: the settings that may be changed, hints, the solution, and the text shown on success.
 fn goal_controls(guide: Guide, here: usize, goal: Goal, is_done: Memo<bool>) -> AnyView {
     let (text, Goal { allow, hints, solution, .. }) = (guide.text.get_value(), goal);
     let hints = Hints {
@@ -99,6 +105,7 @@ fn goal_controls(guide: Guide, here: usize, goal: Goal, is_done: Memo<bool>) -> 
     .into_any()
 }
 
+/// The list of a step's runs to compare, each of which plays when it is chosen.
 fn options(guide: Guide, variants: Vec<Variant>) -> impl IntoView {
     let item = |(at, Variant { label, say, .. }): (usize, Variant)| {
         let is_shown = Memo::new(move |_| guide.shown_option.get() == Some(at));

@@ -8,6 +8,7 @@ use netsplit_load_view::load::SweepResults;
 
 use super::Sweeper;
 
+/// The state of the form that defines a sweep. `draft` has what the fields show, which may be invalid.
 #[derive(Clone, Copy)]
 struct Form {
     sweeper: Sweeper,
@@ -15,6 +16,7 @@ struct Form {
 }
 
 impl Form {
+    /// Changes the draft, and restarts the sweep with it if it is valid.
     fn edit(self, change: impl FnOnce(&mut Sweep)) {
         self.draft.update(change);
         self.sweeper.change(self.draft.get_untracked());
@@ -66,6 +68,7 @@ fn setting_menu(
     }
 }
 
+/// The form that defines a sweep: the setting to vary, its range, the seeds per point and a setting to compare.
 pub(super) fn form(sweeper: Sweeper) -> impl IntoView {
     let form = Form { sweeper, draft: RwSignal::new(sweeper.results.read_untracked().sweep) };
     let scenario = move || sweeper.results.with_untracked(|it| it.scenario.clone());

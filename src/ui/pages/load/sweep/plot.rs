@@ -11,6 +11,7 @@ use super::Sweeper;
 use crate::ui::kit::element_size::use_size;
 use crate::ui::pages::load::drawing::picture;
 
+/// The sweep's interactive plot, with a dot for each run. Pointing at a dot describes its run, and clicking opens it.
 pub(super) fn plot(sweeper: Sweeper) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);

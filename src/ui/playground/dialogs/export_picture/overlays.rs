@@ -50,6 +50,7 @@ impl Painter {
         [rect.x() - self.origin.x(), rect.y() - self.origin.y(), rect.width(), rect.height()].map(|it| it / self.scale)
     }
 
+    /// Redraws each child element and text node of `parent` as SVG.
     fn children(&mut self, parent: &Element) {
         for child in std::iter::successors(parent.first_child(), Node::next_sibling) {
             match child.dyn_ref::<Element>() {

@@ -24,6 +24,7 @@ fn render(traffic: TrafficRate) -> AnyView {
     .into_any()
 }
 
+/// Formats a size in bytes, kB or MB, rounded down, changing to the larger unit at 10 of it.
 fn format_bytes(count: u64) -> String {
     match count {
         0..10_000 => format!("{count} bytes"),

@@ -9,7 +9,8 @@ use super::widgets::{button, stepper, switch};
 use crate::ui::playground::boards::locks::FencingSwitch;
 use crate::ui::playground::run_state::RunState;
 
-/// The remedies that are offered because of what has happened in a run.
+/// Which optional controls the Setup tab shows for a quorum protocol because of what has happened in the run: the
+/// CheckQuorum switch, and the button that makes followers forward requests.
 #[derive(PartialEq)]
 pub(super) struct Offers {
     /// The scenario's id.
@@ -20,6 +21,8 @@ pub(super) struct Offers {
     pub(super) forwarding: bool,
 }
 
+/// Renders the lower part of the Setup tab: the PACELC class selector, or the main settings of the running protocol.
+/// `offers` decides whether a quorum protocol's optional controls appear.
 pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {
     match setup.controls {
         Controls::Classes(current) => classes(run_state, current, setup.nodes),

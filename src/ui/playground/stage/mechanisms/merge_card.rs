@@ -27,6 +27,7 @@ pub(super) fn brief(card: &MergeCard) -> Vec<AnyView> {
     vec![text("strong", &title), line(0, &one), line(1, &other), text("strong", &result)]
 }
 
+/// The CSS classes of one of a merge card's two versions: its colour, and `loser` if it is discarded.
 fn version_class(card: &MergeCard, side: usize) -> String {
     let version = &card.versions[side];
     format!("version {}{}", version.hue.class(), if version.is_discarded { " loser" } else { "" })
@@ -52,6 +53,7 @@ fn version(card: &MergeCard, side: usize) -> AnyView {
     group(&version_class(card, side), parts)
 }
 
+/// A badge with `words` and a tick if `is_good`, or else a cross.
 fn verdict(words: &str, is_good: bool) -> AnyView {
     let (class, name) = if is_good { ("verdict-pill tone-ok", "check") } else { ("verdict-pill tone-bad", "cross") };
     group(class, vec![icon(name), text("", words)])
