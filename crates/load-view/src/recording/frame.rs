@@ -8,6 +8,8 @@ use netsplit_view::text::terms::Terms;
 
 use super::{Lane, seconds};
 
+/// What the stage shows at one moment of a real database's recording, or of its simulation: a headline, the nodes, the
+/// clients, and whether the cluster is partitioned and its sides have diverged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayFrame {
     pub headline: String,

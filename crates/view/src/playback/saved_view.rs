@@ -38,7 +38,9 @@ pub struct SavedComparison {
 }
 
 impl SavedView {
-    /// The view as one text, with a line for each part.
+    /// Serialises what a page reload restores, one line each: whether the run is playing, the positions of dragged
+    /// nodes, the run as a link's fragment, and the answer to the prediction. A compared run and both labels follow,
+    /// if there is one.
     #[must_use]
     pub fn encode(&self) -> String {
         let story = match self.story.map(|story| story.answer) {

@@ -52,7 +52,7 @@ fn record_text(entry: &Entry) -> String {
 }
 
 impl PartitionLog {
-    /// `None` unless the cluster uses Kafka's terminology.
+    /// The brokers' logs as `seen_by` sees them. `None` unless the cluster uses Kafka's terminology.
     #[must_use]
     pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
         let world = cluster.downcast::<Backup>()?;

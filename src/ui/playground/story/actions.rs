@@ -42,7 +42,8 @@ pub(crate) fn perform(run_state: RunState, action: StoryAction) {
     change_setup(run_state, change);
 }
 
-/// The next action of the playground's story; `None` while the current part is still playing out. Tracked.
+/// The action of the main button in the narration above the stage, such as partitioning or healing the cluster. `None`
+/// if there is no main button, as while the run has more to show. A reactive caller reruns when the frame changes.
 pub(crate) fn next_action(run_state: RunState) -> Option<StoryAction> {
     let frame = run_state.frame.get();
     run_state.with_playback(|playback| StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action())?

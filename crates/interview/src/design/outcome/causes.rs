@@ -95,8 +95,8 @@ impl Side {
         plural(&self.run.words().record, 2)
     }
 
-    /// Whether an event of this kind happened to the featured record or user. Always `false` if the card is about all
-    /// users together.
+    /// Whether this run recorded an event of this kind for the record (such as a seat) or user that its outcome card
+    /// uses as an example. Always false if the card shows totals for all users instead.
     pub(super) fn has_event(&self, kind: RecordEventKind) -> bool {
         self.subject.events(&self.run).any(|it| it.kind == kind)
     }

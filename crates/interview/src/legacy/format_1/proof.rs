@@ -46,7 +46,8 @@ pub fn prove(question: &QuestionV1) -> Proof {
 }
 
 impl QuestionV1 {
-    /// Whether PA/EC led to the outcome text with index `end` in release 0.2.0, so that the author had to write it.
+    /// Whether choosing PA/EC shows the outcome text `end` when it is simulated as in release 0.2.0, with overlapping
+    /// quorums only. Questions of that time needed such a text, so the proof accepts it even if no choice leads to it.
     fn was_reachable(&self, operation: usize, follow_up: Option<usize>, end: usize) -> bool {
         self.waiting_runs(operation, follow_up).any(|turn| {
             let counts = self.play_with(turn, Waiting::QuorumsOnly).counts;
