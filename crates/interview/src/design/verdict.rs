@@ -81,8 +81,9 @@ impl Run {
         }
     }
 
-    /// The verdict on a requirement as of the frame `index`, with a sentence without a full stop that counts the bad
-    /// outcome or says that it is met. Only the last frame can be `Lucky`.
+    /// Whether the design meets a requirement up to the time sample `index` of this run, and a sentence to show,
+    /// without a full stop. For a missed requirement, it says how often the bad outcome happened. `Lucky`, within the
+    /// limit only through timing, is returned only for the last sample.
     pub(super) fn result(&self, requirement: &Requirement, index: usize) -> (Verdict, String) {
         let frame = &self.report.frames[index];
         if let Some(harm) = requirement.worst_in(&frame.harms).filter(|_| !requirement.is_met_by(&frame.harms)) {

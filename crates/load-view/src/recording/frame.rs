@@ -37,6 +37,8 @@ pub struct ReplayNode {
     pub is_down: bool,
 }
 
+/// What the stage shows for one client at one moment of a recording: its request, the response, and the node that
+/// handles it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ReplayClient {
     /// "Write 202".

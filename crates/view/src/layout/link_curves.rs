@@ -89,8 +89,9 @@ impl Layout {
         self.route_client_links();
     }
 
-    /// The straightest intact link between two nodes that keeps clear of the `tears`, if there is one. A link that
-    /// `sags` is bent if it can be.
+    /// The straightest curve for an uncut link between two nodes that avoids `tears`, the jagged gaps drawn between
+    /// the sides of a partition. `None` if no curve does. With `sags`, which marks a slow link, a slight downward bend
+    /// is preferred to a straight line.
     pub(super) fn route_link(
         &self,
         from: &NodeLayout,

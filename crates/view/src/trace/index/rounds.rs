@@ -322,7 +322,8 @@ impl Indexer {
         }
     }
 
-    /// Records in the rounds of its receiver that the reply at this place in the message table has made this step.
+    /// Records that a replica's reply was sent, lost or counted (`step`), in each attempt to gather a quorum that it
+    /// answers. `at` is the reply's index in the table of messages.
     pub(super) fn track_answer(
         &mut self,
         (at, reply): (usize, InFlightReply),
