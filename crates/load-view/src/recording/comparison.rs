@@ -13,6 +13,7 @@ const TOLERANCE: f64 = 0.25;
 /// Election timeouts are random, so one run says little about the time to failover.
 const SEEDS: u32 = 9;
 
+/// A real database's recording, and the simulation of the same experiment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
     /// The run with the median time to failover.
@@ -22,7 +23,7 @@ pub struct Comparison {
     pub terms: Terms,
 }
 
-/// A row of the table of both.
+/// A row of the table that compares the simulation with the recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Figure {
     pub label: String,

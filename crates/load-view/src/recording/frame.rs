@@ -22,6 +22,7 @@ pub struct ReplayFrame {
     pub clients: [ReplayClient; 2],
 }
 
+/// What the stage shows for one node at one moment of a recording.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReplayNode {
     /// The latest write that a read at the node has found. Only the main connection's writes are sampled.

@@ -10,6 +10,7 @@ pub struct Lane {
     pub kind: Kind,
 }
 
+/// One request on a recording's timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Tick {
     pub start: f64,

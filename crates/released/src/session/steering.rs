@@ -88,7 +88,8 @@ impl Session {
     /// Either way, nothing after the cursor counts as seen.
     #[must_use]
     pub fn fork_at(&self, applied: usize, time: SimTime, planned: bool) -> Self {
-        Self::wrap(self.engine.fork_at(applied, time, planned))
+        let engine = self.engine.fork_at(applied, time, planned);
+        Self { engine, scenario: self.scenario.clone(), branches: OnceLock::new() }
     }
 
     /// Rewinds to `time`, with at most `applied` commands carried out, as if the run had never got further. Later

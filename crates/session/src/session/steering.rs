@@ -97,12 +97,12 @@ impl Session {
         Self::with_options(scenario, seed, SessionOptions::default())
     }
 
-    /// A new run of another scenario or seed, with the same options as this one.
+    /// A new run of another scenario or seed, created by the same [`Start`] as this one.
     ///
     /// # Errors
     /// When the scenario cannot run.
     pub fn start_another(&self, scenario: &Scenario, seed: u32) -> Result<Self, SessionError> {
-        Self::with_options(scenario, seed, self.options)
+        Self::with_options(scenario, seed, SessionOptions { start: self.options.start, ..SessionOptions::default() })
     }
 
     /// Like [`Session::new`], with other options than the defaults.
