@@ -287,7 +287,7 @@ impl Facts for Cluster {
 }
 
 /// A cluster as the engine's session runs it. `Cluster` doesn't implement `Run` itself, since that would export the trait.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct ClusterRun(Cluster);
 
 impl Run for ClusterRun {

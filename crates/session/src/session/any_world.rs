@@ -3,6 +3,7 @@
 mod of_protocol;
 
 use std::any::Any;
+use std::fmt;
 
 use netsplit_check::{Facts, History};
 use netsplit_protocols::{Invariants, families};
@@ -121,6 +122,12 @@ impl dyn AnyWorld {
     #[must_use]
     pub fn is_asleep(&self, client: ClientId) -> bool {
         self.clients().iter().any(|(id, it)| *id == client && it.is_asleep)
+    }
+}
+
+impl fmt::Debug for dyn AnyWorld {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        (self as &dyn Run).fmt(f)
     }
 }
 

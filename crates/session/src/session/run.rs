@@ -1,7 +1,7 @@
 //! What a session needs from the simulation that it steers, whatever is simulated.
 
 use std::any::Any;
-use std::fmt::Debug;
+use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use netsplit_sim::base::{Moment, SimTime};
@@ -11,7 +11,7 @@ use super::AnyWorld;
 use crate::lesson::Scenario;
 
 /// A deterministic simulation at one moment. A clone is a checkpoint: it continues exactly as the original does.
-pub trait Run: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+pub trait Run: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// A copy, which shares whatever doesn't change.
     fn boxed_clone(&self) -> Box<dyn Run>;
 
@@ -47,6 +47,13 @@ pub trait Run: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
 
     /// The simulated cluster: its nodes, clients, network and trace.
     fn world(&self) -> &dyn AnyWorld;
+}
+
+/// Only the position. With `Debug` as a supertrait, the page would carry the code that prints every node and message.
+impl fmt::Debug for dyn Run {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Run").field("now", &self.now()).field("trace_hash", &self.trace_hash()).finish_non_exhaustive()
+    }
 }
 
 impl Clone for Box<dyn Run> {
