@@ -165,3 +165,12 @@ test("a press on a menu's heading leaves the keys where they were", { tag: "@rar
   await page.keyboard.press("Escape");
   await expect(menu).toHaveCount(0);
 });
+
+test("a press on a control outside an open menu closes the menu and works the control", async ({ page }) => {
+  await open(page, "?scenario=explore");
+  await node(page, "n2").click({ button: "right" });
+  await expect(page.getByRole("menuitem").first()).toBeFocused();
+  await page.getByRole("button", { name: "Share", exact: true }).click();
+  await expect(page.getByRole("menu")).toHaveCount(0);
+  await expect(page.getByRole("dialog")).toBeVisible();
+});

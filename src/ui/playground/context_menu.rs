@@ -76,9 +76,10 @@ fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
                 }
             }
             on:focusout=move |event| {
+                // A press outside has already closed the menu by the time that the focus follows it.
+                let Some(list) = list.try_get_untracked().flatten() else { return };
                 let goes_to = event.related_target().and_then(|target| target.dyn_into::<web_sys::Node>().ok());
-                let stays = list.get_untracked().is_some_and(|list| list.contains(goes_to.as_ref()));
-                if !stays && goes_to.is_some() {
+                if goes_to.is_some() && !list.contains(goes_to.as_ref()) {
                     gestures.menu.set(None);
                 }
             }
