@@ -82,6 +82,7 @@ pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
         faults: None,
         claims: Vec::new(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

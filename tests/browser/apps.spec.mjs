@@ -116,7 +116,7 @@ test("nothing can be typed at a node that is down", { tag: "@rare" }, async ({ p
 test("a book that was removed is back in the cart", { tag: "@rare" }, async ({ page }) => {
   await at(page, "cart-union", 1.2);
   const cart = card(page, "Alice’s cart");
-  await expect(cart).toContainText("removed book: ok");
+  await expect(cart).toContainText("Removed book in");
   await playTo(page, 4);
   await cart.getByRole("button", { name: "Refresh" }).click();
   await playTo(page, (await clock(page)) + 0.5);
@@ -239,8 +239,8 @@ test("when the cut is refused, the majority's cart takes an item and the minorit
   const [alice, bob] = [card(page, "Alice’s cart"), card(page, "Bob’s cart")];
   for (const cart of [alice, bob]) await cart.getByRole("button", { name: "Add lamp" }).click();
   await playTo(page, (await clock(page)) + 1.5);
-  await expect(bob).toContainText("added lamp: ok");
-  await expect(alice).toContainText(/added lamp: (rejected|outcome unknown|no response)/);
+  await expect(bob).toContainText("Added lamp in");
+  await expect(alice).toContainText(/Added lamp: (rejected|outcome unknown|no response)/);
   await refreshes(page, bob);
   await expect(bob.getByRole("listitem")).toHaveText([/book/, /cup/, /lamp/]);
 });

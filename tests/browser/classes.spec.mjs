@@ -1,6 +1,6 @@
 // CP, AP and the four PACELC classes on scripted scenarios: the same partition, and what each client is told.
 import { fastForward } from "./clock.mjs";
-import { at, choose as chooseEntry, clock, details, link, node, part, pause, play, playTo } from "./desk.mjs";
+import { at, choose as chooseEntry, clock, details, link, node, part, pause, play, playTo, skipQuestion } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const mode = (page, name) => page.getByRole("group", { name: "Trade-off" }).getByRole("button", { name: new RegExp(`^${name}`) });
@@ -23,9 +23,11 @@ const ANSWERED = /^(ok|acknowledged|got)\b/;
 
 test("AP replays the same partition at once, and the minority is answered", async ({ page }) => {
   await page.goto("./?scenario=minority-cut");
-  await page.locator("#skip").click();
-  await fastForward(page, () => expect(page.locator("#story")).toContainText("Who is still served?"));
+  await page.locator("#to-question").click();
+  await expect(page.locator("#question")).toContainText("Who is still served?");
   await expect.poll(() => told(page, "c1")).toMatch(/^waiting/);
+  await skipQuestion(page);
+  await pause(page);
   const before = await clock(page);
   await expect(mode(page, "CP")).toHaveAttribute("aria-pressed", "true");
   await mode(page, "AP").click();
@@ -57,7 +59,7 @@ test("after the switch, a story's verdict and its title no longer pass for those
 
 test("a story that ends cut after the switch can be mended, and then says what is lost", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=minority-cut");
-  await page.locator("#skip").click();
+  await skipQuestion(page);
   await mode(page, "AP").click();
   await expect(page).toHaveTitle(/\(changed\)/);
   expect(await page.locator("#story").textContent(), "what was lost before the story is no news").not.toContain("is gone");
@@ -70,6 +72,7 @@ test("a story that ends cut after the switch can be mended, and then says what i
 
 test("a setting is a sentence that says where another value leads, and it does", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=like-cassandra");
+  await skipQuestion(page);
   await details(page, "All settings");
   const writes = page.locator(".setting", { hasText: "A write waits for" });
   await expect(writes).toContainText("If set to 2 or 3, the class becomes PC/EL.");

@@ -1,5 +1,5 @@
 // The clients' cards: writing a typed value, reading, automatic traffic, and the legend under the stage.
-import { at, node, pause } from "./desk.mjs";
+import { at, details, node, pause } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const card = (page, name) => page.getByRole("group", { name, exact: true });
@@ -71,6 +71,7 @@ test("the Auto switch follows the workload, also through undo", { tag: "@rare" }
 
 test("a third client starts collapsed, and can be expanded", { tag: "@rare" }, async ({ page }) => {
   await at(page, "playground", 1.5);
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Add client" }).click();
   await pause(page);
   const carol = card(page, "Carol");

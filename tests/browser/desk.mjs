@@ -195,6 +195,14 @@ export async function part(page, second, all = FIRST_SCREEN) {
   await dialog.getByRole("button", { name: "Partition the network" }).click();
 }
 
+/** Goes to a story's question and plays on without an answer, which brings back the playground's panel. */
+export async function skipQuestion(page) {
+  const [ahead, on] = [page.locator("#to-question"), page.locator("#just-go-on")];
+  await expect(ahead.or(on)).toBeVisible();
+  await page.evaluate(() => document.querySelector("#to-question")?.click());
+  await on.click();
+}
+
 /** Heals every link. */
 export async function mend(page) {
   await tool(page, "Heal all");

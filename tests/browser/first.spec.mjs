@@ -1,16 +1,16 @@
 // The first minute: a cut, who is answered, the switch from CP to AP, and the lost write.
 import { fastForward } from "./clock.mjs";
-import { at, details, middle, node, open, stroke } from "./desk.mjs";
+import { at, details, middle, node, open, pause, stroke } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const INVITATION = "Pull the cable and see what your database does.";
 const MAJORITY = "The majority goes on, and the minority waits.";
+const LOST = /^LWW merge: .* lost\.$/;
 
-const story = (page) => page.locator("#story");
+const story =  (page) => page.locator("#story");
 const headline = (page) => page.getByRole("heading", { level: 1 });
 const press = (page, name) => story(page).getByRole("button", { name, exact: true }).click();
 const says = (page, words) => fastForward(page, () => expect(headline(page)).toHaveText(words, { timeout: 30_000 }));
-const card = (page, name) => page.getByRole("group", { name, exact: true });
 const values = (page) => page.locator("[data-node] .value").allTextContents();
 
 /** Draws a line down the stage that parts n1 and n2 from the other three nodes. */
@@ -27,16 +27,22 @@ test("a cut shows who is answered, AP loses a write, and the user's database is 
   await cutRightAcross(page);
   await says(page, MAJORITY);
   await expect(page.getByRole("button", { name: /^CP/ })).toHaveAttribute("aria-pressed", "true");
-  const number = Number(await page.locator('[data-node="n4"] .value').textContent());
+  await expect(page.locator(".quorum-tally.docked .strong")).toHaveText(["3 of 5: quorum", "2 of 5: no quorum"]);
   await press(page, "What if both sides answered?");
   await expect(page.getByRole("button", { name: /^AP/ })).toHaveAttribute("aria-pressed", "true");
   await says(page, "Both sides acknowledge, so replicas diverge.");
-  for (const name of ["Alice", "Bob"]) await expect(card(page, name)).toContainText("acknowledged");
   await press(page, "Heal the partition");
-  await says(page, "LWW merge: Alice’s acknowledged write is lost.");
-  await expect(story(page)).toContainText(`The total should be ${number + 8}, but Alice’s acknowledged +5 is gone.`);
-  await expect(card(page, "Alice")).toContainText("lost");
-  await expect.poll(() => values(page)).toEqual(Array(5).fill(String(number + 3)));
+  await says(page, LOST);
+  await expect(story(page)).toContainText(/The total should be \d+, but .* gone\./);
+  await expect(page.locator("#play"), "the run pauses at its merge").toHaveAttribute("aria-label", "Play");
+  const kept = (await story(page).textContent()).match(/every replica keeps (?:his|her) (\d+)/)[1];
+  expect(await values(page)).toEqual(Array(5).fill(kept));
+  await page.locator("#play").click();
+  await expect(page.locator(".merge-card")).toHaveCount(0);
+  await pause(page);
+  const healed = await middle(page.locator(".cable .note", { hasText: "Healed" }));
+  await page.mouse.click(healed.x, healed.y);
+  await expect(page.locator(".merge-card")).toBeVisible();
 
   await press(page, "Which database do you use?");
   await expect(headline(page)).toHaveText("Which database do you use?");
@@ -71,11 +77,42 @@ test.describe("with reduced motion", () => {
     for (const [name, result] of [
       ["Cut it for me", MAJORITY],
       ["What if both sides answered?", "Both sides acknowledge, so replicas diverge."],
-      ["Heal the partition", "LWW merge: Alice’s acknowledged write is lost."],
+      ["Heal the partition", LOST],
     ]) {
       await story(page).getByRole("button", { name }).press("Enter");
       await expect(headline(page)).toHaveText(result, { timeout: 3_000 });
       await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
     }
   });
+});
+
+test("a zombie leader steps down in a pause that shows both logs", async ({ page }) => {
+  await at(page, "show-zombie-leader-2", 3.2);
+  await page.getByRole("button", { name: "Heal all", exact: true }).click();
+  await page.locator("#play").click();
+  await says(page, "n1 saw a higher term and stepped down.");
+  await expect(page.locator(".step-down-logs .struck")).toHaveText(["+1", "+1"]);
+  await expect(page.locator(".step-down-logs .new")).toHaveText(["no-op", "+5"]);
+  await expect(page.locator('[data-node="n1"] .value')).toHaveText("12");
+  await press(page, "Continue");
+  await expect(page.locator(".step-down-logs")).toHaveCount(0);
+  await fastForward(page, () => expect(page.locator('[data-node="n1"] .value')).toHaveText("17"));
+});
+
+test("siblings show on the nodes, and the client that drops one is blamed", async ({ page }) => {
+  await open(page);
+  await press(page, "Cut it for me");
+  await says(page, MAJORITY);
+  await press(page, "What if both sides answered?");
+  await says(page, "Both sides acknowledge, so replicas diverge.");
+  await page.getByRole("button", { name: "Siblings" }).click();
+  await expect(story(page)).toContainText("both are kept as siblings");
+  await press(page, "Heal the partition");
+  await says(page, "Siblings: both versions are kept.");
+  await expect(page.locator('[data-node="n1"] .sibling.first, [data-node="n1"] .sibling.second')).toHaveCount(2);
+  await expect(page.locator(".scoreboard")).toContainText(/0\s+Lost\s+writes/);
+  await press(page, "Read them");
+  await says(page, /^Siblings: \w+’s read returned two values\.$/);
+  await page.getByRole("button", { name: /Drop .* Alice’s adds/ }).click();
+  await says(page, /^\w+’s merge dropped/);
 });

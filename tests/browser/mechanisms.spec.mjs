@@ -41,7 +41,7 @@ test("a write made by hand fills a tally up to its quorum", async ({ page }) => 
   await quietPlayground(page);
   await send(page, "Alice", 99);
   const tally = drawn(page, ".quorum-tally");
-  await expect(tally).toContainText(/Committed at 3 of 5\s*99 is acknowledged/, SLOW);
+  await expect(tally).toContainText(/Committed at 3 of 5\s*\+99 is acknowledged/, SLOW);
   await expect(tally.locator(".counted").first()).toHaveText("n1");
   await expect(tally.locator(".quorum-pips > :nth-child(3)")).toHaveClass("counted last");
   await expect(tally.locator(".late")).toHaveCount(2, SLOW);
@@ -52,15 +52,14 @@ test("a leader that is cut off becomes a zombie, which is no split brain", async
   await quietPlayground(page);
   await cutOffAlice(page);
   await send(page, "Alice", 99);
-  await expect(drawn(page, ".quorum-tally").filter({ hasText: "Stuck at 2 of 5" })).toBeVisible(SLOW);
-  await expect(drawn(page, ".rivalry-stamp")).toContainText("No split brain", SLOW);
-  await expect(page.locator(".ground").getByText("Zombie leader")).toBeVisible();
-  await expect(drawn(page, ".node-log").filter({ has: page.locator(".uncommitted", { hasText: "99" }) })).toHaveCount(2);
-  await expect(drawn(page, ".side-note").filter({ hasText: "Minority" })).toHaveText("Minority: 2 of 5, no quorum");
+  await expect(drawn(page, ".quorum-tally .strong")).toHaveText(["3 of 5: quorum", "2 of 5: no quorum"]);
+  await expect(page.locator(".ground").getByText("Zombie leader")).toBeVisible(SLOW);
+  await expect(page.locator(".node.pending-first")).toHaveCount(2);
+  await expect(drawn(page, ".rivalry-stamp, .node-log")).toHaveCount(0);
   await mend(page);
   await play(page);
-  await expect(drawn(page, ".rivalry-stamp")).toHaveCount(0, SLOW);
-  await expect(drawn(page, ".uncommitted").filter({ hasText: "99" })).toHaveCount(0, SLOW);
+  await expect(drawn(page, ".step-down-logs .struck")).toHaveText(["+99"], SLOW);
+  await expect(page.locator(".ground").getByText("Zombie leader")).toHaveCount(0);
 });
 
 test("split brain is stamped once two primaries have both acknowledged a write", { tag: "@rare" }, async ({ page }) => {
@@ -110,7 +109,7 @@ test("a counter merges by the maximum of each replica's count", { tag: "@rare" }
 test("an open prediction hides the counts, and a phone gets a smaller card", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=lww-concurrent");
   await expect(page.locator("button.bet").first()).toBeVisible(SLOW);
-  await expect(drawn(page, ".quorum-tally")).toHaveCount(0);
+  await expect(drawn(page, ".quorum-tally .last")).toHaveCount(0);
   await page.setViewportSize({ width: 390, height: 844 });
   await at(page, "show-lww-merge", 3.29);
   await expect(drawn(page, ".merge-card.brief .loser")).toHaveText("9 at 12:00:01.910");

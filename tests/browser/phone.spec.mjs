@@ -106,6 +106,20 @@ test("a lesson goes on where it was when the screen is turned, and its answers a
   }
 });
 
+test("the playground's partition runs across a phone, with a card and a tally on each side", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await at(page, "show-zombie-leader-2", 3.2);
+  const y = async (selector) => (await page.locator(selector).boundingBox()).y;
+  const order = ["#client-c1", "#node-n1", ".handle", "#node-n4", "#client-c2"];
+  const heights = await Promise.all(order.map(y));
+  expect(heights).toEqual(heights.toSorted((one, other) => one - other));
+  await expect(page.locator(".quorum-tally.docked .strong")).toHaveText(["3 of 5: quorum", "2 of 5: no quorum"]);
+  expect(await tooSmall(page, ".client-card button[type=submit]")).toEqual([]);
+  await page.locator("#show-me-key").click();
+  await page.getByRole("button", { name: "Quorum", exact: true }).click();
+  await expect(page.locator("#sheet-key"), "the sheet makes room for the run").toHaveAttribute("aria-expanded", "false");
+});
+
 test("a menu comes from below and leaves all servers in sight", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await at(page, "explore", 1);
@@ -118,15 +132,12 @@ test("a menu comes from below and leaves all servers in sight", async ({ page })
   await expect(node(page, "n1")).toBeFocused();
 });
 
-test("with the settings open, a bet keeps its question and its answers, and the timeline leads back in time", { tag: "@rare" }, async ({ page }) => {
+test("a question and its answers are in sight, and the timeline leads back in time", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto("./?scenario=minority-cut");
   await page.locator("#skip").click();
   await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible({ timeout: 60_000 }));
-  await details(page, "All settings");
-  expect(await hidden(page, ".matters, .bet, .cable")).toEqual([]);
-  const [answer, cable] = [await page.locator(".bet").last().boundingBox(), await page.locator(".cable").boundingBox()];
-  expect(answer.y + answer.height).toBeLessThanOrEqual(cable.y);
+  expect(await hidden(page, "#question, .bet, .cable, [id^=node-]")).toEqual([]);
   await page.locator(".cable").click({ position: { x: 20, y: 12 } });
   await expect(page.locator("#skip")).toBeVisible();
 });

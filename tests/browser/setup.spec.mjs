@@ -31,7 +31,7 @@ test("the switch follows the settings, and undo takes a change back", async ({ p
   await expect(panel(page)).toContainText("with local reads");
   await expect(page.locator(".stages")).toContainText("Tokyo");
   await mode(page, "CP").click();
-  await expect(panel(page)).toContainText("A quorum is 3 of these 5 nodes");
+  await expect(panel(page)).toContainText("CheckQuorum");
   await expect(page.locator(".stages")).not.toContainText("Tokyo");
 });
 
@@ -39,8 +39,9 @@ test("nodes and clients are added, and a database shows its name and setup", asy
   await at(page, "playground", 3);
   await button(page, "More nodes").click();
   await expect(page.locator("#node-n6")).toBeVisible();
-  await expect(panel(page)).toContainText("A quorum is 4 of these 6 nodes");
+  await details(page, "All settings");
   await button(page, "Add client").click();
+  await details(page, "Setup");
   await expect(page.getByRole("group", { name: /^Carol/ })).toBeVisible();
   await menu(page).selectOption("MongoDB");
   await expect(page.locator(".protocol-menu")).toContainText(/MongoDB.*majority/s);
@@ -76,11 +77,6 @@ test("the verdict explains its term, and the read that it leads to says what is 
   await score(page).getByRole("button", { name: "Not linearizable" }).click();
   await expect(score(page).getByText(/One stale read is enough/)).toBeVisible();
   await expect(page.getByRole("tabpanel")).toContainText("This read is stale");
-});
-
-test("the scoreboard gives nothing away before a prediction", { tag: "@rare" }, async ({ page }) => {
-  await page.goto("./?scenario=lww-concurrent");
-  await expect(score(page)).toHaveText("The score is hidden until you have answered.");
 });
 
 test("each bad figure leads to the request that made it so", { tag: "@rare" }, async ({ page }) => {

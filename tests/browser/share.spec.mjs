@@ -1,6 +1,6 @@
 // What the Share dialog gives to other pages and slides.
 import { readFile } from "node:fs/promises";
-import { at, middle, node, open, pause, stroke } from "./desk.mjs";
+import { at, details, middle, node, open, pause, stroke } from "./desk.mjs";
 import { host } from "./host.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -40,6 +40,7 @@ test("a link and a slide carry the cluster that was built, and the slide's switc
   await pause(page);
   await page.getByRole("button", { name: "More nodes" }).click();
   await expect(node(page, "n6")).toBeVisible();
+  await details(page, "All settings");
   await page.getByRole("button", { name: "Add client" }).click();
   await expect(page.locator(".stages")).toContainText("Carol");
   await mode(page, "AP").click();

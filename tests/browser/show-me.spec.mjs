@@ -28,6 +28,13 @@ async function cutLine(page) {
   return [{ x, y: top.y - 20 }, { x, y: bottom.y + 20 }];
 }
 
+/** The same on a phone, where n1 and n2 are above the others. */
+async function uprightCutLine(page) {
+  const [upper, lower] = await Promise.all(["n2", "n3"].map((name) => middle(node(page, name))));
+  const y = (upper.y + lower.y) / 2;
+  return [{ x: 30, y }, { x: 360, y }];
+}
+
 /** The ends of a short drag of n2. */
 async function dragLine(page) {
   const from = await middle(node(page, "n2"));
@@ -69,7 +76,7 @@ const INPUTS = {
     options: { hasTouch: true, viewport: { width: 390, height: 844 } },
     press: (_, target) => target.tap(),
     drag: async (page) => swipe(page, await dragLine(page)),
-    cut: async (page) => swipe(page, await cutLine(page)),
+    cut: async (page) => swipe(page, await uprightCutLine(page)),
   },
   keyboard: {
     press: pressByKeys,
@@ -96,14 +103,15 @@ for (const [name, { options, press, drag, cut }] of Object.entries(INPUTS)) {
       await cut(page);
       await says(page, "The majority goes on, and the minority waits.");
       await press(page, mode(page, "AP"));
-      await expect(headline(page)).toHaveText("AP: every side of the partition keeps answering.");
+      await expect(headline(page)).toHaveText(/^(AP: every side|Both sides acknowledge)/);
       for (const next of ["PACELC", "CP"]) {
         await press(page, mode(page, next));
         await expect(mode(page, next)).toHaveAttribute("aria-pressed", "true");
       }
       for (const [demo, point] of Object.entries(POINTS)) {
+        if (name === "touch") await press(page, button(page, "Show me"));
         await press(page, tile(page, demo));
-        await expect(tile(page, demo)).toHaveAttribute("aria-pressed", "true");
+        await expect(page.locator(".show-me [aria-pressed=true]")).toHaveText(demo);
         await stops(page);
         await expect(headline(page)).toHaveText(point);
       }
@@ -132,14 +140,14 @@ test("the hints for beginners stay away after a demonstration", { tag: "@rare" }
   await expect(page.locator(".gesture-hint, .suggested-stroke")).toHaveCount(0);
 });
 
-test("a slide of the playground names the zombie and the sides, and leaves out logs and tallies", { tag: "@rare" }, async ({ page }) => {
+test("a slide of the playground names the zombie and the sides, and leaves out the logs", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 540 });
   await open(page, "?embed=1");
   await stroke(page, await cutLine(page));
   await says(page, "The majority goes on, and the minority waits.");
   await expect(page.locator(".stage").getByText("Zombie leader").first()).toBeVisible();
-  await expect(page.locator(".side-note")).toHaveCount(2);
-  await expect(page.locator(".quorum-tally, .node-log, .rivalry-stamp")).toHaveCount(0);
+  await expect(page.locator(".quorum-tally.docked")).toHaveCount(2);
+  await expect(page.locator(".side-note, .node-log, .rivalry-stamp")).toHaveCount(0);
 });
 
 /** Builds a cluster of six nodes under AP, with a dragged node and a partition, and pauses it. Resolves to a check that it is there. */
@@ -214,14 +222,14 @@ test("a reload keeps a second run", { tag: "@rare" }, async ({ page }) => {
   await expect(page.locator("#twin-node-n1")).toBeVisible();
 });
 
-test("Back returns from a demonstration to a story's open question", { tag: "@rare" }, async ({ page }) => {
+test("Back returns from the playground to a story's open question", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?scenario=two-coasts");
-  const question = "Which write is left when the link is back?";
-  await says(page, question);
-  await tile(page, "Quorum").click();
-  await expect(tile(page, "Quorum")).toHaveAttribute("aria-pressed", "true");
+  await page.locator("#to-question").click();
+  await button(page, "Open in Playground").click();
+  await expect(tile(page, "Quorum")).toBeVisible();
   await page.goBack();
-  await expect(headline(page)).toHaveText(question);
+  await expect(page.locator("#question")).toHaveText("Which write is left when the link is back?");
+  await expect(page.locator(".bet")).toHaveCount(2);
 });
 
 test("a browser that can't save the cluster is reported once, and nothing moves", { tag: "@rare" }, async ({ page }) => {

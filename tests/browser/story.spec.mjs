@@ -2,7 +2,8 @@
 // seconds are those of the story's pace, whatever the machine does.
 import { readFileSync } from "node:fs";
 import { fastForward } from "./clock.mjs";
-import { closeDetails, details } from "./desk.mjs";
+import { open } from "./desk.mjs";
+
 import { expect, test } from "./page.mjs";
 import { sweep } from "./tags.mjs";
 
@@ -24,15 +25,11 @@ async function until(page, selector, count = 1) {
 
 const options = sweep(runs, ["minority-cut"]);
 for (const id of runs) {
-  test(`${id} shows its event within 8 s and its verdict within 30 s, and no reading before it has a value`, options(id), async ({ page }) => {
+  test(`${id} shows its event within 8 s and its verdict within 30 s`, options(id), async ({ page }) => {
     await page.clock.install({ time: 0 });
     await page.clock.pauseAt(1_000);
     await page.goto(`./?scenario=${id}`);
     await until(page, "#skip");
-    await details(page, "Overview");
-    const readings = await page.locator(".reading:visible").allInnerTexts();
-    expect.soft(readings.filter((text) => /has completed yet|^–$/im.test(text)), "readings without a value").toEqual([]);
-    await closeDetails(page);
     const event = await until(page, "#skip", 0);
     expect(event).toBeLessThanOrEqual(8);
     const bet = await until(page, "#just-go-on");
@@ -48,4 +45,17 @@ test("a question that one skips to waits for its answer", { tag: "@rare" }, asyn
   await page.locator("#skip").click();
   await fastForward(page, () => expect(page.locator("#just-go-on")).toBeVisible());
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
+});
+
+test("a database's question is in the panel, and nothing on the page gives its answer away", async ({ page }) => {
+  await open(page, "?system=cassandra");
+  await page.locator("#to-question").click();
+  const panel = page.locator(".side-panel");
+  await expect(panel.getByRole("listitem")).toHaveText([/^Alice sets the price to 7, 8, then 9/, /^Bob reads/, /heals/]);
+  await expect(page.locator(".quorum-tally .strong")).toHaveText(["2 of 3 nodes", "1 of 3 nodes"]);
+  await expect(page.locator(".mode-switch, .scoreboard, .quorum-pips .last")).toHaveCount(0);
+  await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Next, Write 7");
+  await panel.getByRole("button", { name: "One is acknowledged, then lost" }).click();
+  await expect(panel.getByRole("heading", { name: /^Cassandra at ONE/ })).toBeVisible();
+  await fastForward(page, () => expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 }));
 });

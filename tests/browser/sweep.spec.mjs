@@ -61,7 +61,7 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: "reduce" }, allowe
 /** Looks at a narrated run at its main event, its question, its end and its start. */
 async function lookAtStory(page, look) {
   await look("event");
-  const [skip, answer] = [page.locator("#skip"), page.locator("#story .bet").first()];
+  const [skip, answer] = [page.locator("#skip"), page.locator(".bet").first()];
   if (await skip.isVisible()) {
     await skip.click();
     await look("skipped to");

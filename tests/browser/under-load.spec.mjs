@@ -2,6 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { findings } from "./axe.mjs";
+import { details } from "./desk.mjs";
 import { netsplit } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
@@ -122,6 +123,7 @@ for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
 
 test("the playground's load builds a queue at the leader, and a light one takes it away", async ({ page }) => {
   await page.goto("./?scenario=playground&start=4000");
+  await details(page, "All settings");
   const load = page.getByRole("combobox", { name: "Load" });
   const queue = page.locator(".stage-labels .queue");
   await expect(load).toHaveValue("light");

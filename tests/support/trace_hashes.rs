@@ -89,6 +89,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
         faults,
         claims: Vec::new(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -42,6 +42,7 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     let stores = store::stores(form);
     let list = LenientList(List { of: CLIENT, min: 0, max: Scenario::CLIENTS_MAX });
     let clients = form.optional("client", list, "The clients.").unwrap_or_default();
+    let counter = counter(form, clients.len());
     count_added_nodes(form);
     let network = form.with_default("network", NETWORK, "The links.", cluster::default_network());
     let disk = form.with_default("disk", DISK, "Every node's disk.", Default::default());
@@ -86,7 +87,19 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     };
     let (id, title, summary) = Default::default();
     let (format, system, claims) = (SCENARIO_FORMAT, first.system, first.claims);
-    Some(Scenario { format, id, title, summary, seed, until, system, world, faults, claims, stores, story })
+    Some(Scenario { format, id, title, summary, seed, until, system, world, faults, claims, stores, story, counter })
+}
+
+/// Reads what each of the scenario's `clients` adds to their shared counter, if they have one.
+fn counter(form: &mut Form<'_, '_>, clients: usize) -> Option<Vec<u32>> {
+    let amounts = List { of: Integer { min: 0, max: 1_000_000 }, min: 1, max: Scenario::CLIENTS_MAX };
+    let doc = "What each client adds to a shared counter, in order. Its workload then alternates between adding that amount \
+        and reading, in place of its `mix`; with 0 or no amount, it only reads. These clients avoid nodes that they can't reach.";
+    let amounts: Vec<u32> = form.optional("counter", amounts, doc)?;
+    if amounts.len() > clients {
+        form.problem("counter", "there are more amounts than clients");
+    }
+    Some(amounts)
 }
 
 /// A scenario's id, title and summary.

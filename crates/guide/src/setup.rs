@@ -3,17 +3,18 @@
 
 mod cap;
 mod choices;
-mod counter;
+
 mod load;
 mod members;
 mod systems;
 
 pub use cap::{Cap, Mode, cap, switch_position};
 pub(crate) use choices::fencing_switch;
-pub use choices::{Controls, Protocol, Setup, was_rejected_by_follower};
-pub use counter::is_counter;
+pub use choices::{Controls, Protocol, Setup, describe_counter, was_rejected_by_follower};
+
 pub use load::{LOADS, load_of};
 
+use netsplit_sim::protocol::Update;
 use std::sync::Arc;
 
 use netsplit_protocols::leaderless::node::Conflicts;
@@ -91,6 +92,7 @@ pub fn prepare_change(
         Change::AddClient => draft.add_client(),
         Change::RemoveClient(client) => draft.remove_client(*client),
         Change::Load(rate) => draft.set_load(*rate),
+        Change::Conflicts(Conflicts::Counter) if !only_adds(session) => {}
         setting => systems::apply_setting(&mut draft.scenario, setting),
     }
     // New nodes and clients join the load.
@@ -100,11 +102,30 @@ pub fn prepare_change(
     if draft.scenario.system.name() != before.system.name() || draft.scenario.world.nodes != before.world.nodes {
         reassign_cut_off_clients(&mut draft.scenario, &draft.commands);
     }
-    draft.convert_writes(session);
+
     if let Change::Database(_) = change {
         draft.wait_for_first_election();
     }
     prepare_rerun_with(session, draft.scenario, &draft.commands, draft.cursor)
+}
+
+/// Whether all that a run's clients do to the data is add to it, so that a counter CRDT can serve the same requests.
+#[must_use]
+pub fn only_adds(session: &Session) -> bool {
+    let (scenario, given) = (session.scenario(), session.active_branch().commands());
+    let mixes =
+        scenario.world.clients.iter().filter_map(|client| client.workload.as_ref()).map(|it| match &it.errand[..] {
+            [] => it.mix.write + it.mix.cas + it.mix.append == 0,
+            errand => errand.iter().all(|action| is_add_or_read(&action.operation.update)),
+        });
+    let commands = scenario.world.schedule.iter().map(|(_, it)| it).chain(given.iter().map(|(_, it)| it));
+    let mut requests =
+        commands.filter_map(|it| if let Command::Invoke { operation, .. } = it { Some(operation) } else { None });
+    scenario.counter.is_some() || mixes.into_iter().all(|it| it) && requests.all(|it| is_add_or_read(&it.update))
+}
+
+fn is_add_or_read(update: &Update) -> bool {
+    update.is_read() || matches!(update, Update::Add(_))
 }
 
 impl Draft<'_> {

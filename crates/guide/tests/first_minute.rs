@@ -1,5 +1,9 @@
 //! The playground's first minute: what it says, and how long it takes in screen time with the page's playback.
 
+use netsplit_sim::base::SimDuration;
+use netsplit_sim::protocol::Update;
+use netsplit_sim::protocol::{Operation, Value};
+use netsplit_view::stage::client_cards::lost_writes;
 use std::sync::Arc;
 
 use netsplit_guide::settings::Rerun;
@@ -74,11 +78,6 @@ fn story(playback: &Playback) -> StoryPanel {
 
 fn offers(action: StoryAction) -> impl Fn(&Playback) -> bool {
     move |playback| story(playback).main_action() == Some(action)
-}
-
-/// The number on each node.
-fn numbers(playback: &Playback) -> Vec<Option<i64>> {
-    StageFrame::at_cursor(playback, SeenBy::Observer).nodes.iter().map(|node| node.number).collect()
 }
 
 /// The playback of a rerun, as the page makes it.
@@ -170,42 +169,38 @@ fn slow_the_lost_write_shows_within_thirty_seconds() {
 }
 
 #[test]
-fn slow_a_write_reported_as_lost_is_missing_from_all_replicas_and_stays_so() {
+fn slow_the_total_that_the_merge_should_have_is_the_sum_of_all_adds() {
     for session in first_seconds().iter().step_by(40) {
         for sides in cuts() {
-            let (_, mut playback) = to_the_end(session, &sides).expect("the story ends");
-            play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas converge");
-            let before = playback.session().scenario().world.data[0].1.to_string().parse::<i64>().expect("a number");
-            for _ in 0..2 {
-                assert_eq!(numbers(&playback), [Some(before + 3); 5]);
-                let told = story(&playback);
-                let total = format!("The total should be {}, but Alice’s acknowledged +5 is gone.", before + 5 + 3);
-                assert!(told.is_finished && told.detail.ends_with(&total), "{told:?}");
-                for _ in 0..100 {
-                    playback.tick(FRAME);
-                }
-            }
+            let (_, playback) = to_the_end(session, &sides).expect("the story ends");
+            let (told, now) = (story(&playback), playback.session().now().time);
+            let index = playback.trace_index();
+            let adds = index.operations().iter().filter(|it| it.invoked_at < now).map(|it| &it.operation.update);
+            let total: i64 = adds.map(|it| if let Update::Add(amount) = it { *amount } else { 0 }).sum();
+            assert!(
+                !playback.is_playing() && told.detail.contains(&format!("The total should be {total},")),
+                "{told:?}"
+            );
         }
     }
 }
 
 #[test]
-fn the_first_minute_carries_its_number_from_cp_to_ap() {
+fn the_first_minute_replays_its_partition_under_ap() {
     let mut playback = changed(&[]);
     let start = story(&playback);
     assert_eq!((start.headline.as_str(), start.main_action()), (StoryPanel::INVITATION, Some(StoryAction::Partition)));
-    assert_eq!(start.detail, "Five nodes each hold a replica of one number. Alice writes 1, 3, 5… and Bob reads it.");
+    assert_eq!(start.detail, "Five nodes each hold a replica of one counter. Alice adds 1 and Bob adds 5.");
     cut_for_me(&mut playback);
     play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
     let told = story(&playback);
     assert_eq!(told.headline, "The majority goes on, and the minority waits.");
-    assert!(told.detail.contains("n1 is now a zombie leader"), "{told:?}");
+    assert_eq!(told.detail, "An add commits only after a quorum of nodes has stored it.");
     assert_eq!(switch_position(playback.session().scenario()), Some(Mode::Cp));
-    let number = numbers(&playback)[3];
 
     let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
     assert_eq!(switch_position(playback.session().scenario()), Some(Mode::Ap));
-    assert_eq!(numbers(&playback), [number; 5]);
+
     play_until(&mut playback, |playback| story(playback).headline.starts_with("AP:")).expect("it is cut again");
     assert!(story(&playback).detail.contains("the last writer wins"));
     // A remote, and reduced motion, skip to the first action that is offered.
@@ -214,7 +209,16 @@ fn the_first_minute_carries_its_number_from_cp_to_ap() {
     assert_eq!(story(&playback).headline, "Both sides acknowledge, so replicas diverge.");
     playback.apply(&Command::HealAll).expect("it can be healed");
     play_until(&mut playback, offers(StoryAction::AskDatabase)).expect("the replicas merge");
-    assert_eq!(story(&playback).headline, "LWW merge: Alice’s acknowledged write is lost.");
+    assert!(story(&playback).headline.ends_with(" lost.") && !playback.is_playing(), "{:?}", story(&playback));
+    playback.play();
+    playback.tick(FRAME);
+    assert_eq!(
+        StageFrame::at_cursor(&playback, SeenBy::Observer).mechanisms.merge,
+        None,
+        "the card goes with the pause"
+    );
+    assert!(playback.seek_to_merge(playback.session().now().time));
+    assert_eq!(story(&playback).main_action(), Some(StoryAction::AskDatabase));
 }
 
 #[test]
@@ -226,7 +230,11 @@ fn back_under_cp_the_majority_acknowledges_its_write_and_the_minority_does_not()
             let mut playback =
                 replayed(prepare_change(available.session(), &Change::Mode(Mode::Cp), &earlier).expect("CP"));
             playback.seek(SimTime(session.now().time.0 + 4_000_000));
-            let writes = playback.trace_index().operations().iter().filter(|it| !it.operation.update.is_read());
+            let writes = playback
+                .trace_index()
+                .operations()
+                .iter()
+                .filter(|it| !it.operation.update.is_read() && it.invoked_at > session.now().time);
             let clients = StageFrame::at_cursor(&playback, SeenBy::Observer).clients;
             let outcome = |write: &OperationSpan| {
                 (clients[write.client.slot()].reachable_nodes == sides[0], write.is_acknowledged())
@@ -240,43 +248,81 @@ fn back_under_cp_the_majority_acknowledges_its_write_and_the_minority_does_not()
 
 #[test]
 fn an_automatic_read_is_shown_waiting_only_once_it_is_overdue() {
-    let mut playback = changed(&[]);
+    let mut playback = changed(&[Change::AddClient]);
     playback.play();
     for _ in 0..200 {
         playback.tick(FRAME);
         let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
-        assert!(frame.cards[1].response.starts_with("got "), "{:?}", frame.cards[1]);
+        assert!(frame.cards[2].response.starts_with("got "), "{:?}", frame.cards[2]);
     }
     for node in 1..=5 {
         playback.apply(&Command::Pause(NodeId(node))).expect("it can be paused");
     }
     let is_waiting = |playback: &Playback| {
-        StageFrame::at_cursor(playback, SeenBy::Observer).cards[1].response.starts_with("waiting")
+        StageFrame::at_cursor(playback, SeenBy::Observer).cards[2].response.starts_with("waiting")
     };
-    assert!(play_until(&mut playback, is_waiting).is_some(), "no node answers Bob");
+    assert!(play_until(&mut playback, is_waiting).is_some(), "no node answers Carol");
 }
 
 #[test]
 fn the_first_minute_follows_the_settings() {
-    let end = |changes: &[Change], first: StoryAction| {
+    let end = |changes: &[Change]| {
         let mut playback = changed(changes);
         cut_for_me(&mut playback);
-        play_until(&mut playback, offers(first)).unwrap_or_else(|| panic!("{changes:?}: {:?}", story(&playback)));
-        let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+        if switch_position(playback.session().scenario()) == Some(Mode::Cp) {
+            play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).unwrap_or_else(|| panic!("{changes:?}"));
+            playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
+        }
         play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
         playback.apply(&Command::HealAll).expect("it can be healed");
-        play_until(&mut playback, |playback| story(playback).is_finished).expect("the replicas merge");
-        story(&playback).headline
+        play_until(&mut playback, |playback| !playback.is_playing()).expect("the replicas merge");
+        story(&playback)
     };
-    let lost = "LWW merge: Alice’s acknowledged write is lost.";
-    for change in [Change::Nodes(2), Change::Nodes(3), Change::Nodes(9), Change::AddClient, Change::CheckQuorum(true)] {
-        assert_eq!(end(&[change], StoryAction::ReplayAsAvailable), lost);
+    for change in [
+        Change::Nodes(2),
+        Change::Nodes(3),
+        Change::Nodes(9),
+        Change::AddClient,
+        Change::CheckQuorum(true),
+        Change::Mode(Mode::Ap),
+    ] {
+        let told = end(std::slice::from_ref(&change));
+        assert!(told.headline.starts_with("LWW merge") && told.shows_violation, "{change:?}: {told:?}");
     }
-    assert_eq!(end(&[Change::Mode(Mode::Ap)], StoryAction::WriteOnBothSides), lost);
-    let crdt = [Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Counter)];
-    assert_eq!(end(&crdt, StoryAction::WriteOnBothSides), "CRDT merge: both writes survive.");
+    let with = |rule| end(&[Change::Mode(Mode::Ap), Change::Conflicts(rule)]).headline;
+    assert_eq!(with(Conflicts::Counter), "CRDT merge: both writes survive.");
+    assert_eq!(with(Conflicts::Siblings), "Siblings: both versions are kept.");
     let alone = story(&changed(&[Change::Nodes(1)]));
     assert!(alone.choices.is_empty() && alone.detail.starts_with("One node holds"), "{alone:?}");
+}
+
+#[test]
+fn a_client_that_merges_siblings_is_blamed_for_the_adds_that_it_drops() {
+    let mut playback = changed(&[Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)]);
+    playback.seek(SimTime::from_millis(4_900));
+    cut_for_me(&mut playback);
+    playback.seek(SimTime::from_millis(7_600));
+    playback.apply(&Command::HealAll).expect("it can be healed");
+    playback.skip_to(SimTime::from_secs(9));
+    playback.skip_to(SimTime::from_secs(9));
+    assert_eq!(story(&playback).headline, "Siblings: Alice’s read returned two values.");
+    let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+    let (client, choices) = StoryPanel::sibling_question(&playback, &frame).expect("she is asked");
+    let offered: Vec<(i64, &str)> = choices.iter().map(|it| (it.value, it.effect.as_str())).collect();
+    assert_eq!(
+        offered,
+        [(14, "Drop two of Bob’s adds"), (22, "Drop two of Alice’s adds"), (24, "Keep all, using the app’s own log")]
+    );
+    for (written, lost) in [(Some(14), 2), (Some(24), 0), (None, 2)] {
+        let mut playback = Playback::without_invariants(playback.session().clone(), Speed::Requests);
+        if let Some(value) = written {
+            let operation = Operation { key: "x".into(), update: Update::Write(Value::Int(value)) };
+            playback.apply(&Command::Invoke { client, operation, contact: None }).expect("she can write");
+        }
+        playback.seek(SimTime::from_millis(9_400));
+        assert_eq!(lost_writes(&playback).len(), lost, "{written:?}");
+        assert_eq!(story(&playback).headline == "Alice’s merge dropped two adds.", lost > 0, "{:?}", story(&playback));
+    }
 }
 
 #[test]
@@ -309,7 +355,13 @@ fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
     let mut playback = changed(&[]);
     cut_for_me(&mut playback);
     play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
+    playback.seek(playback.session().now().time + SimDuration::from_secs(2));
     playback.apply(&Command::HealAll).expect("it can be healed");
+    play_until(&mut playback, offers(StoryAction::Continue)).expect("it pauses");
+    assert_eq!(
+        (story(&playback).headline.as_str(), playback.is_playing()),
+        ("n1 saw a higher term and stepped down.", false)
+    );
     play_until(&mut playback, offers(StoryAction::Partition)).expect("it concludes");
     assert_eq!(story(&playback).headline, "Healed, and no acknowledged write is lost.");
     playback.seek(SimTime(playback.session().now().time.0 + 6_000_000));

@@ -1,6 +1,7 @@
 //! The scoreboard's figures, on runs of the playground.
 
 use netsplit_guide::setup::{Change, Mode, Protocol};
+use netsplit_guide::story::HOME_SCENARIO;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::region;
 use netsplit_session::session::Session;
@@ -79,7 +80,7 @@ fn a_read_that_misses_an_addition_is_stale_until_lww_loses_it() {
 
 #[test]
 fn a_counter_can_be_read_stale_but_loses_nothing() {
-    let mut run = Run::quiet();
+    let mut run = Run::quiet_in(HOME_SCENARIO);
     run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Counter)).partition();
     run.ask(ALICE, Update::Add(5));
     run.ask(ALICE, Update::Read);
@@ -156,4 +157,16 @@ fn a_lost_write_stays_lost_when_its_value_is_written_again() {
     run.ask(ALICE, write(9));
     let score = score(&run);
     assert_eq!((score.writes_at_risk, score.lost_writes.count), (0, 1));
+}
+
+#[test]
+fn dozens_of_adds_that_timed_out_leave_the_verdict_decided() {
+    let mut run = Run::open(HOME_SCENARIO);
+    run.wait(3_700);
+    run.partition();
+    run.wait(90_000);
+    run.apply(Command::HealAll);
+    run.wait(5_000);
+    let score = score(&run);
+    assert_eq!((score.verdict, score.unanswered.count > 80), (Verdict::Linearizable, true), "{score:?}");
 }

@@ -1,5 +1,7 @@
 //! The changes of the Setup tab, on the playground: each leads to a run that works, and that is what the switch says.
 
+use netsplit_guide::setup::only_adds;
+use netsplit_guide::story::HOME_SCENARIO;
 use std::sync::Arc;
 
 use netsplit_guide::databases::scenario_on_database;
@@ -32,9 +34,13 @@ impl Run {
         Self { session: Session::new(&scenario, scenario.seed).expect("it can run"), earlier: Vec::new() }
     }
 
-    /// The playground with a leader, and with clients that only act when asked.
+    /// The first edition of the playground, which takes writes, with a leader and with clients that only act when asked.
     pub(crate) fn quiet() -> Self {
-        let mut run = Self::open("playground");
+        Self::quiet_in("playground")
+    }
+
+    pub(crate) fn quiet_in(id: &str) -> Self {
+        let mut run = Self::open(id);
         for client in [ALICE, BOB] {
             run.apply(Command::SetWorkload { client, on: false });
         }
@@ -152,14 +158,14 @@ fn around_the_globe_every_request_is_answered_and_local_reads_are_stale() {
 
 #[test]
 fn automatic_traffic_leaves_no_siblings_on_a_healthy_network() {
-    let mut run = Run::open("playground");
-    run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Siblings)).wait(3_500);
-    assert_eq!(run.value(4), [Value::Int(3)]);
+    let mut run = Run::open(HOME_SCENARIO);
+    run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Siblings)).wait(3_900);
+    assert_eq!(run.value(4), [Value::Int(12)]);
 }
 
 #[test]
 fn switching_back_restores_the_settings_and_leaves_the_map() {
-    let mut run = Run::quiet();
+    let mut run = Run::quiet_in(HOME_SCENARIO);
     run.change(Change::CheckQuorum(true));
     let cp = run.scenario().clone();
     run.change(Change::Mode(Mode::Ap)).change(Change::Conflicts(Conflicts::Counter));
@@ -204,21 +210,30 @@ fn the_switch_selects_only_what_the_settings_guarantee() {
 }
 
 #[test]
-fn a_counter_keeps_both_of_the_writes_of_which_lww_keeps_one() {
-    let mut run = Run::quiet();
-    run.change(Change::Mode(Mode::Ap)).ask(ALICE, write(4));
+fn every_conflict_rule_gets_the_same_adds() {
+    let mut run = Run::quiet_in(HOME_SCENARIO);
+    run.change(Change::Mode(Mode::Ap)).ask(ALICE, Update::Add(4));
     run.wait(200);
     run.partition();
-    run.ask(ALICE, write(9));
-    run.ask(BOB, write(7));
+    run.ask(ALICE, Update::Add(5));
+    run.ask(BOB, Update::Add(3));
     run.apply(Command::HealAll);
     run.wait(2_000);
     assert_eq!(run.value(1), [Value::Int(7)]);
     assert_eq!(run.change(Change::Conflicts(Conflicts::Counter)).value(1), [Value::Int(12)]);
-    assert_eq!(run.change(Change::Conflicts(Conflicts::LastWriterWins)).value(1), [Value::Int(7)]);
     let mut siblings = run.change(Change::Conflicts(Conflicts::Siblings)).value(1);
     siblings.sort();
     assert_eq!(siblings, [Value::Int(7), Value::Int(9)]);
+}
+
+#[test]
+fn a_run_with_writes_is_never_replayed_as_adds() {
+    let mut run = Run::quiet();
+    run.change(Change::Mode(Mode::Ap)).ask(ALICE, write(100));
+    run.wait(200);
+    assert!(!only_adds(&run.session));
+    assert_eq!(run.change(Change::Conflicts(Conflicts::Counter)).value(1), [Value::Int(100)]);
+    assert_eq!(run.session.cluster().history().operations()[0].operation.update, write(100));
 }
 
 #[test]
@@ -231,10 +246,7 @@ fn newcomers_join_a_side_of_the_partition() {
         let reaches = |node| run.session.cluster().passes(end, NodeId(node).into());
         assert_ne!(reaches(1), reaches(4), "{end}");
     }
-    assert_eq!(run.session.cluster().tally(Some(carol)).invoked, 0, "nobody asked her to");
-    run.apply(Command::SetWorkload { client: carol, on: true });
-    run.wait(1_500);
-    assert_eq!(run.session.cluster().tally(Some(carol)).invoked, 1);
+    assert_eq!(run.session.cluster().tally(Some(carol)).invoked, 3, "she has been reading once a second");
 }
 
 #[test]

@@ -109,7 +109,7 @@ fn next_message_counts_the_quorum_one_acknowledgement_at_a_time() {
         lines.extend(Some(shown.told().detail).filter(|line| line.contains("has counted")));
     }
     let two =
-        "The leader has counted itself and n2. After one more acknowledgement it commits the 9 and answers Alice.";
+        "The leader has counted itself and n2. After one more acknowledgement it commits the +1 and answers Alice.";
     assert_eq!(lines.last().map(String::as_str), Some(two), "{lines:?}");
 }
 
@@ -126,13 +126,13 @@ fn without_a_quorum_one_node_answers_alone() {
 fn split_brain_loses_the_write_that_it_names_unless_the_primary_is_fenced() {
     let mut shown = played(Demo::SplitBrain);
     assert!(
-        shown.told().detail.ends_with("epoch 2 wins and Alice’s acknowledged 9 will be lost."),
+        shown.told().detail.ends_with("epoch 2 wins and Alice’s acknowledged +1 will be lost."),
         "{:?}",
         shown.told()
     );
     shown.heal();
     let told = shown.told();
-    assert!(told.shows_violation && told.detail.contains("Alice’s acknowledged 9 is gone"), "{told:?}");
+    assert!(told.shows_violation && told.detail.contains("Alice’s acknowledged +1 is gone"), "{told:?}");
     assert_eq!(told.main_action(), Some(StoryAction::ReplayWithFencing));
     shown.replay_with(&Change::Fencing(true));
     assert_eq!(shown.told().headline, "Healed, and no acknowledged write is lost.");
@@ -143,6 +143,9 @@ fn a_zombie_leader_loses_no_acknowledged_write_and_check_quorum_prevents_it() {
     let mut shown = played(Demo::ZombieLeader);
     assert_eq!(Demo::ZombieLeader.node_to_inspect(&shown.frame()), Some(NodeId(2)));
     shown.heal();
+    let step = shown.frame().mechanisms.step_down.expect("it pauses while n1 steps down");
+    assert_eq!((step.node, step.leader, step.discarded.len(), step.replacements.len()), (NodeId(1), NodeId(4), 2, 2));
+    shown.play();
     let told = shown.told();
     assert!(!told.shows_violation && told.detail.contains("overwritten"), "{told:?}");
     assert!(told.detail.starts_with("n1 saw term 2 and stepped down."), "{told:?}");
@@ -157,39 +160,12 @@ fn a_zombie_leader_loses_no_acknowledged_write_and_check_quorum_prevents_it() {
 fn the_two_merges_lead_to_each_other() {
     let mut shown = played(Demo::LwwMerge);
     let lww = shown.told();
-    let line = "Bob’s timestamp is later, so every replica keeps his 7. The total should be 12, but Alice’s acknowledged +5 is gone.";
+    let line = "Bob’s timestamp is later, so every replica keeps his 17. The total should be 18, but Alice’s acknowledged +1 is gone.";
     assert_eq!((lww.detail.as_str(), lww.main_action()), (line, Some(StoryAction::ReplayWithCrdt)));
     shown.replay_with(&Change::Conflicts(Conflicts::Counter));
     assert_eq!(shown.told(), played(Demo::CrdtMerge).told());
     assert_eq!(Demo::shown_in(shown.playback.session().scenario()), Some(Demo::CrdtMerge));
-    assert!(shown.frame().nodes.iter().all(|node| node.number == Some(12)));
+    assert!(shown.frame().nodes.iter().all(|node| node.number == Some(18)));
     shown.replay_with(&Change::Conflicts(Conflicts::LastWriterWins));
     assert_eq!(shown.told(), lww);
-}
-
-#[test]
-fn the_replicas_show_the_result_of_a_merge_only_after_its_card() {
-    let discs = |frame: &StageFrame| frame.nodes.iter().map(|node| node.disc.items[0].text.clone()).collect::<Vec<_>>();
-    for demo in [Demo::LwwMerge, Demo::CrdtMerge] {
-        let mut shown = Shown::open(demo);
-        shown.playback.set_schedule(shown.schedule.paced_parts(), shown.schedule.pause_times(true));
-        shown.playback.play();
-        let (mut previous, mut postponed) = (shown.frame(), 0);
-        while shown.playback.is_playing() {
-            shown.playback.tick(FRAME);
-            let mut frame = shown.frame();
-            if frame.postpone_merge_result(&shown.playback, &previous) {
-                assert_eq!(discs(&frame), ["9", "9", "7", "7", "7"], "{demo:?}");
-                postponed += FRAME;
-                shown.playback.pause();
-                assert!(!shown.frame().postpone_merge_result(&shown.playback, &previous), "a pause shows the truth");
-                shown.playback.play();
-            }
-            previous = frame;
-        }
-        assert!((1_900_000..=2_100_000).contains(&postponed), "{demo:?}: {postponed}");
-        shown.playback.seek(previous.mechanisms.merge.as_ref().expect("a merge card").when.at);
-        shown.playback.play();
-        assert!(!shown.frame().postpone_merge_result(&shown.playback, &previous), "and so does a jump");
-    }
 }

@@ -1,6 +1,7 @@
 //! The *Explore* runs in story mode: each opens at its key event, asks for a prediction before showing the result, and
 //! ends soon.
 
+use netsplit_guide::story::Question;
 use std::collections::BTreeSet;
 
 use netsplit_guide::settings::{prepare_rerun, with_class};
@@ -92,7 +93,12 @@ fn each_run_of_explore_shows_its_event_in_8_s_and_its_verdict_in_30_s() {
 
         let until_prediction = play(&mut runs, SimTime(u64::MAX));
         assert_eq!(runs[0].session().now().time, prediction.at, "{id} waits for an answer");
-        let asked = narration(&runs[0], &reader, None);
+        assert_eq!(narration(&runs[0], &reader, None).choices, [], "{id}: the answers are in the panel");
+        let frame = StageFrame::at_cursor(&runs[0], SeenBy::Observer);
+        let question = Question::open(&runs[0], &frame, &reader).unwrap_or_else(|| panic!("{id} asks nothing"));
+        assert_eq!((&question.text, question.answers.len()), (&prediction.ask, prediction.answers.len()), "{id}");
+        let asked =
+            Question::as_narration(&runs[0], &frame, &reader).unwrap_or_else(|| panic!("{id}: not in an embed"));
         let before = runs[0].last_notable_caption().map(|news| news.text.clone());
         let says = |words: &str| text(&asked).contains(words);
         assert!(says(&prediction.say) && prediction.ask.split(". ").all(says), "{id}: {asked:?}");

@@ -40,7 +40,10 @@ fn assert_same_run(scenario: &engine::lesson::Scenario, released: &Scenario) {
 fn every_scenario_converts_and_runs_alike() {
     let all = assets::scenarios();
     assert!(all.len() > 100, "only {} scenarios", all.len());
-    all.iter().for_each(|scenario| assert_same_run(scenario, &convert(scenario, &scenario.id)));
+    let (later, released): (Vec<_>, Vec<_>) = all.iter().partition(|scenario| scenario.counter.is_some());
+    released.into_iter().for_each(|scenario| assert_same_run(scenario, &convert(scenario, &scenario.id)));
+    // The library must reject a shared counter, rather than run the scenario without it.
+    assert!(!later.is_empty() && later.into_iter().all(|scenario| Scenario::down(scenario).is_none()));
     convert::<ScenarioIndex>(&assets::index(), "the list of scenarios");
 }
 

@@ -28,6 +28,7 @@ fn scenario(nodes: u8, system: System) -> Scenario {
         faults: None,
         claims: Vec::new(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -35,6 +35,7 @@ fn scenario() -> Scenario {
         faults: Some(FaultPlan { stop: SimTime::from_secs(6), kinds, ..FaultPlan::default() }),
         claims: Vec::new(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -77,6 +77,7 @@ pub(crate) fn draw(class: FaultClass, seed: u32, system: System, nodes: u8, draw
         faults: None,
         claims: class.demands_progress().then(|| progress_claim(probe, heal_at, until)).into_iter().collect(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -23,6 +23,7 @@ mod tears;
 #[cfg(test)]
 mod tests;
 mod transition;
+mod upright;
 
 pub use client_cards::ClientLayout;
 pub use curve::CubicBezier;
@@ -92,6 +93,8 @@ pub struct StageContents<'a> {
     pub map: Option<MapSites<'a>>,
     /// Whether the nodes hold a text, which is too long for a disc.
     pub has_text: bool,
+    /// Whether the clients share a counter, whose form is a single row.
+    pub has_counter: bool,
     /// Whether left and right are swapped, so that n1 and the first client are at the right.
     pub is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom, which leaves the whole width to the nodes.
@@ -106,7 +109,9 @@ pub struct Layout {
     pub font_size: f32,
     /// Whether the client cards lie along the bottom instead of at the left and right.
     pub is_tall: bool,
-    /// The pieces of the torn sheet, one per side of the partition. Empty while the sheet is whole, and on a map.
+    /// Whether the stage is so tall that the ring is turned, and cards lie along the top too.
+    pub is_upright: bool,
+    /// The pieces of the torn sheet, one per side of the partition. Empty while the sheet is whole.
     pub pieces: Vec<SheetPiece>,
     /// The tears, one per pair of neighbouring pieces.
     pub tears: Vec<Tear>,
@@ -143,6 +148,7 @@ impl Layout {
             size: StageSize { width, height },
             font_size: (14.0 * (width / 872.0).min(height / 460.0).sqrt()).clamp(12.0, 16.0),
             is_tall: contents.has_slim_cards || width < narrowest || width < 1.25 * height,
+            is_upright: upright::suits(width, height, contents),
             ..Self::default()
         };
         match &contents.map {
@@ -175,6 +181,9 @@ impl Layout {
         let mut spots = node_positions::ring_spots(contents.nodes.len());
         if contents.is_mirrored {
             spots.iter_mut().for_each(|spot| spot.x = -spot.x);
+        }
+        if self.is_upright {
+            spots.iter_mut().for_each(|spot| *spot = Point::new(spot.y, spot.x));
         }
         let spot = |client: &ClientAnchor| {
             let at = contents.nodes.iter().position(|node| *node == client.home_node);

@@ -12,6 +12,7 @@ mod interventions;
 mod loader;
 mod lookahead;
 pub mod pace;
+pub(crate) mod pauses;
 mod saved_view;
 mod side_by_side;
 
@@ -294,7 +295,13 @@ impl Playback {
     fn end_time(&self) -> SimTime {
         let now = self.session.now().time;
         let pause_point = self.pause_points.iter().copied().find(|pause_point| *pause_point > now);
-        pause_point.into_iter().chain(self.stop_at).chain([Scenario::UNTIL_MAX]).min().unwrap_or(Scenario::UNTIL_MAX)
+        pause_point
+            .into_iter()
+            .chain(self.next_pause())
+            .chain(self.stop_at)
+            .chain([Scenario::UNTIL_MAX])
+            .min()
+            .unwrap_or(Scenario::UNTIL_MAX)
     }
 
     /// Advances the session to a time, as far as one frame allows. Returns whether it got there, and whether the stop

@@ -110,6 +110,10 @@ pub struct StageFrame {
     pub lock: Option<LockFrame>,
     /// The sides of the partition, in order. Empty if there is none.
     pub sides: Vec<Side>,
+    /// The link that is all that still joins two groups of nodes.
+    pub last_link: Option<(NodeId, NodeId)>,
+    /// Whether the clients share a counter. The stage then says each fact once, and leaves details to the selection.
+    pub has_counter: bool,
     /// The quorums, rival leaders and merges that are on show.
     pub mechanisms: Mechanisms,
     /// The locations and round-trip times. `None` if the run has no locations.
@@ -133,6 +137,7 @@ impl StageFrame {
     #[must_use]
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
+        frame.has_counter = playback.session().scenario().counter.is_some();
         show_overlap(&mut frame, playback);
         let data = &playback.session().scenario().world.data;
         frame.write_colours = WriteColours::compute(playback.trace_index(), data, playback.records_at_cursor());
@@ -144,6 +149,10 @@ impl StageFrame {
         for client in &mut frame.clients {
             client.contact =
                 last_contacted_node(playback, client.id).filter(|_| !client.is_hidden).unwrap_or(client.contact);
+        }
+        if frame.has_counter && seen_by == SeenBy::Observer {
+            clients::explain_cut_wires(&mut frame);
+            frame.last_link = partition::last_link(&frame);
         }
         show_mechanisms(&mut frame, playback, seen_by);
         if seen_by == SeenBy::Observer {

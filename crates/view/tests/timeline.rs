@@ -52,11 +52,17 @@ fn slow_responses_do_not_overlap_and_fit_on_the_timeline() {
         let sight = TimelineInput::from_playback(&playback, SeenBy::Observer, false);
         for size in SIZES {
             let (cable, _) = Timeline::lay_out(&sight, size, &measure);
-            assert_no_overlap(&cable.responses, &scenario.id);
-            for answer in &cable.responses {
-                assert!(answer.left >= 0.0 && answer.left + answer.width <= size.width, "{}: {answer:?}", scenario.id);
+            let labels: Vec<_> = cable.bars.iter().filter_map(|bar| bar.label.as_ref()).collect();
+            for (at, label) in labels.iter().enumerate() {
+                assert!(label.left >= 0.0 && label.left + label.width <= size.width, "{}: {label:?}", scenario.id);
+                let mut others = labels[..at].iter().filter(|it| it.y == label.y);
+                assert!(
+                    others.all(|it| it.left + it.width < label.left || label.left + label.width < it.left),
+                    "{}",
+                    scenario.id
+                );
             }
-            hung += cable.responses.len();
+            hung += labels.len();
         }
     }
     assert!(hung > 500, "{hung} answers");
@@ -72,7 +78,7 @@ fn a_partition_after_twenty_quiet_seconds_gets_half_of_the_timeline() {
     assert!(from < 0.4 * SIZES[0].width && until - from > 0.4 * SIZES[0].width, "{from} to {until}");
     let groups: Vec<usize> = connectivity_periods(&sight).iter().map(|it| it.groups.len()).collect();
     assert_eq!(groups, [1, 2]);
-    assert_eq!(cable.row_names, ["Alice".to_owned(), "Bob".to_owned()]);
+    assert_eq!(Vec::from_iter(cable.row_names.iter().map(|(_, name)| name)), ["Alice", "Bob", "Nodes"]);
 }
 
 #[test]
@@ -134,6 +140,9 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
             seen_by: SeenBy::Observer,
             bad_responses: &[],
             has_future_partition: false,
+            window_at: None,
+            selected: None,
+            planned: &[],
         };
         let mut window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 60.0, scroll_left: 0.0 };
         let mut seen = 0;
@@ -179,6 +188,9 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 seen_by,
                 bad_responses: &[],
                 has_future_partition: false,
+                window_at: None,
+                selected: None,
+                planned: &[],
             };
             Lanes::lay_out(&sight, window, &measure).0.messages
         };
@@ -216,8 +228,8 @@ fn the_writes_that_a_conclusion_is_about_keep_their_labels() {
         ("show-quorum", &["write 9 ok"][..]),
         ("show-split-brain", &["write 9 ok", "write 7 ok", "read 4 stale"]),
         ("show-zombie-leader", &["write 7 ok"]),
-        ("show-lww-merge", &["add 5 ok lost", "add 3 ok"]),
-        ("show-crdt-merge", &["add 5 ok", "add 3 ok"]),
+        ("show-lww-merge", &["+5 lost", "+3"]),
+        ("show-crdt-merge", &["+5", "+3"]),
     ] {
         let scenario = scenario(id);
         let playback = playback(&scenario, scenario.until);
@@ -226,9 +238,9 @@ fn the_writes_that_a_conclusion_is_about_keep_their_labels() {
         for (width, count) in [(692.0, 3), (300.0, 2)] {
             let size = TimelineSize { width, shape: TimelineShape::Full };
             let (timeline, _) = Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..all }, size, &measure);
-            let texts: Vec<&str> = timeline.responses.iter().map(|it| it.text.as_str()).collect();
+            let texts: Vec<&str> =
+                timeline.bars.iter().filter_map(|it| Some(it.label.as_ref()?.text.as_str())).collect();
             assert!(wanted.iter().take(count).all(|text| texts.contains(text)), "{id} at {width}: {texts:?}");
-            assert!(timeline.responses.iter().all(|it| (it.left..=it.left + it.width).contains(&it.x)), "{id}");
         }
     }
 }

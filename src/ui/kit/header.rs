@@ -20,6 +20,10 @@ const SECTIONS: [(Section, &str, &str); 5] = [
 #[derive(Clone, Copy)]
 pub(crate) struct ShareRun(pub(crate) Callback<(), bool>);
 
+/// Context: replaces the playground's run with a fresh one.
+#[derive(Clone, Copy)]
+pub(crate) struct ResetRun(pub(crate) Callback<()>);
+
 /// The header. On a phone the sections are behind a button that is named after the current one.
 #[component]
 pub(crate) fn Header() -> impl IntoView {
@@ -53,6 +57,9 @@ pub(crate) fn Header() -> impl IntoView {
                 <Icon name="menu" /> {name}
             </button>
             <nav aria-label="Sections">{links.into_iter().collect_view()}</nav>
+            {use_context::<ResetRun>().map(|ResetRun(reset)| view! {
+                <button type="button" class="go quiet" id="reset" on:click=move |_| reset.run(())>"Reset"</button>
+            })}
             <button type="button" class="go quiet" id="share" on:click=share>"Share"</button>
             {move || shares_page.get().then(|| view! { <SharePage is_open=shares_page /> })}
         </header>

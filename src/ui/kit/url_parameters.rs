@@ -2,6 +2,7 @@
 
 use js_sys::Array;
 use leptos::prelude::window;
+use netsplit_guide::story::is_home;
 use netsplit_session::session::link::{self, LinkError, query_and_fragment, trim_punctuation};
 use netsplit_sim::base::SimTime;
 use web_sys::UrlSearchParams;
@@ -160,7 +161,7 @@ impl Query {
             Route::Main if self.lesson.is_some() => Section::Lessons,
             Route::Main if self.is_interview() => Section::Interview,
             Route::Main if self.system.is_some() => Section::Databases,
-            Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && id != "playground") => {
+            Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && !is_home(id)) => {
                 Section::Scenarios
             }
             Route::Main => Section::Playground,

@@ -1,6 +1,8 @@
 //! The legend under the stage: one line that explains the marks on it.
 
 use leptos::prelude::*;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::sim::Command;
 use netsplit_view::stage::legend::{self, LegendEntry, Mark, legend_entries};
 use netsplit_view::stage::messages_in_flight::LabelTone;
 
@@ -14,13 +16,20 @@ pub(crate) fn Legend() -> impl IntoView {
     let run_state = use_run_state();
     let held = StoredValue::new((String::new(), legend::Legend::default(), ""));
     let is_playing = Memo::new(move |_| run_state.status.read().is_playing);
+    let has_planned =
+        Memo::new(move |_| run_state.planned_commands().iter().any(|(_, it)| matches!(it, Command::Invoke { .. })));
     let entries = Memo::new(move |_| {
         let (frame, is_playing) = (run_state.frame.read(), is_playing.get());
         let is_selected = matches!(run_state.selected.get(), Some(Selected::Node(_)));
         let traffic = run_state.traffic.read_untracked();
         let has_ack = traffic.labels.iter().any(|label| label.tone == LabelTone::Ack);
         let has_dropped = traffic.dropped.iter().any(|message| message.is_drawn(is_playing));
-        let marks = [(is_selected, Mark::Selected), (has_ack, Mark::Ack), (has_dropped, Mark::Dropped)];
+        let marks = [
+            (has_planned.get(), Mark::Planned),
+            (is_selected, Mark::Selected),
+            (has_ack, Mark::Ack),
+            (has_dropped, Mark::Dropped),
+        ];
         let also_drawn: Vec<Mark> = marks.into_iter().filter_map(|(is_drawn, mark)| is_drawn.then_some(mark)).collect();
         let Some(scenario) = run_state.scenario() else { return Vec::new() };
         let mut held = held.write_value();
@@ -30,7 +39,12 @@ pub(crate) fn Legend() -> impl IntoView {
         held.2 = scenario.system.name();
         held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
     });
-    view! { <div class="stage-legend" aria-hidden="true">{move || entries.read().iter().map(entry).collect_view()}</div> }
+    let stepping_down = Memo::new(move |_| run_state.frame.read().mechanisms.step_down.as_ref().map(|it| it.node));
+    let content = move || match stepping_down.get() {
+        Some(node) => beats(node),
+        None => entries.read().iter().map(entry).collect(),
+    };
+    view! { <div class="stage-legend" aria-hidden="true">{content}</div> }
 }
 
 /// One entry: an icon, or a sample that the style sheet draws, and its meaning.
@@ -39,6 +53,7 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::Value(hue) => (hue.class(), None),
         Mark::Merged => ("is-merged", None),
         Mark::Uncommitted => ("is-uncommitted", None),
+        Mark::Pending => ("is-pending", None),
         Mark::Leader => ("", Some("crown")),
         Mark::Zombie => ("", Some("ghost")),
         Mark::Term => ("is-term", None),
@@ -51,9 +66,18 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::Message => ("is-message", None),
         Mark::Link => ("is-link", None),
         Mark::Connection => ("is-connection", None),
+        Mark::Planned => ("is-planned", None),
         Mark::Remark => ("is-remark", None),
     };
     let class =
         if icon.is_none() && entry.mark != Mark::Remark { format!("{class} has-sample") } else { class.to_owned() };
     view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
+}
+
+/// The four beats of a step-down, which take the legend's place while the run waits in the third.
+fn beats(node: NodeId) -> Vec<AnyView> {
+    let discarded = "Uncommitted entries are discarded".to_owned();
+    let beats =
+        ["A higher term arrives".to_owned(), format!("{node} steps down"), discarded, format!("{node} catches up")];
+    beats.into_iter().map(|words| view! { <span class="beat">{words}</span> }.into_any()).collect()
 }

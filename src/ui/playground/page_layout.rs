@@ -3,7 +3,10 @@
 pub(crate) mod load;
 pub(crate) mod opened_files;
 
+use crate::ui::kit::header::ResetRun;
+use crate::ui::playground::show_me;
 use leptos::prelude::*;
+use netsplit_guide::story::HOME_SCENARIO;
 
 use super::dialogs::Dialogs;
 use super::guided_views::GuidedView;
@@ -18,8 +21,8 @@ use crate::ui::kit::panic_screen::remove_boot_message;
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::playground::playback::listen_for_undo_keys;
 use crate::ui::playground::side_by_side::Stages;
-use crate::ui::playground::side_panel::details::{PlaygroundPanel, provide_details};
-use crate::ui::playground::story::NarrationPanel;
+use crate::ui::playground::side_panel::details::provide_details;
+use crate::ui::playground::story::{NarrationPanel, ScenarioPanel};
 use crate::ui::playground::timeline::PlaybackBar;
 pub(crate) use load::{FetchedLesson, LoadState, SharedRun, start_loading};
 pub(crate) use opened_files::SavedRuns;
@@ -32,6 +35,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     provide_context(ShareRun(Callback::new(move |()| share(run_state))));
     if query.is_home() {
         run_state.set_home(true);
+        provide_context(ResetRun(Callback::new(move |()| show_me::open(run_state, HOME_SCENARIO))));
     }
     let loaded = start_loading(run_state, &query);
     let saved = SavedRuns(loaded);
@@ -48,7 +52,9 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
             remove_boot_message();
         }
     });
-    let is_raised = move || details.is_open.get() && matches!(*shown.read(), LoadState::Scenario);
+    let is_raised = move || {
+        details.is_open.get() && run_state.hides_after().is_none() && matches!(*shown.read(), LoadState::Scenario)
+    };
     view! {
         <div class="frame" class:raised=is_raised>
             <Header />
@@ -61,7 +67,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                 <PlaybackBar />
                 <div class="side-panel">
                     {move || match shown.get() {
-                        LoadState::Scenario => view! { <PlaygroundPanel /> }.into_any(),
+                        LoadState::Scenario => view! { <ScenarioPanel /> }.into_any(),
                         LoadState::Lesson(lesson, step, linked) => GuidedView::Lesson(lesson, step, linked).view(),
                         LoadState::Interview => GuidedView::Interview.view(),
                         _ => ().into_any(),
@@ -80,6 +86,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
 fn share(run_state: RunState) -> bool {
     let has_run = run_state.scenario().is_some();
     if has_run {
+        // The link is to this moment.
+        run_state.pause();
         run_state.dialog.set(Some(Dialog::Share));
     }
     has_run

@@ -9,6 +9,8 @@ pub(crate) mod stores;
 pub(crate) mod types;
 pub(crate) mod undo_settings;
 
+use netsplit_guide::story::planned_commands;
+use netsplit_sim::sim::Command;
 use std::sync::Arc;
 
 use netsplit_guide::setup::load_of;
@@ -201,6 +203,17 @@ impl RunState {
         self.main().reader.read().as_ref().and_then(StoryProgress::spoiler_cutoff)
     }
 
+    /// Whether the run has reached a story's open question. Tracked.
+    pub(crate) fn question_is_due(self) -> bool {
+        self.hides_after().is_some_and(|at| self.main().status.read().time >= at)
+    }
+
+    /// What the script does between a story's question and its answer, while the question is due. Tracked.
+    pub(crate) fn planned_commands(self) -> Vec<(SimTime, Command)> {
+        let scenario = self.question_is_due().then(|| self.scenario()).flatten();
+        scenario.and_then(|it| Some(planned_commands(&it, it.story.bet.as_ref()?))).unwrap_or_default()
+    }
+
     /// The current scenario, read without subscribing to its signal.
     pub(crate) fn scenario(self) -> Option<Arc<Scenario>> {
         self.scenario.get_untracked()
@@ -375,7 +388,10 @@ impl RunState {
             let _ = window().performance().map(|clock| clock.mark("netsplit-moving"));
             self.mount.mount_rest();
         }
-        self.mark_dirty(ticked.has_events);
+        // A merge card depends on the instant, not on an event.
+        self.mark_dirty(
+            ticked.has_events || ticked.has_ended || self.frame.read_untracked().mechanisms.is_for_one_instant(),
+        );
         self.publish(ticked.has_ended || self.is_publish_due());
         if plays { self.next_frame() } else { NextFrame::Never }
     }

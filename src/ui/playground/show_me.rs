@@ -1,5 +1,6 @@
 //! The Show me buttons. Each puts a short demonstration on the stage, in place of the user's cluster.
 
+use crate::ui::playground::side_panel::details::use_details;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::story::Demo;
@@ -27,7 +28,7 @@ const PICTURES: [&str; 5] = [
 /// One button for each demonstration.
 #[component]
 pub(crate) fn ShowMe() -> impl IntoView {
-    let run_state = use_run_state();
+    let (run_state, details) = (use_run_state(), use_details());
     let ended = Memo::new(move |_| {
         let schedule = run_state.reader.read().as_ref()?.schedule;
         schedule.demo.filter(|_| run_state.status.read().time == schedule.end)
@@ -45,7 +46,11 @@ pub(crate) fn ShowMe() -> impl IntoView {
             <button
                 type="button"
                 aria-pressed=move || if is_shown() { "true" } else { "false" }
-                on:click=move |_| open(run_state, demo.scenario_id())
+                on:click=move |_| {
+                    // On a phone, the demonstration needs the room that the raised sheet takes.
+                    details.is_open.set(false);
+                    open(run_state, demo.scenario_id());
+                }
             >
                 <svg viewBox="0 0 40 22" aria-hidden="true" inner_html=PICTURES[demo as usize]></svg>
                 <span>{demo.label()}</span>

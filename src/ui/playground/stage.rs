@@ -109,9 +109,9 @@ pub(crate) fn Stage() -> impl IntoView {
                     <DragPreview /> <HealHandle /> {move || reason_badges(run_state, placing)}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
-                <Messages />
                 <MapLabels hints />
                 <Labels hints />
+                <Messages />
                 <ClientCards />
                 <Mechanisms />
                 {map::latency_source_link(placing)}

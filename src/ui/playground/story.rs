@@ -5,6 +5,7 @@ pub(crate) mod actions;
 mod head;
 pub(crate) mod playground_link;
 mod popular_databases;
+mod question;
 
 use leptos::prelude::*;
 use netsplit_guide::story::{Demo, StoryProgress, StorySchedule, commands_after_answer, first_minute};
@@ -14,6 +15,7 @@ use netsplit_view::playback::Playback;
 use crate::ui::kit::prefs;
 use crate::ui::playground::run_state::RunState;
 pub(crate) use head::NarrationPanel;
+pub(crate) use question::ScenarioPanel;
 
 /// Starts the home run, which was just loaded. It plays if `plays` is set, unless the user prefers reduced motion.
 pub(crate) fn start_first_minute(run_state: RunState, plays: bool) {
@@ -32,7 +34,8 @@ pub(crate) fn start_story(run_state: RunState, course: StorySchedule, plays: boo
     let is_pair = run_state.comparison.get_untracked().is_some_and(|comparison| !comparison.is_second_store());
     set_story(run_state, course, is_pair.then_some(None));
     if prefs::prefers_reduced_motion() {
-        run_state.update(|playback| playback.seek(if course.demo.is_some() { course.end } else { course.main_event }));
+        run_state
+            .update(|playback| playback.skip_to(if course.demo.is_some() { course.end } else { course.main_event }));
     } else if plays {
         run_state.play();
     }

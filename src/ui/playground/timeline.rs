@@ -4,7 +4,9 @@
 mod picture;
 mod scrubber;
 
+use crate::ui::playground::run_state::Selected;
 use std::sync::Arc;
+use web_sys::PointerEvent;
 
 use leptos::prelude::*;
 use netsplit_view::panels::timeline::{
@@ -43,7 +45,7 @@ pub(crate) fn PlaybackBar() -> impl IntoView {
 
 /// The width of a label's text in pixels.
 fn measure(text: &str) -> f64 {
-    f64::from(Ruler(12.0).bold_width(text))
+    f64::from(Ruler(12.0).plain_width(text))
 }
 
 /// The timeline of the run beside the main one, on the main run's scale.
@@ -71,6 +73,8 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
             None => TimelineShape::Full,
         };
         let (size, second) = (TimelineSize { width, shape }, second.filter(|_| shape == TimelineShape::Half));
+        let selected = if let Some(Selected::Client(client)) = run_state.selected.get() { Some(client) } else { None };
+        let planned = run_state.planned_commands();
         let is_other = timelines.read_untracked().first().is_none_or(|timeline| timeline.size != size);
         if width < 1.0 {
             return;
@@ -78,20 +82,33 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         slider.update(&clock, |playback, sight| {
             let (at, turn) = drawn.get_value();
             let is_due = !clock.is_playing || is_other || turn != clock.revision || now() - at >= REDRAW_INTERVAL_MS;
-            if !is_due && let Some(scale) = slider.compatible_scale(sight) {
+            let scale = || slider.scale.with_value(|it| it.following(clock.time, sight.end_time));
+            if !is_due && let Some(scale) = scale().or_else(|| slider.compatible_scale(sight)) {
                 return scale;
             }
             drawn.set_value((now(), clock.revision));
             // A seek within the known run only moves the playhead, and laying out a long timeline costs more than the
             // seek itself.
             let (wrong, run) = (find_bad_responses(playback), playback.session().furthest().trace_hash());
-            let shown = (sight.record_count, sight.end_time, sight.seen_by, size);
+            let shown = (
+                sight.record_count,
+                sight.end_time,
+                sight.seen_by,
+                size,
+                selected,
+                planned.len(),
+                scale().and_then(|it| it.window_start()),
+            );
             let parts = Some((run_state.scenario(), run, shown, wrong.clone()));
             if second.is_none() && made_of.with_value(|before| *before == parts) {
                 return slider.scale.get_value();
             }
             made_of.set_value(parts);
-            let (own, scale) = Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..*sight }, size, &measure);
+            let (own, scale) = Timeline::lay_out(
+                &TimelineInput { bad_responses: &wrong, selected, planned: &planned, ..*sight },
+                size,
+                &measure,
+            );
             let mut new = vec![own];
             new.extend(second.and_then(|second| second_timeline(second, size, &scale)));
             if *timelines.read_untracked() != new {
@@ -103,16 +120,16 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
     timelines
 }
 
-/// The names of the timeline's rows: the clients and the nodes, or two runs.
-fn row_names(run_state: RunState, timelines: &[Timeline]) -> Vec<String> {
+/// The names of the timeline's rows, each after its height above the middle: the clients and the nodes, or two runs.
+fn row_names(run_state: RunState, timelines: &[Timeline]) -> Vec<(f64, String)> {
     let name = |run: RunState, label: Option<String>| {
         run_label(label, run.scenario().and_then(|it| it.system.class(it.world.nodes)))
     };
     match (timelines, run_state.comparison.get()) {
-        ([_, _], Some(pair)) => vec![name(run_state, pair.main_label), name(pair.run_state, pair.label)],
-        ([only], _) if only.size.shape == TimelineShape::Full => {
-            vec![only.row_names[0].clone(), "Nodes".to_owned(), only.row_names[1].clone()]
+        ([_, _], Some(pair)) => {
+            vec![(25.0, name(run_state, pair.main_label)), (-25.0, name(pair.run_state, pair.label))]
         }
+        ([only], _) => only.row_names.iter().map(|(y, name)| (only.size.height() / 2.0 - y, name.clone())).collect(),
         _ => Vec::new(),
     }
 }
@@ -124,13 +141,31 @@ fn TimelineView() -> impl IntoView {
     let slider = Slider::new(run_state);
     let timelines = track_timelines(run_state, slider);
     let names = Memo::new(move |_| row_names(run_state, &timelines.read()));
-    let names = move || names.get().into_iter().map(|name| view! { <span>{name}</span> });
+    let names = move || {
+        names.get().into_iter().map(|(y, name)| view! { <span style:translate=format!("0 {:.0}px", -y)>{name}</span> })
+    };
     let (count, playhead) = (Memo::new(move |_| timelines.read().len()), Signal::derive(move || slider.cursor_x()));
+    // Between two redraws, a window moves on by sliding what was drawn.
+    let shift = Signal::derive(move || {
+        slider.window_start.track();
+        let drawn = timelines.read().first().and_then(|it| it.window);
+        drawn.map_or(0.0, |(start, _)| slider.scale.with_value(|it| it.fraction_at(start)) * slider.plot_width())
+    });
     let draw = move |at: usize| {
-        picture::draw(Memo::new(move |_| timelines.read().get(at).cloned().unwrap_or_default()), playhead)
+        picture::draw(Memo::new(move |_| timelines.read().get(at).cloned().unwrap_or_default()), playhead, shift)
+    };
+    let half_second = Memo::new(move |_| timelines.read().first().and_then(|it| it.window).map(|it| it.1.round()));
+    let press = move |event: PointerEvent| {
+        let (x, y) = slider.pointer_position(&event);
+        let heal = timelines.read_untracked().first().and_then(|it| it.heal_at(x - shift.get_untracked(), y));
+        let shows_merge =
+            |heal| untrack(|| slider.is_enabled()) && run_state.update(|it| it.seek_to_merge(heal)) == Some(true);
+        if !heal.is_some_and(shows_merge) {
+            slider.on_pointer_down(&event);
+        }
     };
     view! {
-        <div class="row-names" aria-hidden="true">{move || names().collect_view()}</div>
+        <div class="row-names" class:of-runs={move || count.get() > 1} aria-hidden="true">{move || names().collect_view()}</div>
         <div
             class="cable"
             node_ref=slider.element
@@ -143,12 +178,13 @@ fn TimelineView() -> impl IntoView {
             aria-valuetext=move || slider.aria.read().text.clone()
             aria-disabled=move || (!slider.is_enabled()).then_some("true")
             on:keydown=move |event| slider.on_key_down(&event)
-            on:pointerdown=move |event| slider.on_pointer_down(&event)
+            on:pointerdown=press
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
             {picture::by_index(count.into(), Arc::new(draw))}
             <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
             <div class="now" style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
+            {move || half_second.get().map(|width| view! { <div class="ruler" style:width=format!("{width}px") aria-hidden="true">"0.5 s"</div> })}
         </div>
     }
 }

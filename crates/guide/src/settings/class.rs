@@ -251,6 +251,7 @@ mod tests {
             faults: None,
             claims: Vec::new(),
             stores: None,
+            counter: None,
             story: Default::default(),
         }
     }

@@ -4,6 +4,7 @@
 use netsplit_session::lesson::{Scenario, ScenarioError};
 use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Command;
 use netsplit_view::text::describe::{Names, describe_command};
 
@@ -60,6 +61,11 @@ pub(crate) fn prepare_rerun_with(
     for (moment, it) in given {
         while scheduled.next_if(|(at, _)| *at <= moment.time).is_some_and(|(_, it)| adds_node(it)) {
             nodes += 1;
+        }
+        // The only write to a counter is a client's merge of siblings, which belongs to the run in which it read them.
+        let is_write = matches!(it, Command::Invoke { operation, .. } if matches!(operation.update, Update::Write(_)));
+        if is_write && scenario.counter.is_some() {
+            continue;
         }
         if it.check(nodes, clients).is_err() {
             left_out.push(describe_command(it, &Names::new(&scenario.world)));

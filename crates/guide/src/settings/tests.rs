@@ -23,6 +23,7 @@ fn scenario() -> Scenario {
         faults: None,
         claims: Vec::new(),
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -29,7 +29,7 @@ pub struct Cap {
 }
 
 impl Cap {
-    const MAJORITY: Self = Self::cp("In a partition, only the majority answers, so no client ever reads stale data.");
+    const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
     const STALE_READS: Self =
         Self::cp_for_writes("In a partition, only one side takes writes, but reads can be stale.");
 

@@ -83,7 +83,7 @@ pub struct Setup {
     pub mode: Option<Mode>,
     pub cap: Cap,
     pub protocol: Option<Protocol>,
-    /// A few words after the protocol's name: "as in etcd".
+    /// A few words after the protocol's name: "with failover".
     pub variant: &'static str,
     pub nodes: u8,
     /// Whether the clients depend on this protocol, as lock holders and the clients of two stores do.
@@ -128,7 +128,7 @@ impl Setup {
         let variant = match system {
             System::Raft(_) if has_locks => "as a lock service",
             System::Raft(raft) if raft.follower_reads.may_be_stale() => "with local reads",
-            System::Raft(_) => "as in etcd",
+            System::Raft(_) => "",
             System::Backup(it) if it.has_failover() => "with failover",
             System::Backup(_) => "without failover",
             System::Leaderless(_) => "as in Dynamo, Riak",
@@ -163,6 +163,19 @@ impl Setup {
         (known.nodes > 1 || scenario.world.nodes == 1)
             && comparable(known.system.clone()) == comparable(scenario.system.clone())
     }
+}
+
+/// Who adds what to a scenario's counter, and what an add is under its settings. `None` without a counter.
+#[must_use]
+pub fn describe_counter(scenario: &Scenario) -> Option<(String, &'static str)> {
+    let adders = scenario.world.clients.iter().zip(scenario.counter.as_ref()?).filter(|(_, amount)| **amount > 0);
+    let who: Vec<String> = adders.map(|(client, amount)| format!("{} adds {amount}", client.name)).collect();
+    let how = match scenario.system.capabilities().conflict_rule(&manual_key(scenario)) {
+        Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
+        Some(_) => "Each add reads the number and writes the sum.",
+        None => "Each add is one entry in the replicated log.",
+    };
+    Some((if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))
 }
 
 /// Whether a follower has rejected a request that the user sent through it, among the latest requests.

@@ -57,7 +57,7 @@ impl Draft<'_> {
         });
     }
 
-    /// Adds a client that does nothing until the user asks. Its automatic traffic, once switched on, only reads.
+    /// Adds a client that reads once a second, if the run has a key for automatic traffic.
     pub(super) fn add_client(&mut self) {
         let has_workload_key = manual_key(&self.scenario) == "x".into();
         let world = &mut self.scenario.world;
@@ -68,16 +68,16 @@ impl Draft<'_> {
             |node: &NodeId| world.clients.iter().filter(|client| home_of(client.contact) == Some(*node)).count();
         let home = (0..5).map(|step| usual_home(id.slot() + step, world.nodes)).min_by_key(users).unwrap_or(NodeId(1));
         let workload = has_workload_key.then(|| Workload {
-            pace: Pace::Closed { think: Distribution::Constant(SimDuration::from_secs(1)) },
+            // Out of step with the others, so that its requests can be told from theirs.
+            start: SimTime::from_millis(1_050 + 100 * u64::from(id.0)),
+            pace: Pace::Open { interval: Distribution::Constant(SimDuration::from_secs(1)) },
             mix: Mix { write: 0, ..Mix::default() },
             ..Workload::default()
         });
         let last = world.clients.last().cloned().unwrap_or_default();
         let contact = if let Contact::ReadsNear(_) = last.contact { Contact::ReadsNear } else { Contact::Near }(home);
         world.clients.push(ClientConfig { name: name.to_owned(), contact, workload, holder: None, ..last });
-        if has_workload_key {
-            world.schedule.insert(0, (SimTime::ZERO, Command::SetWorkload { client: id, on: false }));
-        }
+
         self.replace_endpoints(&|end| if end == home.into() { vec![end, id.into()] } else { vec![end] });
     }
 
@@ -87,6 +87,9 @@ impl Draft<'_> {
             return;
         }
         self.scenario.world.clients.remove(gone.slot());
+        if let Some(amounts) = self.scenario.counter.as_mut().filter(|amounts| gone.slot() < amounts.len()) {
+            amounts.remove(gone.slot());
+        }
         let renumber = |client: &mut ClientId| {
             let stays = *client != gone;
             client.0 -= u8::from(client.0 > gone.0);

@@ -3,14 +3,20 @@
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::NodeId;
-use netsplit_view::playback::demo_start::{DEMO_SCENARIOS, demo_start};
+use netsplit_view::playback::demo_start::{DEMO_SCENARIOS, demo_index, demo_start};
 use netsplit_view::stage::StageFrame;
 
 use super::schedule::StorySchedule;
 use crate::settings::is_changed;
 
 /// The id of the scenario on the home page.
-pub const HOME_SCENARIO: &str = "playground";
+pub const HOME_SCENARIO: &str = "playground-2";
+
+/// Whether this is the id of the home page's scenario, or that of its first edition, which links and saved clusters have.
+#[must_use]
+pub fn is_home(id: &str) -> bool {
+    id == HOME_SCENARIO || id == "playground"
+}
 
 /// A short run that shows one mechanism.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -41,7 +47,7 @@ impl Demo {
     /// The demonstration that a scenario began as, whatever its settings are now.
     #[must_use]
     pub fn of(scenario: &Scenario) -> Option<Self> {
-        Self::ALL.into_iter().find(|demo| demo.scenario_id() == scenario.id)
+        demo_index(scenario).map(|at| Self::ALL[at])
     }
 
     /// The demonstration that a scenario is now. Other settings make it none, except that the two merges differ only in
@@ -86,5 +92,5 @@ impl Demo {
 /// Whether a scenario began as the home run or as a demonstration.
 #[must_use]
 pub fn is_playground(scenario: &Scenario) -> bool {
-    scenario.id == HOME_SCENARIO || Demo::of(scenario).is_some()
+    is_home(&scenario.id) || Demo::of(scenario).is_some()
 }

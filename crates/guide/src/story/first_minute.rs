@@ -3,12 +3,11 @@
 use std::sync::Arc;
 
 use netsplit_session::lesson::{Scenario, ScenarioError};
-use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, SimDuration, SimTime};
-use netsplit_sim::protocol::{Key, Operation, Update, Value};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::sim::Command;
 use netsplit_view::layout::nearest_node_index;
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::{ClientFrame, DisplayRole, SeenBy, StageFrame};
+use netsplit_view::stage::{ClientFrame, StageFrame};
 
 use crate::settings::Rerun;
 use crate::setup::{Change, Mode, prepare_change};
@@ -22,12 +21,6 @@ pub const FIRST_LESSON: (&str, u8) = ("the-cut", 9);
 
 /// How long before the partition its replay starts.
 const REPLAY_LEAD_IN: SimDuration = SimDuration::from_millis(100);
-/// The requests of the replay: which of two clients makes each, and how many milliseconds after the partition. The stale
-/// read shows that the history isn't linearizable. They wait for as long as an election can take, so that the majority answers
-/// them if the user switches back to CP.
-const REQUESTS: [(usize, Update, u64); 3] =
-    [(0, Update::Add(5), 1_100), (1, Update::Read, 1_250), (1, Update::Add(3), 1_400)];
-
 /// How far the first minute has got: 0 at the start, 1 once the network is partitioned, 2 during the replay under AP,
 /// and 3 once the partition has healed.
 #[must_use]
@@ -65,83 +58,24 @@ pub fn partition_command(sides: &[NodeSet], people: usize) -> Command {
     Command::Partition { groups: sides.iter().enumerate().map(group).collect() }
 }
 
-/// Two clients, each with a node that it can reach, on different sides of the partition. `None` if there are no such
-/// clients.
-pub(super) fn writers_on_both_sides(frame: &StageFrame) -> Option<[(ClientId, NodeId); 2]> {
-    let side_of = |node: NodeId| frame.sides.iter().position(|side| side.nodes.contains(node));
-    let is_running = |node: NodeId| frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
-    let writer = |client: &ClientFrame, taken: Option<usize>| {
-        let home = nearest_node_index(client.id.slot(), frame.nodes.len()).map(NodeId::from_slot);
-        let mut nodes = home.into_iter().chain(client.reachable_nodes.iter());
-        let node =
-            nodes.find(|node| client.reachable_nodes.contains(*node) && is_running(*node) && side_of(*node) != taken);
-        Some((client.id, node?))
-    };
-    let (first, others) = frame.clients.split_first()?;
-    let first = writer(first, None)?;
-    Some([first, others.iter().find_map(|client| writer(client, side_of(first.1)))?])
+/// Whether there are clients on two sides of the partition, so that both can be asked.
+pub(super) fn has_clients_on_both_sides(frame: &StageFrame) -> bool {
+    let side_of = |client: &ClientFrame| frame.sides.iter().position(|side| side.nodes.contains(client.contact));
+    frame.clients.windows(2).any(|pair| side_of(&pair[0]) != side_of(&pair[1]))
 }
 
-/// Prepares a replay of the same partition under AP, starting shortly before it. Every replica starts with the number on
-/// screen, and a client on each side adds to it once, so that the user can work out the correct total. `earlier` holds
-/// the run's scenarios before its changes of settings.
+/// Prepares a replay of the same requests under AP, starting shortly before the latest partition. `earlier` holds the
+/// run's scenarios before its changes of settings.
 ///
 /// # Errors
 /// If the changed scenario is invalid.
 pub fn replay_as_available(playback: &Playback, earlier: &[Arc<Scenario>]) -> Result<Rerun, Vec<ScenarioError>> {
-    let session = playback.session();
-    let frame = StageFrame::from_cluster(session.cluster(), SeenBy::Observer);
-    let mut prepared = prepare_change(session, &Change::Mode(Mode::Ap), earlier)?;
-    let commands = &mut prepared.record.commands;
-    let Some(last) = commands.iter().rposition(|(_, command)| command.cuts_links()) else { return Ok(prepared) };
-    let cut_at = commands[last].0.time;
-    // Earlier requests would change the number again, and the user heals the partition anew.
-    commands.truncate(last + 1);
-    commands.retain(|(_, command)| !matches!(command, Command::Invoke { .. } | Command::SetWorkload { .. }));
-    let key = Key::from("x");
-    prepared.scenario.world.data = vec![(key.clone(), Value::Int(committed_number(&frame)))];
-    for client in &frame.clients {
-        commands.insert(0, (last_moment_at(SimTime::ZERO), Command::SetWorkload { client: client.id, on: false }));
+    let mut prepared = prepare_change(playback.session(), &Change::Mode(Mode::Ap), earlier)?;
+    let mut commands = prepared.record.commands.iter().filter(|(moment, _)| moment.time <= prepared.cursor_time);
+    if let Some((cut, _)) = commands.rfind(|(_, command)| command.cuts_links()) {
+        prepared.cursor_time = SimTime(cut.time.0.saturating_sub(REPLAY_LEAD_IN.0));
     }
-    if let Some(writers) = writers_on_both_sides(&frame) {
-        for (writer, update, after) in REQUESTS {
-            let ((client, node), operation) = (writers[writer], Operation { key: key.clone(), update });
-            let moment = last_moment_at(cut_at + SimDuration::from_millis(after));
-            let contact = Some(node).filter(|node| !finds_side_of(&frame, client, *node));
-            commands.push((moment, Command::Invoke { client, operation, contact }));
-        }
-    }
-    let end = commands.last().map_or(last_moment_at(cut_at), |(moment, _)| *moment);
-    (prepared.record.applied, prepared.record.at) = (commands.len() as u32, end);
-    prepared.cursor_time = SimTime(cut_at.0.saturating_sub(REPLAY_LEAD_IN.0));
     Ok(prepared)
-}
-
-/// Whether a client's requests go to the side of `node` anyway. Then they needn't be sent through that node, and under CP
-/// the client is free to follow a redirect to the leader.
-fn finds_side_of(frame: &StageFrame, client: ClientId, node: NodeId) -> bool {
-    let client = frame.clients.iter().find(|it| it.id == client && it.pinned_node.is_none());
-    let side = frame.sides.iter().find(|side| side.nodes.contains(node));
-    client.zip(side).is_some_and(|(client, side)| client.reachable_nodes.difference(side.nodes).is_empty())
-}
-
-/// Whether a command that came this long after a partition is one of the replay's own requests.
-pub(super) fn is_replay_request(command: &Command, since_cut: SimDuration) -> bool {
-    let Command::Invoke { operation, .. } = command else { return false };
-    REQUESTS
-        .iter()
-        .any(|(_, update, after)| *update == operation.update && SimDuration::from_millis(*after) == since_cut)
-}
-
-/// The moment after all other events at this time.
-fn last_moment_at(time: SimTime) -> Moment {
-    Moment { time, events: u64::MAX }
-}
-
-/// The number that the leader holds, or else the highest that any node holds.
-fn committed_number(frame: &StageFrame) -> i64 {
-    let numbers = frame.nodes.iter().filter_map(|node| Some((node.role == DisplayRole::Leader, node.number?)));
-    numbers.max().map_or(0, |(_, number)| number)
 }
 
 #[cfg(test)]

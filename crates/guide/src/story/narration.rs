@@ -1,10 +1,9 @@
 //! Chooses the narration for a run: by its author's script while the user follows that, and else by what the stage
 //! shows.
 
+use super::pauses::SiblingChoice;
 use netsplit_session::lesson::{LinkTarget, Scenario, StoryPrediction};
 use netsplit_sim::base::{ClientId, SimTime};
-use netsplit_sim::protocol::Update;
-use netsplit_sim::sim::Command;
 use netsplit_view::panels::partition_preview::{self, AvailabilityRule};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::CaptionSubject;
@@ -106,10 +105,18 @@ impl StoryPanel {
             Audience::Reader(..) => StoryPanel { is_finished: false, ..Situation::new(playback, frame).narrate() },
             Audience::Driver => Situation::new(playback, frame).narrate(),
         };
+        panel.is_status = describe_fault(frame).is_none() && panel.headline == describe_state(frame);
         for text in [&mut panel.headline, &mut panel.detail, &mut panel.gist] {
             *text = frame.terms.reword(text);
         }
         panel
+    }
+
+    /// The client that has just read siblings, and what it could write back. `None` unless the run has paused for that.
+    #[must_use]
+    pub fn sibling_question(playback: &Playback, frame: &StageFrame) -> Option<(ClientId, Vec<SiblingChoice>)> {
+        let read = frame.mechanisms.sibling_read.as_ref()?;
+        Some((playback.trace_index().operation(read.op)?.client, Situation::new(playback, frame).sibling_choices(read)))
     }
 
     /// A scenario's title and summary. A title that is too long for a headline stands in the summary's place.
@@ -127,8 +134,8 @@ fn scripted_panel(playback: &Playback, frame: &StageFrame, reader: &StoryProgres
     if now < reader.schedule.main_event {
         return lead_in_panel(playback, reader);
     }
-    if let Some(bet) = reader.open_prediction(playback).filter(|bet| now >= bet.at) {
-        return question_panel(playback, frame, bet);
+    if reader.open_prediction(playback).is_some_and(|bet| now >= bet.at) {
+        return StoryPanel::new(&describe_state(frame), "The run is paused for your prediction.");
     }
     // A prediction's text assumes its author's seed and settings, and sums up what came before it.
     let story = &playback.session().scenario().story;
@@ -218,41 +225,6 @@ fn lead_in_panel(playback: &Playback, reader: &StoryProgress) -> StoryPanel {
     };
     // The summary would give the outcome away.
     StoryPanel::new(&playback.session().scenario().title, more).offering(Some(StoryChoice::Skip { label: say, to }))
-}
-
-/// The panel that asks for the user's prediction.
-fn question_panel(playback: &Playback, frame: &StageFrame, bet: &StoryPrediction) -> StoryPanel {
-    let hue =
-        |client| frame.cards.iter().find(|person| person.client == client).map_or(Hue::Neutral, |person| person.hue);
-    let value = |client: ClientId| Some((hue(client), last_acknowledged_value(playback, client)?));
-    let answers = bet.answers.iter().enumerate().map(|(at, answer)| StoryChoice::Answer {
-        index: at,
-        label: answer.say.clone(),
-        value: answer.client.and_then(value),
-    });
-    let schedule = &playback.session().scenario().world.schedule;
-    let next = schedule.iter().filter(|(at, _)| (bet.at..=bet.decided).contains(at)).min_by_key(|(at, _)| *at);
-    let is_mended = next.is_some_and(|(_, it)| matches!(it, Command::HealAll));
-    let go_on = StoryChoice::Continue(if bet.mends || is_mended { "Just heal it" } else { "Just show me" });
-    let choices = answers.chain([go_on]).collect();
-    let panel = match bet.ask.rsplit_once(". ") {
-        _ if fits(&bet.ask) => StoryPanel::new(&bet.ask, &bet.say),
-        Some((premise, question)) if fits(question) => StoryPanel::new(question, &format!("{} {premise}.", bet.say)),
-        _ => StoryPanel::new("What do you predict?", &format!("{} {}", bet.say, bet.ask)),
-    };
-    StoryPanel { choices, ..panel }
-}
-
-/// The value of a client's last acknowledged write.
-fn last_acknowledged_value(playback: &Playback, client: ClientId) -> Option<String> {
-    let seen = playback.records_at_cursor();
-    let is_seen = |at: u64| at < seen;
-    playback.trace_index().operations().iter().rev().find_map(|bar| match &bar.operation.update {
-        Update::Write(value) if bar.client == client && bar.is_acknowledged() => {
-            bar.ended.as_ref().filter(|(end, _)| is_seen(end.record.0)).map(|_| value.to_string())
-        }
-        _ => None,
-    })
 }
 
 /// The narration of what is happening now, and with `may_forecast` also of what that leads to. Requests are counted from

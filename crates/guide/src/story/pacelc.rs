@@ -56,6 +56,9 @@ impl Situation<'_> {
         let Some(class) = class else { return panel };
         let raft = scenario.system.as_raft();
         let does = match (class.when_cut, class.otherwise) {
+            (OnPartition::Answer, _) if is_available && self.frame.sides.len() == 2 && self.writing_sides() == 2 => {
+                "both sides answer, and they diverge"
+            }
             (OnPartition::Answer, _) if is_available => "every side keeps answering",
             (OnPartition::Answer, _) => "writes go on, but some may be lost",
             _ if raft.is_none() => "at most one side takes writes",
@@ -64,7 +67,9 @@ impl Situation<'_> {
             (_, Otherwise::BeFast) => "only the majority can commit writes",
         };
         panel.headline = format!("{class}: {does}.");
-        if raft.is_some_and(|raft| raft.follower_reads == FollowerReads::Local) {
+        let is_follower = |node| self.frame.node(node).is_some_and(|it| it.role == DisplayRole::Follower);
+        let has_follower = self.frame.sides.iter().any(|side| !side.has_quorum() && side.nodes.iter().any(is_follower));
+        if has_follower && raft.is_some_and(|raft| raft.follower_reads == FollowerReads::Local) {
             panel.detail += " Cut-off followers still serve reads, which can be stale.";
         }
         if panel.main_action().is_none_or(|action| matches!(action, StoryAction::Heal | StoryAction::HealAll)) {

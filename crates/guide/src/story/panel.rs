@@ -1,8 +1,12 @@
 //! What the narration consists of: its two texts and its buttons.
 
+use super::question::Answer;
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::base::ClientId;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Class;
-use netsplit_view::stage::Hue;
+
+use crate::setup::{Change, Mode};
 
 /// The most characters in a headline, so that it fits on one line beside its button.
 pub const HEADLINE_MAX: usize = 48;
@@ -20,6 +24,8 @@ pub struct StoryPanel {
     pub choices: Vec<StoryChoice>,
     /// Whether the user's prediction was right, and a label that says so, once the run has decided it.
     pub verdict: Option<(bool, String)>,
+    /// Whether the headline only says that all nodes are connected, so that a lesson has something better to say.
+    pub is_status: bool,
     /// Whether nothing more will happen until the user acts, so that playback can stop.
     pub is_finished: bool,
 }
@@ -33,8 +39,8 @@ pub enum StoryChoice {
     Optional(StoryAction),
     /// Skip ahead to the partition or the question.
     Skip { label: &'static str, to: SimTime },
-    /// An answer to the prediction, with the value that it refers to.
-    Answer { index: usize, label: String, value: Option<(Hue, String)> },
+    /// The answer to the prediction with this index.
+    Answer(usize, Answer),
     /// Continue without answering. Holds the button's label.
     Continue(&'static str),
     /// Open another run or a lesson at this URL.
@@ -46,10 +52,12 @@ pub enum StoryChoice {
 pub enum StoryAction {
     /// Cut the leader off in a minority.
     Partition,
-    /// Replay the partition under AP, with a write on each side.
+    /// Replay the partition under AP.
     ReplayAsAvailable,
-    /// The same, for a cluster that is AP already.
-    WriteOnBothSides,
+    /// Play on from a merge or a leader's stepping down, where playback has paused.
+    Continue,
+    /// Let a client read the siblings that the replicas hold.
+    ReadSiblings(ClientId),
     /// Heal a partition of two sides.
     Heal,
     /// Heal any other set of cut links.
@@ -74,7 +82,22 @@ impl StoryAction {
     /// Whether it takes the first minute a step further, as opposed to offering something else at its end.
     #[must_use]
     pub fn advances_story(self) -> bool {
-        matches!(self, Self::Partition | Self::ReplayAsAvailable | Self::WriteOnBothSides | Self::Heal | Self::HealAll)
+        matches!(self, Self::Partition | Self::ReplayAsAvailable | Self::Heal | Self::HealAll)
+    }
+
+    /// The change of settings with which it replays the run, if that is what it does.
+    #[must_use]
+    pub fn change(self) -> Option<Change> {
+        Some(match self {
+            Self::ReplayWithoutQuorum => Change::Mode(Mode::Ap),
+            Self::ReplayWithQuorum => Change::Mode(Mode::Cp),
+            Self::ReplayWithFencing => Change::Fencing(true),
+            Self::ReplayWithCheckQuorum => Change::CheckQuorum(true),
+            Self::ReplayWithCrdt => Change::Conflicts(Conflicts::Counter),
+            Self::ReplayWithLww => Change::Conflicts(Conflicts::LastWriterWins),
+            Self::TryClass(class) => Change::Class(class),
+            _ => return None,
+        })
     }
 
     /// The label of its button.
@@ -83,7 +106,8 @@ impl StoryAction {
         match self {
             Self::Partition => "Cut it for me",
             Self::ReplayAsAvailable => "What if both sides answered?",
-            Self::WriteOnBothSides => "Write on both sides",
+            Self::Continue => "Continue",
+            Self::ReadSiblings(_) => "Read them",
             Self::Heal => "Heal the partition",
             Self::HealAll => "Heal all links",
             Self::NextMessage => "Next message",

@@ -1,15 +1,23 @@
 //! Names the mechanism that the stage draws: a merge, two leaders or a quorum.
 
+use super::panel::headline_or;
+use super::state::number_word;
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
+use netsplit_sim::base::OpId;
 use netsplit_sim::base::{ClientId, SimDuration};
 use netsplit_sim::protocol::Update;
 use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::NodeFrame;
 use netsplit_view::stage::client_cards::lost_writes_since;
+use netsplit_view::stage::client_cards::{is_still_served, lost_writes};
 use netsplit_view::stage::mechanisms::{
     MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject, quoted,
 };
+use netsplit_view::text::describe::unquoted;
 use netsplit_view::text::describe::{list, possessive};
 use netsplit_view::trace::index::OperationSpan;
+use std::collections::BTreeSet;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::situation::Situation;
@@ -38,6 +46,16 @@ impl Situation<'_> {
                 let gist = "Each node adds to its own count, so neither overwrites the other.";
                 (StoryPanel::new("CRDT merge: both writes survive.", how).with_gist(gist), StoryAction::ReplayWithLww)
             }
+            MergeRule::Set { .. } if merge.conflicts == Conflicts::Union => {
+                (self.union_merge(merge), StoryAction::ReplayWithLww)
+            }
+            MergeRule::Siblings if merge.conflicts == Conflicts::Highest => {
+                let how = format!(
+                    "Neither write had seen the other, so the replicas keep both, and a read returns {}.",
+                    quoted(&merge.result)
+                );
+                (StoryPanel::new("Merge: the highest value wins.", &how), StoryAction::ReplayWithLww)
+            }
             MergeRule::Set { .. } => {
                 let how = "In this conflict-free replicated data type (CRDT), every replica applies the same rule and ends \
                            with the same set.";
@@ -51,14 +69,42 @@ impl Situation<'_> {
                     quoted(&one.value),
                     quoted(&other.value)
                 );
-                (StoryPanel::new("Siblings: both versions are kept.", &how), StoryAction::ReplayWithCrdt)
+                let reader = other.client.filter(|_| self.frame.has_counter);
+                (
+                    StoryPanel::new("Siblings: both versions are kept.", &how),
+                    reader.map_or(StoryAction::ReplayWithCrdt, StoryAction::ReadSiblings),
+                )
             }
         };
         // The first minute ends with its lost write.
         let action = if self.is_home() && panel.shows_violation { StoryAction::AskDatabase } else { action };
+        if self.frame.has_counter {
+            return panel.offering(Some(StoryChoice::Main(if merge.is_complete {
+                action
+            } else {
+                StoryAction::Continue
+            })));
+        }
         let panel = panel.offering(merge.is_complete.then_some(StoryChoice::Main(action)));
         let has_settled = self.playback.session().now().time.since(merge.when.at) >= MERGE_TAIL;
         StoryPanel { is_finished: merge.is_complete && has_settled && self.is_idle(), ..panel }
+    }
+
+    /// The narration of two lists that are merged into their union, which undoes a removal on either side.
+    fn union_merge(&self, merge: &MergeCard) -> StoryPanel {
+        let how = "The merge keeps every item that is in either list, so it can’t tell a removed item from one that was added.";
+        let undone = lost_writes_since(self.playback, merge.when.record);
+        let mut writes = undone.iter().filter_map(|op| self.playback.trace_index().operation(*op));
+        let Some(item) =
+            writes.find_map(|it| if let Update::Exclude(item) = &it.operation.update { Some(item) } else { None })
+        else {
+            return StoryPanel::new("Union merge: two lists become one.", how);
+        };
+        let headline = headline_or(
+            format!("Union merge: the removed {} is back.", unquoted(item)),
+            "Union merge: a removed item is back.",
+        );
+        StoryPanel { shows_violation: true, ..StoryPanel::new(&headline, how) }
     }
 
     /// The narration of a last-writer-wins merge: which value won, and which acknowledged write was lost, if any.
@@ -67,39 +113,62 @@ impl Situation<'_> {
         const HEADLINE: &str = "LWW merge: the last writer wins.";
         let [first, second] = &merge.versions;
         let (loser, winner) = if first.is_discarded { (first, second) } else { (second, first) };
+        let is_kept = |node: &NodeFrame| node.disc.items.is_empty() || merge.merged_at.contains(node.id);
+        let (value, is_everywhere) = (quoted(&winner.value), self.frame.nodes.iter().all(is_kept));
         let won = match winner.client.map(|client| self.client_name(client)) {
-            _ if is_tie => {
-                format!("The timestamps are equal, and the {} wins the tie on every replica.", quoted(&winner.value))
+            _ if is_tie => format!("The timestamps are equal, and the {value} wins the tie on every replica."),
+            Some(name) if winner.client != loser.client && is_everywhere => {
+                format!("{name}’s timestamp is later, so every replica keeps {} {value}.", possessive(&name))
             }
             Some(name) if winner.client != loser.client => {
-                format!(
-                    "{name}’s timestamp is later, so every replica keeps {} {}.",
-                    possessive(&name),
-                    quoted(&winner.value)
-                )
+                format!("{name}’s timestamp is later, so {} {value} wins.", possessive(&name))
             }
-            _ => format!("The {} has the later timestamp, so every replica keeps it.", quoted(&winner.value)),
+            _ => format!("The {value} has the later timestamp, so it wins."),
         };
-        let is_lost = |write: &&OperationSpan| {
-            loser.is_gone && lost_writes_since(self.playback, merge.when.record).contains(&write.op)
-        };
-        let Some(lost) = loser.op.and_then(|op| self.playback.trace_index().operation(op)).filter(is_lost) else {
+        let index = self.playback.trace_index();
+        let is_gone = |op: &OpId| index.operation(*op).is_some_and(|write| !is_still_served(self.playback, write));
+        let gone: BTreeSet<OpId> =
+            lost_writes_since(self.playback, merge.when.record).into_iter().filter(is_gone).collect();
+        let Some(lost) = loser.op.filter(|op| loser.is_gone && gone.contains(op)).and_then(|op| index.operation(op))
+        else {
             return StoryPanel::new(HEADLINE, &won);
         };
-        let total = self.correct_total(lost, merge).map(|total| format!("The total should be {total}, but "));
-        let detail = format!("{won} {}{} is gone.", total.unwrap_or_default(), self.describe_acknowledged(lost));
-        let named = format!("LWW merge: {}’s acknowledged write is lost.", self.client_name(lost.client));
+        let (gone, name) = (Vec::from_iter(gone), self.client_name(lost.client));
+        let are_adds = gone.len() > 1 && matches!(lost.operation.update, Update::Add(_));
+        let (what, named) = match are_adds {
+            true => (
+                format!("{} are gone", self.whose_adds(&gone)),
+                format!("LWW merge: {} acknowledged adds are lost.", number_word(gone.len()).to_lowercase()),
+            ),
+            false => (
+                format!("{} is gone", self.describe_acknowledged(lost)),
+                format!("LWW merge: {name}’s acknowledged write is lost."),
+            ),
+        };
+        let detail = match self.correct_total(&gone, merge) {
+            Some(total) => format!("{won} The total should be {total}, but {what}."),
+            None => format!(
+                "{won} {}{}.",
+                what.chars().take(1).collect::<String>().to_uppercase(),
+                what.chars().skip(1).collect::<String>()
+            ),
+        };
         let headline = if self.is_home() && fits(&named) { &named } else { HEADLINE };
         StoryPanel { shows_violation: true, ..StoryPanel::new(headline, &detail) }
     }
 
-    /// What the number would be if `lost` had counted. `None` unless it is one of exactly two additions since the
-    /// partition began.
-    fn correct_total(&self, lost: &OperationSpan, merge: &MergeCard) -> Option<i64> {
-        let Update::Add(amount) = lost.operation.update else { return None };
-        let writes: Vec<&OperationSpan> = self.acknowledged_writes().collect();
-        let is_pair = writes.len() == 2 && writes.iter().all(|write| matches!(write.operation.update, Update::Add(_)));
-        self.frame.node(merge.merged_at.iter().next()?)?.number.filter(|_| is_pair)?.checked_add(amount)
+    /// What the number would be if the adds that are `gone` had counted. `None` unless they are all that a run of adds
+    /// has lost, and the result has reached every replica.
+    fn correct_total(&self, gone: &[OpId], merge: &MergeCard) -> Option<i64> {
+        let amount = |op: &OpId| match self.playback.trace_index().operation(*op)?.operation.update {
+            Update::Add(amount) => Some(amount),
+            _ => None,
+        };
+        let is_all = lost_writes(self.playback).iter().all(|op| gone.contains(op)) && merge.is_complete;
+        let agree = self.frame.nodes.iter().all(|node| merge.merged_at.contains(node.id));
+        gone.iter().try_fold(merge.result.parse::<i64>().ok().filter(|_| is_all && agree)?, |sum, op| {
+            sum.checked_add(amount(op)?)
+        })
     }
 
     /// The narration of an old and a new leader that coexist: split brain, two primaries, a fenced primary or a zombie

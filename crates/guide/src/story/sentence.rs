@@ -72,7 +72,9 @@ impl<'a> StoryNarrator<'a> {
             command.cuts_links()
                 || matches!(command, Command::HealAll | Command::Order { order: AdminCommand::RemoveServer(_), .. })
         };
-        let mut queued = passed.rev().take_while(|(_, event)| event.when.at > shown.at);
+        let mut queued = passed
+            .rev()
+            .take_while(|(_, event)| event.when.at > shown.at || shown.record.is_some_and(|it| event.when.record > it));
         let (place, _) = queued.find(|(_, event)| matches!(&event.kind, KeyEventKind::Command(it) if is_change(it)))?;
         for_event(index, &Names::new(self.playback.session().cluster().config()), place)
     }

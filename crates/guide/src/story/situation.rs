@@ -1,15 +1,20 @@
 //! The narration of a run that the user drives: what the partition or its healing means, and what to try next. The
 //! playground's first minute is one path through it.
 
+use super::demo::is_home;
+use super::first_minute::has_clients_on_both_sides;
+use crate::setup::only_adds;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, System};
+use netsplit_sim::base::NodeId;
 use netsplit_sim::base::{ClientId, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise, Update};
 use netsplit_sim::sim::Command;
 use netsplit_view::panels::partition_preview::{AvailabilityRule, describe_current_partition};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::client_cards::lost_writes_since;
+use netsplit_view::stage::client_cards::{is_still_served, lost_writes};
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::{DisplayRole, Hue, StageFrame};
@@ -17,8 +22,8 @@ use netsplit_view::text::describe::{Names, list};
 use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 use netsplit_view::trace::sides::Side;
 
-use super::demo::{Demo, HOME_SCENARIO, is_playground};
-use super::first_minute::{is_replay_request, writers_on_both_sides};
+use super::demo::{Demo, is_playground};
+
 use super::panel::{StoryAction, StoryChoice, StoryPanel, fits, headline_or};
 use super::sentence::current_sentence;
 use super::state::{cut_link_count, describe_cluster, describe_fault, describe_state, number_word};
@@ -29,7 +34,7 @@ const NEWS_LASTS: SimDuration = SimDuration::from_secs(2);
 /// How long replicas get to catch up after a heal, before the narration concludes that nothing was lost.
 const CATCH_UP: SimDuration = SimDuration::from_millis(600);
 /// How long the conclusion about a healed partition stays in the headline.
-const CONCLUSION_LASTS: SimDuration = SimDuration::from_secs(5);
+const CONCLUSION_LASTS: SimDuration = SimDuration::from_secs(4);
 
 /// The input from which the narration's headline, detail and buttons are derived: a read-only view of a run at the
 /// playback position, with when its latest network partition began and whether that has just been healed.
@@ -38,7 +43,7 @@ pub(super) struct Situation<'a> {
     pub(super) frame: &'a StageFrame,
     /// When the first link was cut since the network was last healed.
     cut_at: SimTime,
-    /// The heal, if it is the latest command.
+    /// The heal, if no other intervention has followed it.
     healed: Option<TracePoint>,
     /// Whether cutting or healing links is all that the user has done since `cut_at`.
     is_only_cut: bool,
@@ -58,10 +63,12 @@ impl<'a> Situation<'a> {
                 (situation.cut_at, situation.is_only_cut) = (event.when.at, true);
             }
             let heals = command_heals(command);
-            situation.healed = (heals && !is_whole).then_some(event.when);
+            // A request to the counter is part of what follows a heal, whether or not it was made by hand.
+            if !(frame.has_counter && matches!(command, Command::Invoke { .. })) {
+                situation.healed = (heals && !is_whole).then_some(event.when);
+            }
             is_whole |= heals && playback.trace_index().sides_at(event.when.record).len() < 2;
-            situation.is_only_cut &=
-                heals || command.cuts_links() || is_replay_request(command, event.when.at.since(situation.cut_at));
+            situation.is_only_cut &= heals || command.cuts_links();
         }
         situation
     }
@@ -72,7 +79,7 @@ impl<'a> Situation<'a> {
 
     /// Whether this is the home run, which tells the first minute.
     pub(super) fn is_home(&self) -> bool {
-        self.scenario().id == HOME_SCENARIO
+        is_home(&self.scenario().id)
     }
 
     pub(super) fn client_name(&self, client: ClientId) -> String {
@@ -90,13 +97,6 @@ impl<'a> Situation<'a> {
     pub(super) fn is_idle(&self) -> bool {
         let has_traffic = self.playback.session().cluster().clients().iter().any(|(_, client)| client.is_running);
         !has_traffic && !self.has_commands_ahead() && self.frame.clients.iter().all(|client| client.pending_count == 0)
-    }
-
-    /// Whether the latest request that wasn't automatic is still waiting for its outcome.
-    fn is_manual_request_pending(&self) -> bool {
-        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
-        let latest = all.iter().rfind(|request| request.is_scheduled && request.record.0 < seen);
-        latest.is_some_and(|request| request.ended.as_ref().is_none_or(|(end, _)| end.record.0 >= seen))
     }
 
     /// The requests that were sent since the latest partition began, and have been acknowledged.
@@ -133,18 +133,28 @@ impl<'a> Situation<'a> {
         if let Some(warning) = self.frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
             return StoryPanel::new("The lock seems to have more than one holder.", &warning);
         }
-        let mut panel =
-            self.first_zombie().or_else(|| self.fenced_failover()).or_else(|| self.conflict()).unwrap_or_else(|| {
-                match self.frame.sides[..] {
-                    [] => self.aftermath().unwrap_or_else(|| self.connected()),
-                    _ => self.partitioned(),
-                }
+        let mut panel = self
+            .pause()
+            .or_else(|| self.first_zombie())
+            .or_else(|| self.fenced_failover())
+            .or_else(|| self.conflict())
+            .unwrap_or_else(|| match self.frame.sides[..] {
+                [] => self.aftermath().unwrap_or_else(|| self.connected()),
+                _ => self.partitioned(),
             });
+        if let Some((one, other)) = self.frame.last_link.filter(|_| self.frame.mechanisms.merge.is_none()) {
+            panel.detail =
+                format!("Only the link {one}–{other} still joins the two sides. Cut it to partition the network.");
+        }
+        if !only_adds(self.playback.session()) {
+            let crdt = StoryAction::ReplayWithCrdt;
+            panel.choices.retain(|choice| ![StoryChoice::Main(crdt), StoryChoice::Optional(crdt)].contains(choice));
+        }
         if !is_playground(self.scenario()) {
             panel.is_finished = false;
             panel.choices.retain(|choice| {
-                use StoryAction::{Heal, HealAll, NextMessage};
-                matches!(choice, StoryChoice::Main(it) | StoryChoice::Optional(it) if matches!(it, Heal | HealAll | NextMessage))
+                use StoryAction::{Continue, Heal, HealAll, NextMessage};
+                matches!(choice, StoryChoice::Main(it) | StoryChoice::Optional(it) if matches!(it, Continue | Heal | HealAll | NextMessage))
             });
         }
         panel
@@ -172,6 +182,9 @@ impl<'a> Situation<'a> {
         let nodes = self.scenario().world.nodes;
         let is_available = matches!(&self.scenario().system, System::Leaderless(config)
             if config.w == 1 && config.r == 1 && !config.one_owner && config.n == nodes);
+        let is_running =
+            |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
+        let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(is_running));
         self.pacelc_in_partition(self.describe_sides(is_available), is_available)
     }
 
@@ -179,9 +192,8 @@ impl<'a> Situation<'a> {
     fn describe_sides(&self, is_available: bool) -> StoryPanel {
         let rules = AvailabilityRule::from_cluster(self.playback.session().cluster());
         let heal = self.heal_action();
-        let what_if =
-            (self.is_home() && heal == Some(StoryAction::Heal) && writers_on_both_sides(self.frame).is_some())
-                .then_some(StoryAction::ReplayAsAvailable);
+        let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
+            .then_some(StoryAction::ReplayAsAvailable);
         let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
         if rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
@@ -197,18 +209,15 @@ impl<'a> Situation<'a> {
             Conflicts::Union | Conflicts::Highest => "they are merged",
             _ => "a CRDT merges them",
         };
-        let writing = self.frame.sides.iter().filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count();
+        let writing = self.writing_sides();
         if writing < 2 && is_available {
-            let write = what_if
-                .filter(|_| !self.is_manual_request_pending())
-                .map(|_| StoryChoice::Main(StoryAction::WriteOnBothSides));
             let detail =
                 format!("Any node answers on its own, so reads can be stale. If two writes conflict, {conflicts}.");
             return StoryPanel::new("AP: every side of the partition keeps answering.", &detail)
-                .offering(write.or(heal.map(StoryChoice::Optional)));
+                .offering(heal.map(StoryChoice::Optional));
         }
         let (headline, detail) = match (writing, sides) {
-            (0 | 1, _) => (describe_state(self.frame), forecast),
+            (0 | 1, _) => (describe_state(self.frame), forecast + self.failed_writes_note()),
             (2, 2) => (
                 "Both sides acknowledge, so replicas diverge.".to_owned(),
                 format!(
@@ -228,6 +237,22 @@ impl<'a> Situation<'a> {
         StoryPanel::new(&headline, &detail).offering(heal.map(choice))
     }
 
+    /// Explains why the counter goes up on a side that can't acknowledge an add. Empty unless it has.
+    fn failed_writes_note(&self) -> &'static str {
+        let mut tallies = self.frame.mechanisms.side_tallies.iter();
+        match tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1) {
+            true => " An add that isn’t acknowledged may still be stored.",
+            false => "",
+        }
+    }
+
+    /// How many sides have acknowledged a write since they were cut off, and still have a node running.
+    pub(super) fn writing_sides(&self) -> usize {
+        let is_running = |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down);
+        let sides = self.frame.sides.iter().filter(|side| side.nodes.iter().any(is_running));
+        sides.filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
+    }
+
     /// The narration of a partition in a system that needs a majority. `next` is offered once its effect has shown.
     fn partitioned_by_majority(&self, next: Option<StoryChoice>) -> StoryPanel {
         let (quorum, voters) =
@@ -236,8 +261,14 @@ impl<'a> Situation<'a> {
             let detail = format!("A write needs {quorum} of the {voters} nodes, and no side can reach that many.");
             return StoryPanel::new("No side has a quorum, so nothing can commit.", &detail).offering(next);
         };
-        let leader =
-            self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader && majority.nodes.contains(node.id));
+        let reaches_quorum = |leader: NodeId| {
+            let is_linked = |it: &NodeId| {
+                self.frame.link(leader.into(), (*it).into()).is_none_or(|it| it.passes_forward && it.passes_backward)
+            };
+            majority.running_voters.contains(leader)
+                && majority.running_voters.iter().filter(is_linked).count() >= usize::from(quorum)
+        };
+        let leader = self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader && reaches_quorum(node.id));
         let has_shown = self.acknowledged().next().is_some()
             || self.is_idle()
             || self.playback.session().now().time.since(self.cut_at) > NEWS_LASTS;
@@ -263,7 +294,12 @@ impl<'a> Situation<'a> {
             Some((OnPartition::Refuse, Otherwise::Wait)) => "The majority goes on, and the minority waits.",
             _ => "Only the majority can commit writes.",
         };
-        StoryPanel::new(headline, &format!("{} leads the majority. {minority}", leader.id)).offering(next)
+        // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
+        let detail = match self.frame.has_counter {
+            true => "An add commits only after a quorum of nodes has stored it.".to_owned(),
+            false => format!("{} leads the majority. {minority}", leader.id),
+        };
+        StoryPanel::new(headline, &detail).offering(next)
     }
 
     /// What a partition that has just healed came to.
@@ -274,30 +310,51 @@ impl<'a> Situation<'a> {
         if since > CONCLUSION_LASTS && !self.is_idle() {
             return None;
         }
+        if let Some(panel) = self.client_merge(healed) {
+            return Some(panel);
+        }
         let lost = lost_writes_since(self.playback, healed.record);
-        if let Some(write) = lost.iter().filter_map(|op| index.operation(*op)).max_by_key(|write| write.record) {
+        let gone =
+            lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
+        if let Some(write) = gone.max_by_key(|write| write.record) {
             let named = format!("{}’s acknowledged write is lost.", self.client_name(write.client));
             let why =
                 if system.has_leaders() { "the winning side never had it" } else { "a concurrent write replaced it" };
-            let detail =
-                format!("The partition has healed, and {} is gone because {why}.", self.describe_acknowledged(write));
+            let mut what = self.describe_acknowledged(write);
+            // The client's card shows its latest write, which is a different one.
+            if self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at) {
+                what += " from before the heal";
+            }
+            let detail = format!("The partition has healed, and {what} is gone because {why}.");
             let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
                 .then_some(StoryAction::ReplayWithFencing);
             let panel = StoryPanel::new(&headline_or(named, "An acknowledged write is lost."), &detail);
             return Some(StoryPanel { shows_violation: true, ..panel }.offering(fencing.map(StoryChoice::Main)));
         }
-        if since < CATCH_UP {
+        if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.disc.items.len() > 1) {
+            let detail = "Neither write had seen the other. The next add builds on the greatest, and replaces both.";
+            return Some(StoryPanel::new("Siblings: the replicas keep concurrent versions.", detail));
+        }
+        if since < CATCH_UP || !lost.is_empty() {
             return Some(StoryPanel::new(
                 "The partition has healed.",
                 "The replicas that were cut off are catching up.",
             ));
+        }
+        if let Some(fault) = describe_fault(self.frame).filter(|_| system.as_raft().is_none()) {
+            let detail = format!("{fault} A write that no running node has stored can’t be read for now.");
+            return Some(StoryPanel::new("The partition has healed.", &detail));
         }
         let (detail, gist) = self.describe_recovery(healed);
         let has_zombies = system.as_raft().is_some_and(|raft| !raft.check_quorum);
         let is_zombie_demo = Demo::of(self.scenario()) == Some(Demo::ZombieLeader) && has_zombies;
         let next =
             if is_zombie_demo { Some(StoryChoice::Main(StoryAction::ReplayWithCheckQuorum)) } else { self.cut_offer() };
-        Some(StoryPanel::new("Healed, and no acknowledged write is lost.", &detail).with_gist(&gist).offering(next))
+        let headline = match lost_writes(self.playback).is_empty() {
+            true => "Healed, and no acknowledged write is lost.",
+            false => "Healed, and no further write is lost.",
+        };
+        Some(StoryPanel::new(headline, &detail).with_gist(&gist).offering(next))
     }
 
     /// What became of a superseded leader and of uncommitted entries since a heal, and the gist of it.
@@ -322,7 +379,7 @@ impl<'a> Situation<'a> {
             None if losses().next().is_some() => {
                 "The minority’s uncommitted entries were overwritten, but no client had been told that they succeeded."
             }
-            None => "All nodes can reach each other again.",
+            None => "All links work again.",
         };
         (detail.to_owned(), String::new())
     }
@@ -367,6 +424,7 @@ impl<'a> Situation<'a> {
         }
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0));
         let hint = match cut_link_count(self.frame) {
+            0 if self.lacks_majority() => "No majority of the nodes is running, so nothing can commit.",
             0 => "",
             _ => "To partition the network, cut all the links between two groups of nodes.",
         };

@@ -1,8 +1,7 @@
 //! Sentences about how the cluster stands. They say nothing about what follows from it, so they spoil no prediction.
 
+use super::situation::Situation;
 use netsplit_sim::base::NodeId;
-use netsplit_sim::protocol::Update;
-use netsplit_sim::sim::ClientConfig;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 use netsplit_view::text::describe::{count, list};
@@ -53,44 +52,42 @@ pub(super) fn describe_fault(frame: &StageFrame) -> Option<String> {
     }
 }
 
-/// The line that introduces the playground's cluster and what its clients do.
+impl Situation<'_> {
+    /// Whether the playground's Raft cluster has half of its nodes or more down.
+    pub(super) fn lacks_majority(&self) -> bool {
+        let (nodes, system) = (&self.frame.nodes, &self.scenario().system);
+        let are_voters = self.playback.trace_index().memberships().len() <= 1 && system.switched_off().is_empty();
+        let down = nodes.iter().filter(|node| node.role == DisplayRole::Down).count();
+        self.frame.has_counter && system.as_raft().is_some() && are_voters && 2 * down >= nodes.len()
+    }
+}
+
+/// The line that introduces the playground's cluster and what its clients do by themselves.
 pub(super) fn describe_cluster(playback: &Playback, frame: &StageFrame) -> String {
     let (scenario, nodes) = (playback.session().scenario(), frame.nodes.len());
     let replicas = match scenario.system.capabilities().replication_factor() {
         Some(replicas) => usize::from(replicas),
         None => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
     };
+    let thing = if scenario.counter.is_some() { "counter" } else { "number" };
     let cluster = match replicas {
-        1 => "One node holds one number.".to_owned(),
+        1 => format!("One node holds one {thing}."),
         _ if replicas < nodes => {
-            format!("{} of the {nodes} nodes hold a replica of one number.", number_word(replicas))
+            format!("{} of the {nodes} nodes hold a replica of one {thing}.", number_word(replicas))
         }
-        _ => format!("{} nodes each hold a replica of one number.", number_word(nodes)),
+        _ => format!("{} nodes each hold a replica of one {thing}.", number_word(nodes)),
     };
-    let who = |is_reader: bool, verb: &str, what: &str| {
-        let does = |config: &ClientConfig| {
-            config.workload.as_ref().is_some_and(|load| (u64::from(load.mix.read) == load.mix.total()) == is_reader)
-        };
-        let clients = frame.clients.iter().zip(&scenario.world.clients).filter(|(_, config)| does(config));
-        let names: Vec<&str> = clients.map(|(client, _)| client.name.as_str()).collect();
-        let ending = if names.len() == 1 { "s" } else { "" };
-        (!names.is_empty()).then(|| format!("{} {verb}{ending} {what}", list(names)))
-    };
-    let clients: Vec<String> =
-        who(false, "write", &first_values(playback)).into_iter().chain(who(true, "read", "it")).collect();
-    if clients.is_empty() { cluster } else { format!("{cluster} {}.", clients.join(" and ")) }
-}
-
-/// The first values that automatic traffic has written, "1, 3, 5…", or else "it". The simulator leaves gaps to keep each
-/// client's values apart, and a newcomer would take those for lost writes.
-fn first_values(playback: &Playback) -> String {
-    let automatic = playback.trace_index().operations().iter().filter(|request| !request.is_scheduled);
-    let mut values = automatic.filter_map(|request| match &request.operation.update {
-        Update::Write(value) => Some(value),
-        _ => None,
-    });
-    match [values.next(), values.next(), values.next()] {
-        [Some(first), Some(second), Some(third)] => format!("{first}, {second}, {third}…"),
-        _ => "it".to_owned(),
+    let (mut writers, mut readers) = (Vec::new(), Vec::new());
+    for (id, client) in playback.session().cluster().clients().into_iter().filter(|(_, client)| client.is_running) {
+        let (name, writes) =
+            (&client.config.name, client.config.workload.as_ref().map(|it| it.mix.total() > it.mix.read.into()));
+        match scenario.counter.as_ref().map(|amounts| amounts.get(id.slot())) {
+            Some(Some(amount @ 1..)) => writers.push(format!("{name} adds {amount}")),
+            None if writes == Some(true) => writers.push(format!("{name} writes it")),
+            _ => readers.push(name),
+        }
     }
+    let verb = if readers.len() == 1 { "reads" } else { "read" };
+    writers.extend((!readers.is_empty()).then(|| format!("{} {verb} it", list(readers))));
+    if writers.is_empty() { cluster } else { format!("{cluster} {}.", list(writers)) }
 }

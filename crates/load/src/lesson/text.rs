@@ -27,6 +27,7 @@ impl LoadLesson {
             faults: None,
             claims: Vec::new(),
             stores: None,
+            counter: None,
             story: Default::default(),
         };
         Lesson {

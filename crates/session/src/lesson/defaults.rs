@@ -25,6 +25,7 @@ impl Default for Scenario {
             claims: Vec::new(),
             stores: None,
             story: Story::default(),
+            counter: None,
         }
     }
 }

@@ -34,7 +34,10 @@ pub fn earlier_editions(id: &str) -> impl Iterator<Item = String> {
 /// Whether a corrected scenario has taken this one's place in the lists. It still opens under its id.
 #[must_use]
 pub fn is_superseded(id: &str) -> bool {
+    let playground =
+        ["playground", "show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge"];
     ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"].contains(&id)
+        || playground.contains(&id)
 }
 
 /// Today's name of a client that the built-in scenarios used to call `name`, in any case. Pages and lessons that were

@@ -98,6 +98,7 @@ impl KnownSystem {
             faults: None,
             claims: Vec::new(),
             stores: None,
+            counter: None,
             story: Story::default(),
         }
     }

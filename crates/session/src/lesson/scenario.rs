@@ -44,6 +44,10 @@ pub struct Scenario {
     /// The narration shown with the run. It has no effect on the simulation.
     #[serde(default)]
     pub story: Story,
+    /// What each client adds, in order, if the workloads share one counter. They then alternate between adding and
+    /// reading, whatever their mix, and a client without an amount only reads.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub counter: Option<Vec<u32>>,
 }
 
 /// Why a compiled scenario cannot run.

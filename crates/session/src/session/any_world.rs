@@ -146,7 +146,9 @@ macro_rules! define_start_world {
             match &scenario.system {
                 $(System::$Family(settings) => {
                     let config = settings.clone().into();
-                    Box::new(World::<netsplit_protocols::$module::node::$Family>::new(&world, &config, seed))
+                    let mut world = World::<netsplit_protocols::$module::node::$Family>::new(&world, &config, seed);
+                    scenario.counter.iter().for_each(|amounts| world.share_counter(amounts));
+                    Box::new(world)
                 })+
             }
         }

@@ -53,6 +53,8 @@ pub enum Outcome {
 pub(super) struct Client {
     pub(super) config: Arc<ClientConfig>,
     pub(super) generator: Option<WorkloadGenerator>,
+    /// What it adds to the shared counter, if the run has one. With 0, it only reads.
+    pub(super) counter_amount: Option<u32>,
     /// Counts starts of the workload: an event of an earlier start is stale.
     pub(super) workload_generation: u32,
     pub(super) is_running: bool,
@@ -233,6 +235,7 @@ impl Client {
         Self {
             config: Arc::new(config.clone()),
             generator,
+            counter_amount: None,
             workload_generation: 0,
             is_running: false,
             invoked: 0,
@@ -308,6 +311,27 @@ impl Client {
             }
         };
         *if is_separate_read { &mut self.reads_at } else { &mut self.contact } = next;
+    }
+
+    /// The node to contact in place of `wanted` if that isn't among the `healthy` ones: the nearest that is, preferably
+    /// one that hasn't failed since the last success.
+    pub(super) fn healthy_contact(&mut self, wanted: NodeId, healthy: NodeSet, nodes: u8, is_read: bool) -> NodeId {
+        let home = match self.config.contact {
+            _ if healthy.contains(wanted) => return wanted,
+            Contact::Pinned(_) => return wanted,
+            Contact::Near(home) | Contact::ReadsNear(home) => home,
+            Contact::Sticky | Contact::Any => wanted,
+        };
+        let nearest = |among: NodeSet| nodes_by_distance(home, nodes).find(|node| among.contains(*node));
+        let Some(next) = nearest(healthy.difference(self.failed_nodes)).or_else(|| nearest(healthy)) else {
+            return wanted;
+        };
+        if is_read && self.routes_reads_separately() {
+            self.redirected = Some(next);
+        } else {
+            self.contact = next;
+        }
+        next
     }
 
     /// Whether its reads may go to a different node than its writes.

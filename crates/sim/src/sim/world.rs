@@ -4,6 +4,7 @@
 //! `hosting` (the world as part of a larger simulation).
 
 mod client_pool;
+mod counter_clients;
 mod delivery;
 mod hosting;
 mod inputs;

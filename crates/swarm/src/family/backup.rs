@@ -103,6 +103,7 @@ impl Fuzzable for BackupConfig {
             faults: None,
             claims: if class == FaultClass::Safe { vec![progress_claim(probe, heal_at, until)] } else { Vec::new() },
             stores: None,
+            counter: None,
             story: Default::default(),
         };
         operator::schedule_promotions(&mut scenario);

@@ -100,6 +100,7 @@ impl Fuzzable for ClockedConfig {
             faults: None,
             claims: if class == FaultClass::Safe { vec![progress_claim(probe, heal_at, until)] } else { Vec::new() },
             stores: None,
+            counter: None,
             story: Default::default(),
         }
     }

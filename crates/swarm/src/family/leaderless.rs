@@ -125,6 +125,7 @@ fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Leaderle
         faults: None,
         claims,
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

@@ -243,6 +243,7 @@ fn build_scenario(
         faults: None,
         claims: if class.demands_progress() { vec![progress] } else { Vec::new() },
         stores: None,
+        counter: None,
         story: Default::default(),
     }
 }

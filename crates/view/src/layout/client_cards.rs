@@ -11,7 +11,7 @@ use super::{Layout, StageContents};
 pub(super) const MIN_WIDTH_FOR_FULL_CARDS: f32 = 640.0;
 
 /// The space between two cards, in pixels.
-const CARD_GAP: f32 = 8.0;
+pub(super) const CARD_GAP: f32 = 8.0;
 
 /// The largest width and the height of a slim card: a name above one line.
 const SLIM_SIZE: (f32, f32) = (156.0, 40.0);
@@ -45,6 +45,9 @@ impl Layout {
             curve: None,
         });
         self.clients = unplaced.collect();
+        if self.is_upright {
+            return self.place_at_both_ends(contents, homes);
+        }
         if self.is_tall && self.size.height < 300.0 && (3..=4).contains(&homes.len()) {
             // A second row would leave the nodes no height.
             let mut row: Vec<Vec<usize>> = (0..homes.len()).map(|at| vec![at]).collect();
@@ -73,6 +76,9 @@ impl Layout {
             width >= 900.0 && (300.0..420.0).contains(&height) && !contents.clients.iter().any(|it| it.has_form);
         let (margin, card_width, tiers): (f32, f32, &[(f32, f32)]) = match (is_slide, is_full_size) {
             (true, _) => (14.0, 172.0, &[(106.0, 106.0), (88.0, 88.0), (56.0, 56.0)]),
+            (_, true) if contents.has_counter => {
+                (12.0, 156.0, &[(124.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)])
+            }
             (_, true) => (12.0, 148.0, &[(158.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)]),
             _ => (6.0, 112.0, &[(68.0, 68.0), (56.0, 56.0)]),
         };
@@ -81,7 +87,9 @@ impl Layout {
             let column = Rect::new(x, margin, card_width, height - 2.0 * margin);
             self.stack(contents, who, column, tiers);
         }
-        self.sheet().grown(if homes.is_empty() { 0.0 } else { -margin - card_width }, 0.0)
+        // A counter's wider cards take nothing from the ring, which must have room for a merge card.
+        let taken = if is_slide { card_width } else { card_width.min(148.0) };
+        self.sheet().grown(if homes.is_empty() { 0.0 } else { -margin - taken }, 0.0)
     }
 
     /// Places two or more columns of cards at the bottom of the sheet, and returns the room above them.

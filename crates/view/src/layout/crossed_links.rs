@@ -17,7 +17,12 @@ impl Layout {
             Some(_) => crosses(link.start, link.end),
             None => link.halves.iter().flat_map(CubicBezier::segments).any(|(from, to)| crosses(from, to)),
         };
-        let links = self.links.iter().filter(is_crossed);
+        // A link is drawn from rim to rim, but a stroke through a disc is meant to cut the links that end there too.
+        let is_grazed = |link: &&LinkLayout| {
+            let ends = [(link.from, link.start), (link.to, link.end)];
+            ends.into_iter().any(|(node, rim)| self.node(node).is_some_and(|node| crosses(node.centre, rim)))
+        };
+        let links = self.links.iter().filter(|link| is_crossed(link) || is_grazed(link));
         let mut crossed: Vec<_> = links.map(|link| (link.from.into(), link.to.into())).collect();
         for place in &self.clients {
             let Some(wire) = place.curve else { continue };

@@ -78,6 +78,9 @@ impl Layout {
                 self.slide_card(at, region.x);
             }
         }
+        if contents.groups.len() > 1 {
+            self.tear_with_cards(contents);
+        }
         let held = |who: Endpoint| contents.held.filter(|(held, _)| *held == who).map(|(_, at)| room.clamp(at));
         for client in &mut self.clients {
             let who = client.client.into();

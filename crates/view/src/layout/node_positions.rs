@@ -99,6 +99,7 @@ impl Layout {
     pub(super) fn place_in_ring(&mut self, contents: &StageContents<'_>, spots: &[Point], room: Rect) {
         let count = spots.len();
         let mut radius: f32 = match count {
+            _ if count < CROWDED_NODE_COUNT && self.is_upright => 34.0,
             _ if count >= CROWDED_NODE_COUNT || (self.is_tall && self.size.width < 500.0) => COMPACT_RADIUS,
             0..=3 => 48.0,
             _ => 38.0,
@@ -108,7 +109,10 @@ impl Layout {
             radius = radius.min((0.102 * room.height).floor().max(MIN_RADIUS));
         }
         loop {
-            let ring = ring_bounds(room, count, radius, contents.has_text, self.is_tall);
+            let ring = match self.is_upright {
+                true => upright_ring_bounds(room, count, radius),
+                false => ring_bounds(room, count, radius, contents.has_text, self.is_tall),
+            };
             let place = |(node, spot): (&NodeId, &Point)| {
                 let from_middle = Point::new(spot.x * ring.width / 2.0, spot.y * ring.height / 2.0);
                 NodeLayout::new(*node, ring.centre().plus(from_middle), radius)
@@ -164,4 +168,12 @@ fn ring_bounds(room: Rect, count: usize, radius: f32, has_text: bool, is_tall: b
     let width = inner.width.min(if count > 2 { 1.75 * inner.height } else { 8.0 * radius });
     let height = inner.height.min(inner.width * if count == 3 { 2.2 } else { 1.25 });
     Rect::around(inner.centre(), width, height)
+}
+
+/// The same on an upright stage, where the ring takes all the height.
+fn upright_ring_bounds(room: Rect, count: usize, radius: f32) -> Rect {
+    let top = radius + ROLE_HEIGHT + 10.0;
+    let (width, height) = (room.width - 2.0 * radius - 80.0, room.height - top - radius - 14.0);
+    let middle = Point::new(room.centre().x, room.y + top + height / 2.0);
+    Rect::around(middle, if count >= CROWDED_NODE_COUNT { width + 44.0 } else { width }, height)
 }

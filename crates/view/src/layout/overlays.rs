@@ -41,7 +41,11 @@ impl Layout {
 
     /// The part of the sheet in which overlays may lie.
     fn inner_sheet(&self) -> Rect {
-        let margin = if self.is_small() || self.is_tall { -6.0 } else { -12.0 };
+        let margin = match () {
+            () if self.is_upright => -8.0,
+            () if self.is_small() || self.is_tall => -6.0,
+            () => -12.0,
+        };
         self.sheet().grown(margin, margin)
     }
 
@@ -141,6 +145,17 @@ impl Layout {
         })
     }
 
+    /// The place of a card that stays on a side: the free place on its paper that is nearest to a corner, the upper ones first.
+    #[must_use]
+    pub fn docked_rect(&self, side: NodeSet, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let corners = self.inner_sheet().grown(-size.0 / 2.0, -size.1 / 2.0).corners();
+        let near_corner = |(at, corner): (usize, Point)| {
+            let rect = self.free_rect_on(side, corner, size, taken)?;
+            Some((rect.centre().distance(corner) + if at < 2 { 0.0 } else { 60.0 }, rect))
+        };
+        corners.into_iter().enumerate().filter_map(near_corner).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, rect)| rect)
+    }
+
     /// The place of a stamp: on the first tear, or in the middle of whole paper.
     #[must_use]
     pub fn stamp_rect(&self, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
@@ -176,10 +191,11 @@ impl Layout {
         self.tears = tears;
     }
 
-    /// Puts the heal handle at the top of the tear, or at the top of the sheet if it is whole.
+    /// Puts the heal handle at the top of the tear, in its middle on an upright stage, or at the top of the sheet if it is whole.
     pub(super) fn place_heal_handle(&mut self) {
         let radius = if self.is_small() || self.size.height < 220.0 { 12.0 } else { 18.0 };
-        let wish = self.tear_top().unwrap_or(Point::new(self.size.width / 2.0, radius + 8.0));
+        let middle = self.tears.first().filter(|_| self.is_upright).map(|tear| tear.middle);
+        let wish = middle.or_else(|| self.tear_top()).unwrap_or(Point::new(self.size.width / 2.0, radius + 8.0));
         let size = (2.0 * radius, 2.0 * radius);
         let centre = nearest_free(wish, size, self.sheet().grown(-4.0, -4.0), &self.occupied_rects());
         self.heal_handle = Some((centre.unwrap_or(wish), radius));

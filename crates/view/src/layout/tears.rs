@@ -66,9 +66,7 @@ impl Layout {
     pub fn torn_into(&self, sides: &[NodeSet]) -> Self {
         let mut torn = Self { pieces: Vec::new(), tears: Vec::new(), ..self.clone() };
         let homes: Vec<Point> = self.clients.iter().map(|client| self.nearest_centre(client.card.centre())).collect();
-        if self.map.is_none() {
-            torn.tear(sides, &homes);
-        }
+        torn.tear(sides, &homes);
         torn
     }
 
@@ -187,12 +185,13 @@ impl Layout {
         self.divide(sides, &sites)
     }
 
-    /// Two sites, one on each side of the most upright line that passes between the first side and the others.
+    /// Two sites, one on each side of the most vertical line that passes between the first side and the others. On an
+    /// upright stage it is the most horizontal one.
     fn separating_line(&self, sites: &[Site]) -> Option<[Site; 2]> {
         let least = 2.0 * self.radius() + 1.8 * self.open_gap();
         let turns = (0..=12_u8).map(|step| libm::sincosf((7.5 * f32::from(step)).to_radians()));
         turns.flat_map(|(y, x)| [(x, y), (-x, y), (x, -y), (-x, -y)]).find_map(|(x, y)| {
-            let way = Point::new(x, y);
+            let way = if self.is_upright { Point::new(y, x) } else { Point::new(x, y) };
             let (mut first_ends, mut others_begin) = (f32::MIN, f32::MAX);
             for (at, side) in sites {
                 match side {

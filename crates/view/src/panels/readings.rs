@@ -22,6 +22,7 @@ mod window;
 
 pub use availability::{AvailabilityReport, OutcomeCounts, PendingOperation, UnresolvedOperations};
 pub use costs::{CostMetric, CostReport, CostSamples, ReadStaleness, RequestCosts, compare_with_tolerance};
+pub(crate) use counter_reads::stale_counter_reads;
 pub use duration_stats::DurationStats;
 pub use headline::{Headline, HeadlineSeverity};
 pub(crate) use incidents::is_incident;
@@ -36,6 +37,7 @@ pub use traffic::{Leaders, TrafficRate};
 pub use violations::{ViolatedInvariant, Violations};
 
 use netsplit_session::lesson::Scenario;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::Outcome;
@@ -112,11 +114,15 @@ impl ReadingsTracker {
         let untold = availability::unresolved_operations(&run);
         let leaders = traffic::current_leaders(&run);
         let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
-        let first_loss = promises.lost_writes.iter().chain(by_rule.clone()).map(|write| write.at).min();
         let readers = lost::find_read_coverage(&run, promises.lost_writes.iter().chain(by_rule));
         let register_reads = self.checker.reads.before(run.record_count).iter();
         let mut stale_reads: Vec<OpId> = register_reads.filter_map(|read| read.missed.map(|_| read.op)).collect();
-        stale_reads.extend(counter_reads::stale_counter_reads(&run, first_loss));
+        stale_reads.extend(stale_counter_reads(
+            run.trace_index,
+            run.scenario,
+            &manual_key(run.scenario),
+            run.record_count,
+        ));
         let parts = headline::HeadlineInput {
             consistency: &report,
             violations: &promises,

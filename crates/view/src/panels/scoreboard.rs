@@ -114,7 +114,8 @@ impl Score {
             LinearizabilityResult::NotLinearizable(wrong) => Verdict::NotLinearizable(wrong.at, wrong.op),
             LinearizabilityResult::Undecided(_) => Verdict::Undecided,
         };
-        score.is_verdict_older = matches!(score.verdict, Verdict::NotLinearizable(at, _) if at < since);
+        score.is_verdict_older = matches!(score.verdict, Verdict::NotLinearizable(at, _) if at < since)
+            && score.stale_reads.count + score.lost_writes.count == 0;
         score
     }
 
@@ -126,7 +127,7 @@ impl Score {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            Self { waiting: waiting @ 1.., .. } => format!("{waiting} waiting"),
+            Self { waiting: waiting @ 1.., .. } => format!("{waiting} overdue"),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
             _ if is_wrong => "answers conflict".to_owned(),

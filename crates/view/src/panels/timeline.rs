@@ -1,14 +1,17 @@
 //! The timeline: a run drawn as a bundle with one strand for each node. The bundle splits during a partition, takes the
-//! colour of each side's value, and rejoins when the partition heals. Client responses are attached as labels. It is a
+//! colour of each side's value, and rejoins when the partition heals. Above it, each request is a bar from its call to its response. It is a
 //! pure function of the visible part of the run, computes positions in CSS pixels, and doesn't touch the DOM.
 
+mod bars;
 mod bundle;
 mod groups;
 mod notes;
+mod planned;
 mod response_labels;
 mod scale;
 mod strand_colours;
 
+pub use bars::{BarLabel, Overlap, RequestBar};
 pub use bundle::StrandPath;
 pub use groups::{ConnectivityPeriod, connectivity_periods};
 pub use notes::{Note, slider_value_text};
@@ -17,8 +20,12 @@ pub use response_labels::{ResponseMarker, client_rows, find_bad_responses};
 pub use scale::TimeScale;
 pub use strand_colours::{ColourStop, StrandColours};
 
+use crate::playback::demo_start::demo_index;
+use crate::trace::index::{Outage, OutageKind};
 use netsplit_sim::base::{ClientId, OpId, SimTime};
+use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Value};
+use netsplit_sim::sim::Command;
 
 use crate::playback::Playback;
 use crate::stage::SeenBy;
@@ -42,6 +49,12 @@ pub struct TimelineInput<'a> {
     pub bad_responses: &'a [OpId],
     /// Whether the scenario cuts a link later, so that the timeline should reserve room for it.
     pub has_future_partition: bool,
+    /// The cursor, if the timeline shows only the seconds around it. Steady traffic would crowd a whole run.
+    pub window_at: Option<SimTime>,
+    /// The client that the user has selected, which gets a lane of its own.
+    pub selected: Option<ClientId>,
+    /// What the script will do next, while a question about it is open.
+    pub planned: &'a [(SimTime, Command)],
 }
 
 /// The space available for the timeline.
@@ -54,12 +67,12 @@ pub struct TimelineSize {
 /// How much a timeline has room to show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum TimelineShape {
-    /// The strands, with a row of responses above and below.
+    /// The clients' lanes, and the strands with their notes.
     #[default]
     Full,
-    /// One of two runs that share the height. Only notable responses are shown, on top of the strands.
+    /// One of two runs that share the height. It has no notes.
     Half,
-    /// Only the strands, for phones.
+    /// The same for phones.
     Compact,
 }
 
@@ -73,11 +86,16 @@ pub struct Timeline {
     pub thickness: f64,
     /// The x ranges during which the network is partitioned.
     pub partitions: Vec<(f64, f64)>,
-    pub responses: Vec<ResponseMarker>,
-    /// The notes, each after the y coordinate of its middle.
-    pub notes: Vec<(f64, Note)>,
-    /// The names of the rows of responses, above the strands and below.
-    pub row_names: [String; 2],
+    pub bars: Vec<RequestBar>,
+    /// Where a read overlaps a write that it may therefore miss.
+    pub overlaps: Vec<Overlap>,
+    pub notes: Vec<Note>,
+    /// The places of the requests that are still to come.
+    pub planned: Vec<(f64, f64)>,
+    /// The names of the clients' lanes and of the strands, each after the y coordinate of its middle.
+    pub row_names: Vec<(f64, String)>,
+    /// The time at its left edge, and the width of half a second, if it shows a window of the run.
+    pub window: Option<(SimTime, f64)>,
 }
 
 impl<'a> TimelineInput<'a> {
@@ -101,6 +119,10 @@ impl<'a> TimelineInput<'a> {
             seen_by,
             bad_responses: &[],
             has_future_partition: is_cut_to_come,
+            window_at: (session.scenario().counter.is_some() && demo_index(session.scenario()).is_none())
+                .then_some(session.now().time),
+            selected: None,
+            planned: &[],
         }
     }
 
@@ -121,11 +143,14 @@ impl TimelineSize {
         }
     }
 
-    /// The y coordinate of the middle of the upper (0) or lower (1) row of responses.
+    /// The y coordinate of the middle of the nodes' strands.
     #[must_use]
-    pub fn row_y(self, row: usize) -> f64 {
-        let inset = if self.shape == TimelineShape::Full { 15.0 } else { 12.0 };
-        if row == 0 { inset } else { self.height() - inset }
+    pub fn strands_y(self) -> f64 {
+        match self.shape {
+            TimelineShape::Full => 75.0,
+            TimelineShape::Half => 41.0,
+            TimelineShape::Compact => 45.0,
+        }
     }
 }
 
@@ -134,8 +159,15 @@ impl Timeline {
     /// width of a text in the label font.
     #[must_use]
     pub fn lay_out(input: &TimelineInput<'_>, size: TimelineSize, measure: &dyn Fn(&str) -> f64) -> (Self, TimeScale) {
-        let scale = TimeScale::new(input, &connectivity_periods(input));
+        let scale = TimeScale::of_timeline(input, size.width);
         (Self::on_scale(input, size, &scale, measure), scale)
+    }
+
+    /// The time of the heal whose note is at a point.
+    #[must_use]
+    pub fn heal_at(&self, x: f64, y: f64) -> Option<SimTime> {
+        let is_hit = |note: &&Note| (note.left..=note.left + note.width).contains(&x) && (note.y - y).abs() <= 12.0;
+        self.notes.iter().filter(is_hit).find_map(|note| note.heal)
     }
 
     /// Lays out the timeline on a given scale, so that two runs can share one playhead.
@@ -155,37 +187,40 @@ impl Timeline {
         let bundle = StrandBundle::new(&periods, &x, size);
         let cuts = periods.iter().enumerate().filter(|(_, it)| it.is_partitioned());
         let cuts = cuts.map(|(at, it)| (x(it.from), periods.get(at + 1).map_or(size.width, |next| x(next.from))));
-        let clients = periods[0].client_groups.len();
-        let (mut responses, mut notes) = (Vec::new(), Vec::new());
-        if size.shape != TimelineShape::Compact {
-            let is_full = size.shape == TimelineShape::Full;
-            let rows: Vec<usize> = (0..clients).map(|client| client.min(1)).collect();
-            responses = response_labels::place_labels(input, &colours, &rows, [0.0; 2], size.width, &x, measure);
-            responses.retain(|response| is_full || !response.is_routine());
-            notes =
-                notes::place_notes(input, &periods, (&bundle, 1 + usize::from(is_full)), &mut responses, &x, measure);
-        }
-        for response in &mut responses {
-            let period = periods.iter().rfind(|period| x(period.from) <= response.x).unwrap_or(&periods[0]);
-            let client = input.trace_index.operation(response.op).map_or(0, |op_span| op_span.client.slot());
-            response.stem_end = bundle.edges(period.groups[period.client_groups[client]], response.x)[response.row];
-        }
-        let note_y = |note: &Note| match note.row {
-            // Without a row of its own, a note has to clear the strands.
-            Some(_) if size.shape == TimelineShape::Half => 8.0,
-            Some(row) => size.row_y(row),
-            None => bundle.gap_y(note.left).unwrap_or_default(),
-        };
-        let name =
-            |slot: u8| if usize::from(slot) < clients { input.names.client(ClientId(slot)) } else { String::new() };
-        Self {
+        let lanes = bars::Lanes::new(input, periods[0].client_groups.len(), size);
+        let bars = bars::lay_out(input, &colours, &lanes, &x, measure);
+        let overlaps = bars::overlaps(input, &bars);
+        let is_full = size.shape == TimelineShape::Full;
+        let notes =
+            if is_full { notes::place_notes(input, &periods, (&bundle, &overlaps), &x, measure) } else { Vec::new() };
+        let mut row_names = lanes.names(input);
+        row_names.extend(is_full.then(|| (size.strands_y(), "Nodes".to_owned())));
+        let mut timeline = Self {
             size,
-            strands: bundle.coloured_paths(&colours, &x),
+            planned: Vec::new(),
+            strands: bundle.coloured_paths(&colours, &down_times(input), &x),
             thickness: bundle.thickness,
             partitions: cuts.collect(),
-            responses,
-            notes: notes.into_iter().map(|note| (note_y(&note), note)).collect(),
-            row_names: [name(0), if clients > 2 { "Others".to_owned() } else { name(1) }],
-        }
+            bars,
+            overlaps,
+            notes,
+            row_names,
+            window: scale.window_start().map(|start| (start, x(start + SimDuration::from_millis(500)))),
+        };
+        timeline.add_planned(input, &lanes, x(input.end_time), measure);
+        timeline
     }
+}
+
+/// The periods in which a node is down, as far as the viewpoint knows. One that has no end yet lasts for ever.
+fn down_times(input: &TimelineInput<'_>) -> Vec<(NodeId, SimTime, Option<SimTime>)> {
+    let outages =
+        input.trace_index.outages().iter().filter(|it| input.is_visible(&it.from) && input.seen_by == SeenBy::Observer);
+    let period = |it: &Outage| match it.fault {
+        OutageKind::Down(node) => {
+            Some((node, it.from.at, it.until.filter(|end| input.is_visible(end)).map(|end| end.at)))
+        }
+        _ => None,
+    };
+    outages.filter_map(period).collect()
 }

@@ -79,6 +79,7 @@ mod tests {
             faults: None,
             claims: vec![],
             stores: None,
+            counter: None,
             story: Default::default(),
         }
     }

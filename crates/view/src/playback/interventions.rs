@@ -14,6 +14,7 @@ impl Playback {
         let common = self.records_at_cursor();
         self.session.apply(command)?;
         self.lookahead.fork(&self.session, common);
+
         self.restart_pace();
         // While playback is paused, caption the command at once: no time passes in which a queued caption could get its turn.
         let before = (!self.is_playing).then(|| std::mem::take(&mut self.captions));

@@ -71,15 +71,16 @@ impl Lookahead {
     /// records are still valid.
     pub(super) fn fork(&mut self, session: &Session, common: u64) {
         self.trace_index.truncate(common);
-        let from = self.monitor.as_mut().map_or_else(|| session.now(), |monitor| monitor.rewind(session.now()));
         self.session = session.clone();
-        self.session.seek_moment(from);
+        // Without monitors there is nothing to replay. A seek would even undo the commands of the present moment.
+        let Some(monitor) = &mut self.monitor else { return self.trace_index.catch_up(session.cluster()) };
+        self.session.seek_moment(monitor.rewind(session.now()));
         self.replay_to(session.now(), u64::MAX);
     }
 
-    /// Simulates ahead until this copy of the run is no longer behind the session on display.
+    /// Simulates ahead until this copy of the run is ahead of the session on display, so that the next instant is known.
     pub(super) fn catch_up_with(&mut self, session: &Session) {
-        while self.session.now() < session.now() && self.advance() {}
+        while self.session.now().time <= session.now().time && self.advance() {}
     }
 
     /// Simulates another `STRIDE` ahead. Returns `false` if the run has halted or reached its time limit.

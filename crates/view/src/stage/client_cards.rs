@@ -16,6 +16,7 @@ pub(crate) use stale_and_lost::is_outdated;
 pub use stale_and_lost::{is_stale_read, misses_an_addition};
 pub use stale_and_lost::{is_still_served, lost_writes, lost_writes_since};
 
+use crate::stage::client_hue;
 use netsplit_session::lesson::ScriptAction;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{LockOp, Update, Value};
@@ -58,6 +59,10 @@ pub struct ClientCardContent {
     pub write_kind: WriteKind,
     /// The number that the form offers, if the client's last write had one.
     pub offered_number: Option<i64>,
+    /// What the client adds to the shared counter, if there is one. A client that only reads by itself offers 1.
+    pub counter_amount: Option<u32>,
+    /// Whether it is a read that an add, a cut or a heal has followed.
+    pub is_earlier: bool,
     /// Whether the client's workload is running. `None` if it has none.
     pub is_automatic: Option<bool>,
 }
@@ -82,6 +87,8 @@ impl ClientCardContent {
             rejected_write: None,
             write_kind: WriteKind::Replace,
             offered_number: None,
+            counter_amount: None,
+            is_earlier: false,
             is_automatic: None,
         }
     }
@@ -94,6 +101,14 @@ impl ClientCardContent {
         }
         (self.response, self.shorter_responses, self.is_pending) = (words.to_owned(), Vec::new(), false);
         self.status = ResponseStatus::Unknown;
+    }
+
+    /// Shows the request that the client is about to make, in the place of its last one.
+    pub fn announce(&mut self, update: &Update) {
+        self.shorter_responses = wording::card_requests(update, None);
+        (self.request, self.response) = ("Next".to_owned(), self.shorter_responses.remove(0));
+        (self.shorter_requests, self.is_earlier, self.has_result) = (Vec::new(), false, false);
+        self.status = ResponseStatus::Idle;
     }
 
     /// Puts a learner's prediction in the place of the outcome, as a question. It names the request that the question is
@@ -167,12 +182,16 @@ pub fn cards_at_cursor(playback: &Playback, colours: &WriteColours, seen_by: See
     let is_observer = seen_by == SeenBy::Observer;
     let lost = if is_observer { lost_writes(playback) } else { Vec::new() };
     let (run, key) = (CardBuilder { playback, lost_writes: lost, is_observer }, form_key(playback));
-    let write_kind = WriteKind::of(playback, &key);
+    let (write_kind, counter) = (WriteKind::of(playback, &key), playback.session().scenario().counter.as_ref());
     let names = Names::new(playback.session().cluster().config());
     let card = |(client, is_automatic): (ClientId, Option<bool>)| {
         let last_write = requests_of(playback, client).find(|op_span| !op_span.operation.update.is_read());
         run.card(ClientCardContent {
-            hue: last_write.filter(|_| is_observer).map_or(Hue::Neutral, |op_span| colours.hue_of(op_span.op)),
+            hue: match last_write.filter(|_| is_observer) {
+                _ if counter.is_some() => client_hue(client),
+                write => write.map_or(Hue::Neutral, |op_span| colours.hue_of(op_span.op)),
+            },
+            counter_amount: counter.map(|amounts| amounts.get(client.slot()).map_or(1, |amount| 1.max(*amount))),
             write_kind,
             offered_number: last_write.and_then(|it| match it.operation.update {
                 // Writing a workload's value again would change nothing on the stage.
@@ -265,6 +284,21 @@ impl CardBuilder<'_> {
         self.lost_writes.contains(&write.op) && !is_still_served(self.playback, write)
     }
 
+    /// Whether a request is a read that was answered, and an acknowledged write or a fault has followed it since.
+    fn is_earlier_read(&self, read: &OperationSpan) -> bool {
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let acknowledged = |it: &OperationSpan| it.ended.as_ref().filter(|_| it.is_acknowledged()).map(|(end, _)| *end);
+        if !read.operation.update.is_read() || acknowledged(read).is_none_or(|end| end.record.0 >= seen) {
+            return false;
+        }
+        let before = index.operations().partition_point(|it| it.record.0 < seen);
+        let recent = index.operations()[..before].iter().rev().take(OPERATIONS_SEARCHED);
+        let writes = recent.filter(|it| !it.operation.update.is_read()).filter_map(acknowledged);
+        let faults =
+            index.outages().iter().rev().take(OPERATIONS_SEARCHED).flat_map(|it| [Some(it.from), it.until]).flatten();
+        writes.chain(faults).any(|point| point.record > read.record && point.record.0 < seen)
+    }
+
     /// The name of a request's key, if the run has several keys to tell apart.
     fn key_name(&self, op_span: &OperationSpan) -> Option<String> {
         let (key, scenario) = (&op_span.operation.key, self.playback.session().scenario());
@@ -297,6 +331,11 @@ impl CardBuilder<'_> {
                 wording::card_outcomes(update, outcome, status, is_on_map.then(|| end.at.since(op_span.invoked_at)))
             }
         };
+        let is_followed = card.counter_amount.is_some() || playback.session().scenario().story.is_of_database();
+        let is_earlier = is_followed && self.is_observer && self.is_earlier_read(op_span);
+        if is_earlier {
+            shorter_requests.insert(0, "Earlier read".to_owned());
+        }
         let (request, response, is_pending) =
             (shorter_requests.remove(0), shorter_responses.remove(0), ended.is_none());
         ClientCardContent {
@@ -305,6 +344,7 @@ impl CardBuilder<'_> {
             shorter_requests,
             shorter_responses,
             is_pending,
+            is_earlier,
             has_result: update.is_read() || update.lock() == Some(LockOp::Acquire),
             status,
             ..card

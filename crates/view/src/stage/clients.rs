@@ -1,5 +1,7 @@
 //! Clients on the stage: each one's contact node, pending requests and possible outcomes. A client knows nothing else.
 
+use super::StageFrame;
+use crate::layout::nearest_node_index;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, SimTime};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{LinkHealth, OpenOperation, World};
@@ -105,4 +107,21 @@ pub(crate) fn describe_pending_request<P: Protocol>(
     let mut asked = world.open_operations().filter(|open| open.client == client && open.contact == node);
     let oldest = asked.next()?;
     Some(format!("no reply for {}", format_tenths(world.now().time.since(oldest.invoked_at))))
+}
+
+/// Leaves no client's wire hanging without a reason. A client that waits for a node across a cut says so. Any other is
+/// wired to the nearest node that it reaches, where its next request will go.
+pub(super) fn explain_cut_wires(frame: &mut StageFrame) {
+    let count = frame.nodes.len();
+    for (client, card) in frame.clients.iter_mut().zip(&mut frame.cards) {
+        let home = nearest_node_index(client.id.slot(), count).unwrap_or(0);
+        let nearest = client.reachable_nodes.iter().min_by_key(|node| node.slot().abs_diff(home));
+        match nearest {
+            _ if client.reachable_nodes.contains(client.contact) => {}
+            Some(node) if !card.is_pending && client.pinned_node.is_none() => client.contact = node,
+            _ if card.is_pending => card.response = format!("{} unreachable", client.contact),
+            _ => {}
+        }
+        client.is_cut_off = !client.reachable_nodes.contains(client.contact);
+    }
 }

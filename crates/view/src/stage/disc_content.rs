@@ -43,6 +43,8 @@ pub struct DiscContent {
     pub hue: Hue,
     /// Whether the value is known to be committed or acknowledged. Otherwise it is drawn dashed.
     pub is_committed: bool,
+    /// The colour of the adds that the node has stored but doesn't know to be committed, if there are any.
+    pub pending_hue: Option<Hue>,
     /// The colours of the two concurrent versions from which a CRDT has just merged this value.
     pub merged_hues: Option<(Hue, Hue)>,
 }

@@ -8,6 +8,9 @@ pub const MIN_FONT_SIZE: f32 = 12.0;
 /// The share of its natural width to which a line at the smallest size may be condensed.
 const MIN_CONDENSED: f32 = 0.72;
 
+/// How much wider a disc gets for two siblings.
+pub const SPLIT_WIDTH: f32 = 1.32;
+
 /// The most lines that a disc holds.
 const MAX_LINES: usize = 3;
 
@@ -41,6 +44,21 @@ impl DiscRoom<'_> {
         let is_outlined = !disc.is_committed || disc.items.len() > 1;
         let rim = if disc.merged_hues.is_some() { 4.0 } else { f32::from(u8::from(is_outlined)) * 2.0 };
         self.forms(disc).iter().find_map(|items| self.fit(items, self.radius - rim)).unwrap_or_default()
+    }
+
+    /// Two values side by side, each with the x coordinate of its middle, in a disc that is `SPLIT_WIDTH` times as wide.
+    /// `None` unless there are exactly two and both fit.
+    #[must_use]
+    pub fn halves(self, disc: &DiscContent) -> Option<[(f32, DiscLine); 2]> {
+        let ([left, right], 0) = (disc.items.as_slice(), disc.overflow_count) else { return None };
+        let (largest, room) = (0.72 * self.radius, 0.86 * SPLIT_WIDTH * self.radius);
+        let widest = (self.width_of)(&left.text, largest).max((self.width_of)(&right.text, largest));
+        let size = largest * (room / widest).min(1.0);
+        let half = |item: &DiscItem, way: f32| {
+            let line = DiscLine { item: item.clone(), size, baseline: 0.3 * size, condensed_width: None };
+            (way * 0.48 * SPLIT_WIDTH * self.radius, line)
+        };
+        (size >= MIN_FONT_SIZE).then(|| [half(left, -1.0), half(right, 1.0)])
     }
 
     /// The ways to write the content, the fullest first.

@@ -31,6 +31,8 @@ pub struct LayoutInput {
     sites: Vec<(Endpoint, Point)>,
     /// Whether the stage shows collaborative text boxes.
     has_text: bool,
+    /// Whether the clients share a counter.
+    has_counter: bool,
     /// Whether left and right are swapped.
     is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom.
@@ -79,6 +81,7 @@ impl LayoutInput {
             faulty_links: faulty_links.collect(),
             sites: sites.collect(),
             has_text: !frame.texts.is_empty(),
+            has_counter: frame.has_counter,
             is_mirrored: frame.clients.iter().zip(MIRRORED_NAMES).any(|(client, name)| client.name == name),
             has_slim_cards: false,
         }
@@ -124,6 +127,7 @@ impl LayoutInput {
             sites: trace_index.sites_at(record).iter().map(|(who, site)| (*who, map::project_site(site))).collect(),
             roles: Vec::new(),
             has_text: false,
+            has_counter: false,
             is_mirrored: false,
             has_slim_cards: false,
             nodes,
@@ -163,6 +167,7 @@ impl LayoutInput {
             link_shapes: &self.faulty_links,
             map: (!self.sites.is_empty()).then_some(sites),
             has_text: self.has_text,
+            has_counter: self.has_counter,
             is_mirrored: self.is_mirrored,
             has_slim_cards: self.has_slim_cards,
         };

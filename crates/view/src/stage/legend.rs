@@ -19,6 +19,11 @@ const DISPENSABLE: [Mark; 7] =
 /// From this many nodes, the links across a partition are counted instead of drawn.
 const CROWDED_NODES: usize = 7;
 
+/// What the legend says of a map.
+const MAP_REMARK: &str = "Point at a link for its round-trip time.";
+/// The most entries for a run with a shared counter.
+const COUNTER_ENTRIES: usize = 3;
+
 /// A mark on the stage, in the order of the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
@@ -28,6 +33,8 @@ pub enum Mark {
     Merged,
     /// A dashed node.
     Uncommitted,
+    /// A dashed ring around a node.
+    Pending,
     Leader,
     Zombie,
     /// The term on a log entry.
@@ -47,6 +54,8 @@ pub enum Mark {
     Link,
     /// The line from a client to its node.
     Connection,
+    /// The ring on the timeline for a request that is still to come.
+    Planned,
     /// No mark: a sentence at the end of the line.
     Remark,
 }
@@ -121,6 +130,9 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
 /// message are `also_drawn`.
 #[must_use]
 pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Vec<LegendEntry> {
+    if frame.has_counter {
+        return counter_entries(frame, system);
+    }
     let (mechanisms, mut entries) = (&frame.mechanisms, Vec::new());
     let mut add = |mark: Mark, is_there: bool, text: &str| {
         entries.extend(is_there.then(|| LegendEntry { mark, text: frame.terms.reword(text) }));
@@ -162,12 +174,14 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     add(Mark::Ack, also_drawn.contains(&Mark::Ack), "ack: write stored");
     let cut = frame.links.iter().filter(|link| link.state == LinkState::Cut).count();
     let is_counted = frame.nodes.len() >= CROWDED_NODES && !frame.sides.is_empty();
-    add(Mark::CutLink, cut > 0 && !is_counted, "Cut link");
+    let is_asking = also_drawn.contains(&Mark::Planned);
+    add(Mark::CutLink, cut > 0 && !is_counted && (!is_asking || frame.sides.is_empty()), "Cut link");
     add(Mark::Dropped, also_drawn.contains(&Mark::Dropped), "Dropped");
     add(Mark::Seam, mechanisms.merge.as_ref().is_some_and(|it| !it.former_sides.is_empty()), "Where the partition was");
     add(Mark::Selected, also_drawn.contains(&Mark::Selected), "Selected");
-    let is_plain = !is_counted && frame.map.is_none() && mechanisms.merge.is_none();
-    add(Mark::Message, !is_counted && !frame.links.is_empty(), "Message");
+    add(Mark::Planned, is_asking, "Request still to come");
+    let is_plain = !is_asking && !is_counted && frame.map.is_none() && mechanisms.merge.is_none();
+    add(Mark::Message, !is_asking && !is_counted && !frame.links.is_empty(), "Message");
     add(Mark::Link, is_plain && !is_replicating && cut == 0 && !frame.links.is_empty(), "Network link");
     add(Mark::Connection, is_plain && !frame.clients.is_empty(), "Client connection");
     if is_counted {
@@ -177,9 +191,33 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
             &format!("{cut} of {} links are cut. Select a node to see its own.", frame.links.len()),
         );
     } else {
-        add(Mark::Remark, frame.map.is_some(), "Links show round-trip times.");
+        add(Mark::Remark, frame.map.is_some(), MAP_REMARK);
     }
+    entries.dedup_by(|one, other| one.text == other.text);
     entries
+}
+
+/// The few entries for a run with a shared counter. Its badges and tallies explain themselves.
+fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
+    let discs = || frame.nodes.iter().filter(|node| !node.is_hidden).map(|node| &node.disc);
+    let is_drawn =
+        |hue: Hue| discs().any(|disc| disc.merged_hues.is_none() && disc.items.iter().any(|item| item.hue == hue));
+    let (mut entries, is_whole) = (Vec::new(), frame.sides.is_empty());
+    if system.has_leaders() && (is_whole || discs().any(|disc| disc.pending_hue.is_some())) {
+        entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
+    }
+    for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
+        entries.push((Mark::Value(card.hue), format!("{}’s version", card.name)));
+    }
+    let others = [
+        (Mark::Merged, discs().any(|disc| disc.merged_hues.is_some()), "Merged from both"),
+        (Mark::CutLink, is_whole && frame.links.iter().any(|link| link.state == LinkState::Cut), "Cut link"),
+        (Mark::Remark, frame.map.is_some(), MAP_REMARK),
+        (Mark::Message, is_whole && !frame.links.is_empty(), "Message"),
+        (Mark::Connection, is_whole && !system.has_leaders() && !frame.clients.is_empty(), "Client connection"),
+    ];
+    entries.extend(others.into_iter().filter(|it| it.1).map(|(mark, _, text)| (mark, text.to_owned())));
+    entries.into_iter().take(COUNTER_ENTRIES).map(|(mark, text)| LegendEntry { mark, text }).collect()
 }
 
 #[cfg(test)]

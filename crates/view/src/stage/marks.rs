@@ -16,6 +16,8 @@ pub enum RoleMark {
     Fenced,
     /// A leader that has been superseded and can't commit anything.
     Zombie,
+    /// It has just stepped down.
+    Follower,
     Candidate,
     Learner,
     Arbiter,
@@ -39,6 +41,7 @@ impl RoleMark {
             Self::Primary => ("Primary", "crown", "role"),
             Self::Fenced => ("Fenced", "cross", "role minor"),
             Self::Zombie => ("Zombie leader", "ghost", "role zombie"),
+            Self::Follower => ("Follower", "", "role minor"),
             Self::Candidate => ("Candidate", "up", "role minor"),
             Self::Learner => ("Learner", "", "role minor"),
             Self::Arbiter => ("Arbiter", "", "role minor"),
@@ -66,10 +69,11 @@ pub struct RolePill {
 /// minority shows how much of its lease is left at the time `now`.
 #[must_use]
 pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, now: SimTime) -> Vec<RolePill> {
-    let shows_terms = asks_for_terms
-        || !frame.sides.is_empty()
+    let terms_matter = !frame.sides.is_empty()
         || !frame.mechanisms.tallies.is_empty()
         || frame.nodes.iter().any(|node| node.term > Some(1));
+    // Two primaries look alike without their epochs.
+    let shows_terms = asks_for_terms || terms_matter && (has_primary || !frame.has_counter);
     let pill = |node: &NodeFrame| {
         let clock = node.clock_skew.and_then(ClockSkew::label);
         let mark = match node.role {
@@ -78,6 +82,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => RoleMark::Zombie,
             DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => RoleMark::Primary,
             DisplayRole::Leader | DisplayRole::StaleLeader => RoleMark::Leader,
+            _ if frame.mechanisms.step_down.as_ref().is_some_and(|it| it.node == node.id) => RoleMark::Follower,
             _ if node.is_paused => RoleMark::Paused,
             DisplayRole::Storage => RoleMark::Storage,
             _ if node.is_removed && node.term == Some(0) => RoleMark::Spare,
@@ -141,6 +146,7 @@ pub fn link_weight(frame: &StageFrame, from: NodeId, to: NodeId, selected: Optio
     let connected = side.map_or(frame.nodes.len(), |side| side.nodes.len());
     match () {
         () if any_end(|node| node.is_removed) => LinkWeight::Unused,
+        () if frame.mechanisms.step_down.is_some() => LinkWeight::Faded,
         () if selected.is_some_and(|node| ends.contains(node)) => LinkWeight::Strong,
         () if frame.lock.as_ref().is_some_and(|lock| !lock.nodes_communicate(from, to)) => LinkWeight::Unused,
         () if any_end(|node| matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader)) => LinkWeight::Strong,
@@ -151,22 +157,26 @@ pub fn link_weight(frame: &StageFrame, from: NodeId, to: NodeId, selected: Optio
     }
 }
 
-/// The stroke that the hint suggests: its start, the control point of its curve, and its end. It runs down the stage
-/// and leaves the largest minority that it can on its left.
+/// The stroke that the hint suggests: its start, the control point of its curve, and its end. It runs down the stage, or
+/// across an upright one, and cuts off the largest minority that it can.
 #[must_use]
 pub fn suggested_stroke(layout: &Layout) -> Option<[Point; 3]> {
-    let nodes = &layout.nodes;
+    let (nodes, turn) = (&layout.nodes, |at: Point| if layout.is_upright { Point::new(at.y, at.x) } else { at });
+    let across = || nodes.iter().map(|node| turn(node.centre).x);
     let lane_right_of = |node: &NodeLayout| {
-        let x = node.centre.x;
-        let next = nodes.iter().map(|other| other.centre.x).filter(|other| *other > x).reduce(f32::min)?;
-        let left = nodes.iter().filter(|other| other.centre.x <= x).count();
+        let x = turn(node.centre).x;
+        let next = across().filter(|other| *other > x + 1.0).reduce(f32::min)?;
+        let left = across().filter(|other| *other <= x + 1.0).count();
         (next - x > 2.0 * node.halo_radius() + 16.0).then_some((left, x.midpoint(next)))
     };
     let minority = (nodes.len().saturating_sub(1) / 2).max(1);
     let (_, x) = nodes.iter().filter_map(lane_right_of).min_by_key(|(left, _)| left.abs_diff(minority))?;
-    let lowest = lowest_node(layout)?.centre.y;
-    let (top, bottom) = if layout.is_tall { (20.0, lowest + 12.0) } else { (50.0, layout.size.height - 40.0) };
-    Some([Point::new(x - 8.0, top), Point::new(x + 20.0, top.midpoint(bottom)), Point::new(x - 5.0, bottom)])
+    let (top, bottom) = match () {
+        () if layout.is_upright => (20.0, layout.size.width - 20.0),
+        () if layout.is_tall => (20.0, lowest_node(layout)?.centre.y + 12.0),
+        () => (50.0, layout.size.height - 40.0),
+    };
+    Some([Point::new(x - 8.0, top), Point::new(x + 20.0, top.midpoint(bottom)), Point::new(x - 5.0, bottom)].map(turn))
 }
 
 /// The node nearest to the bottom of the stage.

@@ -7,6 +7,8 @@ mod merge_words;
 mod placement;
 mod rivalry;
 mod side_notes;
+mod side_tallies;
+mod step_down;
 mod tallies;
 mod tally_words;
 
@@ -17,9 +19,14 @@ pub use merge_words::quoted;
 pub use placement::{Measure, Overlay, TallyForm};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
+pub use side_tallies::SideTally;
+pub use step_down::StepDown;
 pub use tallies::{NodeTag, Tally, TallyState, TallySubject};
 pub use tally_words::Tone;
 
+use crate::playback::pauses::Pause;
+use crate::stage::client_hue;
+use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
 use crate::playback::Playback;
@@ -29,6 +36,9 @@ use crate::trace::index::{OperationSpan, Outage, OutageKind, TraceIndex, TracePo
 
 /// How many entries of its log are drawn under a node.
 pub const SHOWN_ENTRIES: usize = 3;
+
+/// How many of the latest adds are searched for the one that made a sibling.
+const ADDS_SEARCHED: usize = 256;
 
 /// What the stage explains at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -41,6 +51,13 @@ pub struct Mechanisms {
     pub logs: Vec<NodeLog>,
     pub rivalry: Option<Rivalry>,
     pub merge: Option<MergeCard>,
+    pub step_down: Option<StepDown>,
+    /// The read of siblings for which the run has paused.
+    pub sibling_read: Option<SiblingRead>,
+    /// With a shared counter, these take the place of other tallies and of the sides' notes during a partition.
+    pub side_tallies: Vec<SideTally>,
+    /// Whether the run has paused for what is on show, which is gone as soon as it plays on.
+    is_pause: bool,
     /// A line about each side of a partition, or of the one that has just healed.
     pub side_notes: Vec<SideNote>,
     /// The sides that have acknowledged a write since the partition began, with that write's colour.
@@ -61,6 +78,13 @@ pub enum Phenomenon {
 }
 
 impl Mechanisms {
+    /// What may be shown while a story's question is open: the size of each side, without any threshold.
+    #[must_use]
+    pub fn before_prediction(frame: &StageFrame) -> Self {
+        let sizes = frame.sides.iter().map(|side| SideTally::of_size(side.nodes, frame.nodes.len()));
+        Self { side_tallies: sizes.collect(), ..Self::default() }
+    }
+
     /// The main thing on show, if any.
     #[must_use]
     pub fn phenomenon(&self) -> Option<Phenomenon> {
@@ -72,6 +96,12 @@ impl Mechanisms {
             (None, Some(RivalryKind::Zombie)) => Some(Phenomenon::ZombieLeader),
             (None, _) => self.tallies.iter().any(|tally| tally.op.is_some()).then_some(Phenomenon::Quorum),
         }
+    }
+
+    /// Whether they hold only at the instant at which the run has paused for them.
+    #[must_use]
+    pub fn is_for_one_instant(&self) -> bool {
+        self.is_pause
     }
 
     /// Whether a superseded leader is still drawn as a leader, because it can go on acknowledging writes.
@@ -92,6 +122,7 @@ impl Mechanisms {
         let mut parts: Vec<String> = self.merge.iter().map(MergeCard::summary).collect();
         parts.extend(self.rivalry.and_then(Rivalry::stamp).map(|(name, reason)| format!("{name}: {reason}.")));
         parts.extend(self.tallies.iter().map(Tally::summary));
+        parts.extend(self.side_tallies.iter().map(SideTally::summary));
         parts.extend(self.tags.iter().map(|tag| format!("{}: {}{}.", tag.node, tag.text, tag.strong)));
         parts.extend(self.logs.iter().map(NodeLog::summary));
         parts.extend(self.side_notes.iter().map(|note| format!("{}{}.", note.strong, note.text)));
@@ -116,7 +147,9 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     if seen_by == SeenBy::Observer {
         shown.rivalry = rivalry::find_rivalry(&now);
         shown.side_hues = side_notes::side_hues(&now);
-        shown.logs = logs::disagreeing_logs(&now, shown.rivalry.is_some());
+        if !frame.has_counter {
+            shown.logs = logs::disagreeing_logs(&now, shown.rivalry.is_some());
+        }
         shown.merge = merge::find_merge(&now);
     }
     match &shown.merge {
@@ -130,10 +163,72 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
         shown.tags = counts;
     }
     shown.side_notes = side_notes::side_notes(&now, &shown);
+    if frame.has_counter && seen_by == SeenBy::Observer {
+        show_counter(&now, &mut shown);
+        let siblings = sibling_hues(&now);
+        colour_counter(frame, &shown, &siblings);
+    }
     if let Some(card) = &shown.merge {
         card.colour_discs(frame);
     }
     frame.mechanisms = shown;
+}
+
+/// Adds what a run with a shared counter shows, and takes away what that would repeat.
+fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
+    let pause = now.playback.pause_at_cursor();
+    (shown.is_pause, shown.step_down) = (pause.is_some(), step_down::find_step_down(now));
+    if let Some(Pause::Siblings(read)) = pause {
+        shown.sibling_read = Some(read.clone());
+    }
+    if shown.merge.is_some() {
+        shown.side_notes.clear();
+        return;
+    }
+    shown.side_tallies = side_tallies::side_tallies(now, &shown.side_hues);
+    if shown.is_pause || !shown.side_tallies.is_empty() {
+        (shown.tallies, shown.tags, shown.side_notes) = Default::default();
+    }
+    shown.rivalry.take_if(|_| shown.step_down.is_some());
+}
+
+/// The text of each sibling on the stage, and the colour of the client whose add made that sum.
+fn sibling_hues(now: &Now<'_>) -> Vec<(String, Hue)> {
+    let all = now.index.applied_adds();
+    let recent = all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take(ADDS_SEARCHED);
+    let hue = |text: &String| {
+        let add = recent.clone().find(|add| text.parse() == Ok(add.values[1]))?;
+        Some((text.clone(), client_hue(now.index.operation(add.op)?.client)))
+    };
+    let with_siblings = now.frame.nodes.iter().filter(|node| node.disc.items.len() > 1);
+    with_siblings.flat_map(|node| &node.disc.items).filter_map(|item| hue(&item.text)).collect()
+}
+
+/// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a
+/// follower.
+fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(String, Hue)]) {
+    for node in &mut frame.nodes {
+        if let items @ [_, _, ..] = &mut node.disc.items[..] {
+            for item in items {
+                item.hue = siblings.iter().find(|(text, _)| *text == item.text).map_or(Hue::Neutral, |(_, hue)| *hue);
+            }
+        }
+        let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1);
+        let hue = match &shown.step_down {
+            Some(step) if node.disc.pending_hue.is_none() && node.id != step.node => {
+                step.replacements.last().map(|it| it.hue)
+            }
+            Some(_) => None,
+            None if frame.sides.is_empty() => continue,
+            None => side,
+        };
+        if let [item] = &mut node.disc.items[..] {
+            (item.hue, node.disc.hue) = (hue.unwrap_or_default(), hue.unwrap_or_default());
+        }
+        if shown.step_down.as_ref().is_some_and(|step| step.node == node.id) {
+            (node.role, node.disc.pending_hue) = (DisplayRole::Follower, None);
+        }
+    }
 }
 
 /// The run as far as the cursor. The trace index goes further, so everything is read through this.

@@ -1,5 +1,6 @@
 //! The sides of a partition, with labels that say what each can still do.
 
+use super::StageFrame;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
 
@@ -52,4 +53,23 @@ pub fn side_size(side: &Side) -> String {
     } else {
         format!("{} of {}", side.size(), side.total_voters)
     }
+}
+
+/// The link whose cut would partition the network most evenly, if there is only one such link and at least three are cut.
+pub(super) fn last_link(frame: &StageFrame) -> Option<(NodeId, NodeId)> {
+    let whole = frame.links.iter().filter(|link| link.passes_forward && link.passes_backward);
+    let up: Vec<(NodeId, NodeId)> = whole.filter_map(|link| link.from.node().zip(link.to.node())).collect();
+    if !frame.sides.is_empty() || frame.links.len() < up.len() + 3 {
+        return None;
+    }
+    let all: NodeSet = frame.nodes.iter().map(|node| node.id).collect();
+    let cut_off = |cut: (NodeId, NodeId)| {
+        let passes = |one: NodeId, other: NodeId| {
+            (one.min(other), one.max(other)) != cut && up.contains(&(one.min(other), one.max(other)))
+        };
+        sides::sides(all, NodeSet::EMPTY, all, passes).get(1).map(|smaller| (smaller.nodes.len(), cut))
+    };
+    let bridges: Vec<(usize, (NodeId, NodeId))> = up.iter().copied().filter_map(cut_off).collect();
+    let (most, link) = bridges.iter().copied().max()?;
+    (bridges.iter().filter(|(nodes, _)| *nodes == most).count() == 1).then_some(link)
 }

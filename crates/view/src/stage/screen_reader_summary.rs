@@ -47,7 +47,8 @@ pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &
     text.extend(groups.into_iter().filter_map(|(role, words)| named(role, words)));
     // A single node's view doesn't show whether there is a leader.
     let is_known = [DisplayRole::Replica, DisplayRole::Unknown].into_iter().all(|role| with(role).next().is_none());
-    if is_known && with(DisplayRole::Leader).next().is_none() {
+    let has_running = nodes.iter().any(|node| node.role != DisplayRole::Down);
+    if is_known && has_running && with(DisplayRole::Leader).next().is_none() {
         text += " No leader has a majority.";
     }
     text

@@ -150,9 +150,11 @@ impl WriteColours {
         write.map_or(Hue::Neutral, |write| write.hue)
     }
 
-    /// The colour of the text last typed at a node.
-    pub(super) fn hue_typed_at(&self, key: &Key, node: NodeId) -> Option<Hue> {
-        self.writes_to(key).rfind(|write| write.op.is_none() && write.node == node).map(|write| write.hue)
+    /// The colour of what was typed at a node, on the stage and in the editors. `None` until some of it has conflicted.
+    #[must_use]
+    pub fn hue_typed_at(&self, key: &Key, node: NodeId) -> Option<Hue> {
+        let own = self.writes_to(key).filter(|write| write.op.is_none() && write.node == node);
+        own.map(|write| write.hue).rfind(|hue| *hue != Hue::Neutral)
     }
 
     /// The elements that were added to or removed from a collection, in order.

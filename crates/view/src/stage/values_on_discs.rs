@@ -52,6 +52,13 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
             values.first().cloned().zip(write)
         };
         node.disc = match (uncommitted_value(cluster, node.id, &key).or_else(applied_early), values.as_slice()) {
+            // An add has no value of its own until it is applied.
+            (Some((_, op)), [value]) if frame.has_counter => {
+                let client =
+                    playback.trace_index().operation(op).filter(|_| seen_by == SeenBy::Observer).map(|it| it.client);
+                let pending_hue = Some(client.map_or(Hue::Neutral, client_hue));
+                DiscContent { hue: hue(value), pending_hue, ..disc_layout.content(values, &hue) }
+            }
             (Some((value, op)), _) => {
                 let hue = if seen_by == SeenBy::Observer { write_hue(playback, &colours, op) } else { Hue::Neutral };
                 let values = vec![value];
@@ -78,7 +85,8 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
     }
     let (cluster, hue) = (playback.session().cluster(), client_hue(client));
     for node in frame.nodes.iter_mut().filter(|it| it.disc.hue == Hue::Neutral && it.disc.merged_hues.is_none()) {
-        let open = uncommitted_value(cluster, node.id, &key).map(|(value, _)| vec![value]);
+        let open =
+            uncommitted_value(cluster, node.id, &key).filter(|_| !node.disc.is_committed).map(|(value, _)| vec![value]);
         let held = open.or_else(|| cluster.values(node.id, &key)).unwrap_or_default();
         if let ([item], [own]) = (node.disc.items.as_mut_slice(), held.as_slice())
             && own == value

@@ -32,6 +32,8 @@ pub use spans::{
     TracedEntry,
 };
 
+pub(crate) use replicas::adds::AppliedAdd;
+pub use replicas::adds::{ClientMerge, SiblingRead, WriteBack};
 pub(crate) use replicas::conflicts::{VersionConflict, joined, plain_versions};
 pub(crate) use replicas::set_updates::shows_update;
 pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
@@ -266,6 +268,22 @@ impl TraceIndex {
     /// The meetings of concurrent versions at leaderless replicas.
     pub(crate) fn conflicts(&self) -> &[VersionConflict] {
         &self.tables.conflicts
+    }
+
+    /// The adds that leaderless coordinators have applied and sent on.
+    pub(crate) fn applied_adds(&self) -> &[AppliedAdd] {
+        &self.tables.applied_adds
+    }
+
+    /// The reads that returned several sums of adds.
+    pub(crate) fn sibling_reads(&self) -> &[SiblingRead] {
+        &self.tables.sibling_reads
+    }
+
+    /// The requests that dropped adds when they replaced siblings.
+    #[must_use]
+    pub fn client_merges(&self) -> &[ClientMerge] {
+        &self.tables.client_merges
     }
 
     /// The index of the first key event at or after a time.

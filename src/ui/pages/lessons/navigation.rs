@@ -2,6 +2,7 @@
 //! page; its runs are in `runs`, the labels of its buttons in `back_and_next`.
 
 use leptos::prelude::*;
+use netsplit_guide::story::HEADLINE_MAX;
 use netsplit_session::lesson::{LessonEntry, LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::walk::{self, LessonCursor};
@@ -263,6 +264,7 @@ impl LessonPlayer {
         let asks = matches!(step.kind, StepKind::Predict(_));
         run_state.guided.readings.set(Some(step.view.readings.clone()));
         run_state.guided.cued_tool.set(step.view.cue);
+        run_state.guided.step_title.set(Some(step.title.clone()).filter(|title| title.chars().count() <= HEADLINE_MAX));
         let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
         for run_state in beside.into_iter().chain([run_state]) {
             run_state.guided.allowed_tools.set(Some(self.allowed_tools(step)));
@@ -384,6 +386,7 @@ fn lift_restrictions(run_state: RunState, step: &LessonStep) {
         run_state.guided.hides_outcomes.set(false);
         run_state.guided.highlights.set(Vec::new());
         run_state.guided.cued_tool.set(None);
+        run_state.guided.step_title.set(None);
         run_state.guided.undo_floor.set(0);
         run_state.update(|playback: &mut Playback| {
             playback.stop_at(None);

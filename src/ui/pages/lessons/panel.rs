@@ -272,7 +272,7 @@ pub(super) fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
     let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
     view! {
         <section class="feedback learnt" aria-label="What you have learnt">
-            <p><strong>"You have just disproved:"</strong></p>
+            <p><strong>"Common misconceptions:"</strong></p>
             <ul class="disproved">{items(&lesson.misconceptions)}</ul>
             <p><strong>"Now you can:"</strong></p>
             <ul>{items(&lesson.objectives)}</ul>

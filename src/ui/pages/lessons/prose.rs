@@ -16,18 +16,50 @@ pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
 
 /// Renders a line, with a button for each glossary term that `terms` hasn't seen yet.
 pub(super) fn line_with_terms(spans: &[TextSpan], terms: &mut TermFinder) -> Vec<AnyView> {
-    spans.iter().map(|it| span(it, terms)).collect()
+    let mut pieces: Vec<Piece<'_>> = Vec::new();
+    for span in spans {
+        pieces.extend(terms.split(span).into_iter().map(|(text, meaning)| Piece {
+            span,
+            text,
+            meaning,
+            punctuation: "",
+        }));
+    }
+    // A line may break after any button, so the punctuation that follows a term has to be tied to it.
+    for at in 1..pieces.len() {
+        if pieces[at - 1].meaning.is_some() {
+            let text = pieces[at].text;
+            let rest = text.trim_start_matches([',', '.', ':', ';', '?', '!', ')']);
+            (pieces[at - 1].punctuation, pieces[at].text) = text.split_at(text.len() - rest.len());
+        }
+    }
+    pieces.into_iter().map(piece).collect()
 }
 
-/// Renders one piece of lesson text as plain, bold, emphasised or code.
-fn span(span: &TextSpan, terms: &mut TermFinder) -> AnyView {
-    let piece = |(text, meaning): (&str, Option<Vec<TextSpan>>)| match meaning {
+/// A glossary term, or text between terms, in the style of its `span`.
+struct Piece<'a> {
+    span: &'a TextSpan,
+    text: &'a str,
+    meaning: Option<Vec<TextSpan>>,
+    punctuation: &'a str,
+}
+
+/// Renders a piece of lesson text, as a button if it is a term.
+fn piece(Piece { span, text, meaning, punctuation }: Piece<'_>) -> AnyView {
+    let content = match meaning {
         Some(meaning) => view! { <Term word=text.to_owned() place="term">{line(&meaning)}</Term> }.into_any(),
         None => text.to_owned().into_any(),
     };
-    let text: Vec<AnyView> = terms.split(span).into_iter().map(piece).collect();
+    match punctuation.to_owned() {
+        none if none.is_empty() => styled(span, content),
+        punctuation => view! { <span class="unbroken">{styled(span, content)}{punctuation}</span> }.into_any(),
+    }
+}
+
+/// Renders text as plain, bold, emphasised or code, like `span`.
+fn styled(span: &TextSpan, text: AnyView) -> AnyView {
     match span {
-        TextSpan::Plain(_) => text.into_any(),
+        TextSpan::Plain(_) => text,
         TextSpan::Strong(_) => view! { <strong>{text}</strong> }.into_any(),
         TextSpan::Em(_) => view! { <em>{text}</em> }.into_any(),
         TextSpan::Code(_) => view! { <code>{text}</code> }.into_any(),

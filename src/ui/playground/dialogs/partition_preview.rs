@@ -52,7 +52,9 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
 /// All nodes and clients, with the sides that are suggested. A client is on the side of the node that it contacts. If that puts
 /// all clients on one side, the last goes to another, so that both sides get requests.
 fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
-    let offered = partition_preview::suggested_sides(frame);
+    let mut offered = partition_preview::suggested_sides(frame);
+    // As on the stage, the side of n1 is at the left.
+    netsplit_sim::base::sort_by_key(&mut offered, |side| side.iter().next());
     let home = |node| offered.iter().position(|side| side.contains(node)).unwrap_or_default().min(MAX_SIDES - 1);
     let nodes = frame.nodes.iter().map(|node| (Endpoint::Node(node.id), node.id.to_string(), home(node.id), None));
     let mut with: Vec<usize> = frame.clients.iter().map(|client| home(client.contact)).collect();

@@ -1,5 +1,6 @@
 //! Loads what the URL asks for: a scenario by name, a run from a link, a lesson, or the home run.
 
+use netsplit_guide::story::is_home;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -150,7 +151,7 @@ async fn load_scenario(run_state: RunState, query: &Query) -> Result<LoadState, 
     }
     let seed = requested_seed(run_state, query, &scenario);
     let mut run = LoadedRun::new(&scenario, seed, reference)?;
-    if scenario.id == HOME_SCENARIO && query.source.is_none() && query.start.is_none() {
+    if is_home(&scenario.id) && query.source.is_none() && query.start.is_none() {
         run_state.load(run.session, run.reference);
         story::start_first_minute(run_state, !query.is_scene);
         return Ok(LoadState::Scenario);
@@ -350,7 +351,7 @@ async fn restore(run_state: RunState, saved: SavedView) -> Result<(), String> {
 /// Keeps the scenario's title in the window's, since the headline moves on to what happens.
 fn name_the_window(run_state: RunState) {
     let home_title = document().title();
-    Effect::new(move |_| match run_state.tracked_scenario().filter(|scenario| scenario.id != HOME_SCENARIO) {
+    Effect::new(move |_| match run_state.tracked_scenario().filter(|scenario| !is_home(&scenario.id)) {
         Some(_) => document().set_title(&format!("{} – Netsplit", run_state.title_and_summary().0)),
         None => document().set_title(&home_title),
     });

@@ -23,6 +23,8 @@ pub(crate) struct Guidance {
     pub(crate) cued_tool: RwSignal<Option<lesson::Tool>>,
     /// The panels that a lesson opens, in order.
     pub(crate) panels: RwSignal<Vec<lesson::Panel>>,
+    /// The title of the lesson's step, which is the headline until something happens.
+    pub(crate) step_title: RwSignal<Option<String>>,
     /// The query string that identifies the lesson and step in share links. Empty outside lessons.
     pub(crate) lesson_query: RwSignal<String>,
     /// Whether the run must stay in its lesson, because playing it on elsewhere would answer an open homework question.
@@ -42,6 +44,7 @@ impl Guidance {
             highlights: RwSignal::new(Vec::new()),
             cued_tool: RwSignal::new(None),
             panels: RwSignal::new(Vec::new()),
+            step_title: RwSignal::new(None),
             lesson_query: RwSignal::new(String::new()),
             is_confined: RwSignal::new(false),
             undo_floor: RwSignal::new(0),

@@ -128,12 +128,7 @@ impl RunState {
                 skip,
                 revision: turn,
             };
-            let mut frame = has_events.then(|| StageFrame::at_cursor(playback, seen_by));
-            if let Some(frame) = frame.as_mut().filter(|it| it.mechanisms.merge.is_some())
-                && !prefs::prefers_reduced_motion()
-            {
-                self.mark_dirty(frame.postpone_merge_result(playback, &self.frame.read_untracked()));
-            }
+            let frame = has_events.then(|| StageFrame::at_cursor(playback, seen_by));
             (clock, frame, playback.caption().cloned())
         });
         let Some((clock, frame, caption)) = shown else { return };

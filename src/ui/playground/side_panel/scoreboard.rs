@@ -22,7 +22,8 @@ fn use_score(run_state: RunState) -> Memo<Result<Score, &'static str>> {
         }
         let readings = readings.read();
         let score = run_state.with_playback(|playback| Some(Score::at_cursor(playback, readings.as_ref()?)));
-        Ok(score.flatten().unwrap_or_default())
+        // Blank until it is known.
+        score.flatten().ok_or("")
     })
 }
 
@@ -67,21 +68,14 @@ fn figures(run_state: RunState, score: Memo<Score>) -> AnyView {
     .into_any()
 }
 
-/// The scoreboard in one line, for phones.
+/// The scoreboard's verdict alone, for phones.
 #[component]
 pub(crate) fn ScoreSummary() -> impl IntoView {
     let run_state = use_run_state();
     let score = use_score(run_state);
     let is_shown = Memo::new(move |_| score.read().is_ok());
     let score = Memo::new(move |_| score.get().unwrap_or_default());
-    let note = move || {
-        let score = score.get();
-        let needs_note = score.has_unseen_loss() || matches!(score.verdict, Verdict::NotLinearizable(..));
-        let note = score.note().filter(|_| needs_note);
-        note.unwrap_or_else(|| format!("{} of {} answered", score.answered, score.ended()))
-    };
-    let content =
-        move || is_shown.get().then(|| view! { {verdict(run_state, score, "summary")} <small>{note}</small> });
+    let content = move || is_shown.get().then(|| verdict(run_state, score, "summary"));
     view! { <div class="score-summary">{content}</div> }
 }
 

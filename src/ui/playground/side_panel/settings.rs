@@ -6,6 +6,7 @@ mod measure_class;
 mod presets;
 pub(crate) mod run_again;
 
+use super::setup::ClientControls;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::settings::{
@@ -85,6 +86,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
         <div class="all-settings">
             <div class="setting whole">{whole}</div>
             {sections(0, 1)}
+            <ClientControls />
             <ProtocolMenu />
             <p class="detail">{quorum_hint}</p>
             {sections(1, usize::MAX)}

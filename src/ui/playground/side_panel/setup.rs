@@ -8,8 +8,8 @@ mod widgets;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
+use netsplit_guide::setup::{describe_counter, only_adds};
 use netsplit_session::lesson::Scenario;
-use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::nodes::SERVICE_TIME;
 
 use super::settings::run_again::{report_problems, run_again};
@@ -70,7 +70,7 @@ fn current_setup(run_state: RunState) -> Option<Setup> {
 #[component]
 pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
     let run_state = use_run_state();
-    let is_predicting = Memo::new(move |_| run_state.hides_after().is_some());
+
     let content = move || {
         let setup = current_setup(run_state);
         let selected = setup.and_then(|setup| if is_compact { setup.cap.mode } else { setup.mode });
@@ -87,10 +87,6 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
             Some(_) if selected == Some(Mode::Pacelc) => {
                 ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
             }
-            // The reason would answer the story's question.
-            Some(setup) if setup.cap.mode.is_none() && is_predicting.get() => {
-                (setup.cap.qualifier, "The reason is shown once you have answered the question.")
-            }
             Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
         };
         view! {
@@ -105,32 +101,43 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
 #[component]
 pub(crate) fn SetupTab() -> impl IntoView {
     let run_state = use_run_state();
-    let offers = Memo::new(move |before: Option<&Offers>| {
-        let has_zombie = run_state.frame.read().nodes.iter().any(|node| node.role == DisplayRole::StaleLeader);
-        let run = run_state.scenario().map(|it| it.id.clone()).unwrap_or_default();
-        // The switch stays after it has done away with the zombie.
-        let check_quorum = has_zombie || before.is_some_and(|it| it.check_quorum && it.run == run);
-        Offers { run, check_quorum, forwarding: run_state.with_playback(was_rejected_by_follower) == Some(true) }
+    let offers = Memo::new(move |_| {
+        run_state.frame.track();
+        let (forwarding, crdt) =
+            run_state.with_playback(|it| (was_rejected_by_follower(it), only_adds(it.session()))).unwrap_or_default();
+        Offers { forwarding, crdt }
     });
     let content = move || {
         let setup = current_setup(run_state)?;
+        let counter =
+            run_state.scenario().and_then(|it| describe_counter(&it)).filter(|_| setup.mode != Some(Mode::Pacelc));
+        Some(view! {
+            <div class="setup-row nodes">
+                "Nodes" {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}
+            </div>
+            {controls::render(run_state, setup, &offers.read())}
+            {counter.map(|(who, how)| view! { <p class="setup-counter"><b>"One counter."</b> " " {who} <small>{how}</small></p> })}
+        })
+    };
+    view! { <div class="setup"><ProtocolMenu /> {content}</div> }
+}
+
+/// The controls for the clients, in All settings: their load, and the button that adds one.
+#[component]
+pub(crate) fn ClientControls() -> impl IntoView {
+    let run_state = use_run_state();
+    move || {
+        let setup = current_setup(run_state).filter(|_| can_change_clients(run_state))?;
         let add_client = move |_| change_setup(run_state, Change::AddClient);
         let note = format!(
             "A node now needs {SERVICE_TIME} per message. Once its queue outlasts the timeout, no reply arrives in time. Changing the load replays the run."
         );
         Some(view! {
-            {load::load_menu(run_state, setup)}
-            <small hidden=setup.load.is_none()>{note} " " <a href="?page=load">"More load scenarios"</a></small>
             <div class="setup-row">
-                "Nodes"
-                {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}
-                <button type="button" class="go quiet" disabled={setup.is_fixed || !setup.can_add_client} on:click=add_client>
-                    <Icon name="plus" />
-                    "Add client"
-                </button>
+                {load::load_menu(run_state, setup)}
+                <button type="button" class="go quiet" disabled=!setup.can_add_client on:click=add_client><Icon name="plus" /> "Add client"</button>
             </div>
-            {controls::render(run_state, setup, &offers.read())}
+            <p class="detail" hidden=setup.load.is_none()>{note} " " <a href="?page=load">"More load scenarios"</a></p>
         })
-    };
-    view! { <div class="setup"><ProtocolMenu /> {content}</div> }
+    }
 }

@@ -5,6 +5,7 @@ mod form;
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
+use netsplit_sim::sim::Command;
 use netsplit_view::layout::Rect;
 use netsplit_view::stage::Hue;
 use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
@@ -68,7 +69,11 @@ pub(super) fn ClientCards() -> impl IntoView {
 /// Whether the user may make requests from a card. Locks and shared texts have controls of their own. Tracked.
 fn allows_forms(run_state: RunState) -> bool {
     let frame = run_state.frame.read();
-    run_state.allows(Tool::Write) && frame.lock.is_none() && frame.texts.is_empty() && embedded::has_tools()
+    run_state.allows(Tool::Write)
+        && frame.lock.is_none()
+        && frame.texts.is_empty()
+        && embedded::has_tools()
+        && run_state.hides_after().is_none()
 }
 
 /// The clients whose cards have a form, and so need the most room. Tracked.
@@ -115,6 +120,12 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     if let Some(write) = card.rejected_write.take().filter(|_| is_routine) {
         card = *write;
     }
+    if let Some((_, Command::Invoke { client, operation, .. })) = run_state.planned_commands().first()
+        && *client == id
+        && !card.is_pending
+    {
+        card.announce(&operation.update);
+    }
     let predictions = run_state.guided.predictions.read();
     if let Some(prediction) = predictions.iter().find(|it| it.client == id) {
         card.predict(prediction);
@@ -136,12 +147,13 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     }
     let is_hidden = client.is_some_and(|client| client.is_hidden);
     let class = format!(
-        "client-card {} {} is-{}{}{}{}{}{}",
+        "client-card {} {} is-{}{}{}{}{}{}{}",
         room.0.class(),
         card.hue.class(),
         card.status.class(),
         when(card.is_pending, " is-pending"),
         when(card.is_predicted, " is-predicted"),
+        when(card.is_earlier, " is-earlier"),
         when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
         when(is_marked(run_state, id.into()), " marked"),
         when(is_hidden, " dim"),
@@ -160,7 +172,7 @@ fn client_card(id: ClientId) -> AnyView {
     let is_expanded = RwSignal::new(false);
     let form = Memo::new(move |_| {
         let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
-        let has_room = card.width >= ROW_SIZE.0 && card.height >= ROW_SIZE.1;
+        let has_room = placing.layout.read().is_upright || card.width >= ROW_SIZE.0 && card.height >= ROW_SIZE.1;
         match () {
             () if !allows_forms(run_state) => FormState::Absent,
             () if has_room && clients_with_form(run_state).contains(&id) => FormState::Fixed,

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use netsplit_guide::story::Demo;
 use netsplit_session::lesson::Tool;
 use netsplit_view::layout::{Layout, Point, Rect};
+use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::LinkState;
 use netsplit_view::stage::marks::{lowest_node, suggested_stroke};
 use netsplit_view::stage::mechanisms::Mechanisms;
@@ -81,6 +82,7 @@ impl Hints {
     fn add_stroke(&mut self, layout: &Layout, taken: &[Rect]) {
         let Some([from, by, to]) = suggested_stroke(layout) else { return };
         let (wish, words) = match layout.is_tall {
+            true if layout.is_upright => (from.plus(Point::new(40.0, -8.0)), ("knife", "Swipe to cut", "")),
             true => (to.plus(Point::new(-36.0, 14.0)), ("knife", "Swipe to cut", "")),
             false => (from.plus(Point::new(-60.0, -18.0)), ("knife", "Drag across links", "to cut them")),
         };
@@ -116,6 +118,8 @@ pub(super) fn due_hints(run_state: RunState, placing: LayoutState, gestures: Ges
             && is_demo != Some(true)
             && frame.map.is_none()
             && frame.mechanisms.phenomenon().is_none()
+            && !frame.mechanisms.is_for_one_instant()
+            && frame.nodes.iter().all(|node| node.role != DisplayRole::Down)
             && frame.mechanisms.logs.is_empty()
             && frame.links.iter().all(|link| link.state == LinkState::Up)
     });

@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{Panel, Tool};
 use netsplit_view::layout::{PillForm, Point, Rect, Tear};
 use netsplit_view::stage::NodeFrame;
+use netsplit_view::stage::map::format_whole_ms;
 use netsplit_view::stage::marks::{RolePill, role_pills};
 use netsplit_view::stage::network_edits::{heal_between, is_broken};
 use netsplit_view::text::describe::list;
@@ -115,7 +116,9 @@ fn hovered_link_pill(run_state: RunState, gestures: Gestures) -> Option<Pill> {
     };
     let bold = format!("{verb} {}–{}", endpoint_name(&frame, from), endpoint_name(&frame, to));
     let at = gestures.pointer.get().minus(Point::new(0.0, 24.0));
-    Some(Pill { at, class: "role link-name", icon, bold, plain: String::new() })
+    let trip = frame.map.as_ref().and_then(|map| map.round_trips.between(from, to));
+    let plain = trip.map(|trip| format!("{} round trip", format_whole_ms(trip))).unwrap_or_default();
+    Some(Pill { at, class: "role link-name", icon, bold, plain })
 }
 
 /// A button that is drawn as a pill. `name` is its accessible name.

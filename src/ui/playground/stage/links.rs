@@ -82,12 +82,18 @@ fn look_of(
     let node = if let Some(Selected::Node(node)) = selected { Some(node) } else { None };
     let weight = link_weight(&frame, from, to, node);
     let is_plain = link.state == LinkState::Up;
+    // The tear says what the stubs of its links would.
+    let is_torn = (frame.has_counter || run_state.hides_after().is_some())
+        && link.state == LinkState::Cut
+        && !layout.pieces.is_empty()
+        && !layout.pieces.iter().any(|piece| piece.nodes.contains(from) && piece.nodes.contains(to));
     let mut class = link.state.class().to_owned();
     for (is_so, name) in [
         (is_plain && weight != LinkWeight::Strong, " idle"),
         (is_plain && weight == LinkWeight::Faded, " faded"),
         (weight == LinkWeight::Unused, " unused"),
-        (place.is_hidden && node != Some(from) && node != Some(to), " collapsed"),
+        ((place.is_hidden || is_torn) && node != Some(from) && node != Some(to), " collapsed"),
+        (frame.last_link == Some((from, to)), " last"),
         (layout.node(from).is_some_and(|node| node.radius < 30.0), " fine"),
         (link.is_hidden, " dim"),
         (selected == which, " selected"),

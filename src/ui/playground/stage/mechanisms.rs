@@ -2,14 +2,15 @@
 //! decides what is shown and where.
 
 mod merge_card;
+mod step_down;
 
 use leptos::prelude::*;
 use netsplit_guide::lessons::ledger::healed_partition;
-use netsplit_guide::story::HOME_SCENARIO;
+use netsplit_guide::story;
 use netsplit_session::lesson::Panel;
 use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::stage::SeenBy;
-use netsplit_view::stage::mechanisms::{self, LogCell, Overlay, RivalryKind, Tally, TallyForm};
+use netsplit_view::stage::mechanisms::{self, LogCell, Overlay, RivalryKind, SideTally, Tally};
 
 use super::layout_state::LayoutState;
 use crate::ui::kit::icon::Icon;
@@ -38,7 +39,7 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         let torn = sides.map(|sides| layout.torn_into(sides));
         let seam = torn.as_ref().map(Layout::tear_path).or_else(|| Some(layout.torn_into(&healed_sides?).tear_path()));
         // On a tall stage, the seam ends above the cards.
-        let cards = layout.clients.iter().filter(|_| layout.is_tall);
+        let cards = layout.clients.iter().filter(|_| layout.is_tall && !layout.is_upright);
         let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min).max(0.0));
         let placed = shown.place(&layout, torn.and_then(|torn| torn.tear_top()), &measure);
         // Each kind has its own list, so that an overlay keeps its element, and with it its animation, while others come
@@ -46,8 +47,8 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         let mut lists: [Vec<AnyView>; 4] = Default::default();
         for (rect, overlay) in &placed {
             let list = match overlay {
-                Overlay::Merge(..) => 0,
-                Overlay::Tally(..) => 1,
+                Overlay::Merge(..) | Overlay::Logs(..) => 0,
+                Overlay::Tally(..) | Overlay::SideTally(..) => 1,
                 Overlay::Stamp(..) => 2,
                 _ => 3,
             };
@@ -65,17 +66,18 @@ pub(crate) fn Mechanisms() -> impl IntoView {
 /// The frame's mechanisms, without any that would answer an open question, or the logs that a lesson's board shows.
 pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
     let frame = run_state.frame.read();
-    let mut shown = mechanisms::Mechanisms::default();
-    if !run_state.guided.hides_outcomes.get() && run_state.hides_after().is_none() {
-        shown.clone_from(&frame.mechanisms);
-    }
+    let mut shown = match run_state.hides_after() {
+        _ if run_state.guided.hides_outcomes.get() => mechanisms::Mechanisms::default(),
+        Some(_) => mechanisms::Mechanisms::before_prediction(&frame),
+        None => frame.mechanisms.clone(),
+    };
     shown.logs = match run_state.guided.panels.read().contains(&Panel::Logs) {
         true => Vec::new(),
         false => frame.mechanisms.logs.clone(),
     };
     // A slide of the playground has one point: which side answers. The roles and the sides' notes make it.
-    let is_home = || run_state.scenario().is_some_and(|scenario| scenario.id == HOME_SCENARIO);
-    if !frame.sides.is_empty() && is_embedded() && is_home() {
+    let is_home = || run_state.scenario().is_some_and(|scenario| story::is_home(&scenario.id));
+    if !frame.sides.is_empty() && !frame.has_counter && is_embedded() && is_home() {
         (shown.tallies, shown.tags, shown.logs) = Default::default();
         shown.rivalry.take_if(|rivalry| rivalry.kind == RivalryKind::Zombie);
     }
@@ -111,14 +113,14 @@ fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
         Overlay::Merge(card, true) => ("merge-card brief".to_owned(), merge_card::brief(card)),
         Overlay::Merge(card, false) => ("merge-card".to_owned(), merge_card::full(card)),
         Overlay::Tally(tally, tip, form) => {
-            let form = match form {
-                TallyForm::Full => "",
-                TallyForm::Compact => " compact",
-                TallyForm::Small => " compact small",
-            };
-            let class = format!("quorum-tally {}{form}", tally.hue.class());
-            (class, tally_parts(tally, rect, tip))
+            (format!("quorum-tally {} {}", tally.hue.class(), form.class()), tally_parts(tally, rect, tip))
         }
+        Overlay::SideTally(tally, form) => {
+            (format!("quorum-tally docked {} {}", tally.hue.class(), form.class()), side_tally_parts(tally))
+        }
+        Overlay::Logs(step) => ("step-down-logs".to_owned(), step_down::logs(step)),
+        Overlay::Term(term, from, to) => ("step-down-term second".to_owned(), step_down::term(term, rect, from, to)),
+        Overlay::Crown => ("step-down-crown".to_owned(), vec![icon("crown")]),
         Overlay::Stamp(name, reason, is_split) => {
             let class = format!(
                 "rivalry-stamp{}{}",
@@ -163,6 +165,25 @@ fn tally_parts(tally: &Tally, rect: Rect, tip: Point) -> Vec<AnyView> {
         group("quorum-pips", (0..tally.members).map(pip).collect()),
         group(tone.class(), vec![text("strong", &title), text("detail", &detail)]),
         pinned(tail, format!("tail{}", if is_below { " up" } else { "" }), vec![group("", Vec::new())]),
+    ]
+}
+
+/// A side's pips with the quorum's line, and its words.
+fn side_tally_parts(tally: &SideTally) -> Vec<AnyView> {
+    let pip = |at: u8| {
+        let state = if at < tally.reached {
+            "counted"
+        } else if at < tally.needed {
+            "needed"
+        } else {
+            "spare"
+        };
+        text(&format!("{state}{}", if at + 1 == tally.needed { " last" } else { "" }), "")
+    };
+    let (title, detail, tone) = tally.words();
+    vec![
+        group("quorum-pips", (0..tally.members).map(pip).collect()),
+        group(tone.class(), vec![text("strong", &title), text("detail", &detail)]),
     ]
 }
 

@@ -3,7 +3,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
-use netsplit_view::stage::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE};
+use netsplit_view::stage::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE, SPLIT_WIDTH};
 use netsplit_view::stage::{DiscContent, Hue};
 
 use super::gestures::Gestures;
@@ -33,6 +33,8 @@ struct NodeLook {
     radius: f32,
     halo_radius: f32,
     shows_name: bool,
+    /// The siblings of a counter, which each get a half of the disc.
+    siblings: Option<[(f32, DiscLine); 2]>,
     /// Whether a role pill would hide selection brackets at the top of the disc.
     has_pill: bool,
 }
@@ -45,6 +47,9 @@ fn Node(id: NodeId) -> impl IntoView {
     let look = Memo::new(move |_| look_of(run_state, placing, gestures, id).unwrap_or_default());
     // Values change far more often than anything else, so a new one only replaces the text.
     let outline = Memo::new(move |_| look.with(|it| (it.radius, it.halo_radius, it.has_pill, it.disc.merged_hues)));
+    let halves = Memo::new(move |_| {
+        look.with(|it| Some((it.siblings.as_ref()?.each_ref().map(|half| half.1.item.hue), it.radius)))
+    });
     let lines = Memo::new(move |_| texts(id, &look.read()));
     let line_count = Memo::new(move |_| lines.read().len());
     let at = move || {
@@ -64,6 +69,7 @@ fn Node(id: NodeId) -> impl IntoView {
                 on:click=move |event| gestures.click(Selected::Node(id), &event)
             >
                 {move || shapes(outline.get())}
+                {move || halves.get().map(|(hues, radius)| split_disc(hues, radius))}
             </g>
             // Visible text is outside of the button, which has an accessible name of its own.
             <g class="holds" aria-hidden="true" transform=at>
@@ -79,11 +85,14 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
     let (node, place) = (frame.node(id)?, layout.node(id)?);
     let mut disc = node.disc.clone();
     let is_hollow = layout.text_areas.iter().any(|(nodes, _)| nodes.contains(id));
+    let room = DiscRoom { radius: place.radius, shows_name: true, width_of: &|text, size| measure(text, size, true) };
+    let siblings = frame.has_counter.then(|| room.halves(&disc)).flatten();
     let mut class = format!("node {} {}", node.role.class(), disc.hue.class());
     for (is_so, name) in [
         (!disc.is_committed && !disc.items.is_empty(), " open"),
         (disc.items.is_empty(), " bare"),
-        (disc.items.len() > 1, " several"),
+        (disc.items.len() > 1 && siblings.is_none(), " several"),
+        (siblings.is_some(), " split"),
         (disc.merged_hues.is_some(), " merged"),
         (is_hollow, " hollow"),
         (node.is_hidden, " dim"),
@@ -95,6 +104,9 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
     ] {
         class += if is_so { name } else { "" };
     }
+    if let Some(hue) = disc.pending_hue.take() {
+        class += &format!(" pending pending-{}", hue.class());
+    }
     if is_hollow {
         (disc.items, disc.overflow_count) = (Vec::new(), 0);
     }
@@ -102,6 +114,7 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
         class,
         accessible_name: node.accessible_name.clone(),
         disc,
+        siblings,
         radius: place.radius,
         halo_radius: place.halo_radius(),
         shows_name: !layout.is_small(),
@@ -134,8 +147,21 @@ fn shapes((radius, halo, has_pill, merged_hues): (f32, f32, bool, Option<(Hue, H
     }
 }
 
-/// A line of text in a disc: its CSS classes, text, font size, baseline, and the width to which it is condensed.
-type Line = (String, String, f32, f32, Option<f32>);
+/// A disc that is widened into two halves, one in the colour of each sibling.
+fn split_disc(hues: [Hue; 2], radius: f32) -> AnyView {
+    let straight = (SPLIT_WIDTH - 1.0) * radius;
+    let half = |(hue, way): (Hue, f32)| {
+        let (x, sweep) = (way * straight, u8::from(way > 0.0));
+        path(
+            format!("sibling {}", hue.class()),
+            format!("M{way} -{radius}H{x}A{radius} {radius} 0 0 {sweep} {x} {radius}H{way}Z"),
+        )
+    };
+    hues.into_iter().zip([-1.0, 1.0]).map(half).collect_view().into_any()
+}
+
+/// A line of text in a disc: its CSS classes, text, font size, baseline, the width to which it is condensed, and its middle.
+type Line = (String, String, f32, f32, Option<f32>, f32);
 
 /// Draws the line with this index, and updates it in place.
 fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
@@ -144,6 +170,7 @@ fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
         <text
             class=move || line().0
             style=("font-size", move || format!("{:.1}px", line().2))
+            x=move || format!("{:.1}", line().5)
             y=move || format!("{:.1}", line().3)
             textLength=move || line().4.map(|width| format!("{width:.1}"))
             lengthAdjust="spacingAndGlyphs"
@@ -157,6 +184,13 @@ fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
 /// small for its value shows only its name.
 fn texts(id: NodeId, look: &NodeLook) -> Vec<Line> {
     let NodeLook { radius, shows_name, .. } = *look;
+    if let Some(halves) = look.siblings.clone() {
+        let value = |(x, DiscLine { item, size, baseline, .. })| {
+            (format!("value {}", item.hue.class()), item.text, size, baseline, None, x)
+        };
+        let name = shows_name.then(|| ("name rim".to_owned(), id.to_string(), MIN_FONT_SIZE, 0.82 * radius, None, 0.0));
+        return halves.into_iter().map(value).chain(name).collect();
+    }
     let lines = DiscRoom { radius, shows_name, width_of: &|text, size| measure(text, size, true) }.lines(&look.disc);
     let (count, inner) = (lines.len(), radius - if look.disc.merged_hues.is_some() { 4.0 } else { 0.0 });
     let name = match count {
@@ -164,10 +198,10 @@ fn texts(id: NodeId, look: &NodeLook) -> Vec<Line> {
         1 => shows_name.then_some(("name", 0.67 * inner)),
         _ => shows_name.then_some(("name rim", inner + 6.0)),
     };
-    let name = name.map(|(class, y)| (class.to_owned(), id.to_string(), MIN_FONT_SIZE, y, None));
+    let name = name.map(|(class, y)| (class.to_owned(), id.to_string(), MIN_FONT_SIZE, y, None, 0.0));
     let value = |DiscLine { item, size, baseline, condensed_width }| {
         let (gap, hue) = (if item.is_missing { " gap" } else { "" }, if count > 1 { item.hue.class() } else { "" });
-        (format!("value{gap} {hue}"), item.text, size, baseline, condensed_width)
+        (format!("value{gap} {hue}"), item.text, size, baseline, condensed_width, 0.0)
     };
     lines.into_iter().map(value).chain(name).collect()
 }

@@ -1,7 +1,12 @@
 //! Conflicting versions that a client has read. The user is asked which of them to keep.
 
+use crate::ui::playground::story::actions::resume;
 use leptos::prelude::*;
+use netsplit_guide::story::{SiblingChoice, StoryPanel};
 use netsplit_session::lesson::Tool;
+use netsplit_sim::base::ClientId;
+use netsplit_sim::protocol::{Update, Value};
+use netsplit_view::stage::Hue;
 use netsplit_view::stage::{Conflict, SeenBy, conflicts};
 
 use crate::ui::playground::interventions;
@@ -21,7 +26,7 @@ pub(super) fn Siblings() -> impl IntoView {
         };
         // Clients' responses may give away the answer to a lesson's question, and a story explains conflicts itself.
         let is_told = run_state.reader.read().is_some();
-        if is_told || run_state.guided.hides_outcomes.get() || !run_state.allows(Tool::Write) {
+        if is_told || frame.has_counter || run_state.guided.hides_outcomes.get() || !run_state.allows(Tool::Write) {
             return Vec::new();
         }
         let clients = frame.clients.len();
@@ -30,8 +35,16 @@ pub(super) fn Siblings() -> impl IntoView {
             .unwrap_or_default();
         all.into_iter().filter(knows).take(1).collect::<Vec<_>>()
     });
+    let question = Memo::new(move |_| {
+        let frame = run_state.frame.read();
+        run_state
+            .with_playback(|it| StoryPanel::sibling_question(it, &frame))
+            .flatten()
+            .filter(|_| run_state.allows(Tool::Write))
+    });
     view! {
         <div class="conflicts" aria-live="polite">
+            {move || question.get().map(|(client, choices)| write_back_prompt(run_state, client, choices))}
             {move || open.get().into_iter().map(|conflict| conflict_prompt(run_state, conflict)).collect_view()}
         </div>
     }
@@ -57,4 +70,26 @@ fn conflict_prompt(run_state: RunState, conflict: Conflict) -> impl IntoView {
             <p class="ways">{ways.collect_view()}</p>
         </section>
     }
+}
+
+/// Asks what a client should write in place of the sums that it has read.
+fn write_back_prompt(run_state: RunState, client: ClientId, choices: Vec<SiblingChoice>) -> AnyView {
+    let frame = run_state.frame.get_untracked();
+    let card = |id: ClientId| frame.cards.iter().find(|card| card.client == id);
+    let question = format!("What should {} write back?", card(client).map_or("the client", |it| &it.name));
+    let button = |SiblingChoice { value, effect, keeps }| {
+        let write = move |_| {
+            interventions::request(run_state, client.into(), Update::Write(Value::Int(value)));
+            resume(run_state);
+        };
+        let hue = keeps.and_then(card).map_or(Hue::Neutral, |it| it.hue);
+        view! { <button type="button" on:click=write><b class=hue.class()>{value.to_string()}</b> " " {effect}</button> }
+    };
+    view! {
+        <section class="write-back" aria-label="Siblings">
+            <h3>{question}</h3>
+            {choices.into_iter().map(button).collect_view()}
+        </section>
+    }
+    .into_any()
 }

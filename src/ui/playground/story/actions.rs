@@ -2,9 +2,8 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::setup::{Change, Mode};
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
-use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::protocol::Update;
 use netsplit_view::panels::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
@@ -23,23 +22,19 @@ const SKIPPED_FRAME_US: u64 = 100_000;
 
 /// Carries out an action on the run.
 pub(crate) fn perform(run_state: RunState, action: StoryAction) {
-    let change = match action {
-        StoryAction::Partition => return partition_cluster(run_state),
-        StoryAction::ReplayAsAvailable | StoryAction::WriteOnBothSides => return rerun_as_available(run_state),
-        StoryAction::Heal | StoryAction::HealAll => return heal_cluster(run_state),
-        StoryAction::NextMessage => return run_state.update(Playback::step_to_next_message).unwrap_or_default(),
-        StoryAction::Restart => return show_me::open(run_state, HOME_SCENARIO),
-        // It changes only what the head shows.
-        StoryAction::AskDatabase => return,
-        StoryAction::ReplayWithoutQuorum => Change::Mode(Mode::Ap),
-        StoryAction::ReplayWithQuorum => Change::Mode(Mode::Cp),
-        StoryAction::ReplayWithFencing => Change::Fencing(true),
-        StoryAction::ReplayWithCheckQuorum => Change::CheckQuorum(true),
-        StoryAction::ReplayWithCrdt => Change::Conflicts(Conflicts::Counter),
-        StoryAction::ReplayWithLww => Change::Conflicts(Conflicts::LastWriterWins),
-        StoryAction::TryClass(class) => Change::Class(class),
-    };
-    change_setup(run_state, change);
+    match action {
+        StoryAction::Partition => partition_cluster(run_state),
+        StoryAction::ReplayAsAvailable => rerun_as_available(run_state),
+        StoryAction::Heal | StoryAction::HealAll => heal_cluster(run_state),
+        StoryAction::NextMessage => run_state.update(Playback::step_to_next_message).unwrap_or_default(),
+        StoryAction::Continue => resume(run_state),
+        StoryAction::ReadSiblings(client) => {
+            interventions::request(run_state, client.into(), Update::Read);
+            resume(run_state);
+        }
+        StoryAction::Restart => show_me::open(run_state, HOME_SCENARIO),
+        _ => action.change().into_iter().for_each(|change| change_setup(run_state, change)),
+    }
 }
 
 /// The action of the main button in the narration above the stage, such as partitioning or healing the cluster. `None`
@@ -67,7 +62,7 @@ pub(crate) fn advance(run_state: RunState) -> bool {
         (Some(_), _) if !run_state.status.get_untracked().is_playing => run_state.play(),
         (Some(reader), _) => {
             run_state.pause();
-            run_state.update(|playback| playback.seek(reader.schedule.end));
+            run_state.update(|playback| playback.skip_to(reader.schedule.end));
         }
         (None, Some(action)) => perform(run_state, action),
         (None, None) => skip_to_next_narration(run_state),
@@ -94,7 +89,7 @@ fn heal_cluster(run_state: RunState) {
     resume(run_state);
 }
 
-/// Replays the same partition under AP, with a write on each side.
+/// Replays the same partition under AP.
 fn rerun_as_available(run_state: RunState) {
     let earlier = run_state.scenarios_by_class;
     let prepared =
@@ -118,13 +113,15 @@ fn skip_to_next_narration(run_state: RunState) {
     let reader = run_state.reader.get_untracked();
     run_state.update(|playback: &mut Playback| {
         if let Some(reader) = reader.filter(|reader| reader.is_on_script(playback)) {
-            return playback.seek(reader.spoiler_cutoff().unwrap_or(reader.schedule.end));
+            return playback.skip_to(reader.spoiler_cutoff().unwrap_or(reader.schedule.end));
         }
         playback.play();
         for _ in 0..MAX_SKIPPED_FRAMES {
             playback.tick(SKIPPED_FRAME_US);
             let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
-            if StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action().is_some() {
+            if !playback.is_playing()
+                || StoryPanel::at_cursor(playback, &frame, Audience::Driver).main_action().is_some()
+            {
                 break;
             }
         }

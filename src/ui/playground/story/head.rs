@@ -1,6 +1,9 @@
 //! Draws the narration and its buttons.
 
+use super::question::value_chip;
+use crate::ui::playground::embedded::is_embedded;
 use leptos::prelude::*;
+use netsplit_guide::story::Question;
 use netsplit_guide::story::first_minute::FIRST_LESSON;
 use netsplit_guide::story::{Audience, ComparedRun, StoryAction, StoryChoice, StoryPanel, correct_answer};
 use netsplit_session::lesson::Tool;
@@ -116,9 +119,17 @@ fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
         StoryChoice::Main(action) | StoryChoice::Optional(action) => run_state.allows(tool_for(*action)),
         _ => true,
     });
+    let is_asking = untrack(|| run_state.question_is_due());
+    if let Some(reader) = reader.as_ref().filter(|_| is_asking && is_embedded()) {
+        return run_state.with_playback(|it| Question::as_narration(it, &frame, reader)).flatten().unwrap_or(told);
+    }
+    if told.is_status
+        && let Some(title) = guided.step_title.get()
+    {
+        (told.detail, told.headline) = (std::mem::take(&mut told.headline), title);
+    }
     let Some(comparison) = run_state.comparison.get() else { return told };
     // An author's question is about the scenario as it was written, which may have two stores.
-    let is_asking = matches!(told.choices.first(), Some(StoryChoice::Answer { .. }));
     if is_asking || comparison.is_second_store() && reader.is_some() && !told.choices.is_empty() {
         return told;
     }
@@ -147,6 +158,8 @@ fn tool_for(action: StoryAction) -> Tool {
         StoryAction::Partition => Tool::Partition,
         StoryAction::Heal | StoryAction::HealAll => Tool::Heal,
         StoryAction::NextMessage => Tool::Step,
+        StoryAction::Continue => Tool::Play,
+        StoryAction::ReadSiblings(_) => Tool::Read,
         _ => Tool::Settings,
     }
 }
@@ -178,7 +191,7 @@ fn choice_button(run_state: RunState, choice: StoryChoice, asked_at: RwSignal<Op
         StoryChoice::Main(action) => ("go", action_id(*action), action.label()),
         StoryChoice::Optional(action) => ("go quiet", action_id(*action), action.label()),
         StoryChoice::Skip { label, .. } => ("go", Some("skip"), (*label).to_owned()),
-        StoryChoice::Answer { label, .. } => ("go quiet bet", None, label.clone()),
+        StoryChoice::Answer(_, answer) => ("go quiet bet", None, answer.label.clone()),
         StoryChoice::Continue(label) => ("link", Some("just-go-on"), (*label).to_owned()),
     };
     let icon = |name: &'static str| Some(view! { <Icon name /> }.into_any());
@@ -189,16 +202,14 @@ fn choice_button(run_state: RunState, choice: StoryChoice, asked_at: RwSignal<Op
             StoryAction::NextMessage => icon("right"),
             _ => None,
         },
-        StoryChoice::Answer { value: Some((hue, value)), .. } => {
-            Some(view! { <b class=hue.class()>{value.clone()}</b> }.into_any())
-        }
+        StoryChoice::Answer(_, answer) => value_chip(answer),
         _ => None,
     };
     let press = move |_| match choice {
         StoryChoice::Main(StoryAction::AskDatabase) => asked_at.set(Some(run_state.status.get_untracked().revision)),
         StoryChoice::Main(action) | StoryChoice::Optional(action) => perform(run_state, action),
         StoryChoice::Skip { to, .. } => skip_to(run_state, to),
-        StoryChoice::Answer { index, .. } => answer_prediction(run_state, Some(index)),
+        StoryChoice::Answer(index, _) => answer_prediction(run_state, Some(index)),
         StoryChoice::Continue(_) | StoryChoice::Open { .. } => answer_prediction(run_state, None),
     };
     view! { <button type="button" class=class id=id on:click=press>{mark} {label}</button> }.into_any()

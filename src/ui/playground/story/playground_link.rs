@@ -1,4 +1,4 @@
-//! Takes a lesson's run to the playground, where everything is allowed.
+//! Takes the run of a lesson or a story to the playground, where everything is allowed.
 
 use leptos::prelude::*;
 use netsplit_session::session::link;
@@ -6,10 +6,13 @@ use netsplit_session::session::link;
 use crate::ui::playground::embedded::is_embedded;
 use crate::ui::playground::run_state::RunState;
 
-/// The button in the head that opens the run on the stage in the playground. Nothing outside lessons, in embeds, or
-/// while the run is confined.
+/// The button in the head that opens the run on the stage in the playground. Only in lessons and at a story's question, but not in
+/// embeds or while the run is confined.
 pub(crate) fn playground_link(run_state: RunState) -> AnyView {
-    let is_hidden = move || run_state.guided.lesson_query.read().is_empty() || run_state.guided.is_confined.get();
+    let is_hidden = move || {
+        run_state.guided.lesson_query.read().is_empty() && !run_state.question_is_due()
+            || run_state.guided.is_confined.get()
+    };
     let button = || {
         view! {
             <button type="button" class="go quiet" id="roam" hidden=is_hidden on:click=move |_| open_in_playground(run_state)>

@@ -1,5 +1,7 @@
 //! Draws a timeline. Its scale changes several times a second while a run plays, so its shapes are moved, not replaced.
 
+use netsplit_view::panels::timeline::{BarLabel, Overlap};
+use netsplit_view::stage::client_cards::ResponseStatus;
 use std::sync::Arc;
 
 use leptos::prelude::*;
@@ -13,29 +15,62 @@ pub(super) fn by_index(count: Signal<usize>, draw: Arc<dyn Fn(usize) -> AnyView 
     view! { <For each=move || 0..count.get() key=|at| *at children=move |at| draw(at) /> }.into_any()
 }
 
-/// Draws the timeline of one run, in two layers, so that the playhead passes behind its words.
-pub(super) fn draw(timeline: Memo<Timeline>, playhead: Signal<f64>) -> AnyView {
+/// Draws the timeline of one run, in two layers, so that the playhead passes behind its words. `shift` moves it sideways.
+pub(super) fn draw(timeline: Memo<Timeline>, playhead: Signal<f64>, shift: Signal<f64>) -> AnyView {
     let each = move |count: fn(&Timeline) -> usize, draw: fn(Memo<Timeline>, Signal<f64>, usize) -> AnyView| {
         let count = Memo::new(move |_| count(&timeline.read()));
         by_index(count.into(), Arc::new(move |at| draw(timeline, playhead, at)))
     };
-    let height = move || timeline.read().size.height();
-    let stems = move || {
-        let timeline = timeline.read();
-        let stem = |it: &ResponseMarker| format!("M{:.1} {}V{:.1}", it.x, timeline.size.row_y(it.row), it.stem_end);
-        timeline.responses.iter().map(stem).collect::<String>()
+    let (height, slide) = (move || timeline.read().size.height(), move || format!("{:.1}px", shift.get()));
+    let bars = Memo::new(move |_| bar_paths(&timeline.read()));
+    let bar = move |at: usize| {
+        let part = move |read: fn(&(String, String)) -> &String| bars.read().get(at).map(|it| read(it).clone());
+        view! { <path class=move || part(|it| &it.0) d=move || part(|it| &it.1)></path> }.into_any()
     };
     view! {
-        <div class="layers" aria-hidden="true"><svg height=height stroke-width=move || timeline.read().thickness>
+        <div class="layers" aria-hidden="true"><svg height=height style:translate=slide stroke-width=move || timeline.read().thickness>
             {each(|it| it.partitions.len(), |timeline, _, at| band(timeline, at))}
-            <path class="stem" d=stems></path>
+            {by_index(Memo::new(move |_| bars.read().len()).into(), Arc::new(bar))}
             {each(|it| it.strands.len(), |timeline, _, at| strand(timeline, at))}
-        </svg><svg class="words" height=height>
+        </svg><svg class="words" height=height style:translate=slide>
             {each(|it| it.notes.len(), |timeline, _, at| note(timeline, at))}
-            {each(|it| it.responses.len(), response)}
+            {each(|it| it.bars.iter().filter(|bar| bar.label.is_some()).count(), label)}
         </svg></div>
     }
     .into_any()
+}
+
+/// The overlaps, the bars and the dots of notes as one path for each look, after its CSS classes.
+fn bar_paths(timeline: &Timeline) -> Vec<(String, String)> {
+    let mut paths: Vec<(String, String)> = Vec::new();
+    let mut add = |class: String, data: String| match paths.iter_mut().find(|(other, _)| *other == class) {
+        Some((_, all)) => *all += &data,
+        None => paths.push((class, data)),
+    };
+    for Overlap { left, right, top, bottom } in &timeline.overlaps {
+        add("overlap".to_owned(), format!("M{left:.1} {top}H{right:.1}V{bottom}H{left:.1}Z"));
+    }
+    for bar in &timeline.bars {
+        let (left, top, width, height) = (bar.left, bar.top, bar.right - bar.left, bar.height);
+        let r = (width.min(height) / 2.0).min(3.0);
+        let (across, down) = (width - 2.0 * r, height - 2.0 * r);
+        let corner = |x: f64, y: f64| format!("a{r:.1} {r:.1} 0 0 1 {:.1} {:.1}", x * r, y * r);
+        let [a, b, c, d] = [corner(1.0, 1.0), corner(-1.0, 1.0), corner(-1.0, -1.0), corner(1.0, -1.0)];
+        let mut data = format!("M{:.1} {top:.1}h{across:.1}{a}v{down:.1}{b}h-{across:.1}{c}v-{down:.1}{d}Z", left + r);
+        if bar.status == ResponseStatus::Rejected {
+            let x = bar.right - 0.5;
+            data += &format!("M{:.1} {top:.1}l6 {height}m0 -{height}l-6 {height}", x - 3.0);
+        }
+        let size = if width > 12.0 { " wide" } else { "" };
+        add(format!("request {} {}{size}", bar.status.class(), bar.hue.class()), data);
+    }
+    for (x, y) in &timeline.planned {
+        add("planned".to_owned(), format!("M{:.1} {y:.1}a4 4 0 1 0 8 0a4 4 0 1 0-8 0", x - 4.0));
+    }
+    for (x, y) in timeline.notes.iter().filter_map(|note| Some((note.dot?, note.y))) {
+        add("dot".to_owned(), format!("M{x:.1} {y:.1}h0"));
+    }
+    paths
 }
 
 /// The band behind a partition.
@@ -58,24 +93,36 @@ fn strand(timeline: Memo<Timeline>, at: usize) -> AnyView {
 
 /// A note, such as the name of a fault.
 fn note(timeline: Memo<Timeline>, at: usize) -> AnyView {
-    let place = move || timeline.read().notes.get(at).map_or((0.0, 0.0), |(y, note)| (note.left, y + 4.0));
-    let text = move || timeline.read().notes.get(at).map(|(_, note)| note.text.clone()).unwrap_or_default();
+    let place = move || timeline.read().notes.get(at).map_or((0.0, 0.0), |note| (note.left, note.y + 4.0));
+    let text = move || timeline.read().notes.get(at).map(|note| note.text.clone()).unwrap_or_default();
     view! { <text class="note" x=move || place().0 y=move || place().1>{text}</text> }.into_any()
 }
 
-/// A response, which is pale until the playhead reaches it.
-fn response(timeline: Memo<Timeline>, playhead: Signal<f64>, at: usize) -> AnyView {
-    response_chip(
-        Memo::new(move |_| {
-            let timeline = timeline.read();
-            let Some(response) = timeline.responses.get(at) else { return Chip::default() };
-            Chip::new(response, timeline.size.row_y(response.row), response.x > playhead.get() + 1.0)
-        })
-        .into(),
-    )
+/// The label of a bar, which is pale until the playhead reaches the bar.
+fn label(timeline: Memo<Timeline>, playhead: Signal<f64>, at: usize) -> AnyView {
+    let bar = Memo::new(move |_| timeline.read().bars.iter().filter(|bar| bar.label.is_some()).nth(at).cloned());
+    let class = Memo::new(move |_| {
+        let bar = bar.read();
+        let (bar, playhead) = (bar.as_ref()?, playhead.get());
+        Some(format!(
+            "answer {} {}{}",
+            bar.status.class(),
+            bar.hue.class(),
+            if bar.left > playhead + 1.0 { " is-ahead" } else { "" }
+        ))
+    });
+    let part =
+        move |read: fn(&BarLabel) -> String| move || bar.read().as_ref().and_then(|bar| bar.label.as_ref().map(read));
+    view! {
+        <text class=class x=part(|it| format!("{:.1}", it.left)) y=part(|it| format!("{:.1}", it.y + 4.0))>
+            <tspan>{part(|it| it.text[..it.struck_len].to_owned())}</tspan>
+            {part(|it| it.text[it.struck_len..].to_owned())}
+        </text>
+    }
+    .into_any()
 }
 
-/// What is drawn of a request and its outcome.
+/// What the message diagram draws of a request and its outcome.
 #[derive(Clone, Default, PartialEq)]
 pub(crate) struct Chip {
     class: String,

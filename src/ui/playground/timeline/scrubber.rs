@@ -50,6 +50,8 @@ pub(crate) struct Slider {
     pub(crate) scale: StoredValue<TimeScale>,
     /// The cursor's position, as a fraction of the timeline.
     pub(crate) cursor: RwSignal<f64>,
+    /// The time at the left edge, while the timeline shows a window of the run.
+    pub(super) window_start: RwSignal<Option<SimTime>>,
     pub(crate) width: RwSignal<f64>,
     pub(super) height: RwSignal<f64>,
     pub(crate) viewport: RwSignal<Viewport>,
@@ -68,6 +70,7 @@ impl Slider {
             viewport: RwSignal::new(Viewport { name_column_width: 0.0, zoom: 1.0, scroll_left: 0.0 }),
             scale: StoredValue::new(TimeScale::default()),
             cursor: RwSignal::new(0.0),
+            window_start: RwSignal::new(None),
             aria: RwSignal::new(AriaValues::default()),
         }
     }
@@ -80,7 +83,11 @@ impl Slider {
         run_state.with_playback(|playback| {
             let scale = draw(playback, &TimelineInput::from_playback(playback, seen_by, hides));
             self.cursor.set(scale.fraction_at(clock.time));
+            let start = scale.window_start();
             self.scale.set_value(scale);
+            if self.window_start.get_untracked() != start {
+                self.window_start.set(start);
+            }
             let now = clock.time.0 / 1_000;
             if !clock.is_playing || now.abs_diff(self.aria.read_untracked().now_ms) >= 1_000 {
                 let words = match seen_by {

@@ -211,21 +211,21 @@ impl KnownSystem {
         let bet = StoryPrediction {
             at: at + PREDICTION_AFTER,
             say: format!("Cut off, Alice {}.", if is_log { "produces a record" } else { "sets the price" }),
-            ask: "What response does she get, and does her write survive?".to_owned(),
+            ask: "What happens to Alice’s writes?".to_owned(),
             // The first that holds is right.
             answers: vec![
                 answer(
-                    "an error or a timeout",
+                    "They’re rejected or time out",
                     Predicate::All(told_ok(false)),
                     "Alice's write was never acknowledged.",
                 ),
                 answer(
-                    "ok, and it survives",
+                    "They’re acknowledged, and survive",
                     Predicate::All(vec![is_not(INITIAL_PRICE), is_not(BOB_WRITES.0)]),
                     "Alice's write was acknowledged, and it's still there.",
                 ),
                 answer(
-                    "ok, but it's lost",
+                    "One is acknowledged, then lost",
                     Predicate::Any(told_ok(true)),
                     "Alice's write was acknowledged, but it was lost.",
                 ),

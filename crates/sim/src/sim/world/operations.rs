@@ -51,7 +51,11 @@ impl<P: Protocol> World<P> {
         }
         let key = generator.key(n);
         let last_seen = state.last_seen.get(&key).cloned().flatten();
-        let operation = generator.operation(n, key, last_seen);
+        let operation = match state.counter_amount {
+            Some(amount @ 1..) if n.is_multiple_of(2) => Operation { key, update: Update::Add(amount.into()) },
+            Some(_) => Operation { key, update: Update::Read },
+            None => generator.operation(n, key, last_seen),
+        };
         state.invoked += 1;
         if let Pace::Open { .. } = generator.workload.pace {
             self.schedule_next(client);
@@ -136,9 +140,13 @@ impl<P: Protocol> World<P> {
     /// timeout.
     pub(super) fn attempt(&mut self, op: OpId, cause: RecordId) {
         let nodes = self.contact_count();
+        let healthy = self.open.get(&op).and_then(|open| self.healthy_nodes(open.client));
         let Some(open) = self.open.get_mut(&op) else { return };
-        let client = &mut self.clients[open.client.slot()];
-        open.contact = open.pinned.unwrap_or_else(|| client.choose_contact(nodes, open.operation.update.is_read()));
+        let (client, is_read) = (&mut self.clients[open.client.slot()], open.operation.update.is_read());
+        open.contact = open.pinned.unwrap_or_else(|| {
+            let wanted = client.choose_contact(nodes, is_read);
+            healthy.map_or(wanted, |healthy| client.healthy_contact(wanted, healthy, nodes, is_read))
+        });
         open.attempt += 1;
         open.is_waiting = true;
         open.drops.clear();

@@ -11,6 +11,7 @@ impl<P: Protocol> World<P> {
     /// operation. `delivered` is the rejection's trace record.
     pub(super) fn on_rejected(&mut self, request: RequestId, refusal: Refusal, delivered: RecordId) {
         let nodes = self.contact_count();
+        let healthy = self.healthy_nodes(request.client);
         let Some(open) = self.open.get_mut(&request.op) else { return };
         open.last_refusal = Some(refusal);
         if !(open.is_waiting && open.attempt == request.attempt) {
@@ -29,7 +30,7 @@ impl<P: Protocol> World<P> {
             self.clients[open.client.slot()].fail_over(open.contact, hint, nodes, is_read);
         }
         let may_retry = !matches!(refusal, Refusal::Unsupported | Refusal::WrongType | Refusal::OldToken { .. });
-        let follows_hint = hint.is_some() && open.pinned.is_none();
+        let follows_hint = open.pinned.is_none() && hint.is_some_and(|it| healthy.is_none_or(|all| all.contains(it)));
         let end = AttemptEnd::Refused(refusal);
         let cause = self.record(Some(delivered), &Kind::AttemptEnded { request, end });
         self.retry_or_end(request.op, may_retry, follows_hint, cause);
@@ -70,11 +71,13 @@ impl<P: Protocol> World<P> {
     /// operation.
     fn mark_attempt_unknown(&mut self, request: RequestId, cause: RecordId) {
         let nodes = self.contact_count();
+        // A client that knows that it reaches only a minority has nowhere better to go.
+        let may_fail_over = self.healthy_nodes(request.client).is_none_or(|it| 2 * it.len() > usize::from(nodes));
         let Some(open) = self.open.get_mut(&request.op) else { return };
         open.is_waiting = false;
         open.unknown_attempts.push(request.attempt);
         let client = &mut self.clients[open.client.slot()];
-        if open.pinned.is_none() {
+        if open.pinned.is_none() && may_fail_over {
             client.fail_over(open.contact, None, nodes, open.operation.update.is_read());
         }
         let may_retry = client.config.retry.after_unknown;

@@ -1,6 +1,7 @@
 //! What went wrong in a whole run, for reports that have no playback: lost writes, dirty and stale reads, and nodes that
 //! stopped themselves.
 
+use netsplit_session::lesson::hands::manual_key;
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_check::{Datum, OpRequest, request_of};
@@ -54,7 +55,12 @@ impl RunIncidents {
         });
         Self {
             dirty_reads: find_dirty_reads(&run),
-            stale_counter_reads: counter_reads::stale_counter_reads(&run, lost_writes.first().map(|write| write.at)),
+            stale_counter_reads: counter_reads::stale_counter_reads(
+                &trace_index,
+                scenario,
+                &manual_key(scenario),
+                record_count,
+            ),
             self_stops: stops.collect(),
             lost_writes,
         }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
-use netsplit_sim::base::{NodeId, NodeSet, SimTime};
+use netsplit_sim::base::{NodeId, SimTime};
 
 use super::{ConnectivityPeriod, StrandColours, TimelineShape, TimelineSize};
 use crate::stage::Hue;
@@ -35,12 +35,15 @@ struct BundleSegment {
     strand_ys: Vec<f64>,
     /// The y coordinate of the middle of the gap between two sides, if a note fits into it.
     gap_y: Option<f64>,
+    is_split: bool,
 }
 
 /// The geometry of the nodes' lines (strands) along the timeline, which run together and split during a partition.
 pub(super) struct StrandBundle {
     segments: Vec<BundleSegment>,
     pub(super) width: f64,
+    /// The y coordinate of its middle.
+    pub(super) middle: f64,
     pub(super) thickness: f64,
 }
 
@@ -48,19 +51,19 @@ impl StrandBundle {
     /// Lays out one line per node. `x` maps times to x coordinates.
     pub(super) fn new(periods: &[ConnectivityPeriod], x: &dyn Fn(SimTime) -> f64, size: TimelineSize) -> Self {
         let count = periods[0].groups.iter().map(|group| group.len()).sum::<usize>();
-        let (room, widest, widest_gap, bend) = match size.shape {
-            TimelineShape::Full => (50.0, 7.2, 19.0, 34.0),
-            TimelineShape::Half => (40.0, 5.2, 17.0, 34.0),
-            TimelineShape::Compact => (44.0, 7.2, 12.0, 20.0),
+        let (room, thickness, widest_gap, bend) = match size.shape {
+            TimelineShape::Full => (36.0, 17.0, 18.0, 26.0),
+            TimelineShape::Half => (16.0, 11.0, 5.0, 20.0),
+            TimelineShape::Compact => (20.0, 13.0, 7.0, 20.0),
         };
-        let pitch = f64::min(widest, f64::max(26.0, 3.5 * count as f64).min(room - 10.0) / count as f64);
+        let pitch = f64::min(4.4, thickness / count as f64);
         // While the strands are bundled, order them by the first partition so that none has to cross another.
         let order = periods.iter().find(|it| it.is_partitioned()).unwrap_or(&periods[0]);
         let segment = |period: &ConnectivityPeriod| {
             let (groups, gaps) = (if period.is_partitioned() { period } else { order }, period.groups.len() - 1);
             let gap = if gaps > 0 { f64::min(widest_gap, (room - pitch * count as f64) / gaps as f64) } else { 0.0 };
             let (mut strand_ys, mut gap_y) = (vec![0.0; count], None);
-            let mut y = size.height() / 2.0 - (pitch * (count - 1) as f64 + gap * gaps as f64) / 2.0;
+            let mut y = size.strands_y() - (pitch * (count - 1) as f64 + gap * gaps as f64) / 2.0;
             for group in &groups.groups {
                 for node in group.iter() {
                     strand_ys[node.slot()] = y;
@@ -69,19 +72,24 @@ impl StrandBundle {
                 gap_y = gap_y.or((gap >= NOTE_HEIGHT).then_some(y + (gap - pitch) / 2.0));
                 y += gap;
             }
-            BundleSegment { x: x(period.from), transition_width: bend, strand_ys, gap_y }
+            BundleSegment { x: x(period.from), transition_width: bend, strand_ys, gap_y, is_split: gaps > 0 }
         };
         let mut segments: Vec<BundleSegment> = periods.iter().map(segment).collect();
         for at in 1..segments.len() {
             let next = segments.get(at + 1).map_or(size.width, |next| next.x);
             segments[at].transition_width = f64::min(bend, next - segments[at].x).max(0.1);
         }
-        Self { segments, width: size.width, thickness: pitch * 0.81 }
+        Self { segments, width: size.width, middle: size.strands_y(), thickness: pitch * 0.78 }
     }
 
     /// The index of the segment at `x`.
     fn segment_at(&self, x: f64) -> usize {
         self.segments.partition_point(|segment| segment.x <= x).max(1) - 1
+    }
+
+    /// Whether the strands are apart at `x`.
+    pub(super) fn is_split_at(&self, x: f64) -> bool {
+        self.segments[self.segment_at(x)].is_split
     }
 
     /// The y coordinate of the middle of the gap between two sides at `x`, if a note fits into it.
@@ -105,13 +113,6 @@ impl StrandBundle {
         before.strand_ys[strand] + (here.strand_ys[strand] - before.strand_ys[strand]) * smooth
     }
 
-    /// The top and bottom edge of some nodes' lines together at `x`.
-    pub(super) fn edges(&self, nodes: NodeSet, x: f64) -> [f64; 2] {
-        let heights = nodes.iter().map(|node| self.strand_y(node.slot(), x));
-        let (top, bottom) = heights.fold((f64::MAX, f64::MIN), |(top, bottom), y| (top.min(y), bottom.max(y)));
-        [top - self.thickness / 2.0, bottom + self.thickness / 2.0]
-    }
-
     /// Appends to an SVG path the line of the node with index `strand`, between two x coordinates.
     fn append_strand(&self, path: &mut String, strand: usize, from: f64, until: f64) {
         let _ = write!(path, "M{:.1} {:.1}", from, self.strand_y(strand, from));
@@ -131,17 +132,33 @@ impl StrandBundle {
         let _ = write!(path, "L{:.1} {:.1}", until, self.strand_y(strand, until));
     }
 
-    /// The nodes' lines on the timeline, as one SVG path per value colour. `x` maps times to x coordinates.
-    pub(super) fn coloured_paths(&self, colours: &StrandColours, x: &dyn Fn(SimTime) -> f64) -> Vec<StrandPath> {
+    /// The nodes' lines on the timeline, as one SVG path per value colour, broken while a node is `down`. `x` maps times to
+    /// x coordinates.
+    pub(super) fn coloured_paths(
+        &self,
+        colours: &StrandColours,
+        down: &[(NodeId, SimTime, Option<SimTime>)],
+        x: &dyn Fn(SimTime) -> f64,
+    ) -> Vec<StrandPath> {
         let mut paths: BTreeMap<(Hue, bool), String> = BTreeMap::new();
         for strand in 0..self.segments[0].strand_ys.len() {
             let colours = colours.stops_of(NodeId::from_slot(strand));
             for (at, tint) in colours.iter().enumerate() {
                 let until = colours.get(at + 1).map_or(self.width, |next| x(next.from).min(self.width));
-                let from = x(tint.from);
+                let mut from = x(tint.from).max(-self.width);
                 let is_solid = tint.is_acknowledged || until - from < MIN_DASHED_LENGTH;
-                if until - from > 0.2 {
-                    self.append_strand(paths.entry((tint.hue, is_solid)).or_default(), strand, from, until);
+                let own = down.iter().filter(|(node, ..)| node.slot() == strand);
+                let gaps = own.map(|(_, from, until)| (x(*from), until.map_or(self.width, x)));
+                for (stop, restart) in gaps.chain([(until, until)]) {
+                    if stop.min(until) - from > 0.2 && until > 0.0 {
+                        self.append_strand(
+                            paths.entry((tint.hue, is_solid)).or_default(),
+                            strand,
+                            from,
+                            stop.min(until),
+                        );
+                    }
+                    from = from.max(restart);
                 }
             }
         }

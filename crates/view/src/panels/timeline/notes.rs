@@ -1,11 +1,12 @@
 //! Notes on the timeline: partitions, other faults and changes of leader. Also describes a moment for screen reader
 //! users of the slider.
 
+use super::Overlap;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::Command;
 
 use super::bundle::StrandBundle;
-use super::{ConnectivityPeriod, ResponseMarker, TimelineInput};
+use super::{ConnectivityPeriod, TimelineInput};
 use crate::stage::SeenBy;
 use crate::text::describe::format_time;
 use crate::trace::index::{KeyEventKind, LeadershipRole, LeadershipSpan, LockEvent, OutageKind, TraceIndex};
@@ -15,19 +16,26 @@ use crate::trace::index::{KeyEventKind, LeadershipRole, LeadershipSpan, LockEven
 pub struct Note {
     pub left: f64,
     pub width: f64,
-    /// The row of responses that it is in, or `None` for the gap between the sides of a partition.
-    pub row: Option<usize>,
+    /// The y coordinate of its middle.
+    pub y: f64,
     pub text: String,
+    /// The x coordinate of the dot that marks its time. The band behind a partition marks those of its own notes.
+    pub dot: Option<f64>,
+    /// The time of the heal, if that is what it marks.
+    pub heal: Option<SimTime>,
 }
 
 /// The minimum space around a note, in pixels.
-const GAP: f64 = 8.0;
-
-/// How far right of its time a note may be moved to find room, in pixels.
-const MAX_SHIFT: f64 = 90.0;
-
+const GAP: f64 = 6.0;
+/// How far from its time the note of a partition or a heal may be moved to find room between the sides, in pixels.
+const MAX_SHIFT: f64 = 30.0;
+/// How far the rows of notes above and below the strands are from their middle, in pixels.
+const ROWS: [f64; 2] = [22.0, -17.0];
 /// Only this many recent notes of each kind are tried, because a flapping link causes hundreds.
 const MAX_NOTES: usize = 12;
+
+/// The note under a read and a write that overlap.
+const CONCURRENT: &str = "concurrent";
 
 /// The notes about partitions and their healing.
 fn partition_notes(periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
@@ -75,6 +83,7 @@ fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
             // The first leader is part of starting up.
             KeyEventKind::Elected { .. } if !std::mem::replace(&mut has_had_leader, true) => continue,
             KeyEventKind::Elected { node, .. } if input.trace_index.is_primary_backup() => format!("{node} promoted"),
+            KeyEventKind::Elected { node, .. } if input.window_at.is_some() => format!("{node} elected"),
             KeyEventKind::Elected { node, term, .. } => format!("{node} elected, term {term}"),
             KeyEventKind::Command(Command::Move { who, .. }) => format!("{} moved", input.names.endpoint(who)),
             KeyEventKind::Command(Command::Sleep { client, .. }) => format!("{} pauses", input.names.client(client)),
@@ -87,13 +96,12 @@ fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
     notes
 }
 
-/// Lays out the notes that fit: between the sides of a partition if they leave room, and otherwise in one of `rows`,
-/// where they replace routine responses. Partitions come first, and of each kind the latest.
+/// Lays out the notes that fit, each at its time: between the sides of a partition if they leave room, and otherwise
+/// below or above the strands. Partitions come first, and of each kind the latest.
 pub(super) fn place_notes(
     input: &TimelineInput<'_>,
     periods: &[ConnectivityPeriod],
-    (bundle, rows): (&StrandBundle, usize),
-    responses: &mut Vec<ResponseMarker>,
+    (bundle, overlaps): (&StrandBundle, &[Overlap]),
     x: &dyn Fn(SimTime) -> f64,
     measure: &dyn Fn(&str) -> f64,
 ) -> Vec<Note> {
@@ -101,38 +109,47 @@ pub(super) fn place_notes(
     if input.seen_by != SeenBy::Observer {
         return notes;
     }
-    let kinds = [partition_notes(periods), fault_notes(input, periods), event_notes(input)];
-    for (time, text) in kinds.iter().flat_map(|kind| kind.iter().rev().take(MAX_NOTES)) {
-        let (start, width) = (x(*time) + 6.0, measure(text));
-        let meets =
-            |left: f64, other: f64, its_width: f64| left < other + its_width + GAP && other < left + width + GAP;
-        // With one row, the responses lie on the strands and reach into the gap between them.
-        let is_free = |&(row, left): &(Option<usize>, f64)| {
-            let is_hit = |it: &ResponseMarker| {
-                (row == Some(it.row) || row.is_none() && rows == 1)
-                    && !it.is_routine()
-                    && meets(left, it.left, it.width)
+    let mut add = |text: &str, places: &[(f64, f64)], dot: Option<f64>, heal: Option<SimTime>| {
+        let width = measure(text);
+        let is_free = |&&(left, y): &&(f64, f64)| {
+            let meets = |it: &Note| {
+                (it.y - y).abs() < 12.0 && left < it.left + it.width + 2.0 * GAP && it.left < left + width + 2.0 * GAP
             };
-            left + width <= bundle.width
-                && (row.is_some() || bundle.has_gap_for_note(start, left, left + width))
-                && !notes.iter().any(|note| note.row == row && meets(left, note.left, note.width))
-                && !responses.iter().any(is_hit)
+            left >= 0.0 && left + width <= bundle.width && !notes.iter().any(meets)
         };
-        // A note must stay on its own side of the next change, or it would tell the story in the wrong order.
-        let next =
-            periods.iter().find(|period| period.from > *time).map_or(bundle.width, |period| x(period.from) + 6.0);
-        let shifts =
-            (0..).map(|step| start + f64::from(step) * GAP).take_while(|left| *left <= next.min(start + MAX_SHIFT));
-        // A single row is soon full, so there a note may also begin just before its time.
-        let shifts =
-            shifts.chain([start - GAP, start - 2.0 * GAP].into_iter().filter(|left| rows == 1 && *left >= 0.0));
-        let all_rows = [None, Some(0), Some(1)].into_iter().take(1 + rows);
-        let Some((row, left)) = all_rows.flat_map(|row| shifts.clone().map(move |left| (row, left))).find(is_free)
-        else {
-            continue;
+        let place = places.iter().find(is_free).copied();
+        notes.extend(place.map(|(left, y)| Note { left, width, y, text: text.to_owned(), dot, heal }));
+    };
+    // Above the strands there is room only while they are together and two lanes suffice.
+    let rows = |at: f64| {
+        ROWS.into_iter().take(if periods[0].client_groups.len() > 2 || bundle.is_split_at(at) { 1 } else { 2 })
+    };
+    let kinds = [partition_notes(periods), fault_notes(input, periods), event_notes(input)];
+    for (kind, (time, text)) in
+        kinds.iter().enumerate().flat_map(|(at, kind)| kind.iter().rev().take(MAX_NOTES).map(move |it| (at, it)))
+    {
+        let (at, width) = (x(*time), measure(text));
+        let is_heal = kind == 0 && periods.iter().any(|it| it.from == *time && !it.is_partitioned());
+        let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
+        let inside = match kind {
+            0 if is_heal => vec![beside[1]],
+            0 => vec![at + MAX_SHIFT],
+            _ => beside.to_vec(),
         };
-        responses.retain(|it| row != Some(it.row) || !meets(left, it.left, it.width));
-        notes.push(Note { left, width, row, text: text.clone() });
+        let fits =
+            |left: &f64| bundle.has_gap_for_note(within, left.min(if kind == 0 { f64::MAX } else { at }), left + width);
+        let mut places: Vec<(f64, f64)> =
+            inside.into_iter().filter(fits).filter_map(|left| Some((left, bundle.gap_y(within)?))).collect();
+        places.extend(rows(at).flat_map(|row| beside.map(|left| (left, bundle.middle + row))));
+        if at >= 0.0 {
+            add(text, &places, (kind > 0).then_some(at), is_heal.then_some(*time));
+        }
+    }
+    for overlap in overlaps.iter().rev().take(MAX_NOTES) {
+        let middle = overlap.left.midpoint(overlap.right);
+        let places: Vec<(f64, f64)> =
+            rows(middle).map(|row| (middle - measure(CONCURRENT) / 2.0, bundle.middle + row)).collect();
+        add(CONCURRENT, &places.into_iter().rev().collect::<Vec<_>>(), None, None);
     }
     notes
 }

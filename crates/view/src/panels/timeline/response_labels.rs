@@ -1,20 +1,25 @@
-//! Client responses as labels. On the timeline the first client's go above the nodes, and the
-//! others' below. On the lanes they go next to each client. Notable labels move aside for each other. If they
-//! still don't fit, routine responses are dropped first, and lost writes and each client's last write last.
+//! Client responses as labels on the lanes of the message diagram, and which responses were wrong. Notable labels move
+//! aside for each other. If they still don't fit, routine responses are dropped first, and lost writes and each client's
+//! last write last.
 
+use crate::panels::readings::stale_counter_reads;
+use crate::stage::client_cards::is_stale_read;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::protocol::LockOp;
+use netsplit_sim::protocol::{Key, Update};
 use netsplit_sim::sim::Outcome;
+use std::collections::BTreeSet;
 
 use super::{ConnectivityPeriod, StrandColours, TimelineInput};
 use crate::playback::Playback;
+use crate::stage::Hue;
 use crate::stage::client_cards::wording::chip_words;
-use crate::stage::client_cards::{OVERDUE_AFTER, ResponseStatus, is_outdated, is_still_served, lost_writes};
+use crate::stage::client_cards::{OVERDUE_AFTER, ResponseStatus, is_still_served, lost_writes};
 use crate::stage::locks::{self, wording};
-use crate::stage::{Hue, SeenBy};
 use crate::trace::index::OperationSpan;
 
-/// A client's response, as a label on the timeline or the space-time diagram.
+/// A client's response, as a label on the message diagram.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ResponseMarker {
     pub op: OpId,
@@ -30,16 +35,6 @@ pub struct ResponseMarker {
     pub struck_len: usize,
     pub status: ResponseStatus,
     pub hue: Hue,
-    /// The y coordinate at which the label's stem meets the strands of its client's side.
-    pub stem_end: f64,
-}
-
-impl ResponseMarker {
-    /// Whether it is a success that conflicts with nothing.
-    #[must_use]
-    pub fn is_routine(&self) -> bool {
-        self.status == ResponseStatus::Ok && self.hue == Hue::Neutral
-    }
 }
 
 /// The padding on each side of a label's text, in pixels.
@@ -58,22 +53,31 @@ const STEM_INSET: f64 = 10.0;
 
 /// How many recent operations are searched for stale reads.
 const OPERATIONS_SEARCHED: usize = 256;
+/// How many of the keys that they add to are searched, besides the main one.
+const COUNTERS_SEARCHED: usize = 8;
 
 /// The operations that were stale reads or lost writes.
 #[must_use]
 pub fn find_bad_responses(playback: &Playback) -> Vec<OpId> {
     let all = playback.trace_index().operations();
     let known = all.partition_point(|op_span| op_span.record.0 < playback.known_records());
-    let recent = all[..known]
-        .iter()
-        .rev()
-        .take(OPERATIONS_SEARCHED)
-        .filter(|op_span| is_outdated(playback, op_span))
-        .map(|op_span| op_span.op);
+    let recent = &all[known.saturating_sub(OPERATIONS_SEARCHED)..known];
+    let mut stale: Vec<OpId> = recent.iter().filter(|it| is_stale_read(playback, it)).map(|it| it.op).collect();
+    let counters: BTreeSet<&Key> =
+        recent.iter().filter(|it| matches!(it.operation.update, Update::Add(_))).map(|it| &it.operation.key).collect();
+    let main = manual_key(playback.session().scenario());
+    for key in counters.into_iter().filter(|key| **key != main).take(COUNTERS_SEARCHED).chain([&main]) {
+        stale.extend(stale_counter_reads(
+            playback.trace_index(),
+            playback.session().scenario(),
+            key,
+            playback.known_records(),
+        ));
+    }
     // Don't call a write lost while a node still serves its value.
     let is_shown =
         |op: &OpId| playback.trace_index().operation(*op).is_some_and(|op_span| is_still_served(playback, op_span));
-    recent.chain(lost_writes(playback).into_iter().filter(|op| !is_shown(op))).collect()
+    stale.into_iter().chain(lost_writes(playback).into_iter().filter(|op| !is_shown(op))).collect()
 }
 
 /// The row for each client's responses: 0 (above) for clients on the first client's side of the first partition, and 1
@@ -89,26 +93,23 @@ pub fn client_rows(periods: &[ConnectivityPeriod]) -> Vec<usize> {
 /// A response that could get a label: whether it is routine, its time, status and colour, and its operation.
 type Candidate<'a> = (bool, SimTime, ResponseStatus, Hue, &'a OperationSpan);
 
+/// Whether the viewpoint may see a request, and it is worth drawing. A client that is waiting for a lock retries constantly.
+pub(super) fn is_drawn(input: &TimelineInput<'_>, op_span: &OperationSpan) -> bool {
+    let is_failed_acquire = op_span.operation.update.lock() == Some(LockOp::Acquire)
+        && matches!(op_span.ended, Some((_, Outcome::Ok { swapped: false, .. })));
+    input.seen_by.can_see(op_span.client.into()) && !wording::is_background(op_span) && !is_failed_acquire
+}
+
+/// How a request has turned out, as far as the timeline may show. It is idle while a response isn't due yet.
+pub(super) fn response_status(input: &TimelineInput<'_>, op_span: &OperationSpan) -> ResponseStatus {
+    response_time_and_status(input, op_span).map_or(ResponseStatus::Idle, |(_, status)| status)
+}
+
 /// The responses that the viewpoint may see, the most important first.
 fn candidates<'a>(input: &TimelineInput<'a>, colours: &StrandColours) -> Vec<Candidate<'a>> {
-    let is_seen = |op_span: &&OperationSpan| match input.seen_by {
-        SeenBy::Observer => true,
-        SeenBy::Client(client) => op_span.client == client,
-        SeenBy::Node(_) => false,
-    };
-    let asked = input
-        .trace_index
-        .operations()
-        .iter()
-        .take_while(|op_span| op_span.record.0 < input.record_count)
-        .filter(is_seen);
+    let asked = input.trace_index.operations().iter().take_while(|op_span| op_span.record.0 < input.record_count);
     let mut all: Vec<Candidate<'a>> = Vec::new();
-    // A client that is waiting for a lock retries constantly.
-    let is_failed_acquire = |op_span: &OperationSpan| {
-        op_span.operation.update.lock() == Some(LockOp::Acquire)
-            && matches!(op_span.ended, Some((_, Outcome::Ok { swapped: false, .. })))
-    };
-    for op_span in asked.filter(|op_span| !wording::is_background(op_span) && !is_failed_acquire(op_span)) {
+    for op_span in asked.filter(|op_span| is_drawn(input, op_span)) {
         let Some((at, status)) = response_time_and_status(input, op_span) else { continue };
         let hue = match status {
             ResponseStatus::Rejected => Hue::Neutral,
@@ -169,18 +170,7 @@ pub(crate) fn place_labels(
         if let Some(left) = room(wanted) {
             taken[row].push((left, left + wanted));
             let op = op_span.op;
-            labels.push(ResponseMarker {
-                op,
-                x,
-                left,
-                width: wanted,
-                row,
-                text,
-                struck_len,
-                status,
-                hue,
-                stem_end: 0.0,
-            });
+            labels.push(ResponseMarker { op, x, left, width: wanted, row, text, struck_len, status, hue });
         }
     }
     labels

@@ -1,6 +1,9 @@
 //! The timeline's non-linear scale, which maps times to positions and back. Idle time is compressed, and so is the time
-//! before a partition, to leave room for the partition itself. Each connectivity period is scaled separately.
+//! before a partition, to leave room for the partition itself. Each connectivity period is scaled separately. Steady
+//! traffic gets a linear window of a few seconds instead.
 
+use super::connectivity_periods;
+use super::planned::PAST_SHARE;
 use netsplit_sim::base::{SimDuration, SimTime};
 
 use super::{ConnectivityPeriod, TimelineInput};
@@ -28,6 +31,10 @@ const GROWTH_FACTOR: f64 = 1.25;
 /// How many of the messages that follow a write are searched for the first two that carry it.
 const MESSAGES_SEARCHED: usize = 48;
 
+/// The length of a window, and that of one narrower than `NARROW_WIDTH` pixels.
+const WINDOWS: [SimDuration; 2] = [SimDuration::from_secs(6), SimDuration::from_secs(4)];
+const NARROW_WIDTH: f64 = 400.0;
+
 /// A time at which something happens, with its position on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct ScalePoint {
@@ -45,6 +52,8 @@ pub struct TimeScale {
     points: Vec<ScalePoint>,
     /// The length of the whole timeline, in scale units.
     total_length: f64,
+    /// The start and the length of the window, if only that is shown.
+    window: Option<(SimTime, SimDuration)>,
 }
 
 impl Default for TimeScale {
@@ -52,6 +61,7 @@ impl Default for TimeScale {
         Self {
             points: vec![ScalePoint { at: SimTime::ZERO, is_key_event: true, position: 0.0, compression: 1.0 }],
             total_length: INITIAL_TOTAL_LENGTH,
+            window: None,
         }
     }
 }
@@ -100,7 +110,37 @@ impl TimeScale {
             }
             from = until.max(from);
         }
-        Self { points: moments, total_length: grow_to_fit(place / MAX_FILL, INITIAL_TOTAL_LENGTH) }
+        let fill = if input.planned.is_empty() { MAX_FILL } else { PAST_SHARE };
+        Self { points: moments, total_length: grow_to_fit(place / fill, INITIAL_TOTAL_LENGTH), window: None }
+    }
+
+    /// The scale of a timeline that is `width` pixels wide. A window follows the end of the run, and goes back half a
+    /// window at a time when the cursor would leave it.
+    #[must_use]
+    pub fn of_timeline(input: &TimelineInput<'_>, width: f64) -> Self {
+        let whole = Self::new(input, &connectivity_periods(input));
+        whole.moved_to(input.window_at, input.end_time, WINDOWS[usize::from(width < NARROW_WIDTH)])
+    }
+
+    /// The same scale with its window placed for a cursor, in a run that has reached `end`. `None` if it has no window.
+    #[must_use]
+    pub fn following(&self, cursor: SimTime, end: SimTime) -> Option<Self> {
+        self.window.map(|(_, length)| self.clone().moved_to(Some(cursor), end, length))
+    }
+
+    fn moved_to(self, cursor: Option<SimTime>, end: SimTime, length: SimDuration) -> Self {
+        let window = cursor.map(|cursor| {
+            let latest = end.0.saturating_sub((length.0 as f64 * MAX_FILL) as u64);
+            let pages = (latest + length.0 / 50).saturating_sub(cursor.0).div_ceil(length.0 / 2);
+            (SimTime(latest.saturating_sub(pages * length.0 / 2)), length)
+        });
+        Self { window, ..self }
+    }
+
+    /// The time at the left edge, if the scale shows a window of the run.
+    #[must_use]
+    pub fn window_start(&self) -> Option<SimTime> {
+        self.window.map(|(start, _)| start)
     }
 
     /// Whether this scale only appends to `other`, leaving its positions unchanged.
@@ -111,9 +151,12 @@ impl TimeScale {
         self.total_length == other.total_length && last.is_some()
     }
 
-    /// The position of a time, as a fraction of the timeline's width.
+    /// The position of a time, as a fraction of the timeline's width. Outside a window, it is below 0 or above 1.
     #[must_use]
     pub fn fraction_at(&self, time: SimTime) -> f64 {
+        if let Some((start, length)) = self.window {
+            return (time.0 as f64 - start.0 as f64) / length.0 as f64;
+        }
         let at = self.points.partition_point(|moment| moment.at <= time).max(1) - 1;
         let moment = self.points[at];
         ((moment.position + moment.compression * log_length(moment.at, time)) / self.total_length).min(1.0)
@@ -122,6 +165,9 @@ impl TimeScale {
     /// The time at a fraction of the timeline's width.
     #[must_use]
     pub fn time_at(&self, share: f64) -> SimTime {
+        if let Some((start, length)) = self.window {
+            return SimTime(libm::round(start.0 as f64 + share * length.0 as f64).max(0.0) as u64);
+        }
         let place = share.max(0.0) * self.total_length;
         let at = self.points.partition_point(|moment| moment.position <= place).max(1) - 1;
         let moment = self.points[at];
@@ -133,13 +179,13 @@ impl TimeScale {
     /// The time at the fraction `share` of the timeline's width, snapped to an event within the fraction `near` of it.
     #[must_use]
     pub fn snapped_time_at(&self, share: f64, near: f64) -> SimTime {
-        let place = share.max(0.0) * self.total_length;
-        let after = self.points.partition_point(|moment| moment.position <= place);
-        let distance = |moment: &&ScalePoint| (moment.position - place).abs();
+        let time = self.time_at(share);
+        let after = self.points.partition_point(|moment| moment.at <= time);
+        let distance = |moment: &&ScalePoint| (self.fraction_at(moment.at) - share.max(0.0)).abs();
         let both = self.points[after.max(1) - 1..].iter().take(2);
         let nearest = both.min_by(|one, other| distance(one).total_cmp(&distance(other)));
-        let is_near = |moment: &&ScalePoint| distance(moment) <= near * self.total_length;
-        nearest.filter(is_near).map_or_else(|| self.time_at(share), |moment| moment.at)
+        let is_near = |moment: &&ScalePoint| distance(moment) <= near;
+        nearest.filter(is_near).map_or(time, |moment| moment.at)
     }
 
     /// The time of the next or previous event on the timeline. With `is_key`, client requests are skipped.
@@ -195,7 +241,7 @@ mod tests {
             });
             place += times.get(at + 1).map_or(0.0, |next| 0.5 * log_length(SimTime(*time), SimTime(*next)));
         }
-        TimeScale { points: moments, total_length: grow_to_fit(place / MAX_FILL, INITIAL_TOTAL_LENGTH) }
+        TimeScale { points: moments, total_length: grow_to_fit(place / MAX_FILL, INITIAL_TOTAL_LENGTH), window: None }
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The pace for [`Speed::Requests`](super::Speed::Requests): slow while a request that will succeed is in progress,
 //! with a pause when its response arrives. Everything in between passes quickly, but for a pause at each turning point:
-//! a partition, a new leader, a write that is stuck, a merge. After a cut into automatic traffic, everything is played
+//! a partition, a new leader, a write that is stuck, a heal. After a cut into automatic traffic, everything is played
 //! faster until the first request shows what the cut has done.
 
 use std::ops::Range;
@@ -19,8 +19,6 @@ const REQUEST_FLIGHT_US: u64 = 500_000;
 const MAX_ROUND_TRIP_US: u64 = 2_400_000;
 /// How long playback pauses when a client gets a response, in microseconds of screen time.
 const PAUSE_US: u64 = 600_000;
-/// How long playback pauses where diverged replicas first merge, which is how long the stage takes to show the merge.
-const MERGE_PAUSE_US: u64 = 2_400_000;
 /// Responses share one pause if they are closer in simulated time than the request's latency divided by this.
 const SHARED_PAUSE_DIVISOR: u64 = 2;
 /// The most screen time for one planned step of the gap between requests.
@@ -127,18 +125,14 @@ impl RequestPlanner {
 fn turning_points(trace_index: &TraceIndex, from: SimTime) -> Vec<(u64, u64)> {
     let events = trace_index.key_events();
     let mut holds = Vec::new();
-    let (mut cut_at, mut is_stuck) = (None, false);
+    let mut is_stuck = false;
     for event in events {
         let is_turning_point = match &event.kind {
             KeyEventKind::Command(command) if command.cuts_links() => {
-                (cut_at, is_stuck) = (cut_at.or(Some(event.when.at)), false);
+                is_stuck = false;
                 true
             }
-            KeyEventKind::Command(Command::HealAll | Command::HealMany(_)) => {
-                let merge = cut_at.take().and_then(|cut_at| first_merge(trace_index, cut_at, event.when.at));
-                holds.extend(merge.map(|at| (at.0, MERGE_PAUSE_US)));
-                true
-            }
+            KeyEventKind::Command(Command::HealAll | Command::HealMany(_)) => true,
             // Later writes get stuck in the same way.
             KeyEventKind::TooFewAcks { request: Some(_), .. } => !std::mem::replace(&mut is_stuck, true),
             KeyEventKind::Elected { .. } | KeyEventKind::StepsDown { was: LeadershipRole::Leader, .. } => true,
@@ -165,14 +159,6 @@ fn waits_after_cuts(trace_index: &TraceIndex, from: SimTime) -> Vec<Range<u64>> 
         Some(cut_at.0..ends.fold(cut_at + MAX_HURRY, SimTime::min).0)
     };
     cuts.filter_map(|event| wait(event.when.at)).collect()
-}
-
-/// When replicas first merge after a heal, if two sides of the partition had acknowledged writes.
-fn first_merge(trace_index: &TraceIndex, cut_at: SimTime, healed_at: SimTime) -> Option<SimTime> {
-    let mut writes = trace_index.quorum_writes().iter().filter(|write| (cut_at..healed_at).contains(&write.when.at));
-    let first = writes.next()?;
-    writes.find(|write| write.acked.intersection(first.acked).is_empty())?;
-    trace_index.merges().iter().map(|merge| merge.when.at).find(|at| *at > healed_at)
 }
 
 /// The slowest playback rate among the requests under way at the simulated time `at`. While the user waits for the

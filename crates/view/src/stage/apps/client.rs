@@ -188,11 +188,12 @@ fn plain_text(value: &Value) -> String {
 /// The status of the last of a client's operations, as of the first `seen` trace records.
 fn last_status(own_ops: &[&OperationSpan], seen: u64) -> AppStatus {
     let Some(last) = own_ops.last() else { return AppStatus::Idle };
-    let what = describe_update(&last.operation.update);
+    let mut what = describe_update(&last.operation.update);
+    what[..1].make_ascii_uppercase();
     match last.ended.as_ref().filter(|(point, _)| point.record.0 < seen) {
         None => AppStatus::Pending(format!("{what}: no response yet")),
         Some((point, Outcome::Ok { .. })) => {
-            AppStatus::Acknowledged(format!("{what}: ok in {}", round_to_ms(point.at.since(last.invoked_at))))
+            AppStatus::Acknowledged(format!("{what} in {}", round_to_ms(point.at.since(last.invoked_at))))
         }
         Some((_, Outcome::Failed(_))) => AppStatus::Rejected(format!("{what}: rejected, nothing changed")),
         Some((_, Outcome::Unknown)) => {
@@ -205,7 +206,7 @@ fn last_status(own_ops: &[&OperationSpan], seen: u64) -> AppStatus {
 fn describe_update(update: &Update) -> String {
     let said = |element: &Element| element.to_string().trim_matches('"').to_owned();
     match update {
-        Update::Read | Update::ReadAt(_) => "looked".to_owned(),
+        Update::Read | Update::ReadAt(_) => "read".to_owned(),
         Update::Include(thing) => format!("added {}", said(thing)),
         Update::Lock(act) => act.word().to_owned(),
         Update::Exclude(thing) => format!("removed {}", said(thing)),

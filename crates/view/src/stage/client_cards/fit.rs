@@ -19,12 +19,16 @@ pub enum CardShape {
     /// The name, the request and the outcome on a line each, and perhaps a form.
     #[default]
     Full,
+    /// The same, with the switch for automatic traffic beside the name, above one row of buttons.
+    Counter,
     /// The same in large type, for a slide.
     Large,
     /// The same in small type.
     Small,
     /// For a phone: the request and the outcome share a line, and so does the form.
     Row,
+    /// The name above one line, beside the button that adds. The client's menu has the rest of the form.
+    Strip,
     /// The name above one line.
     Short,
     /// One line, in which the avatar names the client.
@@ -37,8 +41,10 @@ impl CardShape {
     pub fn of(width: f32, height: f32, has_form: bool) -> Self {
         match height {
             ..35.0 => Self::Line,
+            ..66.0 if has_form => Self::Strip,
             ..66.0 => Self::Short,
             ..84.0 => Self::Small,
+            120.0..150.0 if has_form => Self::Counter,
             100.0..150.0 if has_form => Self::Row,
             100.0..150.0 if width >= 165.0 => Self::Large,
             _ => Self::Full,
@@ -50,9 +56,11 @@ impl CardShape {
     pub fn class(self) -> &'static str {
         match self {
             Self::Full => "",
+            Self::Counter => "is-counter",
             Self::Large => "is-large",
             Self::Small => "is-small",
             Self::Row => "is-row is-joined",
+            Self::Strip => "is-strip is-joined",
             Self::Short => "is-small is-short is-joined",
             Self::Line => "is-small is-short is-line is-joined",
         }
@@ -62,9 +70,9 @@ impl CardShape {
     /// request and the outcome. The small outcome is set so closely that it is as narrow as a smaller font.
     fn metrics(self) -> [f32; 5] {
         match self {
-            Self::Full => [22.0, 29.0, 15.0, 13.0, 14.0],
+            Self::Full | Self::Counter => [22.0, 29.0, 15.0, 13.0, 14.0],
             Self::Large => [26.0, 31.0, 18.0, 18.0, 18.0],
-            Self::Row => [18.0, 29.0, 15.0, 12.0, 13.0],
+            Self::Row | Self::Strip => [18.0, 29.0, 15.0, 12.0, 13.0],
             Self::Small | Self::Short | Self::Line => [16.0, 23.0, 13.0, 12.0, 11.4],
         }
     }
@@ -111,8 +119,17 @@ impl ClientCardContent {
     ) -> CardText {
         let [padding, avatar, name_size, request_size, response_size] = shape.metrics();
         let (mut room, mut text) = (width - padding, CardText::default());
+        if shape == CardShape::Strip {
+            // With Auto off, there is a field beside the button.
+            room -= if self.is_automatic == Some(true) { 46.0 } else { 86.0 };
+        }
         let fold = if can_fold { 20.0 } else { 0.0 };
-        let top = room - if shape == CardShape::Row && self.is_automatic.is_some() { 60.0 } else { fold };
+        let top = room
+            - match shape {
+                CardShape::Row if self.is_automatic.is_some() => 60.0,
+                CardShape::Counter if self.is_automatic.is_some() => 57.0,
+                _ => fold,
+            };
         let name = measure(&self.name, name_size, true);
         if name <= top && shape != CardShape::Line {
             text.name.clone_from(&self.name);
@@ -123,7 +140,7 @@ impl ClientCardContent {
         if !text.name.is_empty() && avatar + name + 4.0 + measure(region, TIGHT_SIZE, false) <= top {
             region.clone_into(&mut text.region);
         }
-        let is_joined = matches!(shape, CardShape::Row | CardShape::Short | CardShape::Line);
+        let is_joined = matches!(shape, CardShape::Row | CardShape::Strip | CardShape::Short | CardShape::Line);
         let lost = if self.status == ResponseStatus::Lost { LOST_WIDTH } else { 0.0 };
         room -= if shape == CardShape::Line { avatar + fold } else { 0.0 };
         let dots = if self.is_pending { response_size } else { 0.0 };

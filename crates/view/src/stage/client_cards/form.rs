@@ -42,7 +42,7 @@ impl WriteKind {
             _ => {}
         }
         let mut workloads = scenario.world.clients.iter().filter_map(|config| config.workload.as_ref());
-        if workloads.any(|workload| workload.mix.add > 0 && workload.mix.write == 0) {
+        if scenario.counter.is_some() || workloads.any(|workload| workload.mix.add > 0 && workload.mix.write == 0) {
             return Self::Increment;
         }
         let all = playback.trace_index().operations();

@@ -1,5 +1,6 @@
 //! Finds stale reads, and acknowledged writes that were lost.
 
+use crate::panels::readings::stale_counter_reads;
 use std::ops::RangeInclusive;
 
 use netsplit_sim::base::{OpId, RecordId};
@@ -82,15 +83,12 @@ pub fn expected_total(playback: &Playback, read: &OperationSpan) -> Option<Range
     (values.len() < 2 && found < least).then_some(least..=most)
 }
 
-/// Whether a read of a number that only grows returned less than the additions acknowledged before it began. Once a
-/// write has been lost, a low value proves nothing, so the answer is no.
+/// Whether a read of a number missed an add that was acknowledged before it began, and that hasn't been lost.
 #[must_use]
 pub fn misses_an_addition(playback: &Playback, read: &OperationSpan) -> bool {
-    let (Some((end, _)), trace_index) = (&read.ended, playback.trace_index()) else { return false };
-    expected_total(playback, read).is_some()
-        && !trace_index.merges().iter().any(|merge| merge.when < *end && !merge.undoes.is_empty())
-        && trace_index.stranded_writes(end.record.0).next().is_none()
-        && !trace_index.losses().iter().any(|it| it.when < *end && it.entries.iter().any(|it| it.is_lost_acked_write()))
+    let Some((end, _)) = read.ended.as_ref().filter(|_| read.operation.update.is_read()) else { return false };
+    let (scenario, records) = (playback.session().scenario(), playback.records_at_cursor().max(end.record.0 + 1));
+    stale_counter_reads(playback.trace_index(), scenario, &read.operation.key, records).contains(&read.op)
 }
 
 /// Whether a read missed a write or an addition that was acknowledged before it began.

@@ -39,7 +39,7 @@ fn timeline(id: &str, ms: u64) -> Timeline {
 }
 
 fn notes(id: &str, ms: u64) -> Vec<String> {
-    timeline(id, ms).notes.into_iter().map(|(_, note)| note.text).collect()
+    timeline(id, ms).notes.into_iter().map(|note| note.text).collect()
 }
 
 #[test]
@@ -85,7 +85,7 @@ fn the_timeline_names_partitions_elections_and_one_way_cuts() {
     assert!(zombie.iter().any(|note| note.contains("elected, term 2")), "{zombie:?}");
     assert!(notes("deaf-leader", scenario("deaf-leader").until.0 / 1_000).contains(&"One-way cut".to_owned()));
     let twice = timeline("quorums-miss", scenario("quorums-miss").until.0 / 1_000);
-    assert_eq!(twice.notes.iter().filter(|(_, note)| note.text == "Partition").count(), twice.partitions.len());
+    assert_eq!(twice.notes.iter().filter(|note| note.text == "Partition").count(), twice.partitions.len());
 }
 
 #[test]

@@ -158,6 +158,33 @@ pub(crate) fn chip_words(op_span: &OperationSpan, status: ResponseStatus, is_on_
     if has_latency { format!("{words}, {}", format_whole_ms(end.at.since(op_span.invoked_at))) } else { words }
 }
 
+/// A request that is still to come, on the timeline.
+pub(crate) fn planned_words(update: &Update) -> String {
+    request_words(update, None, shortened)
+}
+
+/// The label of a request's bar in ever shorter words, each as a part that is struck out and the rest. An add is named by
+/// its amount alone, and a failure is worth naming even without its request.
+pub(crate) fn bar_words(op_span: &OperationSpan, status: ResponseStatus, has_latency: bool) -> Vec<(String, String)> {
+    let update = &op_span.operation.update;
+    let problem = match status {
+        ResponseStatus::Idle => return Vec::new(),
+        ResponseStatus::Ok => "",
+        ResponseStatus::Overdue => "waiting",
+        ResponseStatus::Rejected => "rejected",
+        ResponseStatus::Unknown => "timed out",
+        ResponseStatus::Stale => "stale",
+        ResponseStatus::Lost => "lost",
+    };
+    let full = match update {
+        Update::Add(amount) if !has_latency && status == ResponseStatus::Lost => format!("{amount:+}"),
+        Update::Add(amount) if !has_latency => format!("{amount:+} {problem}").trim_end().to_owned(),
+        _ => chip_words(op_span, status, has_latency),
+    };
+    let full = if status == ResponseStatus::Lost { (full, " lost".to_owned()) } else { (String::new(), full) };
+    std::iter::once(full).chain((!problem.is_empty()).then(|| (String::new(), problem.to_owned()))).collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

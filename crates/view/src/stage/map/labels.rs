@@ -134,11 +134,13 @@ impl MapFrame {
                 labels.add(label, &centres, 2.0);
             }
         }
+        // A partition is about who can be reached, not about how far they are.
+        let is_torn = !layout.pieces.is_empty() && held.is_none();
         let focus = held.and_then(|it| it.node()).or(self.write_quorums.first().map(|it| it.2.coordinator));
         for link in &layout.links {
             let is_shown =
                 layout.nodes.len() <= MAX_FULLY_TIMED_NODES || [Some(link.from), Some(link.to)].contains(&focus);
-            if let Some(trip) = trips.between(link.from.into(), link.to.into()).filter(|_| is_shown) {
+            if let Some(trip) = trips.between(link.from.into(), link.to.into()).filter(|_| is_shown && !is_torn) {
                 let along = [1.0, 0.8, 0.6, 0.4].map(|share| link.halves.map(|half| half.point_at(share)));
                 let label = unplaced(LabelKind::RoundTrip, format_whole_ms(trip), String::new(), width);
                 labels.add(label, along.as_flattened(), 2.0);
@@ -148,7 +150,7 @@ impl MapFrame {
             let dot = map.to_stage(place);
             let is_used = self.sites.iter().any(|(_, site)| project_site(site).distance(place) < 1.0);
             let is_covered = labels.placed.iter().any(|label| label.rect.grown(4.0, 4.0).contains(dot));
-            if !is_used && !is_covered && labels.is_free(Rect::around(dot, 36.0, 24.0)) {
+            if !is_used && !is_covered && !is_torn && labels.is_free(Rect::around(dot, 36.0, 24.0)) {
                 let label = unplaced(LabelKind::Region(dot), place_name(region.name).to_owned(), String::new(), width);
                 let centres = around(Rect::around(dot, 4.0, 4.0), label.rect);
                 labels.add(label, &[centres[0], centres[6], centres[7]], 14.0);

@@ -1,5 +1,6 @@
 //! The merge card: two concurrent versions of a key, the rule that merges them, and how far the result has spread.
 
+use crate::playback::pauses::Pause;
 use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, Versions};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::data::{GCounter, PnCounter};
@@ -15,9 +16,6 @@ use crate::trace::index::{OperationSpan, TracePoint, VersionConflict, joined, pl
 
 /// How long a card stays although clients go on with reads or automatic traffic.
 const READING_TIME: SimDuration = SimDuration::from_millis(4_000);
-
-/// How long a card takes on screen to arrive at its result, in microseconds. The style sheet times its steps.
-const REVEAL_US: u64 = 2_000_000;
 
 /// The most columns of a card's table.
 const MAX_COLUMNS: usize = 5;
@@ -35,6 +33,8 @@ pub struct MergeCard {
     /// The value that reads return after the merge.
     pub result: String,
     pub rule: MergeRule,
+    /// The setting that the rule follows from.
+    pub conflicts: Conflicts,
     /// The replicas that hold exactly the result.
     pub merged_at: NodeSet,
     /// Whether the result has reached every running replica.
@@ -119,27 +119,6 @@ impl MergeCard {
     }
 }
 
-impl StageFrame {
-    /// A merge is one instant, which its card stretches out while playback holds there. Until the card arrives at the
-    /// result, this keeps the merging replicas as they were in the `previous` frame. Returns whether it did.
-    pub fn postpone_merge_result(&mut self, playback: &Playback, previous: &Self) -> bool {
-        let Some(card) = &self.mechanisms.merge else { return false };
-        let (now, pace) = (playback.session().now().time, playback.pace());
-        // After a jump to this instant, the previous frame is from another moment.
-        let is_holding = playback.is_playing() && now == card.when.at && pace.start() < now;
-        if !is_holding || playback.screen().0 >= pace.screen_at(now).0 + REVEAL_US {
-            return false;
-        }
-        for node in self.nodes.iter_mut().filter(|node| card.merged_at.contains(node.id)) {
-            if let Some(before) = previous.node(node.id).filter(|before| !before.is_hidden) {
-                node.disc = before.disc.clone();
-            }
-        }
-        self.mechanisms.tags.clear();
-        true
-    }
-}
-
 /// The merge to explain at the cursor, if any.
 pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
     let conflict = choose_conflict(now)?;
@@ -182,6 +161,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         versions,
         result: if results.is_empty() { "deleted".to_owned() } else { results.join(" | ") },
         rule: merge_rule(order.map(|at| &conflict.sides[at].0.versions), &conflict.merged, conflicts, now.all_nodes())?,
+        conflicts,
         merged_at,
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
@@ -216,12 +196,14 @@ pub(super) fn count_tags(now: &Now<'_>) -> Option<Vec<NodeTag>> {
     tags.windows(2).any(|pair| pair[0].strong != pair[1].strong).then_some(tags)
 }
 
-/// The conflict on display. It goes with the next cut or deliberate write, or once there was time to read it.
+/// The conflict on display. With a shared counter, it is that for which the run has paused. In a scripted run, it goes
+/// with the next cut or write, or once there was time to read it.
 fn choose_conflict<'a>(now: &Now<'a>) -> Option<&'a VersionConflict> {
+    if now.frame.has_counter {
+        return if let Pause::Merge(conflict) = now.playback.pause_at_cursor()? { Some(conflict) } else { None };
+    }
     let all = now.index.conflicts();
     let all = &all[..all.partition_point(|conflict| now.has_passed(conflict.when))];
-    let is_scheduled =
-        |it: &&VersionConflict| (0..2).all(|at| operation(now, it, at).is_some_and(|op_span| op_span.is_scheduled));
     let is_over = |it: &VersionConflict| {
         now.age(it.when) > READING_TIME
             && now
@@ -232,15 +214,10 @@ fn choose_conflict<'a>(now: &Now<'a>) -> Option<&'a VersionConflict> {
     let last = all.last().filter(|last| !is_over(last))?;
     let (key, cut) = (displayed_key(now.playback)?, now.last_cut(now.all_nodes(), now.all_nodes()));
     let is_current = |it: &&VersionConflict| {
-        let is_write = |op_span: &OperationSpan| op_span.is_scheduled && !op_span.operation.update.is_read();
+        let is_write = |op_span: &OperationSpan| !op_span.operation.update.is_read();
         cut.is_none_or(|cut| cut.from < it.when) && !now.operations_since(it.when).iter().any(is_write)
     };
-    // Automatic traffic goes on during the merge, and would replace the card with each write.
-    let is_same_merge = |it: &&VersionConflict| last.when.at.since(it.when.at) < READING_TIME;
-    let mut current =
-        all.iter().rev().take(32).take_while(is_same_merge).take_while(is_current).filter(|it| it.key == key);
-    let latest = current.next()?;
-    Some(if is_scheduled(&latest) { latest } else { current.last().unwrap_or(latest) })
+    Some(last).filter(|it| it.key == key).filter(is_current)
 }
 
 /// The latest write behind one side of a conflict.
@@ -313,13 +290,14 @@ fn merge_rule(pair: [&Versions; 2], merged: &Versions, conflicts: Conflicts, nod
             let columns = counter_columns([one, other, merged], nodes);
             MergeRule::Counter { columns, common: one.value().saturating_sub(gains[0]), gains }
         }
-        _ if conflicts.is_set() => {
+        _ if conflicts.is_set() || conflicts == Conflicts::Union => {
             let name = match conflicts {
+                Conflicts::Union => "Union",
                 Conflicts::TwoPhaseSet => "2P-Set",
                 Conflicts::LwwSet => "LWW-Set",
                 _ => "OR-Set",
             };
-            MergeRule::Set { name, columns: set_columns([pair[0], pair[1], merged]) }
+            MergeRule::Set { name, columns: set_columns([pair[0], pair[1], merged], conflicts) }
         }
         _ => MergeRule::Siblings,
     })
@@ -347,8 +325,8 @@ fn counter_columns(counters: [&PnCounter; 3], nodes: NodeSet) -> Vec<MergeColumn
 }
 
 /// Which of three sets has each element. If there are too many, only those that differ.
-fn set_columns(sets: [&Versions; 3]) -> Vec<MergeColumn> {
-    let lists: [Vec<Element>; 3] = sets.map(|set| match set.contents().first().and_then(|content| content.value()) {
+fn set_columns(sets: [&Versions; 3], conflicts: Conflicts) -> Vec<MergeColumn> {
+    let lists: [Vec<Element>; 3] = sets.map(|set| match set.resolved(conflicts).first() {
         Some(Value::List(list)) => list.clone(),
         _ => Vec::new(),
     });

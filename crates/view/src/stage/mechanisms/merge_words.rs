@@ -1,5 +1,6 @@
 //! What a merge card and the notes around it say.
 
+use netsplit_protocols::leaderless::node::Conflicts;
 use std::collections::BTreeSet;
 
 use super::merge::sum_text;
@@ -21,6 +22,7 @@ impl MergeCard {
             }
             MergeRule::Lww { .. } => "Compare the timestamps".to_owned(),
             MergeRule::Counter { .. } => "Take the maximum of each column".to_owned(),
+            MergeRule::Set { .. } if self.conflicts == Conflicts::Union => "Union: keep every item of both".to_owned(),
             MergeRule::Set { name, .. } => format!("{name}: merge each element"),
             MergeRule::Siblings => "Concurrent writes: keep both".to_owned(),
         }

@@ -1,6 +1,7 @@
 //! Finds room on the stage for each mechanism, in its full form or a smaller one. What fits nowhere is left out, rather
 //! than cover a node or a client.
 
+use super::{SideTally, StepDown};
 use netsplit_sim::base::NodeId;
 
 use super::{
@@ -34,6 +35,14 @@ pub enum Overlay<'a> {
     Merge(&'a MergeCard, bool),
     /// A tally, the tip of its tail, and its form.
     Tally(&'a Tally, Point, TallyForm),
+    /// A side's tally and its form.
+    SideTally(&'a SideTally, TallyForm),
+    /// The two logs at a step-down.
+    Logs(&'a StepDown),
+    /// The later term, on its way from the first point to the second.
+    Term(u64, Point, Point),
+    /// The crown that a leader loses.
+    Crown,
     /// The verdict on two leaders, its reason (empty if there is no room), and whether it is split brain.
     Stamp(&'static str, &'static str, bool),
     Log(&'a NodeLog),
@@ -53,6 +62,18 @@ pub enum TallyForm {
     Compact,
     /// Plain pips above the title.
     Small,
+}
+
+impl TallyForm {
+    /// The CSS classes that arrange it.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        match self {
+            Self::Full => "",
+            Self::Compact => "compact",
+            Self::Small => "compact small",
+        }
+    }
 }
 
 /// The overlays that have been placed so far.
@@ -77,10 +98,13 @@ impl Mechanisms {
         let is_inset = is_narrow && !layout.is_tall && layout.size.height < LOW_HEIGHT;
         // Beside another run, the tags with the replaced value say enough about the last writer.
         let card = self.merge.iter().filter(|card| !is_inset || !matches!(card.rule, MergeRule::Lww { .. }));
-        card.for_each(|card| placer.add_merge(card));
+        // Where the run pauses for them, siblings show on the nodes.
+        card.filter(|card| !self.is_pause || card.rule != MergeRule::Siblings).for_each(|card| placer.add_merge(card));
+        self.step_down.iter().for_each(|step| placer.add_step_down(step));
+        self.side_tallies.iter().for_each(|tally| placer.add_side_tally(tally));
         if let Some((rivalry, (name, reason))) = self.rivalry.and_then(|rivalry| Some((rivalry, rivalry.stamp()?))) {
             let is_split = rivalry.kind == RivalryKind::SplitBrain;
-            if is_split || !is_small {
+            if is_split || !is_small && self.side_tallies.is_empty() {
                 placer.add_stamp(name, reason, is_split);
             }
         }
@@ -193,6 +217,43 @@ impl<'a> Placer<'a, '_> {
             let size = ((self.measure)(name, 14.0, true) + 22.0, 28.0);
             self.add(self.layout.stamp_rect(size, &self.taken), Overlay::Stamp(name, "", is_split));
         }
+    }
+
+    /// Docks a side's tally in a corner of its paper, in the larger form that fits.
+    fn add_side_tally(&mut self, tally: &'a SideTally) {
+        let ((title, detail, _), pips) = (tally.words(), f32::from(tally.members));
+        let words = (self.measure)(&title, 14.0, true).max((self.measure)(&detail, 13.0, false));
+        let small = ((self.measure)(&title, 12.0, true).max(13.0 * pips + 4.0) + 16.0, 40.0);
+        let larger = match self.layout.is_upright {
+            true => ((self.measure)(&title, 13.0, true).max(19.0 * pips + 6.0) + 20.0, 60.0),
+            false => (18.0 * pips + 44.0 + words, if detail.is_empty() { 40.0 } else { 52.0 }),
+        };
+        let form = if self.layout.is_upright { TallyForm::Compact } else { TallyForm::Full };
+        let is_cramped = self.layout.size.width < NARROW_WIDTH && !self.layout.is_upright;
+        for (size, form) in [(larger, form), (small, TallyForm::Small)].into_iter().skip(usize::from(is_cramped)) {
+            if self.add(self.layout.docked_rect(tally.nodes, size, &self.taken), Overlay::SideTally(tally, form)) {
+                return;
+            }
+        }
+    }
+
+    /// Places the term that deposes a leader, its crown, and the card with both logs.
+    fn add_step_down(&mut self, step: &'a StepDown) {
+        let Some((old, new)) = self.layout.node(step.node).zip(self.layout.node(step.leader)) else { return };
+        let (way, far) = (old.centre.minus(new.centre).unit(), old.centre.distance(new.centre));
+        let (from, to) = (new.centre.plus(way.times(new.radius)), old.centre.minus(way.times(old.halo_radius())));
+        let pill = Rect::around(to.minus(way.times(0.3 * far.min(260.0))), 92.0, 34.0);
+        let cells = usize::from(step.common.is_some()) + step.discarded.len().max(step.replacements.len());
+        let (width, middle) = (92.0 + 43.0 * cells as f32, self.layout.sheet().centre());
+        // The card keeps clear of the arrow. Where there isn't room for both, the card says more.
+        let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
+        let card = self.layout.free_rect(middle, (width, 92.0), &along.chain([pill]).collect::<Vec<Rect>>());
+        let low = self.layout.middle_rect((width, 78.0)).filter(|_| card.is_none());
+        self.add(low.is_none().then_some(pill), Overlay::Term(step.term, from, to));
+        self.add(card.or(low), Overlay::Logs(step));
+        let outwards = if old.centre.x < middle.x { -1.0 } else { 1.0 };
+        let fallen = old.centre.plus(Point::new(outwards * (old.radius + 60.0), -old.radius));
+        self.add(self.layout.free_rect(fallen, (44.0, 44.0), &self.taken), Overlay::Crown);
     }
 
     /// Places the card that counts a quorum at its node, in the largest form that fits, if any does.

@@ -228,7 +228,11 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
             Hue::Neutral
         },
     };
-    if round.kind == RoundKind::TooFewAlive {
+    if matches!(round.kind, RoundKind::Read(_)) {
+        // A read may ask only R of the replicas.
+        let replicas = now.playback.session().scenario().system.capabilities().replication_factor();
+        tally.members = tally.members.max(replicas.unwrap_or(0));
+    } else if round.kind == RoundKind::TooFewAlive {
         let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
         (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
     } else if tally.needs_no_quorum() {

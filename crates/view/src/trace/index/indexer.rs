@@ -153,6 +153,7 @@ impl Indexer {
             Kind::AttemptEnded { request, end } => on_attempt_ended(request, end, when, tables),
             Kind::Ended { op, outcome } => {
                 on_operation_ended(op, outcome.clone(), when, tables);
+                self.replicas.record_sibling_read(op, when, tables);
                 if let Some(more) =
                     tables.operation(op).and_then(|op_span| self.replicas.on_operation_ended(op_span, &outcome))
                 {

@@ -63,7 +63,7 @@ impl Indexer {
                 carried_write = self.replicas.carried_write(&carried, tables).or(write).or(carried_write);
                 self.replicas.on_sent(when.record, carried);
                 if let (Some(message), Some(from)) = (P::as_leaderless_message(message), from.node()) {
-                    self.replicas.on_versions_sent((when.record, from), message, tables);
+                    self.replicas.on_versions_sent((when, from), message, tables);
                 }
                 self.track_node_message((from, to), summary, when, tables)
             }

@@ -1,6 +1,7 @@
 //! Turns the notes of leaderless replicas into key events. From the trace alone, it tracks which writes were
 //! acknowledged, who had seen which, and which node may hold which version. When in doubt, it reports nothing.
 
+pub(super) mod adds;
 mod ancestry;
 pub(super) mod conflicts;
 mod holders;
@@ -346,8 +347,16 @@ impl ReplicaTracker {
                 self.versions.on_received(node, key, stamp, when.at);
             }
         } else if let (Some(update), Some(result)) = (tables.operation(op), content.value()) {
-            for lost in self.lineage.on_applied(update, self.states.held_by(node, key), result) {
-                self.report_dropped_update(lost, when, tables);
+            let dropped = match adds::chosen_option(update, tables) {
+                Some(option) => {
+                    self.lineage.on_written_back(update, option.builds_on, result);
+                    option.dropped.clone()
+                }
+                None => self.lineage.on_applied(update, self.states.held_by(node, key), result),
+            };
+            dropped.iter().for_each(|lost| self.report_dropped_update(*lost, when, tables));
+            if !dropped.is_empty() {
+                tables.client_merges.push(adds::ClientMerge { when, op, dropped });
             }
         }
         self.restore_ancestors(op, key, when, tables);

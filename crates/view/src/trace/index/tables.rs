@@ -1,6 +1,7 @@
 //! The tables of a trace index, and their truncation: spans started by a removed record are removed, and spans ended by
 //! one are reopened. The indexer fills them.
 
+use super::replicas::adds::{AppliedAdd, ClientMerge, SiblingRead};
 use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
@@ -33,6 +34,9 @@ pub(super) struct Tables {
     pub(super) locations: Vec<Locations>,
     pub(super) rounds: Vec<QuorumRound>,
     pub(super) conflicts: Vec<VersionConflict>,
+    pub(super) applied_adds: Vec<AppliedAdd>,
+    pub(super) sibling_reads: Vec<SiblingRead>,
+    pub(super) client_merges: Vec<ClientMerge>,
 }
 
 impl Tables {
@@ -62,6 +66,9 @@ impl Tables {
         self.terms.clear();
         self.merges.clear();
         self.conflicts.clear();
+        self.applied_adds.clear();
+        self.client_merges.clear();
+        self.sibling_reads.drain(..self.sibling_reads.len().saturating_sub(1));
         self.quorum_writes.clear();
         let new = self.key_events.split_off(filtered);
         self.key_events.extend(new.into_iter().filter(|event| is_incident(&event.kind)));
@@ -107,6 +114,10 @@ impl Tables {
         self.locations.truncate(self.locations.partition_point(|places| !is_new(&places.from)));
         self.merges.truncate(self.merges.partition_point(|merge| !is_new(&merge.when)));
         self.conflicts.truncate(self.conflicts.partition_point(|conflict| !is_new(&conflict.when)));
+        self.conflicts.iter_mut().for_each(|conflict| conflict.reached.retain(|(when, _)| !is_new(when)));
+        self.applied_adds.truncate(self.applied_adds.partition_point(|add| !is_new(&add.when)));
+        self.sibling_reads.truncate(self.sibling_reads.partition_point(|read| !is_new(&read.when)));
+        self.client_merges.truncate(self.client_merges.partition_point(|merge| !is_new(&merge.when)));
         self.rounds.truncate(self.rounds.partition_point(|round| !is_new(&round.from)));
         for round in &mut self.rounds {
             round.steps.retain(|(record, ..)| *record < first);

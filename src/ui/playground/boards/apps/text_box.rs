@@ -87,7 +87,7 @@ pub(super) fn TextCard(
         view! { <option value=it.to_string() selected=move || node.get() == it>{it.to_string()}</option> }
     });
     view! {
-        <section class=move || format!("app text-app node-{}", node.get().0) aria-label=name>
+        <section class="app text-app" aria-label=name>
             <header>
                 <label>
                     "Text at "
@@ -101,7 +101,7 @@ pub(super) fn TextCard(
                 <span class="says" class:open=move || open().is_some() || lost.read().is_some()>{says}</span>
             </header>
             <div class="paper" class:long=move || editor.is_long()>
-                {move || editor.authorship().map(|ink| view! { <div class="ink" aria-hidden="true">{authored_spans(&ink)}</div> })}
+                {move || editor.authorship().map(|ink| view! { <div class="ink" aria-hidden="true">{editor.authored_spans(&ink)}</div> })}
                 <textarea
                     node_ref=area
                     aria-label=name
@@ -154,16 +154,6 @@ fn letter_count_label(held: Option<&TextBox>) -> String {
     }
 }
 
-/// The letters on the colours of the replicas where they were typed. The zero-width space at the end gives a final line break a
-/// line of its own, as in a text area.
-fn authored_spans(ink: &[AuthoredRun]) -> impl IntoView + use<> {
-    let pieces = ink.iter().map(|ink| {
-        let class = format!("node-{}{}", ink.author.0, if ink.is_pending { " open" } else { "" });
-        view! { <span class=class>{ink.text.clone()}</span> }
-    });
-    view! { {pieces.collect_view()} "\u{200b}" }
-}
-
 impl TextEditor {
     /// An editor that from now on shows the text `page` as the replica `node` holds it. `place` is its index among the
     /// editors.
@@ -203,6 +193,18 @@ impl TextEditor {
             }
         });
         editor
+    }
+
+    /// The letters on the colours that the stage gives their authors. The zero-width space at the end gives a final line
+    /// break a line of its own, as in a text area.
+    fn authored_spans(self, ink: &[AuthoredRun]) -> AnyView {
+        let (frame, page) = (self.run_state.frame.read_untracked(), self.page.read_value());
+        let pieces = ink.iter().map(|ink| {
+            let hue = frame.write_colours.hue_typed_at(&page.key, ink.author).unwrap_or_default();
+            let class = format!("{}{}", hue.class(), if ink.is_pending { " open" } else { "" });
+            view! { <span class=class>{ink.text.clone()}</span> }
+        });
+        view! { {pieces.collect_view()} "\u{200b}" }.into_any()
     }
 
     /// The field's text, split by the replica where each part was typed; `None` for a long text.

@@ -1,6 +1,7 @@
 //! What surrounds the tabs: the playground's whole side panel, and the end of a lesson's reading column.
 
 use leptos::prelude::*;
+use netsplit_guide::story::is_playground;
 
 use super::tabs::dialog_buttons;
 use super::{DetailsPanel, DetailsState, DetailsTab, SharedMetrics, use_details};
@@ -17,7 +18,21 @@ use crate::ui::playground::side_panel::setup::ModeSwitch;
 #[component]
 pub(crate) fn PlaygroundPanel() -> impl IntoView {
     let details = use_details();
-    follow_selection(use_run_state(), details);
+    let run_state = use_run_state();
+    follow_selection(run_state, details);
+    // The headline moves on to what happens, so a story's title stays here.
+    let title = Memo::new(move |_| {
+        run_state.tracked_scenario().filter(|it| it.story.is_scripted() && !is_playground(it))?;
+        Some(run_state.title_and_summary().0)
+    });
+    let show_demonstrations = move |_| {
+        details.show(DetailsTab::Setup);
+        request_animation_frame(|| {
+            if let Ok(Some(tiles)) = document().query_selector(".show-me") {
+                tiles.scroll_into_view_with_bool(false);
+            }
+        });
+    };
     let is_open = details.is_open;
     let toggle = move |_| is_open.update(|is_open| *is_open = !*is_open);
     let escape = move |event: web_sys::KeyboardEvent| {
@@ -37,13 +52,17 @@ pub(crate) fn PlaygroundPanel() -> impl IntoView {
         <section class="playground-panel" aria-label="Playground" on:keydown=escape>
             <div class="grip" on:click=toggle></div>
             <div class="panel-parts">
+                {move || title.get().map(|title| view! { <h2 class="run-title">{title}</h2> })}
                 <ModeSwitch />
+
                 <DetailsPanel has_setup=true />
                 <ShowMe />
                 <div class="score-slot"><Scoreboard /></div>
             </div>
             <div class="peek">
                 <ScoreSummary />
+                <button type="button" id="show-me-key" on:click=show_demonstrations>"Show me" <Icon name="up" /></button>
+
                 <button type="button" id="sheet-key" aria-expanded=move || is_open.get().to_string() on:click=toggle>
                     {label} <Icon name="up" />
                 </button>

@@ -36,8 +36,13 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
     };
     match done {
         Ok(runs) => {
+            let is_at_merge = run_state.frame.with_untracked(|it| it.has_counter && it.mechanisms.merge.is_some());
             for (run_state, (session, reference)) in runs {
                 run_state.replace_run(session, reference);
+            }
+            // Another conflict rule merges at another instant.
+            if is_at_merge {
+                run_state.update(|playback| playback.seek_to_merge(playback.session().now().time));
             }
             show_event_again(run_state);
             run_state.notice.set(rerun_notice(changed, &left_out));

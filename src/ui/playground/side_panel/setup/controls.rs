@@ -9,29 +9,25 @@ use super::widgets::{button, stepper, switch};
 use crate::ui::playground::boards::locks::FencingSwitch;
 use crate::ui::playground::run_state::RunState;
 
-/// Which optional controls the Setup tab shows for a quorum protocol because of what has happened in the run: the
-/// CheckQuorum switch, and the button that makes followers forward requests.
+/// Which optional controls the Setup tab shows because of what has happened in the run.
 #[derive(PartialEq)]
 pub(super) struct Offers {
-    /// The scenario's id.
-    pub(super) run: String,
-    /// There has been a zombie leader.
-    pub(super) check_quorum: bool,
     /// A follower has just rejected a request by the user.
     pub(super) forwarding: bool,
+    /// The clients only add and read, so a counter CRDT can serve their requests.
+    pub(super) crdt: bool,
 }
 
 /// Renders the lower part of the Setup tab: the PACELC class selector, or the main settings of the running protocol.
-/// `offers` decides whether a quorum protocol's optional controls appear.
 pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {
     match setup.controls {
         Controls::Classes(current) => classes(run_state, current, setup.nodes),
         Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
-            quorum(run_state, setup.nodes, check_quorum.filter(|_| offers.check_quorum), reads || writes && offers.forwarding)
+            quorum(run_state, setup.nodes, check_quorum, reads || writes && offers.forwarding)
         }
         Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
-            view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap([n, r, w], has_fallbacks)} {conflict_rule(run_state, conflicts)}</div> }
+            view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap([n, r, w], has_fallbacks)} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
                 .into_any()
         }
         Controls::Locks => view! { <div class="setup-card"><FencingSwitch /></div> }.into_any(),
@@ -63,48 +59,17 @@ fn classes(run_state: RunState, current: Option<Class>, nodes: u8) -> AnyView {
     .into_any()
 }
 
-/// What a side with and without a majority can do.
+/// The CheckQuorum switch where that is a setting, and the offer to let followers forward requests.
 fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_reject: bool) -> AnyView {
-    let quorum = nodes / 2 + 1;
-    let side = |connected: u8, name: String, effect: &'static str| {
-        let pip = |at: u8| {
-            let class = if at < connected {
-                "in"
-            } else if at < quorum {
-                "needed"
-            } else {
-                ""
-            };
-            view! { <i class=class class:last={at + 1 == quorum}></i> }
-        };
-        view! {
-            <div class="setup-side">
-                <span aria-hidden="true">{(0..nodes).map(pip).collect_view()}</span>
-                <p>{name} <small>{effect}</small></p>
-            </div>
-        }
-    };
-    let title = match nodes {
-        1 => "A single node is its own quorum".to_owned(),
-        _ => format!("A quorum is {quorum} of these {nodes} nodes"),
-    };
-    let or = |is_range: bool, words: &'static str| if is_range { words } else { "" };
-    let enough = format!("{quorum}{} connected", or(quorum < nodes, " or more"));
-    let too_few = format!("{}{}", quorum - 1, if quorum > 2 { " or fewer" } else { " on its own" });
-    let steps_down =
-        |is_on| switch(run_state, "CheckQuorum", "(a zombie steps down)".to_owned(), is_on, Change::CheckQuorum);
+    let effect = "A leader without a quorum steps down.";
+    let steps_down = |is_on| switch(run_state, "CheckQuorum", effect.to_owned(), is_on, Change::CheckQuorum);
     let forward = || {
         let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
         view! { <p class="setup-offer">"Followers reject requests. " {offer}</p> }
     };
     view! {
+        <div class="setup-quorum">{check_quorum.map(steps_down)}</div>
         {(followers_reject && nodes > 1).then(forward)}
-        <div class="setup-slot setup-quorum">
-            <h3>{title}</h3>
-            {side(quorum, enough, "They elect a leader and keep answering.")}
-            {(nodes > 1).then(|| side(quorum - 1, too_few, "They can’t commit, so requests fail or time out."))}
-            {check_quorum.map(steps_down)}
-        </div>
     }
     .into_any()
 }
@@ -158,6 +123,10 @@ fn quorum_sizes(run_state: RunState, nodes: u8, sizes: [u8; 3]) -> AnyView {
 
 /// Whether read and write quorums overlap, and what follows.
 fn overlap([n, r, w]: [u8; 3], has_fallbacks: bool) -> AnyView {
+    // That is plain AP, which the switch explains.
+    if r == 1 && w == 1 && n > 1 {
+        return ().into_any();
+    }
     let overlaps = r + w > n;
     let (tone, effect) = match overlaps {
         false => ("tone-wait", "A trade-off: small quorums answer sooner, but may not overlap, so reads can be stale."),
@@ -175,8 +144,8 @@ fn overlap([n, r, w]: [u8; 3], has_fallbacks: bool) -> AnyView {
     .into_any()
 }
 
-/// LWW | CRDT | Siblings.
-fn conflict_rule(run_state: RunState, current: Conflicts) -> AnyView {
+/// LWW | CRDT | Siblings. A counter CRDT can't be overwritten, so it is offered only if the run `only_adds`.
+fn conflict_rule(run_state: RunState, current: Conflicts, only_adds: bool) -> AnyView {
     // A set or a text is a CRDT already, and must not become a counter.
     let crdt = if current.is_crdt() { current } else { Conflicts::Counter };
     let options = [("LWW", Conflicts::LastWriterWins), ("CRDT", crdt), ("Siblings", Conflicts::Siblings)];
@@ -184,7 +153,7 @@ fn conflict_rule(run_state: RunState, current: Conflicts) -> AnyView {
     view! {
         <div class="setup-row">
             "Conflicts"
-            <div class="segmented" role="group" aria-label="Conflicts">{options.into_iter().map(option).collect_view()}</div>
+            <div class="segmented" role="group" aria-label="Conflicts">{options.into_iter().filter(|(_, rule)| only_adds || *rule != Conflicts::Counter || *rule == current).map(option).collect_view()}</div>
         </div>
     }
     .into_any()

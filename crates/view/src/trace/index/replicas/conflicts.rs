@@ -21,6 +21,17 @@ pub(crate) struct VersionConflict {
     /// The two versions, each with the replicas that held it then.
     pub(crate) sides: [(WrittenVersion, NodeSet); 2],
     pub(crate) merged: Versions,
+    /// The replicas that have since received all of the result, each with the moment.
+    pub(crate) reached: Vec<(TracePoint, NodeId)>,
+}
+
+impl VersionConflict {
+    /// When the last replica that held one of the two versions got the result.
+    pub(crate) fn settled(&self) -> Option<TracePoint> {
+        let outdated = self.sides.iter().filter(|(side, _)| side.versions != self.merged);
+        let mut waiting = outdated.flat_map(|(_, holders)| holders.iter());
+        waiting.try_fold(self.when, |last, node| Some(self.reached.iter().find(|it| it.1 == node)?.0.max(last)))
+    }
 }
 
 /// The state of a key, with the latest write that led to it.
@@ -102,10 +113,11 @@ impl ReplicaTracker {
     /// Records the versions that a message carries, and that its sender holds them.
     pub(in super::super) fn on_versions_sent(
         &mut self,
-        (record, from): (RecordId, NodeId),
+        (when, from): (TracePoint, NodeId),
         message: &LeaderlessMessage,
-        tables: &Tables,
+        tables: &mut Tables,
     ) {
+        let record = when.record;
         self.holders.on_sent((record, from), message, tables);
         let mut carried = Vec::new();
         let mut add = |key: &Key, versions: &Versions, op: Option<OpId>, is_held: bool| {
@@ -124,6 +136,7 @@ impl ReplicaTracker {
                 add(key, versions, Some(request.op), true);
                 self.states.writes_in_flight.insert(record, ());
                 self.sets.on_sent(request.op, key, versions);
+                super::adds::record_sum(request.op, (from, when), plain_versions(versions), tables);
                 self.lineage.on_sent(request.op, key, plain_versions(versions));
             }
             LeaderlessMessage::Put { key, versions, .. } | LeaderlessMessage::Repair { key, versions } => {
@@ -161,6 +174,12 @@ impl ReplicaTracker {
                 }
             }
             self.states.absorb(node, key, theirs);
+            if let Some(last) = tables.conflicts.last_mut().filter(|last| last.key == *key)
+                && last.reached.iter().all(|(_, other)| *other != node)
+                && self.states.held_by(node, key).is_some_and(|held| joined(held, &last.merged) == *held)
+            {
+                last.reached.push((when, node));
+            }
         }
     }
 
@@ -207,7 +226,7 @@ impl ReplicaTracker {
             let holders = self.nodes.iter().filter(holds).collect();
             (version, holders)
         });
-        tables.conflicts.push(VersionConflict { when, key: key.clone(), sides, merged });
+        tables.conflicts.push(VersionConflict { when, key: key.clone(), sides, merged, reached: Vec::new() });
     }
 
     /// Whether the earlier of two timestamped versions was unknown to the writer of the later. Fills in their writes.

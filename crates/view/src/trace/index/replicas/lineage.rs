@@ -80,12 +80,36 @@ impl Lineage {
         let all = siblings(versions);
         // If a plain write is the greatest, it may be meant to replace the others.
         let Some(chosen) = all.iter().max().and_then(|it| self.update_behind(key, it)) else { return Vec::new() };
-        let (mut kept, mut lost) = (Ancestry::new([chosen, *greatest].map(|op| self.ancestors(op))), Vec::new());
-        for tip in all.iter().filter_map(|sibling| self.update_behind(key, sibling)) {
-            lost.extend(self.ancestors(tip).take_while(|(depth, op)| !kept.includes(*op, depth)).map(|(_, op)| op));
+        let tips: Vec<OpId> = all.iter().filter_map(|sibling| self.update_behind(key, sibling)).collect();
+        self.missing_from([chosen, *greatest], &tips)
+    }
+
+    /// The updates that led to the `tips` but to neither of the `kept` ones, each tip's oldest first.
+    pub(super) fn missing_from(&self, kept: [OpId; 2], tips: &[OpId]) -> Vec<OpId> {
+        let (mut kept, mut lost) = (Ancestry::new(kept.map(|op| self.ancestors(op))), Vec::new());
+        for tip in tips {
+            let own = self.ancestors(*tip).take_while(|(depth, op)| !kept.includes(*op, depth)).map(|(_, op)| op);
+            let new: Vec<OpId> = own.filter(|op| !lost.contains(op)).collect();
+            lost.extend(new);
         }
         lost.reverse();
         lost
+    }
+
+    /// The update that led to each of a key's values. `None` unless each has one of its own.
+    pub(super) fn updates_behind(&self, key: &Key, values: &[Value]) -> Option<Vec<OpId>> {
+        let is_unique = |at: usize| !values[..at].contains(&values[at]);
+        (0..values.len())
+            .map(|at| self.by_value.get(&(key.clone(), values[at].clone())).copied().filter(|_| is_unique(at)))
+            .collect()
+    }
+
+    /// Records that a client has replaced a key's siblings by `result`, which includes the update `parent`.
+    pub(super) fn on_written_back(&mut self, write: &OperationSpan, parent: OpId, result: &Value) {
+        let (key, depth) = (&write.operation.key, self.parents.get(&parent).map_or(0, |(depth, _)| depth + 1));
+        self.parents.get_or_insert_with(write.op, || (depth, Some(parent)));
+        self.by_value.insert((key.clone(), result.clone()), write.op);
+        self.greatest.insert(key.clone(), (result.clone(), write.op));
     }
 
     /// Finds a key's greatest value anew if it has vanished, and returns whether it had.

@@ -1,0 +1,145 @@
+//! The moments at which a run with a shared counter pauses by itself. Each follows a heal, and the next request would
+//! change what it has to show.
+
+use netsplit_sim::base::{SimDuration, SimTime};
+
+use super::Playback;
+use crate::trace::index::{
+    KeyEventKind, LeadershipRole, LogLoss, OperationSpan, SiblingRead, TraceIndex, VersionConflict,
+};
+
+/// How long after a heal its consequences may pause the run.
+const AFTERMATH: SimDuration = SimDuration::from_secs(5);
+/// The longest wait for the result of a merge to reach the replicas that lack it.
+const MAX_SPREAD: SimDuration = SimDuration::from_millis(600);
+/// How many of the next conflicts, log losses and reads of siblings are considered.
+const CANDIDATES: usize = 16;
+
+/// What the run pauses for.
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum Pause<'a> {
+    /// The first conflict since the heal has been merged.
+    Merge(&'a VersionConflict),
+    /// The old leader loses these entries a microsecond later, so both logs can still be read.
+    StepDown(&'a LogLoss),
+    /// A client has read these siblings, and may choose what to write back.
+    Siblings(&'a SiblingRead),
+}
+
+/// The time of the latest command that healed a link, if that was shortly before `time`.
+fn recent_heal(index: &TraceIndex, time: SimTime) -> Option<SimTime> {
+    let events = index.key_events()[..index.first_event_at(time)].iter().rev();
+    let recent = events.take_while(|event| time.since(event.when.at) <= AFTERMATH);
+    let mut commands = recent.filter(|event| matches!(event.kind, KeyEventKind::Command(_))).map(|event| event.when.at);
+    commands.find(|at| index.outages().iter().any(|outage| outage.until.is_some_and(|until| until.at == *at)))
+}
+
+/// When to pause for the conflict with this index: once its result has spread, but before any other write or merge.
+fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
+    let (all, conflict) = (index.conflicts(), &index.conflicts()[at]);
+    let heal = recent_heal(index, conflict.when.at)?;
+    if at > 0 && all[at - 1].when.at >= heal {
+        return None;
+    }
+    let (before, after) =
+        index.operations().split_at(index.operations().partition_point(|it| it.record < conflict.when.record));
+    let is_write = |it: &&OperationSpan| !it.operation.update.is_read();
+    let is_under_way = |it: &OperationSpan| {
+        conflict.sides.iter().all(|(side, _)| side.op != Some(it.op))
+            && it.ended.as_ref().is_none_or(|(end, _)| *end > conflict.when)
+    };
+    if before.iter().rev().take(CANDIDATES).filter(is_write).any(is_under_way) {
+        return Some(conflict.when.at);
+    }
+    let limits = [
+        conflict.settled().map(|it| it.at),
+        after.iter().find(is_write).map(|it| it.invoked_at),
+        all.get(at + 1).map(|it| it.when.at),
+    ];
+    Some(limits.into_iter().flatten().fold(conflict.when.at + MAX_SPREAD, SimTime::min))
+}
+
+/// When to pause for a loss of log entries, if it is the first of a leader that the heal has deposed.
+fn step_down_time(index: &TraceIndex, loss: &LogLoss) -> Option<SimTime> {
+    let heal = recent_heal(index, loss.when.at).filter(|_| !loss.by_crash && !index.is_primary_backup())?;
+    let mut since =
+        index.key_events()[index.first_event_at(heal)..].iter().take_while(|event| event.when.at <= loss.when.at);
+    let is_deposed = since.any(|event| {
+        matches!(event.kind, KeyEventKind::StepsDown { node, was: LeadershipRole::Leader, was_term, term, .. } if node == loss.node && term > was_term)
+    });
+    let is_first = !index.losses().iter().any(|it| it.node == loss.node && (heal..loss.when.at).contains(&it.when.at));
+    (is_deposed && is_first).then(|| SimTime(loss.when.at.0 - 1))
+}
+
+/// When to pause for the read with this index, if it is the first to return those siblings.
+fn sibling_read_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
+    let all = index.sibling_reads();
+    recent_heal(index, all[at].when.at)
+        .filter(|_| at == 0 || all[at - 1].options != all[at].options)
+        .map(|_| all[at].when.at)
+}
+
+impl Playback {
+    /// The pauses from a time on, as far as the run has been simulated ahead. They are in no particular order.
+    fn pauses_from(&self, from: SimTime) -> Vec<(SimTime, Pause<'_>)> {
+        let (index, mut all) = (self.trace_index(), Vec::new());
+        if self.session.scenario().counter.is_none() {
+            return all;
+        }
+        let (conflicts, losses, reads) = (index.conflicts(), index.losses(), index.sibling_reads());
+        let next = |first: usize, end: usize| (first..end).take(CANDIDATES);
+        for at in next(conflicts.partition_point(|it| it.when.at + MAX_SPREAD < from), conflicts.len()) {
+            all.extend(merge_time(index, at).map(|time| (time, Pause::Merge(&conflicts[at]))));
+        }
+        for at in next(losses.partition_point(|it| it.when.at < from), losses.len()) {
+            all.extend(step_down_time(index, &losses[at]).map(|time| (time, Pause::StepDown(&losses[at]))));
+        }
+        for at in next(reads.partition_point(|it| it.when.at < from), reads.len()) {
+            all.extend(sibling_read_time(index, at).map(|time| (time, Pause::Siblings(&reads[at]))));
+        }
+        all.retain(|(time, _)| *time >= from);
+        all
+    }
+
+    /// The time of the first pause after the cursor.
+    pub(super) fn next_pause(&self) -> Option<SimTime> {
+        self.pauses_from(self.session.now().time + SimDuration(1)).into_iter().map(|(time, _)| time).min()
+    }
+
+    /// What the run is paused for at the cursor, unless the user has intervened there.
+    pub(crate) fn pause_at_cursor(&self) -> Option<Pause<'_>> {
+        let (now, seen) = (self.session.now().time, self.records_at_cursor());
+        let applied = &self.session.active_branch().commands()[..self.session.applied()];
+        let has_happened = |pause: &Pause<'_>| match pause {
+            Pause::Merge(conflict) => conflict.when.record.0 < seen,
+            Pause::StepDown(_) => true,
+            Pause::Siblings(read) => read.when.record.0 < seen,
+        };
+        let (_, pause) = self.pauses_from(now).into_iter().find(|(time, pause)| *time == now && has_happened(pause))?;
+        applied.last().is_none_or(|(moment, _)| moment.time < now).then_some(pause)
+    }
+
+    /// Simulates ahead until a time, so that the pauses up to there are known.
+    fn look_ahead_to(&mut self, time: SimTime) {
+        while self.lookahead.known_through() <= time && self.lookahead.advance() {}
+    }
+
+    /// Seeks to a time, or to the first pause on the way there.
+    pub fn skip_to(&mut self, time: SimTime) {
+        self.look_ahead_to(time);
+        self.seek(self.next_pause().map_or(time, |pause| pause.min(time)));
+    }
+
+    /// Pauses at the merge that follows the latest heal up to `time`. Returns whether there is one.
+    pub fn seek_to_merge(&mut self, time: SimTime) -> bool {
+        let Some(heal) = recent_heal(self.trace_index(), time + SimDuration(1)) else { return false };
+        self.look_ahead_to(heal + AFTERMATH);
+        let merges = self.pauses_from(heal).into_iter().filter(|(_, pause)| matches!(pause, Pause::Merge(_)));
+        let Some(merge) = merges.map(|(time, _)| time).min().filter(|merge| *merge <= heal + AFTERMATH) else {
+            return false;
+        };
+        self.pause();
+        self.seek(merge);
+        true
+    }
+}

@@ -1,0 +1,142 @@
+//! The tally that stays on each side of a partition: whether the side has enough nodes for an add, and what has become
+//! of the shared counter there.
+
+use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::{Update, Value};
+
+use super::{Now, Tone};
+use crate::family::run_view::view_of;
+use crate::stage::values_on_discs::displayed_key;
+use crate::stage::{DisplayRole, Hue, NodeFrame};
+use crate::trace::index::{TracePoint, TracedCommand};
+use crate::trace::sides::Side;
+
+/// How many of a side's values are shown.
+const VALUES: usize = 3;
+
+/// What one side of a partition can do, and has done.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SideTally {
+    pub nodes: NodeSet,
+    /// How many of the `members` can store an add on this side, and how many must; 0 if a prediction hides that.
+    pub reached: u8,
+    pub members: u8,
+    pub needed: u8,
+    /// Whether `needed` is a majority that a leader counts. Otherwise it is W.
+    pub has_leader: bool,
+    /// The counter's latest values on this side since it was cut off, the present one last. Empty if it has none.
+    pub values: Vec<i64>,
+    pub hue: Hue,
+}
+
+impl SideTally {
+    /// The size of a side, which is all that may be shown before a prediction.
+    pub(super) fn of_size(nodes: NodeSet, members: usize) -> Self {
+        let (reached, members) = (nodes.len() as u8, members as u8);
+        Self { nodes, reached, members, needed: 0, has_leader: false, values: Vec::new(), hue: Hue::Neutral }
+    }
+
+    /// Its title, the line under it, and the title's tone.
+    #[must_use]
+    pub fn words(&self) -> (String, String, Tone) {
+        let (count, has_quorum) = (format!("{} of {}", self.reached, self.members), self.reached >= self.needed);
+        if self.needed == 0 {
+            return (format!("{count} nodes"), String::new(), Tone::Plain);
+        }
+        let title = match (self.has_leader, has_quorum) {
+            (true, true) => format!("{count}: quorum"),
+            (true, false) => format!("{count}: no quorum"),
+            (false, _) => format!("{count}, needs {}", self.needed),
+        };
+        let detail = match self.values[..] {
+            [value] => format!("{} at {value}", if has_quorum { "still" } else { "stuck" }),
+            _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
+        };
+        (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait })
+    }
+
+    /// The tally as a sentence.
+    pub(super) fn summary(&self) -> String {
+        let (title, detail, _) = self.words();
+        let detail = if detail.is_empty() { detail } else { format!(", {detail}") };
+        format!("The side of {}: {title}{detail}.", crate::stage::side_name(self.nodes))
+    }
+}
+
+/// The tally of each side. Empty where counting nodes doesn't decide whether an add succeeds, as with a primary.
+pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTally> {
+    let config = now.playback.session().cluster().downcast::<Leaderless>().map(|world| world.protocol());
+    if now.index.is_primary_backup()
+        || config.is_some_and(|it| it.one_owner || it.sloppy && usize::from(it.n) < now.frame.nodes.len())
+    {
+        return Vec::new();
+    }
+    let tally = |side: &Side| {
+        let is_running = |it: &&NodeFrame| side.nodes.contains(it.id) && it.role != DisplayRole::Down && !it.is_paused;
+        let running = || now.frame.nodes.iter().filter(is_running);
+        let is_replica = |it: &&NodeFrame| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_some());
+        let (reached, members, needed) = match config {
+            Some(config) => (running().filter(is_replica).count() as u8, config.n, config.w),
+            None => (side.reach, side.total_voters, side.majority_size()),
+        };
+        let clients = now.frame.clients.iter().filter(|it| side.nodes.contains(it.contact));
+        let own = clients.filter_map(|client| now.frame.cards.iter().find(|card| card.client == client.id)).next();
+        let hue = hues.iter().find(|(nodes, _)| *nodes == side.nodes).map(|it| it.1).or(own.map(|card| card.hue));
+        let values = latest_values(now, side, running().map(|it| it.id).collect()).unwrap_or_default();
+        SideTally {
+            nodes: side.nodes,
+            reached,
+            members,
+            needed,
+            has_leader: config.is_none(),
+            values,
+            hue: hue.unwrap_or_default(),
+        }
+    };
+    now.frame.sides.iter().map(tally).filter(|tally| tally.members > 0).collect()
+}
+
+/// The values through which the counter has gone since a side was cut off, up to the greatest that a `running` node holds.
+fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64>> {
+    let (cluster, key) = (now.playback.session().cluster(), displayed_key(now.playback)?);
+    let held = |node: NodeId| match cluster.values(node, &key)?[..] {
+        [Value::Int(value)] => Some((value, node)),
+        _ => None,
+    };
+    let (value, node) = running.iter().filter_map(held).max()?;
+    let Some(cut) = now.last_cut(side.nodes, now.all_nodes().difference(side.nodes)).map(|cut| cut.from) else {
+        return Some(vec![value]);
+    };
+    let mut values = vec![value];
+    if cluster.downcast::<Leaderless>().is_none() {
+        for amount in committed_adds(now, node, cut).into_iter().take(VALUES - 1) {
+            values.insert(0, values[0].saturating_sub(amount));
+        }
+        return Some(values);
+    }
+    let all = now.index.applied_adds();
+    let since =
+        all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take_while(|add| add.when > cut);
+    for add in since.filter(|add| side.nodes.contains(add.node)) {
+        if add.values[1] == values[0] && values.len() < VALUES {
+            values.insert(0, add.values[0]);
+        }
+    }
+    Some(values)
+}
+
+/// The amounts of the latest adds that a node has applied and that were committed after a point, the latest first.
+fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Vec<i64> {
+    let (entries, committed) = view_of(now.playback.session().cluster()).log_tail(node, 8).unwrap_or_default();
+    let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
+    let adds = applied.filter_map(|entry| match &entry.content {
+        TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {
+            Some((entry.request?.op, amount))
+        }
+        _ => None,
+    });
+    let is_new =
+        |(op, _): &(_, i64)| now.index.operation(*op).and_then(|it| it.committed).is_some_and(|when| when > since);
+    adds.take_while(is_new).map(|(_, amount)| amount).collect()
+}

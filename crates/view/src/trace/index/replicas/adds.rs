@@ -1,0 +1,100 @@
+//! Follows the adds to a number at leaderless replicas: the sums that they lead to, and which of them a client drops when
+//! it replaces siblings by one value.
+
+use netsplit_protocols::leaderless::node::Versions;
+use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::protocol::{Update, Value};
+use netsplit_sim::sim::Outcome;
+
+use super::ReplicaTracker;
+use crate::trace::index::tables::Tables;
+use crate::trace::index::{OperationSpan, TracePoint};
+
+/// A coordinator has applied an add.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct AppliedAdd {
+    pub(crate) when: TracePoint,
+    pub(crate) op: OpId,
+    pub(crate) node: NodeId,
+    /// The number that it added to, and the sum.
+    pub(crate) values: [i64; 2],
+}
+
+/// A read has returned several siblings, each of them the sum of some adds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SiblingRead {
+    pub when: TracePoint,
+    pub op: OpId,
+    /// What its client could write back: each sibling, and last the total of all adds.
+    pub options: Vec<WriteBack>,
+}
+
+/// A value that could replace a number's siblings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WriteBack {
+    pub value: i64,
+    /// The adds that it leaves out.
+    pub dropped: Vec<OpId>,
+    /// The latest add that it includes.
+    pub(super) builds_on: OpId,
+}
+
+/// A client's request has replaced siblings by a value that lacks some of their adds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ClientMerge {
+    pub when: TracePoint,
+    pub op: OpId,
+    pub dropped: Vec<OpId>,
+}
+
+/// What an operation adds, if it is an add.
+fn amount(tables: &Tables, op: OpId) -> Option<i64> {
+    if let Update::Add(amount) = tables.operation(op)?.operation.update { Some(amount) } else { None }
+}
+
+/// Records the sum that a coordinator sends to the other replicas, if the write `op` is an add.
+pub(super) fn record_sum(op: OpId, (node, when): (NodeId, TracePoint), versions: &Versions, tables: &mut Tables) {
+    let is_known = tables.applied_adds.last().is_some_and(|last| (last.op, last.node) == (op, node));
+    if let Some(amount) = amount(tables, op).filter(|_| !is_known)
+        && let [content] = &versions.contents()[..]
+        && let Some(Value::Int(sum)) = content.value()
+    {
+        tables.applied_adds.push(AppliedAdd { when, op, node, values: [sum.saturating_sub(amount), *sum] });
+    }
+}
+
+/// The option that a write carries out, if its client has just read siblings.
+pub(super) fn chosen_option<'a>(write: &OperationSpan, tables: &'a Tables) -> Option<&'a WriteBack> {
+    let Update::Write(Value::Int(value)) = write.operation.update else { return None };
+    let is_own = |read: &&SiblingRead| tables.operation(read.op).is_some_and(|it| it.client == write.client);
+    let read =
+        tables.sibling_reads.iter().rev().take(8).find(is_own).filter(|read| read.when.at == write.invoked_at)?;
+    read.options.iter().find(|option| option.value == value)
+}
+
+impl ReplicaTracker {
+    /// Records what a client could write back, if the operation that has ended read siblings that are sums.
+    pub(in super::super) fn record_sibling_read(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
+        if let Some(options) = tables.operation(op).and_then(|read| self.write_backs(read, tables)) {
+            tables.sibling_reads.push(SiblingRead { when, op, options });
+        }
+    }
+
+    fn write_backs(&self, read: &OperationSpan, tables: &Tables) -> Option<Vec<WriteBack>> {
+        let (_, Outcome::Ok { values, .. }) = read.ended.as_ref()? else { return None };
+        let tips = self.lineage.updates_behind(&read.operation.key, values).filter(|tips| tips.len() > 1)?;
+        let mut options = Vec::new();
+        for (value, tip) in values.iter().zip(&tips) {
+            let Value::Int(value) = *value else { return None };
+            options.push(WriteBack { value, dropped: self.lineage.missing_from([*tip; 2], &tips), builds_on: *tip });
+        }
+        netsplit_sim::base::sort_by_key(&mut options, |option| option.value);
+        let greatest = options.last()?;
+        let total = greatest
+            .dropped
+            .iter()
+            .try_fold(greatest.value, |sum, op| sum.checked_add(amount(tables, *op).unwrap_or(0)))?;
+        options.push(WriteBack { value: total, dropped: Vec::new(), builds_on: greatest.builds_on });
+        Some(options)
+    }
+}

@@ -1,0 +1,39 @@
+//! What the stage shows while a leader steps down: the later term arrives, and its entries are struck out.
+
+use leptos::prelude::*;
+use netsplit_view::layout::{Point, Rect, polyline};
+use netsplit_view::stage::mechanisms::{LogCell, StepDown};
+
+use super::{group, text};
+
+/// The old leader's log above the entries that it receives.
+pub(super) fn logs(step: &StepDown) -> Vec<AnyView> {
+    let cell = |cell: &LogCell, state: &str| {
+        text(&format!("cell {state} {}", cell.hue.class()), if cell.is_noop { "no-op" } else { &cell.text })
+    };
+    let row = |name: String, term: u64, common: Option<AnyView>, cells: &[LogCell], state: &str| {
+        let head = group("", vec![text("strong", &name), text("detail", &format!("term {term}"))]);
+        group("log", std::iter::once(head).chain(common).chain(cells.iter().map(|it| cell(it, state))).collect())
+    };
+    let common = step.common.as_ref();
+    vec![
+        row(format!("{}’s log", step.node), step.old_term, common.map(|it| cell(it, "")), &step.discarded, "struck"),
+        row(
+            format!("From {}", step.leader),
+            step.term,
+            common.map(|_| text("cell blank", "")),
+            &step.replacements,
+            "new",
+        ),
+    ]
+}
+
+/// The term as a label at `rect`, on an arrow between two points of the stage.
+pub(super) fn term(term: u64, rect: Rect, from: Point, to: Point) -> Vec<AnyView> {
+    let origin = Point::new(rect.x, rect.y);
+    let (from, to) = (from.minus(origin), to.minus(origin));
+    let way = to.minus(from).unit();
+    let (base, side) = (to.minus(way.times(14.0)), way.perpendicular().times(6.0));
+    let path = polyline(&[from, base]) + &polyline(&[to, base.plus(side), base.minus(side)]) + "Z";
+    vec![view! { <svg><path d=path /></svg> }.into_any(), text("strong", &format!("term {term}"))]
+}
