@@ -435,7 +435,7 @@ test("who has cut off more than was asked has not reached the goal", { tag: "@ra
 });
 
 test("who has made a prediction is told whether it was right, whichever run comes first", { tag: "@rare" }, async ({ page }) => {
-  await open(page, "the-cut", "predict-a");
+  await open(page, "zombie-leader", "predict-read");
   await page.locator(".question .answer").first().click();
   await next(page).click();
   await settled(page);

@@ -224,10 +224,10 @@ test("the host steers it by messages, and is told what happens", async ({ scene 
     await expect.poll(answer).toBeTruthy();
     return answer();
   };
-  expect((await heard("ready"))[0]).toMatchObject({ id: "scene.1#ä", protocol: [1], lesson: "the-cut", steps: 10, embed: true });
+  expect((await heard("ready"))[0]).toMatchObject({ id: "scene.1#ä", protocol: [1], lesson: "the-cut", steps: 11, embed: true });
   await ask("step", { to: "predict-c" });
   await expect(frame.locator("#step-title")).toHaveText("Choosing consistency");
-  expect((await heard("step")).at(-1)).toMatchObject({ index: 2, id: "predict-c", title: "Choosing consistency", count: 10 });
+  expect((await heard("step")).at(-1)).toMatchObject({ index: 2, id: "predict-c", title: "Choosing consistency", count: 11 });
   await ask("step", { by: 1 });
   await ask("play");
   await expect(play(frame)).toHaveAttribute("aria-label", "Pause");

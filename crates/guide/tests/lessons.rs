@@ -242,7 +242,7 @@ fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
     assert_eq!(name_in_list(&lesson, run, asked, true), lesson.steps[run].title);
     assert_eq!(name_in_list(&lesson, run, run, false), lesson.steps[run].title);
     assert_eq!(next_label(&lesson, asked), "Next: a question", "its title is too long");
-    assert_eq!(next_label(&lesson, 8), "Next: Pick two?");
+    assert_eq!(next_label(&lesson, 9), "Next: Pick two?");
 }
 
 #[test]
