@@ -9,6 +9,7 @@ mod glossary;
 mod goal;
 mod lessons;
 mod moving;
+mod picture;
 mod scoreboard;
 mod search;
 mod setup;

@@ -1,0 +1,130 @@
+//! A swarm for the picture. A visitor drawn from a seed plays with the playground, and whatever the page then says is
+//! checked against the simulated world and the clients' history. Lessons and listed scenarios get the same checks.
+//!
+//! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
+
+mod actions;
+mod forecasts;
+mod narration;
+mod page;
+mod score;
+mod stage;
+mod timeline;
+mod truth;
+mod visitor;
+
+use std::ops::Range;
+
+use netsplit_session::lesson::editions::is_superseded;
+use netsplit_session::session::Session;
+use netsplit_session::session::walk::Walk;
+use netsplit_sim::base::SimTime;
+use netsplit_test_assets::{lessons, scenarios};
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+
+use self::actions::Action;
+use self::page::{Checks, Contradiction, Observer};
+use self::visitor::Visitor;
+
+/// The number of actions in one visit.
+const ACTIONS: usize = 30;
+/// The most instants of one scripted run that are checked.
+const INSTANTS: usize = 40;
+
+/// Makes a visit, and returns its first contradiction with a link to that moment.
+fn visit(actions: &[Action], checks: &mut Checks) -> Option<(Contradiction, String)> {
+    let mut visitor = Visitor::new();
+    let found = actions.iter().find_map(|action| visitor.act(action, checks).err())?;
+    Some((found, visitor.link()))
+}
+
+/// Leaves out every action that isn't needed to break a rule.
+fn shrink(mut actions: Vec<Action>, rule: &'static str) -> Vec<Action> {
+    for at in (0..actions.len()).rev() {
+        let fewer = [&actions[..at], &actions[at + 1..]].concat();
+        if visit(&fewer, &mut Checks::of_rule(rule)).is_some() {
+            actions = fewer;
+        }
+    }
+    actions
+}
+
+/// Runs the visits of these seeds. Fails with a short example of each rule that is broken.
+fn swarm(seeds: Range<u32>) -> Checks {
+    let (mut checks, mut failures) = (Checks::default(), Vec::new());
+    for seed in seeds {
+        let actions = actions::draw(seed, ACTIONS);
+        let Some((Contradiction { rule, .. }, _)) = visit(&actions, &mut checks) else { continue };
+        let actions = shrink(actions, rule);
+        let (found, link) = visit(&actions, &mut Checks::of_rule(rule)).expect("it still fails");
+        failures.push(format!("{rule}\n  seed {seed}: {actions:?}\n  {}\n  #{link}", found.evidence));
+        checks.known.push(rule);
+    }
+    assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
+    checks
+}
+
+/// Checks runs without a visitor, each at its key events from a time on, and at its end.
+fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime)>) {
+    let (mut checks, mut failures) = (Checks::default(), Vec::new());
+    for (name, session, from) in runs {
+        let (end, mut observer) = (session.now().time, Observer::of_script());
+        let mut playback = Playback::without_invariants(session, Speed::Requests);
+        let events = playback.trace_index().key_events().iter().map(|event| event.when.at);
+        let mut times: Vec<SimTime> = events.filter(|at| (from..end).contains(at)).collect();
+        times.dedup();
+        let step = times.len() / INSTANTS + 1;
+        failures.extend(times.into_iter().step_by(step).chain([end]).find_map(|at| {
+            playback.seek(at);
+            let Contradiction { rule, evidence } = observer.check(&playback, &mut checks).err()?;
+            Some(format!("{rule}\n  {name} at {at}: {evidence}"))
+        }));
+    }
+    assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
+    assert!(checks.total() > 1_000, "{checks}");
+}
+
+#[test]
+fn a_few_visitors_find_no_contradiction() {
+    let checks = swarm(0..8);
+    assert!(checks.total() > 10_000, "{checks}");
+}
+
+#[test]
+#[expect(clippy::disallowed_methods, reason = "the environment only chooses the seeds")]
+fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
+    let chosen = std::env::var("NETSPLIT_PICTURE_SEEDS").unwrap_or_else(|_| "8..300".to_owned());
+    let seeds = chosen.split_once("..").and_then(|(first, end)| Some(first.parse().ok()?..end.parse().ok()?));
+    let checks = swarm(seeds.expect("NETSPLIT_PICTURE_SEEDS has the form FIRST..END"));
+    println!("{checks}");
+    let unseen: Vec<&str> = narration::patterns().filter(|pattern| !checks.has_seen(pattern)).collect();
+    assert!(unseen.is_empty(), "no visitor saw {unseen:?}");
+}
+
+#[test]
+fn slow_no_lesson_step_contradicts_its_run() {
+    let mut steps = Vec::new();
+    for lesson in lessons() {
+        let mut place = Walk::start(&lesson).and_then(Walk::finish).expect("the lesson starts");
+        for (at, step) in lesson.steps.iter().enumerate() {
+            if at > 0 {
+                place = Walk::enter(&lesson, at, place).and_then(Walk::finish).expect("the step can be entered");
+            }
+            let from = place.shown().now().time;
+            place = Walk::solve(&lesson, place).and_then(Walk::finish).expect("the step can be solved");
+            steps.push((format!("{}, step {}", lesson.id, step.id), place.shown().clone(), from));
+        }
+    }
+    check_scripted(steps.into_iter());
+}
+
+#[test]
+fn slow_no_listed_scenario_contradicts_its_run() {
+    let listed = scenarios().into_iter().filter(|scenario| !is_superseded(&scenario.id));
+    check_scripted(listed.flat_map(|scenario| scenario.per_store()).map(|scenario| {
+        let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+        session.advance(scenario.until.min(SimTime::from_secs(60)));
+        (scenario.id, session, SimTime::ZERO)
+    }));
+}

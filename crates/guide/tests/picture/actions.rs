@@ -1,0 +1,91 @@
+//! What a visitor may do, and how that is drawn from a seed. An action names nodes and clients by numbers that wrap
+//! around, so it still applies when earlier actions are left out.
+
+use netsplit_guide::setup::{Change, Mode, Protocol};
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::base::{Purpose, Stream, StreamId, range};
+use netsplit_sim::protocol::Class;
+
+#[derive(Clone, Debug)]
+pub(super) enum Action {
+    /// Watches this many frames in real time.
+    Watch(u8),
+    /// Watches this many frames at the playground's own pace.
+    WatchSlowly(u8),
+    /// Steps through this many events.
+    Step(u8),
+    /// Presses the narration's first button, or answers the question on the stage.
+    PressButton,
+    CutForMe,
+    /// Draws a stroke from the top of the stage to its bottom. The numbers are percentages of its width.
+    Stroke(u8, u8),
+    ToggleLink(u8, u8),
+    HealAll,
+    /// Drags a node across a tear.
+    ChangeSides(u8),
+    /// Crashes a node, or restarts it.
+    ToggleCrash(u8),
+    Change(Change),
+    /// Chooses the known database with this index.
+    Database(u8),
+    /// Sets R and W.
+    Quorums(u8, u8),
+    /// Types a number on a client's card, and sends it.
+    Send(u8, u8),
+    Read(u8),
+    /// Chooses what a client writes in place of the siblings that it has read.
+    WriteBack(u8),
+    Auto(u8, bool),
+    /// Seeks back by this many tenths of a second.
+    SeekBack(u8),
+    Undo,
+}
+
+/// The actions of one visit. Every other one lets time pass.
+pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
+    let (mut stream, mut drawn) = (Stream::new(seed, Purpose::Operation, StreamId(0, 0)), 0);
+    let mut below = |end: u8| {
+        drawn += 1;
+        range(stream.at(drawn), 0, u64::from(end) - 1) as u8
+    };
+    let action = |at: usize| match below(40) {
+        kind if at % 2 == 1 => match kind {
+            0..30 => Action::Watch(1 + below(40)),
+            30..36 => Action::WatchSlowly(1 + below(16)),
+            _ => Action::Step(1 + below(20)),
+        },
+        0..6 => Action::PressButton,
+        6..9 => Action::CutForMe,
+        9..12 => Action::Stroke(20 + below(60), 20 + below(60)),
+        12 => Action::ToggleLink(below(9), below(9)),
+        13..18 => Action::HealAll,
+        18 => Action::ChangeSides(below(9)),
+        19..21 => Action::ToggleCrash(below(9)),
+        21..31 => Action::Change(change(&mut below)),
+        31 => Action::Database(below(u8::MAX)),
+        32 => Action::Quorums(1 + below(3), 1 + below(3)),
+        33..35 => Action::Send(below(6), 1 + below(100)),
+        35 => Action::Read(below(6)),
+        36 => Action::Auto(below(6), below(2) == 0),
+        37..39 => Action::SeekBack(below(30)),
+        _ => Action::Undo,
+    };
+    (0..count).map(action).collect()
+}
+
+/// A change in the side panel.
+fn change(below: &mut impl FnMut(u8) -> u8) -> Change {
+    match below(20) {
+        0..5 => Change::Mode(Mode::Ap),
+        5 => Change::Mode(Mode::Cp),
+        6 => Change::Mode(Mode::Pacelc),
+        7..9 => Change::Class(Class::ALL[usize::from(below(4))]),
+        9 => Change::Protocol(Protocol::ALL[usize::from(below(4))]),
+        10 => Change::Conflicts(Conflicts::LastWriterWins),
+        11..13 => Change::Conflicts(Conflicts::Counter),
+        13..16 => Change::Conflicts(Conflicts::Siblings),
+        16..18 => Change::Nodes(1 + below(9)),
+        18 => Change::AddClient,
+        _ => Change::CheckQuorum(below(2) == 0),
+    }
+}

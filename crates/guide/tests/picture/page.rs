@@ -1,0 +1,131 @@
+//! Everything that the page shows at one instant, and the record of what has been checked.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use netsplit_guide::story::{Audience, StoryPanel};
+use netsplit_session::session::BranchId;
+use netsplit_sim::base::OpId;
+use netsplit_view::panels::readings::ReadingsTracker;
+use netsplit_view::panels::scoreboard::Score;
+use netsplit_view::panels::timeline::find_bad_responses;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::values_on_discs::displayed_key;
+use netsplit_view::stage::{SeenBy, StageFrame};
+
+use super::truth::{Requests, Truth};
+use super::{narration, score, stage, timeline};
+
+/// A statement that is false, or that disagrees with another.
+pub(super) struct Contradiction {
+    pub(super) rule: &'static str,
+    pub(super) evidence: String,
+}
+
+pub(super) type Verdict = Result<(), Contradiction>;
+
+/// How often each rule has been checked, and which contradictions end a visit.
+#[derive(Default)]
+pub(super) struct Checks {
+    counts: BTreeMap<&'static str, u64>,
+    /// The rules that are known to be broken. Passing over them lets the others be found in the same run.
+    pub(super) known: Vec<&'static str>,
+    /// The sentences that no rule has checked, without their numbers. The long run lists them.
+    pub(super) without_rule: BTreeSet<String>,
+    /// The only rule that counts, while a visit is being shrunk.
+    only: Option<&'static str>,
+}
+
+impl Checks {
+    pub(super) fn of_rule(rule: &'static str) -> Self {
+        Self { only: Some(rule), ..Self::default() }
+    }
+
+    /// Checks one statement.
+    pub(super) fn expect(&mut self, rule: &'static str, holds: bool, evidence: impl FnOnce() -> String) -> Verdict {
+        *self.counts.entry(rule).or_default() += 1;
+        let is_news = !holds && !self.known.contains(&rule) && self.only.is_none_or(|only| only == rule);
+        if is_news { Err(Contradiction { rule, evidence: evidence() }) } else { Ok(()) }
+    }
+
+    pub(super) fn has_seen(&self, rule: &str) -> bool {
+        self.counts.contains_key(rule)
+    }
+
+    pub(super) fn total(&self) -> u64 {
+        self.counts.values().sum()
+    }
+}
+
+impl fmt::Display for Checks {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.counts.iter().try_for_each(|(rule, count)| writeln!(f, "{count:>10}  {rule}"))?;
+        self.without_rule.iter().try_for_each(|sentence| writeln!(f, "   no rule  {sentence}"))
+    }
+}
+
+/// The page at one instant, beside the truth.
+pub(super) struct Page<'a> {
+    pub(super) playback: &'a Playback,
+    pub(super) frame: StageFrame,
+    pub(super) told: StoryPanel,
+    pub(super) score: Score,
+    /// The reads that the timeline calls stale, and the writes that it strikes out.
+    pub(super) marked: Vec<OpId>,
+    /// Whether a visitor drives the run. Otherwise it follows its author's script.
+    pub(super) is_free_play: bool,
+    pub(super) truth: Truth<'a>,
+}
+
+/// Looks at one run's page, instant by instant.
+pub(super) struct Observer {
+    is_free_play: bool,
+    readings: ReadingsTracker,
+    requests: Requests,
+    /// The branch that `requests` were read from.
+    branch: Option<BranchId>,
+}
+
+impl Observer {
+    pub(super) fn of_visitor() -> Self {
+        Self { is_free_play: true, ..Self::of_script() }
+    }
+
+    pub(super) fn of_script() -> Self {
+        Self { is_free_play: false, readings: ReadingsTracker::default(), requests: Requests::default(), branch: None }
+    }
+
+    fn look<'a>(&'a mut self, playback: &'a Playback) -> Page<'a> {
+        let (world, branch) = (playback.session().cluster(), playback.session().active_branch().id());
+        if self.branch.replace(branch) != Some(branch) {
+            self.requests = Requests::default();
+        }
+        let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
+        let audience = if self.is_free_play { Audience::Driver } else { Audience::Learner };
+        let key = displayed_key(playback).unwrap_or_else(|| "x".into());
+        Page {
+            playback,
+            told: StoryPanel::at_cursor(playback, &frame, audience),
+            frame,
+            score: Score::at_cursor(playback, &self.readings.at_cursor(playback)),
+            marked: find_bad_responses(playback),
+            is_free_play: self.is_free_play,
+            truth: Truth { world, requests: self.requests.catch_up(world), key },
+        }
+    }
+
+    /// Checks every statement but the verdict and the timeline.
+    pub(super) fn check(&mut self, playback: &Playback, checks: &mut Checks) -> Verdict {
+        let page = self.look(playback);
+        narration::check(&page, checks)?;
+        stage::check(&page, checks)?;
+        score::check(&page, checks)
+    }
+
+    /// Checks the verdict and the timeline, which take a pass over the whole history.
+    pub(super) fn check_history(&mut self, playback: &Playback, checks: &mut Checks) -> Verdict {
+        let page = self.look(playback);
+        timeline::check(&page, checks)?;
+        score::check_verdict(&page, checks)
+    }
+}

@@ -1,0 +1,76 @@
+//! What the scoreboard claims, and whether the timeline agrees with it.
+
+use netsplit_sim::protocol::Value;
+use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
+
+use super::page::{Checks, Page, Verdict};
+use super::truth::Request;
+
+pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let (score, requests) = (&page.score, page.truth.requests);
+    if score.is_since_move {
+        return Ok(());
+    }
+    let count = |is_counted: &dyn Fn(&Request) -> bool| requests.iter().filter(|it| is_counted(it)).count();
+    let evidence =
+        || format!("{score:?}, the timeline marks {:?}, the nodes hold {:?}", page.marked, page.truth.held());
+    let totals = (count(&Request::is_acknowledged), count(&|it| it.ended.is_some()));
+    checks.expect("the requests answered are counted", (score.answered, score.ended()) == totals, evidence)?;
+    if !page.is_free_play {
+        return Ok(());
+    }
+    let is_marked = |it: &Request| it.is_acknowledged() && page.marked.contains(&it.op);
+    let (stale, lost) = (
+        |it: &Request| is_marked(it) && it.returned().is_some(),
+        |it: &Request| is_marked(it) && it.returned().is_none(),
+    );
+    checks.expect("the timeline shows the lost writes", count(&lost) == score.lost_writes.count, evidence)?;
+    checks.expect("the timeline shows the stale reads", count(&stale) == score.stale_reads.count, evidence)?;
+    let Some(start) = page.truth.counter_start() else { return Ok(()) };
+    for read in requests {
+        let Some([Value::Int(value)]) = read.returned() else { continue };
+        let misses_an_add = *value < start + page.truth.acknowledged_before(read.began.0);
+        if stale(read)
+            || score.lost_writes.count + score.writes_at_risk == 0 && read.op == requests[requests.len() - 1].op
+        {
+            checks.expect("a read is stale if it misses an add", stale(read) == misses_an_add, || {
+                format!("{read:?} {}", evidence())
+            })?;
+        }
+    }
+    check_total(
+        page,
+        start + page.truth.added().0 - requests.iter().filter(|it| lost(it)).map(Request::amount).sum::<i64>(),
+        checks,
+    )
+}
+
+/// Once all replicas agree, they hold every acknowledged add that isn't reported lost, and none that is. `kept` is the
+/// total of the former.
+fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
+    let (truth, held) = (&page.truth, page.truth.held());
+    let is_calm = truth.cut_links() == 0 && truth.running() == truth.all() && page.score.writes_at_risk == 0;
+    let [first, ..] = &held[..] else { return Ok(()) };
+    let ([Value::Int(total)], true) = (&first[..], is_calm && held.iter().all(|values| values == first)) else {
+        return Ok(());
+    };
+    let (acknowledged, possible) = truth.added();
+    checks.expect("the total accounts for every add", (kept..=kept + possible - acknowledged).contains(total), || {
+        format!("all nodes hold {total}, but the adds that aren't lost make {kept}; {:?}", page.score)
+    })
+}
+
+pub(super) fn check_verdict(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let shown = match page.score.verdict {
+        ScoreVerdict::Linearizable => true,
+        ScoreVerdict::NotLinearizable(..) => false,
+        ScoreVerdict::NoRequests | ScoreVerdict::Undecided => return Ok(()),
+    };
+    let evidence = || format!("{:?}", page.score);
+    checks.expect(
+        "the verdict is the checker's",
+        page.truth.is_linearizable().is_none_or(|it| it == shown),
+        evidence,
+    )?;
+    checks.expect("a run with a stale read isn't linearizable", !shown || page.score.stale_reads.count == 0, evidence)
+}

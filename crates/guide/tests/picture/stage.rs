@@ -1,0 +1,135 @@
+//! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
+
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Value;
+use netsplit_sim::sim::{NodeStatus, Outcome};
+use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
+use netsplit_view::stage::legend::legend_entries;
+
+use super::page::{Checks, Page, Verdict};
+use super::truth::Request;
+
+pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    check_merge_card(page, checks)?;
+    if page.is_free_play {
+        check_nodes(page, checks)?;
+        check_side_tallies(page, checks)?;
+        check_cards(page, checks)?;
+        check_wires(page, checks)?;
+        check_legend(page, checks)?;
+    }
+    Ok(())
+}
+
+fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    for node in &page.frame.nodes {
+        let (values, evidence) = (page.truth.values(node.id), || format!("{node:?}"));
+        let is_down = page.truth.world.status(node.id) == Some(NodeStatus::Down);
+        checks.expect("a node is drawn down while it is", (node.role == DisplayRole::Down) == is_down, evidence)?;
+        if matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader) {
+            checks.expect("a leader's badge is on a leader", page.truth.leads_in(node.id).is_some(), evidence)?;
+        }
+        if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
+            let has_more = page.truth.world.observation(node.id).is_some_and(|it| it.last_index > it.applied_index);
+            checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
+        }
+        if node.disc.is_committed {
+            let (shown, held) =
+                (node.disc.items.iter().map(|item| item.text.clone()), values.iter().map(Value::to_string));
+            let is_right =
+                shown.clone().eq(held.take(shown.len())) && shown.len() + node.disc.overflow_count == values.len();
+            checks.expect("a node shows what it holds", is_right, evidence)?;
+        }
+    }
+    Ok(())
+}
+
+fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let truth = &page.truth;
+    for tally in &page.frame.mechanisms.side_tallies {
+        let (running, evidence) =
+            (tally.nodes.intersection(truth.running()), || format!("{tally:?} with {:?}", truth.held()));
+        let reached = match tally.has_leader {
+            true => running.iter().map(|node| truth.neighbours(node).len()).max().unwrap_or(0),
+            false => running.len(),
+        };
+        // With fewer replicas than nodes, only some of a side's nodes count.
+        let is_right = usize::from(tally.reached) == reached
+            || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
+        checks.expect("a side's tally counts its nodes", is_right, evidence)?;
+        if let Some(last) = tally.values.last() {
+            let is_held = running.iter().any(|node| truth.values(node) == [Value::Int(*last)]);
+            let is_add =
+                |pair: &[i64]| truth.requests.iter().any(|it| it.amount() == pair[1] - pair[0] && it.amount() > 0);
+            checks.expect(
+                "a side's values lead to what it holds",
+                is_held && tally.values.windows(2).all(is_add),
+                evidence,
+            )?;
+        }
+    }
+    Ok(())
+}
+
+/// Whether a card describes this request and its outcome.
+fn describes(card: &ClientCardContent, request: &Request) -> bool {
+    let update = &request.operation.update;
+    let is_named =
+        if update.is_read() { card.request.to_lowercase().contains("read") } else { !card.request.contains("ead") };
+    let has_amount = request.amount() == 0 || card.request == format!("Add {}", request.amount());
+    let has_outcome = match (&request.ended, request.returned()) {
+        (None, _) => card.is_pending,
+        (_, Some(values)) => values.iter().all(|value| card.response.contains(&value.to_string())) || values.len() > 3,
+        (Some((.., Outcome::Ok { .. })), _) => card.response == "acknowledged" || card.response.starts_with("ok"),
+        (Some((.., Outcome::Failed(_))), _) => card.response == "rejected",
+        (Some((.., Outcome::Unknown)), _) => card.response == "timed out",
+    };
+    is_named && has_amount && has_outcome
+}
+
+fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    for card in &page.frame.cards {
+        let (mut own, evidence) = (page.truth.requests_of(card.client).rev(), || format!("{card:?}"));
+        if card.request.is_empty() {
+            checks.expect("an empty card has had no request", own.next().is_none(), evidence)?;
+        } else if card.status == ResponseStatus::Lost {
+            let write = own.find(|it| it.is_acknowledged() && !it.operation.update.is_read());
+            let is_struck = write.is_some_and(|it| describes(card, it) && page.marked.contains(&it.op));
+            checks.expect("a card's lost write is struck out on the timeline", is_struck, evidence)?;
+        } else {
+            checks.expect("a card shows a recent request", own.take(2).any(|it| describes(card, it)), evidence)?;
+        }
+    }
+    Ok(())
+}
+
+fn check_wires(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    for (client, card) in page.frame.clients.iter().zip(&page.frame.cards) {
+        let reaches = |node: NodeId| page.truth.world.passes(client.id.into(), node.into());
+        let is_explained = card.response.contains("unreachable") || !page.truth.all().iter().any(reaches);
+        checks.expect("a client's wire ends at a node", reaches(client.contact) || is_explained, || {
+            format!("{client:?} {card:?}")
+        })?;
+    }
+    Ok(())
+}
+
+fn check_merge_card(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let Some(card) = &page.frame.mechanisms.merge else { return Ok(()) };
+    let evidence = || format!("{card:?} with {:?}", page.truth.held());
+    let is_later =
+        |it: &Request| it.began.0 > card.when.record && it.is_acknowledged() && !it.operation.update.is_read();
+    checks.expect("no write has followed a merge card", !page.truth.requests.iter().any(is_later), evidence)?;
+    let Ok(result) = card.result.parse::<i64>() else { return Ok(()) };
+    let is_held = card.merged_at.iter().all(|node| page.truth.values(node) == [Value::Int(result)]);
+    checks.expect("the nodes that have merged hold the card's result", is_held, evidence)
+}
+
+fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let entries = legend_entries(&page.frame, &page.playback.session().scenario().system, &[]);
+    let evidence = || format!("{entries:?} with {:?}", page.truth.held());
+    let is_repeated = |at: usize| entries[..at].iter().any(|other| other.text == entries[at].text);
+    checks.expect("the legend says nothing twice", !(0..entries.len()).any(is_repeated), evidence)?;
+    checks.expect("the legend has three entries at most", entries.len() <= 3, evidence)
+}

@@ -1,0 +1,50 @@
+//! What the timeline's bars claim: when each request ran, which requests overlapped, and how each ended.
+
+use netsplit_sim::sim::Outcome;
+use netsplit_view::panels::timeline::{RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize};
+use netsplit_view::stage::SeenBy;
+
+use super::page::{Checks, Page, Verdict};
+use super::truth::Request;
+
+/// The timeline in a window of 1280 by 720 pixels.
+const SIZE: TimelineSize = TimelineSize { width: 696.0, shape: TimelineShape::Full };
+
+pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    // Hiding what lies beyond the cursor makes the timeline end at the instant that the truth is about.
+    let input = TimelineInput {
+        bad_responses: &page.marked,
+        ..TimelineInput::from_playback(page.playback, SeenBy::Observer, true)
+    };
+    let (timeline, _) = Timeline::lay_out(&input, SIZE, &|text| 7.0 * text.chars().count() as f64);
+    let request = |bar: &RequestBar| &page.truth.requests[bar.op.0 as usize - 1];
+    for (at, bar) in timeline.bars.iter().enumerate() {
+        let ended = request(bar).ended.as_ref().map(|end| end.1);
+        let is_right = timeline.bars[at + 1..].iter().all(|later| {
+            let overlaps = ended.is_none_or(|end| request(later).began.1 < end);
+            // A request that has only just begun has no width yet.
+            overlaps == (later.left < bar.right) || later.left == bar.right
+        });
+        checks.expect("bars overlap if their requests do", is_right, || format!("{bar:?} in {:?}", timeline.bars))?;
+        if let Some(label) = bar.label.as_ref().filter(|_| page.is_free_play) {
+            checks.expect("a bar's label gives its outcome", names_outcome(&label.text, request(bar)), || {
+                format!("{bar:?}")
+            })?;
+        }
+    }
+    Ok(())
+}
+
+fn names_outcome(label: &str, request: &Request) -> bool {
+    let problem = ["waiting", "rejected", "timed out"].into_iter().find(|it| label.ends_with(it));
+    match (&request.ended, request.returned()) {
+        (None, _) => problem == Some("waiting"),
+        (Some((.., Outcome::Failed(_))), _) => problem == Some("rejected"),
+        (Some((.., Outcome::Unknown)), _) => problem == Some("timed out"),
+        (_, Some(values)) => label == "stale" || values.iter().take(2).all(|value| label.contains(&value.to_string())),
+        (_, None) => {
+            problem.is_none()
+                && (request.amount() == 0 || label == "lost" || label.contains(&format!("+{}", request.amount())))
+        }
+    }
+}

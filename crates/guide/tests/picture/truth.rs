@@ -1,0 +1,175 @@
+//! What is true at the displayed instant. It is read from the simulated world and its trace, never from the trace
+//! index or anything else that the page is built on.
+
+use netsplit_check::Consistency;
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
+use netsplit_sim::sim::{Kind, NodeStatus, Outcome};
+
+/// A request, as its client saw it.
+#[derive(Clone, Debug)]
+pub(super) struct Request {
+    pub(super) op: OpId,
+    pub(super) client: ClientId,
+    pub(super) operation: Operation,
+    pub(super) began: (RecordId, SimTime),
+    pub(super) ended: Option<(RecordId, SimTime, Outcome)>,
+}
+
+impl Request {
+    pub(super) fn is_acknowledged(&self) -> bool {
+        matches!(self.ended, Some((.., Outcome::Ok { .. })))
+    }
+
+    /// What it returned, if it is a read that was answered.
+    pub(super) fn returned(&self) -> Option<&[Value]> {
+        match &self.ended {
+            Some((.., Outcome::Ok { values, .. })) if self.operation.update.is_read() => Some(values),
+            _ => None,
+        }
+    }
+
+    /// What it adds; 0 unless it is an add.
+    pub(super) fn amount(&self) -> i64 {
+        if let Update::Add(amount) = self.operation.update { amount } else { 0 }
+    }
+}
+
+/// The requests in a trace, read once while the trace only grows.
+#[derive(Default)]
+pub(super) struct Requests {
+    all: Vec<Request>,
+    records: u64,
+}
+
+impl Requests {
+    pub(super) fn catch_up(&mut self, world: &dyn AnyWorld) -> &[Request] {
+        if world.record_count() < self.records {
+            *self = Self::default();
+        }
+        for record in world.records_from(RecordId(self.records)) {
+            let (id, time) = (record.id, record.moment.time);
+            match record.kind {
+                Kind::Invoked { op, client, operation } => {
+                    self.all.push(Request { op, client, operation, began: (id, time), ended: None });
+                }
+                Kind::Ended { op, outcome } => self.all[op.0 as usize - 1].ended = Some((id, time, outcome)),
+                _ => {}
+            }
+        }
+        self.records = world.record_count();
+        &self.all
+    }
+}
+
+pub(super) struct Truth<'a> {
+    pub(super) world: &'a dyn AnyWorld,
+    pub(super) requests: &'a [Request],
+    /// The key on the stage.
+    pub(super) key: Key,
+}
+
+impl Truth<'_> {
+    pub(super) fn all(&self) -> NodeSet {
+        self.world.nodes().into_iter().collect()
+    }
+
+    pub(super) fn with_status(&self, status: NodeStatus) -> NodeSet {
+        self.all().iter().filter(|node| self.world.status(*node) == Some(status)).collect()
+    }
+
+    pub(super) fn running(&self) -> NodeSet {
+        self.with_status(NodeStatus::Up)
+    }
+
+    /// What a node would return for the key; empty if it is down.
+    pub(super) fn values(&self, node: NodeId) -> Vec<Value> {
+        self.world.values(node, &self.key).unwrap_or_default()
+    }
+
+    /// The values of the running nodes that have any.
+    pub(super) fn held(&self) -> Vec<Vec<Value>> {
+        self.running().iter().map(|node| self.values(node)).filter(|values| !values.is_empty()).collect()
+    }
+
+    pub(super) fn is_linked(&self, one: NodeId, other: NodeId) -> bool {
+        one == other || self.world.passes(one.into(), other.into()) && self.world.passes(other.into(), one.into())
+    }
+
+    /// The running nodes that a node reaches directly, itself included.
+    pub(super) fn neighbours(&self, node: NodeId) -> NodeSet {
+        self.running().iter().filter(|other| self.is_linked(node, *other)).collect()
+    }
+
+    /// The groups among `nodes` that can reach each other, directly or not.
+    pub(super) fn groups(&self, nodes: NodeSet) -> Vec<NodeSet> {
+        let mut groups: Vec<NodeSet> = Vec::new();
+        for node in nodes.iter() {
+            let joined = groups.extract_if(.., |group| group.iter().any(|other| self.is_linked(node, other)));
+            let group = joined.fold(NodeSet::EMPTY.with(node), NodeSet::union);
+            groups.push(group);
+        }
+        groups
+    }
+
+    pub(super) fn is_partitioned(&self) -> bool {
+        self.groups(self.all()).len() > 1 || self.groups(self.running()).len() > 1
+    }
+
+    pub(super) fn cut_links(&self) -> usize {
+        let cut_from = |node: NodeId| self.all().iter().filter(|it| node < *it && !self.is_linked(node, *it)).count();
+        self.all().iter().map(cut_from).sum()
+    }
+
+    /// The term in which a node believes that it leads.
+    pub(super) fn leads_in(&self, node: NodeId) -> Option<u64> {
+        self.world.observation(node).filter(|it| it.role == Role::Leader).map(|it| it.epoch)
+    }
+
+    /// Whether a node believes that it leads, although another leads in a later term.
+    pub(super) fn is_superseded(&self, node: NodeId) -> bool {
+        self.leads_in(node).is_some_and(|term| self.all().iter().any(|other| self.leads_in(other) > Some(term)))
+    }
+
+    pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
+        self.running().contains(node) && 2 * self.neighbours(node).len() > self.all().len()
+    }
+
+    pub(super) fn requests_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Request> {
+        self.requests.iter().filter(move |request| request.client == client)
+    }
+
+    /// The client with this name.
+    pub(super) fn client(&self, name: &str) -> Option<ClientId> {
+        let slot = self.world.config().clients.iter().position(|client| client.name == name)?;
+        Some(ClientId(slot as u8))
+    }
+
+    /// The first number of the key in free play, where clients only add to it, or write back one of its siblings.
+    pub(super) fn counter_start(&self) -> Option<i64> {
+        match self.world.config().data.iter().find(|(key, _)| *key == self.key) {
+            Some((_, Value::Int(start))) => Some(*start),
+            _ => None,
+        }
+    }
+
+    /// The sum of the adds that were acknowledged before a record.
+    pub(super) fn acknowledged_before(&self, record: RecordId) -> i64 {
+        let is_before = |it: &&Request| it.is_acknowledged() && it.ended.as_ref().is_some_and(|end| end.0 < record);
+        self.requests.iter().filter(is_before).map(Request::amount).sum()
+    }
+
+    /// The least and the most that the adds so far should have added.
+    pub(super) fn added(&self) -> (i64, i64) {
+        let may_count = |it: &&Request| !matches!(it.ended, Some((.., Outcome::Failed(_))));
+        (
+            self.acknowledged_before(RecordId(u64::MAX)),
+            self.requests.iter().filter(may_count).map(Request::amount).sum(),
+        )
+    }
+
+    pub(super) fn is_linearizable(&self) -> Option<bool> {
+        self.world.satisfies(Consistency::Linearizable)
+    }
+}

@@ -1,0 +1,190 @@
+//! Carries out a visitor's actions through the functions that the page calls.
+
+use std::sync::{Arc, LazyLock};
+
+use netsplit_guide::setup::{Change, Controls, Setup, prepare_change};
+use netsplit_guide::story::first_minute::{START_TIME, partition_command, replay_as_available};
+use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryChoice, StoryPanel};
+use netsplit_session::lesson::{KnownSystem, Scenario};
+use netsplit_session::session::{ScenarioRef, Session, link};
+use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::protocol::{Operation, Update, Value};
+use netsplit_sim::sim::{Command, LinkSpec};
+use netsplit_test_assets::{known_systems, scenario};
+use netsplit_view::layout::{Point, StageSize};
+use netsplit_view::panels::partition_preview::suggested_sides;
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::{Rate, Speed};
+use netsplit_view::stage::client_cards::form_key;
+use netsplit_view::stage::layout_input::LayoutInput;
+use netsplit_view::stage::network_edits::{cut_along, is_broken, join_side};
+use netsplit_view::stage::{DisplayRole, SeenBy, StageFrame};
+
+use super::actions::Action;
+use super::page::{Checks, Observer, Verdict};
+use crate::first_minute::replayed;
+
+static HOME: LazyLock<Scenario> = LazyLock::new(|| scenario(HOME_SCENARIO));
+static DATABASES: LazyLock<Vec<KnownSystem>> = LazyLock::new(known_systems);
+
+/// The stage in a window of 1280 by 720 pixels.
+const STAGE: StageSize = StageSize { width: 872.0, height: 460.0 };
+
+pub(super) struct Visitor {
+    playback: Playback,
+    /// The scenarios that changes of settings have replaced.
+    earlier: Vec<Arc<Scenario>>,
+    observer: Observer,
+}
+
+impl Visitor {
+    /// A visitor who has just opened the bare address.
+    pub(super) fn new() -> Self {
+        let mut session = Session::new(&HOME, HOME.seed).expect("it can run");
+        session.seek(START_TIME);
+        let playback = Playback::without_invariants(session, Speed::Requests);
+        Self { playback, earlier: Vec::new(), observer: Observer::of_visitor() }
+    }
+
+    /// The fragment of a link to this moment.
+    pub(super) fn link(&self) -> String {
+        let session = self.playback.session();
+        link::encode_whole(&session.record(ScenarioRef::Inline(Box::new(session.scenario().clone()))))
+    }
+
+    /// Does something, and checks every picture that it leads to.
+    pub(super) fn act(&mut self, action: &Action, checks: &mut Checks) -> Verdict {
+        let frame = StageFrame::at_cursor(&self.playback, SeenBy::Observer);
+        match action {
+            Action::Watch(frames) => self.watch(Speed::Fixed(Rate::REAL), *frames, 90_000, checks)?,
+            Action::WatchSlowly(frames) => self.watch(Speed::Requests, *frames, 250_000, checks)?,
+            Action::Step(events) => (0..*events).try_for_each(|_| {
+                self.playback.step();
+                self.observer.check(&self.playback, checks)
+            })?,
+            Action::PressButton => self.press_button(&frame, checks)?,
+            Action::Change(change) => self.change(change, checks)?,
+            Action::Database(index) => {
+                let known = DATABASES[usize::from(*index) % DATABASES.len()].clone();
+                self.change(&Change::Database(Box::new(known)), checks)?;
+            }
+            Action::Quorums(r, w) => {
+                if let Controls::Leaderless { n, .. } = Setup::of(self.playback.session().scenario()).controls {
+                    self.change(&Change::Quorums { n, r: *r, w: *w }, checks)?;
+                }
+            }
+            Action::SeekBack(tenths) => {
+                let now = self.playback.session().now().time;
+                self.playback.seek(SimTime(now.0.saturating_sub(u64::from(*tenths) * 100_000)));
+            }
+            // There may be nothing to undo.
+            Action::Undo => drop(self.playback.undo()),
+            _ => {
+                if let Some(command) = self.command_for(action, &frame) {
+                    self.playback.apply(&command).expect("the page only makes valid commands");
+                }
+            }
+        }
+        self.observer.check(&self.playback, checks)?;
+        self.observer.check_history(&self.playback, checks)
+    }
+
+    /// The command that a gesture or a button on the stage stands for.
+    fn command_for(&self, action: &Action, frame: &StageFrame) -> Option<Command> {
+        let node = |number: u8| NodeId::from_slot(usize::from(number) % frame.nodes.len());
+        let client = |number: u8| ClientId(number % frame.clients.len() as u8);
+        let request = |number: u8, update| {
+            let operation = Operation { key: form_key(&self.playback), update };
+            Command::Invoke { client: client(number), operation, contact: None }
+        };
+        Some(match *action {
+            Action::CutForMe if frame.nodes.len() > 1 => {
+                partition_command(&suggested_sides(frame), frame.clients.len())
+            }
+            Action::Stroke(top, bottom) => {
+                let at = |percent: u8, y| Point::new(STAGE.width * f32::from(percent) / 100.0, y);
+                let layout = LayoutInput::from_frame(frame).layout(STAGE, &[]);
+                cut_along(frame, &layout, &[at(top, 0.0), at(bottom, STAGE.height)], true)?
+            }
+            Action::ToggleLink(one, other) if node(one) != node(other) => {
+                let link = LinkSpec::both(node(one), node(other));
+                if is_broken(frame, link.from, link.to) { Command::Heal(link) } else { Command::Cut(link) }
+            }
+            Action::HealAll => Command::HealAll,
+            Action::ChangeSides(moved) => {
+                let target = frame.sides.iter().find(|side| !side.nodes.contains(node(moved)))?;
+                join_side(frame, node(moved), target.nodes)
+            }
+            Action::ToggleCrash(it) if frame.node(node(it))?.role == DisplayRole::Down => Command::Restart(node(it)),
+            Action::ToggleCrash(it) => Command::Crash { node: node(it), keep_some: false },
+            Action::Send(by, number) => request(by, frame.cards[0].write_kind.parse(&number.to_string()).ok()?),
+            Action::WriteBack(choice) => {
+                let (by, choices) = StoryPanel::sibling_question(&self.playback, frame)?;
+                request(by.0, Update::Write(Value::Int(choices[usize::from(choice) % choices.len()].value)))
+            }
+            Action::Read(by) => request(by, Update::Read),
+            Action::Auto(by, on) => Command::SetWorkload { client: client(by), on },
+            _ => return None,
+        })
+    }
+
+    /// Plays until the frames are over or playback pauses by itself. `frame_us` is the length of a frame.
+    fn watch(&mut self, speed: Speed, frames: u8, frame_us: u64, checks: &mut Checks) -> Verdict {
+        self.playback.set_speed(speed);
+        self.playback.play();
+        for _ in 0..frames {
+            let ticked = self.playback.tick(frame_us);
+            if ticked.has_events || ticked.has_ended {
+                self.observer.check(&self.playback, checks)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn press_button(&mut self, frame: &StageFrame, checks: &mut Checks) -> Verdict {
+        let told = StoryPanel::at_cursor(&self.playback, frame, Audience::Driver);
+        if frame.mechanisms.sibling_read.is_some() {
+            return self.act(&Action::WriteBack(self.playback.session().now().events as u8), checks);
+        }
+        let Some(StoryChoice::Main(action) | StoryChoice::Optional(action)) = told.choices.first() else {
+            return Ok(());
+        };
+        match action {
+            StoryAction::Partition => self.act(&Action::CutForMe, checks),
+            StoryAction::Heal | StoryAction::HealAll => self.act(&Action::HealAll, checks),
+            StoryAction::ReadSiblings(client) => self.act(&Action::Read(client.0), checks),
+            StoryAction::ReplayAsAvailable => {
+                let prepared = replay_as_available(&self.playback, &self.earlier).expect("it can run under AP");
+                self.replace_run(replayed(prepared), checks)
+            }
+            _ => action.change().map_or(Ok(()), |change| self.change(&change, checks)),
+        }
+    }
+
+    fn change(&mut self, change: &Change, checks: &mut Checks) -> Verdict {
+        // The page reports a change that can't run, and keeps the run as it is.
+        let Ok(prepared) = prepare_change(self.playback.session(), change, &self.earlier) else { return Ok(()) };
+        self.replace_run(replayed(prepared), checks)
+    }
+
+    /// Shows the run that a change of settings has led to, which must have the same requests.
+    fn replace_run(&mut self, next: Playback, checks: &mut Checks) -> Verdict {
+        let before = std::mem::replace(&mut self.playback, next);
+        self.earlier.push(before.session().scenario_shared());
+        self.observer = Observer::of_visitor();
+        let (before, after) = (requests(before.session()), requests(self.playback.session()));
+        let is_kept = before.iter().zip(&after).all(|(before, after)| before.iter().zip(after).all(|(a, b)| a == b));
+        checks.expect("a change of settings keeps the requests", is_kept, || format!("{before:?} became {after:?}"))
+    }
+}
+
+/// Each client's adds and reads so far. What it has written back belongs to the siblings of one run.
+fn requests(session: &Session) -> Vec<Vec<Update>> {
+    let mut all = vec![Vec::new(); session.scenario().world.clients.len()];
+    for request in
+        session.cluster().history().operations().iter().filter(|it| !matches!(it.operation.update, Update::Write(_)))
+    {
+        all[request.client.slot()].push(request.operation.update.clone());
+    }
+    all
+}
