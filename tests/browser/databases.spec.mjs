@@ -1,6 +1,6 @@
 // The databases that people know: the question after the first story, the page of all of them, one under a cut, and two side by side.
 import { fastForward } from "./clock.mjs";
-import { open } from "./desk.mjs";
+import { open, skipQuestion } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
 const told = (page) => page.locator("#story .happened");
@@ -71,6 +71,7 @@ test("a database that is not there says so, and a scenario runs on one that is",
   await expect(page.getByRole("main")).toContainText("There is no database “nosuchthing”");
   await open(page, "?scenario=minority-cut&system=etcd");
   await expect(page).toHaveTitle(/on etcd/);
+  await skipQuestion(page);
   await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("etcd");
 });
 
@@ -82,6 +83,7 @@ test("questions in people's own words find what answers them", { tag: "@rare" },
 
 test("the protocol menu leads to another database, with its own name and story", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=pg");
+  await skipQuestion(page);
   await page.getByRole("combobox", { name: "Protocol or database" }).selectOption("ZooKeeper");
   await expect(page).toHaveTitle(/^ZooKeeper in a partition/);
 });

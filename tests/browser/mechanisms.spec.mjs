@@ -103,7 +103,8 @@ test("a counter merges by the maximum of each replica's count", { tag: "@rare" }
   const [, before, total] = (await merge.locator(".verdict-pill").textContent()).match(/^(\d+) \+ 50 \+ 30 = (\d+)/);
   expect(Number(total)).toBe(Number(before) + 80);
   await expect(page.locator("#node-n2")).toHaveAccessibleName(new RegExp(`= ${total}`), SLOW);
-  await expect(spoken(page)).toContainText("n4 counts 30");
+  const [seenByAlice, seenByBob] = [...(await spoken(page).textContent()).matchAll(/n4 counts (\d+)/g)].map((it) => Number(it[1]));
+  expect(seenByBob - seenByAlice).toBe(30);
 });
 
 test("an open prediction hides the counts, and a phone gets a smaller card", { tag: "@rare" }, async ({ page }) => {

@@ -170,6 +170,7 @@ fn slow_the_lost_write_shows_within_thirty_seconds() {
 
 #[test]
 fn slow_the_total_that_the_merge_should_have_is_the_sum_of_all_adds() {
+    let mut at_merges = Vec::new();
     for session in first_seconds().iter().step_by(40) {
         for sides in cuts() {
             let (_, playback) = to_the_end(session, &sides).expect("the story ends");
@@ -177,12 +178,14 @@ fn slow_the_total_that_the_merge_should_have_is_the_sum_of_all_adds() {
             let index = playback.trace_index();
             let adds = index.operations().iter().filter(|it| it.invoked_at < now).map(|it| &it.operation.update);
             let total: i64 = adds.map(|it| if let Update::Add(amount) = it { *amount } else { 0 }).sum();
-            assert!(
-                !playback.is_playing() && told.detail.contains(&format!("The total should be {total},")),
-                "{told:?}"
-            );
+            assert_eq!(told.main_action(), Some(StoryAction::AskDatabase), "{told:?}");
+            // A write that is under way ends the pause before the result has spread, so there is no total yet.
+            let is_at_merge = !playback.is_playing();
+            assert!(!is_at_merge || told.detail.contains(&format!("The total should be {total},")), "{told:?}");
+            at_merges.push(is_at_merge);
         }
     }
+    assert!(4 * at_merges.iter().filter(|it| **it).count() >= 3 * at_merges.len(), "{at_merges:?}");
 }
 
 #[test]

@@ -41,7 +41,7 @@ async function perform(page) {
 
   await click("Heal the partition");
   await recorder.until(headline(/^LWW merge.*lost/));
-  await recorder.watch(800);
+  await recorder.watch(2_000);
   recorder.hold(3_500);
   return recorder.frames;
 }

@@ -329,7 +329,9 @@ impl<'a> Situation<'a> {
             let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
                 .then_some(StoryAction::ReplayWithFencing);
             let panel = StoryPanel::new(&headline_or(named, "An acknowledged write is lost."), &detail);
-            return Some(StoryPanel { shows_violation: true, ..panel }.offering(fencing.map(StoryChoice::Main)));
+            // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
+            let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
+            return Some(StoryPanel { shows_violation: true, ..panel }.offering(next.map(StoryChoice::Main)));
         }
         if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.disc.items.len() > 1) {
             let detail = "Neither write had seen the other. The next add builds on the greatest, and replaces both.";

@@ -21,9 +21,6 @@ pub(super) const QUORUMS: &[Rule] = &[
         let named = nodes(it[2]);
         2 * named.len() > page.truth.all().len() && page.truth.groups(page.truth.running()).contains(&named)
     }),
-    ("No side has a majority of the {}, so no write can be acknowledged until you heal the partition", |page, _| {
-        !page.truth.all().iter().any(|node| page.truth.reaches_majority(node))
-    }),
 ];
 
 pub(super) const CLASSES: &[Rule] = &[

@@ -45,9 +45,7 @@ const NETWORK: &[Rule] = &[
 
 const LEADERS: &[Rule] = &[
     ("The majority goes on, and the minority waits", |page, _| page.truth.is_partitioned() && can_commit(page)),
-    ("No side has a quorum, so nothing can commit", |page, _| {
-        !page.truth.all().iter().any(|node| page.truth.reaches_majority(node))
-    }),
+    ("No side has a {}", |page, _| !page.truth.all().iter().any(|node| page.truth.reaches_majority(node))),
     ("{} saw a higher term and stepped down", |page, it| {
         // The run pauses a microsecond early, while the old log can still be read.
         let mut next = page.playback.session().clone();
