@@ -23,12 +23,15 @@ pub fn mount() {
     panic_screen::install_panic_hook();
     let query = url_parameters::Query::read();
     if !pages::are_needed(&query) {
-        return mount_to_body(|| view! { <app::App query /> });
+        return mount_to_body(|| {
+            pages::provide(None);
+            view! { <app::App query /> }
+        });
     }
     wasm_bindgen_futures::spawn_local(async move {
         match pages::load().await {
             Ok(module) => mount_to_body(move || {
-                module.provide();
+                pages::provide(Some(module));
                 view! { <app::App query /> }
             }),
             Err(pages::LoadError) => panic_screen::show_error(

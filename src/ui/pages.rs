@@ -1,5 +1,5 @@
 //! Everything that the playground doesn't need: lessons, interviews, embeds and the lists. In the release page their code is a
-//! second WebAssembly module, which is loaded only if the address asks for one of them.
+//! second WebAssembly module, which is loaded if the address asks for one of them, or when the playground opens a [`LazyView`].
 
 pub(crate) mod batch_runs;
 pub(crate) mod databases;
@@ -26,7 +26,9 @@ use self::load::LoadPage;
 use self::recording::RecordingPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
 use crate::ui::kit::url_parameters::{Query, Route};
-use crate::ui::playground::guided_views::{GuidedView, RenderGuided};
+use crate::ui::playground::dialogs::render_dialog;
+use crate::ui::playground::lazy_views::{LazyModule, LazyView, ModuleState};
+use crate::ui::playground::side_panel::details::{log_tab, settings_tab};
 
 /// A page whose code is in the second module.
 pub(crate) enum OtherPage {
@@ -51,7 +53,7 @@ pub(crate) enum OtherPage {
 #[derive(Clone, Copy)]
 pub(crate) struct SecondModule {
     render: fn(OtherPage) -> AnyView,
-    render_guided: RenderGuided,
+    render_lazy: fn(LazyView) -> AnyView,
     serve_runs: fn(),
 }
 
@@ -74,13 +76,13 @@ pub(crate) fn are_needed(query: &Query) -> bool {
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(other_pages, fallible)]
 pub(crate) fn load() -> Result<SecondModule, LoadError> {
-    Ok(SecondModule { render, render_guided: RenderGuided(render_guided), serve_runs: run_pool::serve })
+    Ok(SecondModule { render, render_lazy, serve_runs: run_pool::serve })
 }
 
 /// Builds other than the release page have one module, so there is nothing to load.
 #[cfg(not(feature = "split"))]
 pub(crate) async fn load() -> Result<SecondModule, LoadError> {
-    Ok(SecondModule { render, render_guided: RenderGuided(render_guided), serve_runs: run_pool::serve })
+    Ok(SecondModule { render, render_lazy, serve_runs: run_pool::serve })
 }
 
 /// What the program does in a web worker.
@@ -91,12 +93,16 @@ pub(crate) async fn work() {
     }
 }
 
-impl SecondModule {
-    /// Makes its pages, panels and dialogs available to the components below.
-    pub(crate) fn provide(self) {
-        provide_context(self);
-        provide_context(self.render_guided);
-    }
+/// Makes the second module's pages, panels and dialogs available to the components below, or else a way to load it.
+pub(crate) fn provide(module: Option<SecondModule>) {
+    let state = module.map_or(ModuleState::Absent, |module| ModuleState::Loaded(module.render_lazy));
+    let load = |state: RwSignal<ModuleState>| {
+        wasm_bindgen_futures::spawn_local(async move {
+            state.set(load().await.map_or(ModuleState::Failed, |module| ModuleState::Loaded(module.render_lazy)));
+        });
+    };
+    provide_context(LazyModule { state: RwSignal::new(state), load });
+    module.into_iter().for_each(provide_context);
 }
 
 impl OtherPage {
@@ -124,11 +130,14 @@ fn render(page: OtherPage) -> AnyView {
     }
 }
 
-/// Renders a part of the main page that only lessons and interviews show: their panels, or the homework hand-in.
-fn render_guided(guided: GuidedView) -> AnyView {
-    match guided {
-        GuidedView::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-        GuidedView::Interview => view! { <InterviewPanel /> }.into_any(),
-        GuidedView::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
+/// Renders a part of the main page that its first screen doesn't need.
+fn render_lazy(view: LazyView) -> AnyView {
+    match view {
+        LazyView::LogTab => log_tab(),
+        LazyView::SettingsTab => settings_tab(),
+        LazyView::Dialog(dialog) => render_dialog(dialog),
+        LazyView::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+        LazyView::Interview => view! { <InterviewPanel /> }.into_any(),
+        LazyView::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
     }
 }

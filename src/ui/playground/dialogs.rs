@@ -14,7 +14,7 @@ use self::partition_preview::PartitionDialog;
 use super::run_state::{Dialog, use_run_state};
 use crate::ui::kit::copy_field::CopyField;
 use crate::ui::kit::modal::modal;
-use crate::ui::playground::guided_views::GuidedView;
+use crate::ui::playground::lazy_views::LazyView;
 use crate::ui::playground::side_by_side::ComparisonDialog;
 use keyboard_help::KeyboardHelp;
 use preferences::Preferences;
@@ -25,20 +25,22 @@ pub(crate) use share::{page_url, share_url};
 #[component]
 pub(crate) fn Dialogs() -> impl IntoView {
     let run_state = use_run_state();
-    move || {
-        run_state.dialog.get().map(|dialog| {
-            let (title, body) = match dialog {
-                Dialog::Partition => ("Partition the network", view! { <PartitionDialog /> }.into_any()),
-                Dialog::Share => ("Share this run", view! { <Share /> }.into_any()),
-                Dialog::Keyboard => ("Keyboard", view! { <KeyboardHelp /> }.into_any()),
-                Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
-                Dialog::Comparison => ("A second run beside this one", view! { <ComparisonDialog /> }.into_any()),
-                Dialog::BlockedWindow(address) => ("No new window", view! { <BlockedWindow address /> }.into_any()),
-                Dialog::HandIn(file, tasks) => ("Hand in", GuidedView::HandIn(file, tasks).view()),
-            };
-            modal(title, body, Callback::new(move |()| run_state.dialog.set(None)))
-        })
-    }
+    move || run_state.dialog.get().map(|dialog| LazyView::Dialog(dialog).view())
+}
+
+/// Renders a dialog. Only the second module may call this.
+pub(crate) fn render_dialog(dialog: Dialog) -> AnyView {
+    let run_state = use_run_state();
+    let (title, body) = match dialog {
+        Dialog::Partition => ("Partition the network", view! { <PartitionDialog /> }.into_any()),
+        Dialog::Share => ("Share this run", view! { <Share /> }.into_any()),
+        Dialog::Keyboard => ("Keyboard", view! { <KeyboardHelp /> }.into_any()),
+        Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
+        Dialog::Comparison => ("A second run beside this one", view! { <ComparisonDialog /> }.into_any()),
+        Dialog::BlockedWindow(address) => ("No new window", view! { <BlockedWindow address /> }.into_any()),
+        Dialog::HandIn(file, tasks) => ("Hand in", LazyView::HandIn(file, tasks).view()),
+    };
+    modal(title, body, Callback::new(move |()| run_state.dialog.set(None))).into_any()
 }
 
 /// Shown when the browser refused to open a link in a new window.

@@ -9,7 +9,7 @@ use leptos::prelude::*;
 use netsplit_guide::story::HOME_SCENARIO;
 
 use super::dialogs::Dialogs;
-use super::guided_views::GuidedView;
+use super::lazy_views::LazyView;
 use super::legend::Legend;
 use super::network_buttons::NetworkButtons;
 use super::run_state::{Dialog, RunState, use_run_state};
@@ -68,8 +68,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                 <div class="side-panel">
                     {move || match shown.get() {
                         LoadState::Scenario => view! { <ScenarioPanel /> }.into_any(),
-                        LoadState::Lesson(lesson, step, linked) => GuidedView::Lesson(lesson, step, linked).view(),
-                        LoadState::Interview => GuidedView::Interview.view(),
+                        LoadState::Lesson(lesson, step, linked) => LazyView::Lesson(lesson, step, linked).view(),
+                        LoadState::Interview => LazyView::Interview.view(),
                         _ => ().into_any(),
                     }}
                 </div>

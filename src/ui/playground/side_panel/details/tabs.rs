@@ -7,6 +7,7 @@ use super::branches::BranchesPanel;
 use super::{DetailsState, DetailsTab, SharedMetrics, use_details};
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
+use crate::ui::playground::lazy_views::LazyView;
 use crate::ui::playground::run_state::{Dialog, RunState, use_run_state};
 use crate::ui::playground::side_by_side::ComparisonButton;
 use crate::ui::playground::side_panel::event_log::LogPanel;
@@ -60,8 +61,8 @@ pub(crate) fn DetailsPanel(has_setup: bool) -> impl IntoView {
         }
         let (class, content) = match tab {
             DetailsTab::Setup => ("tab-body", view! { <SetupTab /> }.into_any()),
-            DetailsTab::Inspector => ("tab-body", tab_content(run_state, details, tab)),
-            _ => ("tab-body whole", tab_content(run_state, details, tab)),
+            DetailsTab::Inspector => ("tab-body", tab_content(tab)),
+            _ => ("tab-body whole", tab_content(tab)),
         };
         Some(view! { <div class=class id="panel" role="tabpanel" tabindex="0" aria-labelledby=id>{content}</div> })
     };
@@ -74,22 +75,28 @@ pub(crate) fn DetailsPanel(has_setup: bool) -> impl IntoView {
 }
 
 /// The content of a tab other than Setup.
-fn tab_content(run_state: RunState, details: DetailsState, tab: DetailsTab) -> AnyView {
+fn tab_content(tab: DetailsTab) -> AnyView {
     let SharedMetrics { tick, .. } = expect_context();
-    let is_guided = move || run_state.guided.allowed_tools.read().is_some();
     let content = match tab {
         DetailsTab::Inspector => view! { <InspectorPanel tick /> }.into_any(),
-        DetailsTab::Settings => view! {
-            <div class="page-settings">
-                {move || (!is_guided()).then(|| view! { <ComparisonButton /> })}
-                {dialog_buttons(run_state)}
-            </div>
-            <fieldset class="plain" disabled=is_guided><SettingsPanel /></fieldset>
-        }
-        .into_any(),
-        _ => log_tab(run_state, details),
+        DetailsTab::Settings => LazyView::SettingsTab.view(),
+        _ => LazyView::LogTab.view(),
     };
     view! { <div class="panel" id="details">{content}</div> }.into_any()
+}
+
+/// The tab with all settings. Only the second module may call this.
+pub(crate) fn settings_tab() -> AnyView {
+    let run_state = use_run_state();
+    let is_guided = move || run_state.guided.allowed_tools.read().is_some();
+    view! {
+        <div class="page-settings">
+            {move || (!is_guided()).then(|| view! { <ComparisonButton /> })}
+            {dialog_buttons(run_state)}
+        </div>
+        <fieldset class="plain" disabled=is_guided><SettingsPanel /></fieldset>
+    }
+    .into_any()
 }
 
 /// The buttons that open the keyboard shortcuts and the preferences.
@@ -100,8 +107,9 @@ pub(super) fn dialog_buttons(run_state: RunState) -> impl IntoView {
     [(Dialog::Keyboard, "Keyboard"), (Dialog::Preferences, "Preferences")].map(button).into_iter().collect_view()
 }
 
-/// The Log tab: a switch between its views, and the current one.
-fn log_tab(run_state: RunState, details: DetailsState) -> AnyView {
+/// The Log tab: a switch between its views, and the current one. Only the second module may call this.
+pub(crate) fn log_tab() -> AnyView {
+    let (run_state, details) = (use_run_state(), use_details());
     let SharedMetrics { tick, meters: taken, readings: both } = expect_context();
     let buttons = LOG_VIEWS.map(|(view, label)| {
         view! {
