@@ -43,9 +43,10 @@ impl Outline {
             is_listed.update(|is_listed| *is_listed = !*is_listed);
             super::scroll_text_to_top();
         };
+        let step_title = move || self.lesson.get_value().steps.get(self.current_step.get()).map(|it| it.title.clone());
         view! {
             <header class="so-far">
-                <b class="lesson-name">{lesson.title.clone()}</b>
+                <b class="lesson-name" data-step=step_title>{lesson.title.clone()}</b>
                 {extra}
                 <button type="button" id="step-line" aria-expanded=move || is_listed.get().to_string() on:click=toggle>
                     {move || format!("Step {} of {count}", self.current_step.get() + 1)}
