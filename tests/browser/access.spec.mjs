@@ -125,8 +125,8 @@ test("announcements are consequences, at most one in a second and a half", { tag
   const said = async () => (await heard()).map(({ words }) => words).join("\n");
   // What a person did is said by what it means, and then what comes of it.
   await part(page, ["n4", "n5", "Bob"]);
-  await expect.poll(said, { timeout: 10_000 }).toContain("n4 and n5 are cut off: 2 of 5 is not a majority.");
-  await expect.poll(said, { timeout: 20_000 }).toMatch(/is acknowledged|times out|outcome is unknown|elect/);
+  await expect.poll(said, { timeout: 10_000 }).toContain("n4 and n5 were cut off: 2 of 5 isn't a majority.");
+  await expect.poll(said, { timeout: 20_000 }).toMatch(/was acknowledged|timed out|outcome was unknown|elect/);
   // Another one or two, however slowly the run goes here.
   const count = (await heard()).length;
   await expect.poll(async () => (await heard()).length, { timeout: 30_000 }).toBeGreaterThan(count);

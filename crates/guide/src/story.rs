@@ -2,23 +2,27 @@
 //! whether it is the playground, a demonstration, an author's scenario or a lesson. It depends only on the run and on the
 //! user's answer to a prediction.
 
+mod aftermath;
 mod comparison;
 mod demo;
 pub mod first_minute;
 mod narration;
+mod news;
 mod overload;
 mod pacelc;
 mod panel;
+mod partition;
 mod pauses;
 mod phenomena;
 mod prediction;
 mod question;
 mod rejection;
 mod schedule;
-mod sentence;
 mod situation;
 mod state;
+pub mod statement;
 mod verdict;
+mod wording;
 
 pub use comparison::ComparedRun;
 pub use demo::{Demo, HOME_SCENARIO, is_home, is_playground};
@@ -28,3 +32,4 @@ pub use pauses::SiblingChoice;
 pub use prediction::{commands_after_answer, correct_answer, heal_commands};
 pub use question::{Answer, Question, planned_commands};
 pub use schedule::{MainEventSearch, StorySchedule};
+pub use state::ClusterState;

@@ -19,6 +19,7 @@ use netsplit_test_assets::scenario;
 use netsplit_view::panels::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::trace::index::OperationSpan;
 
@@ -369,6 +370,51 @@ fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
     assert_eq!(story(&playback).headline, "Healed, and no acknowledged write is lost.");
     playback.seek(SimTime(playback.session().now().time.0 + 6_000_000));
     assert_eq!(story(&playback).headline, StoryPanel::INVITATION);
+}
+
+/// Plays on to the end of a step-down. Returns each of its beats, with the frames in which the clock stood still.
+fn beats_of_step_down(playback: &mut Playback) -> Vec<(Beat, u64)> {
+    let mut beats: Vec<(Beat, u64)> = Vec::new();
+    for _ in 0..400 {
+        let before = playback.session().now();
+        playback.play();
+        playback.tick(FRAME);
+        let Some(step) = StageFrame::at_cursor(playback, SeenBy::Observer).mechanisms.step_down else { continue };
+        assert_eq!(playback.is_playing(), step.beat != Beat::Discards, "only the third beat waits");
+        match beats.last_mut() {
+            Some((beat, held)) if *beat == step.beat => *held += u64::from(playback.session().now() == before),
+            _ => beats.push((step.beat, 0)),
+        }
+    }
+    beats
+}
+
+#[test]
+fn a_leader_without_conflicting_entries_steps_down_without_waiting() {
+    for (alice_adds, third) in [(true, Some(Beat::Discards)), (false, None)] {
+        let mut playback = changed(&[]);
+        playback.apply(&Command::SetWorkload { client: ClientId(0), on: alice_adds }).expect("she has a workload");
+        cut_for_me(&mut playback);
+        playback.seek(playback.session().now().time + SimDuration::from_secs(3));
+        playback.apply(&Command::HealAll).expect("it can be healed");
+        let beats = beats_of_step_down(&mut playback);
+        assert_eq!(beats.iter().map(|(beat, _)| *beat).find(|beat| *beat == Beat::Discards), third, "{beats:?}");
+        assert!(matches!(beats[..], [.., (Beat::CatchesUp, held)] if held * FRAME >= 600_000), "{beats:?}");
+        assert!(alice_adds || beats.iter().map(|(_, held)| held * FRAME).sum::<u64>() >= 1_800_000, "{beats:?}");
+    }
+}
+
+#[test]
+fn an_add_that_commits_after_its_timeout_is_explained() {
+    let mut playback = changed(&[]);
+    let others = || (2..=5).map(NodeId);
+    others().for_each(|node| playback.apply(&Command::Pause(node)).expect("it can be paused"));
+    playback.seek(SimTime::from_millis(6_200));
+    others().for_each(|node| playback.apply(&Command::Resume(node)).expect("it can be resumed"));
+    let is_explained = |playback: &Playback| story(playback).detail.contains("committed later");
+    assert!(play_until(&mut playback, is_explained).is_some(), "{:?}", story(&playback));
+    playback.seek(playback.session().now().time + SimDuration::from_secs(5));
+    assert!(!is_explained(&playback));
 }
 
 #[test]

@@ -216,7 +216,7 @@ fn the_two_sides_of_a_partition_are_explained_without_crowding() {
     let playback = Playback::new(end.shown().clone(), Speed::Story { skip_quiet: true });
     let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
     let told = StoryPanel::at_cursor(&playback, &frame, Audience::Learner);
-    assert_eq!(told.headline, "Alice’s write is rejected. Bob reads 1.");
+    assert_eq!(told.headline, "Alice’s write was rejected. Bob read 1.");
     let layout = |width, height| LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
     let measure = |text: &str, size: f32, _| 0.55 * size * text.chars().count() as f32;
 

@@ -4,9 +4,9 @@
 //! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
 
 mod actions;
-mod forecasts;
 mod narration;
 mod page;
+mod partitions;
 mod score;
 mod stage;
 mod timeline;
@@ -98,7 +98,7 @@ fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
     let seeds = chosen.split_once("..").and_then(|(first, end)| Some(first.parse().ok()?..end.parse().ok()?));
     let checks = swarm(seeds.expect("NETSPLIT_PICTURE_SEEDS has the form FIRST..END"));
     println!("{checks}");
-    let unseen: Vec<&str> = narration::patterns().filter(|pattern| !checks.has_seen(pattern)).collect();
+    let unseen: Vec<&str> = narration::kinds_in_free_play().filter(|kind| !checks.has_seen(kind)).collect();
     assert!(unseen.is_empty(), "no visitor saw {unseen:?}");
 }
 

@@ -144,7 +144,8 @@ fn a_zombie_leader_loses_no_acknowledged_write_and_check_quorum_prevents_it() {
     assert_eq!(Demo::ZombieLeader.node_to_inspect(&shown.frame()), Some(NodeId(2)));
     shown.heal();
     let step = shown.frame().mechanisms.step_down.expect("it pauses while n1 steps down");
-    assert_eq!((step.node, step.leader, step.discarded.len(), step.replacements.len()), (NodeId(1), NodeId(4), 2, 2));
+    let logs = step.logs.expect("it compares the logs");
+    assert_eq!((step.node, step.leader, logs.own.len(), logs.replacements.len()), (NodeId(1), NodeId(4), 2, 2));
     shown.play();
     let told = shown.told();
     assert!(!told.shows_violation && told.detail.contains("overwritten"), "{told:?}");

@@ -248,7 +248,7 @@ fn of_simultaneous_events_the_partition_is_narrated() {
     // The second cut, and a link that gets slower at the same moment.
     play(std::slice::from_mut(&mut playback), SimTime::from_millis(950));
     let told = text(&narration(&playback, &reader, None));
-    assert!(told.contains("n1, n2 and Alice are cut off from n3, n4, n5 and Bob."), "{told}");
+    assert!(told.contains("n1, n2 and Alice were cut off from n3, n4, n5 and Bob."), "{told}");
 }
 
 #[test]

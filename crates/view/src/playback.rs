@@ -7,6 +7,7 @@
 pub mod caption;
 pub mod changed_run_notice;
 pub mod demo_start;
+pub(crate) mod deposed;
 pub mod halt_notice;
 mod interventions;
 mod loader;
@@ -53,6 +54,8 @@ pub struct Playback {
     segments: Vec<TimedSegment>,
     /// The simulated times at which playback pauses automatically.
     pause_points: Vec<SimTime>,
+    /// How much longer the clock holds at the cursor while playback goes on, in microseconds of screen time.
+    hold_us: u64,
     /// The time at which playback stops.
     stop_at: Option<SimTime>,
     /// The condition on which playback stops, and the starting point of its time limit.
@@ -132,6 +135,7 @@ impl Playback {
             is_playing: false,
             segments: Vec::new(),
             pause_points: Vec::new(),
+            hold_us: 0,
             stop_at: None,
             stop_when: None,
         };
@@ -260,11 +264,13 @@ impl Playback {
         if !self.is_playing {
             return TickResult::default();
         }
-        let (before, done) = (self.session.now(), progress_counts(&self.session));
+        if self.holds_for(passed_us) {
+            return TickResult { has_moved: true, ..TickResult::default() };
+        }
+        let done = progress_counts(&self.session);
         let target = self.target_screen_time(passed_us);
         let last = self.end_time();
-        let until = self.pace.sim_at(target).min(last).max(before.time);
-        let (is_there, is_over) = self.advance_session(until);
+        let (is_there, is_over) = self.advance_session(self.pace.sim_at(target).min(last));
         if is_there && !is_over {
             self.screen = target;
         } else {
@@ -279,6 +285,13 @@ impl Playback {
             self.update_last_notable();
         }
         TickResult { has_moved: target > ScreenTime(0), has_events: progress_counts(&self.session) != done, has_ended }
+    }
+
+    /// Spends a frame on a hold of the clock. Returns whether there is one.
+    fn holds_for(&mut self, passed_us: u64) -> bool {
+        let left = self.hold_us;
+        self.hold_us = left.saturating_sub(passed_us.min(TICK_MAX));
+        left > 0
     }
 
     /// The screen time to advance to after `passed_us` microseconds, limited to how far playback could be planned.
@@ -304,16 +317,20 @@ impl Playback {
             .unwrap_or(Scenario::UNTIL_MAX)
     }
 
-    /// Advances the session to a time, as far as one frame allows. Returns whether it got there, and whether the stop
-    /// condition is met or its limit is over.
-    fn advance_session(&mut self, until: SimTime) -> (bool, bool) {
-        match &self.stop_when {
+    /// Advances the session to a time, as far as one frame and the next hold of the clock allow. Returns whether it got
+    /// there, and whether the stop condition is met or its limit is over.
+    fn advance_session(&mut self, wanted: SimTime) -> (bool, bool) {
+        let hold = self.next_hold().filter(|(time, _)| *time <= wanted);
+        let until = hold.map_or(wanted, |(time, _)| time).max(self.session.now().time);
+        let (is_there, is_over) = match &self.stop_when {
             None => (self.session.advance_some(until, MAX_EVENTS_PER_TICK), false),
             Some((end, since)) => {
                 let (is_there, progress) = walk::play(&mut self.session, end, since, until, MAX_EVENTS_PER_TICK);
                 (is_there, progress != StepProgress::Open)
             }
-        }
+        };
+        self.hold_us = hold.filter(|_| is_there).map_or(0, |(_, length)| length);
+        (is_there && hold.is_none(), is_over)
     }
 
     /// Steps forward by one event or command. Returns whether there was one.
@@ -379,7 +396,7 @@ impl Playback {
         let now = self.session.now().time;
         let segments = self.segments.iter().copied().filter(|segment| segment.until > now).collect();
         self.pace = Pace::new(self.speed, now).with_segments(segments);
-        self.screen = ScreenTime(0);
+        (self.screen, self.hold_us) = (ScreenTime(0), 0);
     }
 
     /// The number of notable events in the trace index before the playback position.

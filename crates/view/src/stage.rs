@@ -187,9 +187,9 @@ impl StageFrame {
         if !frame.sides.is_empty()
             && let rules = P::partition_rules(world)
             && rules != partition_preview::AvailabilityRule::Majority
-            && let Some(words) = partition_preview::describe_current_partition(&frame, &rules)
+            && let Some(forecast) = partition_preview::Forecast::of(&frame, &rules)
         {
-            frame.summary += &format!(" {words}");
+            frame.summary += &format!(" {forecast}");
         }
         frame
     }

@@ -128,9 +128,9 @@ fn slow_important_captions_are_shown_unless_an_equally_important_one_is() {
 fn a_client_waiting_behind_a_partition_is_captioned_before_the_votes() {
     let lines = lines(&home());
     let cut = lines.iter().position(|line| line.caption.text.contains("cut off")).expect("the cut is told");
-    let until = lines.iter().position(|line| line.caption.text.contains("times out"));
+    let until = lines.iter().position(|line| line.caption.text.contains("timed out"));
     let between = &lines[cut + 1..until.expect("her outcome is told")];
-    assert!(between[0].caption.text.starts_with("Alice waits"), "{}", between[0].caption.text);
+    assert!(between[0].caption.text.ends_with("was lost on a cut link."), "{}", between[0].caption.text);
     let votes = between.iter().filter(|line| line.caption.rank == Rank::Routine).count();
     assert!(votes <= 2, "{votes} captions about votes while she waits");
 }
@@ -143,9 +143,9 @@ fn a_paused_run_shows_the_latest_caption() {
     let text =
         |ms| latest_at(&story.index, &names, &story.broken, SimTime::from_millis(ms)).map(|caption| caption.text);
     assert_eq!(text(1), None, "nothing has happened yet");
-    assert_eq!(text(1_000).as_deref(), Some("n1 and n2 are cut off: 2 of 5 is not a majority."));
-    assert_eq!(text(1_150).as_deref(), Some("Alice's write is on 2 of 5 nodes and needs 3."));
-    assert_eq!(text(1_550).as_deref(), Some("Alice's outcome is unknown: 2 of the 3 required nodes have the write."));
+    assert_eq!(text(1_000).as_deref(), Some("n1 and n2 were cut off: 2 of 5 isn't a majority."));
+    assert_eq!(text(1_150).as_deref(), Some("Alice's write reached 2 of 5 nodes but needed 3."));
+    assert_eq!(text(1_550).as_deref(), Some("Alice's outcome was unknown: 2 of the 3 required nodes had the write."));
 }
 
 #[test]

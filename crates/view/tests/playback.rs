@@ -335,10 +335,10 @@ fn every_action_on_a_paused_run_gets_a_caption() {
     let mut playback = home_playback(4, STORY);
     play_to(&mut playback, SimTime::from_millis(452), |_| 16_667);
     let said = |playback: &Playback| playback.caption().map(|caption| caption.text.clone()).unwrap_or_default();
-    assert!(said(&playback).contains("leads term 1"), "{}", said(&playback));
+    assert!(said(&playback).contains("won term 1"), "{}", said(&playback));
     for node in [1, 2] {
         playback.apply(&Command::Crash { node: NodeId(node), keep_some: false }).expect("it is there");
-        assert_eq!(said(&playback), format!("n{node} crashes."));
+        assert_eq!(said(&playback), format!("n{node} crashed."));
     }
 }
 

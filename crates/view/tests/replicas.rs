@@ -256,7 +256,7 @@ fn a_partial_write_is_reported_as_unknown() {
     let captions = index_and_captions(&scenario("partial-write")).1;
     let outcomes: Vec<&str> =
         captions.iter().filter(|it| it.rank == Rank::BadOutcome).map(|it| it.text.as_str()).collect();
-    assert_eq!(outcomes, ["Alice's outcome is unknown: 1 of the 3 required nodes responded."]);
+    assert_eq!(outcomes, ["Alice's outcome was unknown: 1 of the 3 required nodes responded."]);
     assert!(captions.iter().all(|it| !it.text.contains("fail")));
 }
 

@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_view::stage::legend::{self, LegendEntry, Mark, legend_entries};
+use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::messages_in_flight::LabelTone;
 
 use super::run_state::{Selected, use_run_state};
@@ -39,9 +40,11 @@ pub(crate) fn Legend() -> impl IntoView {
         held.2 = scenario.system.name();
         held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
     });
-    let stepping_down = Memo::new(move |_| run_state.frame.read().mechanisms.step_down.as_ref().map(|it| it.node));
+    let stepping_down = Memo::new(move |_| {
+        run_state.frame.read().mechanisms.step_down.as_ref().map(|it| (it.node, it.beat, it.has_conflict))
+    });
     let content = move || match stepping_down.get() {
-        Some(node) => beats(node),
+        Some(step) => beats(step),
         None => entries.read().iter().map(entry).collect(),
     };
     view! { <div class="stage-legend" aria-hidden="true">{content}</div> }
@@ -74,10 +77,15 @@ fn entry(entry: &LegendEntry) -> AnyView {
     view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
 }
 
-/// The four beats of a step-down, which take the legend's place while the run waits in the third.
-fn beats(node: NodeId) -> Vec<AnyView> {
-    let discarded = "Uncommitted entries are discarded".to_owned();
-    let beats =
-        ["A higher term arrives".to_owned(), format!("{node} steps down"), discarded, format!("{node} catches up")];
-    beats.into_iter().map(|words| view! { <span class="beat">{words}</span> }.into_any()).collect()
+/// The beats of a step-down, which take the legend's place.
+fn beats((node, now, has_conflict): (NodeId, Beat, bool)) -> Vec<AnyView> {
+    let beats = [
+        (None, "A higher term arrives".to_owned()),
+        (Some(Beat::StepsDown), format!("{node} steps down")),
+        (Some(Beat::Discards), "Uncommitted entries are discarded".to_owned()),
+        (Some(Beat::CatchesUp), format!("{node} catches up")),
+    ];
+    let shown = beats.into_iter().filter(|(beat, _)| has_conflict || *beat != Some(Beat::Discards));
+    let class = |beat: Option<Beat>| if beat == Some(now) { "beat current" } else { "beat" }.to_owned();
+    shown.map(|(beat, words)| view! { <span class=class(beat)>{words}</span> }.into_any()).collect()
 }

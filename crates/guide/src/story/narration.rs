@@ -4,20 +4,22 @@
 use super::pauses::SiblingChoice;
 use netsplit_session::lesson::{LinkTarget, Scenario, StoryPrediction};
 use netsplit_sim::base::{ClientId, SimTime};
-use netsplit_view::panels::partition_preview::{self, AvailabilityRule};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::CaptionSubject;
 use netsplit_view::stage::layout_input::partition_groups;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::{Hue, NodeFrame, StageFrame};
 
+use super::news::latest_news;
 use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::rejection::rejection_panel;
 use super::schedule::StorySchedule;
-use super::sentence::current_sentence;
 use super::situation::Situation;
-use super::state::{describe_fault, describe_state};
+use super::state::ClusterState;
+use super::statement::Statement;
 use super::verdict::{StoryConclusion, conclude};
+use super::wording::Wording;
 use crate::settings::is_changed;
 
 /// Who the narration is for, which decides how much it may say.
@@ -83,18 +85,18 @@ impl StoryPanel {
     #[must_use]
     pub fn at_cursor(playback: &Playback, frame: &StageFrame, audience: Audience<'_>) -> Self {
         let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
+        let (state, fault) = (ClusterState::of(frame).to_string(), ClusterState::fault(frame));
         let protocol = || format!("This cluster uses {}.", scenario.system.title());
         let mut panel = match audience {
-            Audience::Predictor => Self::new(&describe_state(frame), &protocol()),
+            Audience::Predictor => Self::new(&state, &protocol()),
             Audience::Learner => {
-                let panel = running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false)
-                    .fitted(&describe_state(frame));
+                let panel = running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false).fitted(&state);
                 let panel = rejection_panel(playback, frame, &panel).unwrap_or(panel);
                 if panel.detail.is_empty() { Self { detail: protocol(), ..panel } } else { panel }
             }
             Audience::Reader(reader, right) if reader.schedule.demo.is_none() && reader.is_on_script(playback) => {
                 let title = Self::title_of(scenario).headline;
-                scripted_panel(playback, frame, reader, right).fitted(&describe_fault(frame).unwrap_or(title))
+                scripted_panel(playback, frame, reader, right).fitted(if fault.is_some() { &state } else { &title })
             }
             // The title names the settings that the run began with.
             Audience::Reader(reader, _) if now < reader.schedule.main_event && is_changed(scenario) => {
@@ -105,7 +107,7 @@ impl StoryPanel {
             Audience::Reader(..) => StoryPanel { is_finished: false, ..Situation::new(playback, frame).narrate() },
             Audience::Driver => Situation::new(playback, frame).narrate(),
         };
-        panel.is_status = describe_fault(frame).is_none() && panel.headline == describe_state(frame);
+        panel.is_status = fault.is_none() && panel.headline == state;
         for text in [&mut panel.headline, &mut panel.detail, &mut panel.gist] {
             *text = frame.terms.reword(text);
         }
@@ -135,7 +137,7 @@ fn scripted_panel(playback: &Playback, frame: &StageFrame, reader: &StoryProgres
         return lead_in_panel(playback, reader);
     }
     if reader.open_prediction(playback).is_some_and(|bet| now >= bet.at) {
-        return StoryPanel::new(&describe_state(frame), "The run is paused for your prediction.");
+        return StoryPanel::new(&ClusterState::of(frame).to_string(), "The run is paused for your prediction.");
     }
     // A prediction's text assumes its author's seed and settings, and sums up what came before it.
     let story = &playback.session().scenario().story;
@@ -164,8 +166,8 @@ fn scripted_panel(playback: &Playback, frame: &StageFrame, reader: &StoryProgres
 /// events.
 fn final_panel(playback: &Playback, frame: &StageFrame, course: &StorySchedule, running: StoryPanel) -> StoryPanel {
     let undecided = match (conflicting_values(frame), partition_groups(frame).is_empty()) {
-        (Some((one, other)), false) => Some(format!("The partition hasn’t healed: {one} has yet to meet {other}.")),
-        (Some((one, other)), true) => Some(format!("Replicas still hold both {one} and {other}.")),
+        (Some([one, other]), false) => Some(format!("The partition hasn’t healed: {one} has yet to meet {other}.")),
+        (Some([one, other]), true) => Some(format!("Replicas still hold both {one} and {other}.")),
         (None, false) => Some("The partition hasn’t healed.".to_owned()),
         (None, true) => None,
     };
@@ -235,33 +237,39 @@ fn running_panel(
     (since, told): (SimTime, SimTime),
     may_forecast: bool,
 ) -> StoryPanel {
-    let (line, is_broken) = current_sentence(playback, since, told, conflicting_values(frame)).unwrap_or_default();
-    if let Some(named) = Situation::new(playback, frame).conflict() {
-        let is_explained = frame.mechanisms.merge.is_some() || may_forecast && line.is_empty();
-        let detail = if is_explained { &named.detail } else { &line };
-        return StoryPanel { shows_violation: is_broken, ..StoryPanel::new(&named.headline, detail) };
+    let wording = Wording(playback);
+    let news = latest_news(playback, since, told, conflicting_values(frame));
+    let mut panel = wording.fill(StoryPanel::of(news.into_iter().collect()));
+    if let Some(named) = Situation::new(playback, frame).conflict().map(|it| wording.fill(it)) {
+        let is_explained = frame.mechanisms.merge.is_some() || may_forecast && panel.headline.is_empty();
+        panel.detail = if is_explained { named.detail } else { panel.headline };
+        panel.statements.extend(named.statements);
+        return StoryPanel { headline: named.headline, ..panel };
     }
     let is_turn = playback.last_notable_caption().is_none_or(|news| news.subject == CaptionSubject::Intervention);
     let rules = AvailabilityRule::from_cluster(playback.session().cluster());
     // Before anybody has written, there is nothing that a side could do.
     let is_unused = matches!(&rules, AvailabilityRule::Quorums(rules) if rules.key_counts.is_empty());
-    let more = partition_preview::describe_current_partition(frame, &rules)
-        .filter(|_| may_forecast && is_turn && !is_unused && !partition_groups(frame).is_empty());
-    let more = match frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
-        Some(rivalry) if line.is_empty() => return StoryPanel { headline: rivalry, ..StoryPanel::default() },
-        Some(rivalry) => Some(rivalry),
-        // Redlock's nodes are independent, so what matters is which of them a client reaches, not what a side can do.
-        None => more.filter(|_| frame.lock.as_ref().is_none_or(|lock| !lock.terms.are_independent)),
-    };
-    StoryPanel { headline: line, detail: more.unwrap_or_default(), shows_violation: is_broken, ..StoryPanel::default() }
+    // Redlock's nodes are independent, so what matters is which of them a client reaches, not what a side can do.
+    let has_sides =
+        !partition_groups(frame).is_empty() && frame.lock.as_ref().is_none_or(|it| !it.terms.are_independent);
+    match frame.lock.as_ref().and_then(LockFrame::double_holder_warning) {
+        Some(holders) if panel.headline.is_empty() => StoryPanel { headline: holders, ..panel },
+        Some(holders) => StoryPanel { detail: holders, ..panel },
+        None => {
+            let forecast = Forecast::of(frame, &rules).filter(|_| may_forecast && is_turn && !is_unused && has_sides);
+            panel.statements.extend(forecast.map(Statement::Forecast));
+            wording.fill(panel)
+        }
+    }
 }
 
 /// Two conflicting values that nodes currently hold, if there are any.
-fn conflicting_values(frame: &StageFrame) -> Option<(&str, &str)> {
+fn conflicting_values(frame: &StageFrame) -> Option<[&str; 2]> {
     let competes =
         |node: &&NodeFrame| !matches!(node.disc.hue, Hue::Neutral | Hue::Stale) && node.disc.items.len() == 1;
     let mut held = frame.nodes.iter().filter(competes);
     let first = held.next()?;
     let other = held.find(|node| node.disc.hue != first.disc.hue)?;
-    Some((&first.disc.items[0].text, &other.disc.items[0].text))
+    Some([&first.disc.items[0].text, &other.disc.items[0].text])
 }

@@ -1,11 +1,12 @@
 //! What the narration consists of: its two texts and its buttons.
 
-use super::question::Answer;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Class;
 
+use super::question::Answer;
+use super::statement::Statement;
 use crate::setup::{Change, Mode};
 
 /// The most characters in a headline, so that it fits on one line beside its button.
@@ -14,6 +15,8 @@ pub const HEADLINE_MAX: usize = 48;
 /// The narration and the buttons above the stage.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryPanel {
+    /// What the texts say about the run. An author's texts have no statements.
+    pub statements: Vec<Statement>,
     pub headline: String,
     pub detail: String,
     /// What a phone shows in place of the detail, in about 50 characters. Empty if the headline is enough.
@@ -131,9 +134,9 @@ impl StoryPanel {
         Self { headline: headline.to_owned(), detail: detail.to_owned(), ..Self::default() }
     }
 
-    /// The same narration with this as its gist.
-    pub(super) fn with_gist(self, gist: &str) -> Self {
-        Self { gist: gist.to_owned(), ..self }
+    /// A narration that makes these statements, and has no texts or buttons yet.
+    pub(super) fn of(statements: Vec<Statement>) -> Self {
+        Self { shows_violation: statements.iter().any(Statement::is_violation), statements, ..Self::default() }
     }
 
     /// The same narration with this as its only button.

@@ -6,12 +6,13 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, OpId};
 use netsplit_view::stage::client_cards::lost_writes;
-use netsplit_view::text::describe::count;
+use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::trace::index::{SiblingRead, TracePoint};
 
-use super::panel::{StoryAction, StoryChoice, StoryPanel, headline_or};
+use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
-use super::state::number_word;
+use super::statement::{DeposedLog, Statement};
+use super::wording::Wording;
 
 /// A value that a client could write in place of the siblings that it has read, and what that would do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -24,38 +25,27 @@ pub struct SiblingChoice {
 }
 
 impl Situation<'_> {
-    /// The narration where the run has paused for a step-down or for a read of siblings.
+    /// The narration of a step-down, or of a read of siblings for which the run has paused.
     pub(super) fn pause(&self) -> Option<StoryPanel> {
-        let mechanisms = &self.frame.mechanisms;
-        let Some(step) = &mechanisms.step_down else { return self.sibling_read(mechanisms.sibling_read.as_ref()?) };
-        let index = self.playback.trace_index();
-        let is_acknowledged = |op: &OpId| index.operation(*op).is_some_and(|it| it.is_acknowledged());
-        let detail = match (&step.requests[..], self.whose_adds(&step.requests)) {
-            ([], _) => format!("{}’s entries replace its own, none of which is a client’s.", step.leader),
-            (requests, adds) if requests.iter().any(is_acknowledged) => {
-                format!("{}’s entries replace {adds}.", step.leader)
-            }
-            (requests, adds) => {
-                let which = if requests.len() == 1 { "It wasn’t" } else { "None was" };
-                format!(
-                    "{}’s entries replace {adds}. {which} acknowledged, so no acknowledged write is lost with them.",
-                    step.leader
-                )
-            }
+        let (mechanisms, index) = (&self.frame.mechanisms, self.playback.trace_index());
+        let Some(step) = &mechanisms.step_down else {
+            let read = mechanisms.sibling_read.as_ref()?;
+            let (client, values) = (index.operation(read.op)?.client, read.options.len() - 1);
+            let panel = StoryPanel::of(vec![Statement::SiblingsRead { client, values }]);
+            return Some(panel.offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))));
         };
-        let panel = StoryPanel::new(&format!("{} saw a higher term and stepped down.", step.node), &detail);
-        Some(panel.offering(Some(StoryChoice::Main(StoryAction::Continue))))
-    }
-
-    fn sibling_read(&self, read: &SiblingRead) -> Option<StoryPanel> {
-        let reader = self.client_name(self.playback.trace_index().operation(read.op)?.client);
-        let values = number_word(read.options.len() - 1).to_lowercase();
-        let headline = headline_or(
-            format!("Siblings: {reader}’s read returned {values} values."),
-            "Siblings: a read returned several values.",
-        );
-        let detail = "The versions are concurrent, so none of them replaces another. Only a client’s write can.";
-        Some(StoryPanel::new(&headline, detail).offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))))
+        let is_acknowledged = |op: &OpId| index.operation(*op).is_some_and(|it| it.is_acknowledged());
+        let log = match &step.logs {
+            Some(logs) => DeposedLog::Replaced {
+                requests: logs.requests.clone(),
+                has_acknowledged: logs.requests.iter().any(is_acknowledged),
+            },
+            None if step.has_conflict => DeposedLog::Conflicts,
+            None => DeposedLog::Agrees,
+        };
+        let statement = Statement::SteppedDown { node: step.node, leader: step.leader, term: step.term, log };
+        let next = (step.beat == Beat::Discards).then_some(StoryChoice::Main(StoryAction::Continue));
+        Some(StoryPanel::of(vec![statement]).offering(next))
     }
 
     /// What the client that has read siblings could write back.
@@ -72,7 +62,7 @@ impl Situation<'_> {
                 },
                 dropped => SiblingChoice {
                     value: option.value,
-                    effect: format!("Drop {}", self.whose_adds(dropped)),
+                    effect: format!("Drop {}", Wording(self.playback).whose_adds(dropped)),
                     keeps: kept.first().copied(),
                 },
             }
@@ -90,36 +80,11 @@ impl Situation<'_> {
             let dropped: Vec<OpId> = merge.dropped.iter().copied().filter(|op| lost.contains(op)).collect();
             (!dropped.is_empty()).then_some((merge, dropped))
         })?;
-        let client = self.client_name(index.operation(merge.op)?.client);
-        let adds = if dropped.len() == 1 {
-            "an add".to_owned()
-        } else {
-            format!("{} adds", number_word(dropped.len()).to_lowercase())
-        };
-        let headline =
-            headline_or(format!("{client}’s merge dropped {adds}."), "A client’s merge dropped acknowledged adds.");
-        let detail = format!(
-            "The database kept the siblings, but {client} built on only one of them, without {}.",
-            self.whose_adds(&dropped)
-        );
-        Some(
-            StoryPanel { shows_violation: true, ..StoryPanel::new(&headline, &detail) }
-                .offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))),
-        )
+        let statement = Statement::ClientMerged { client: index.operation(merge.op)?.client, dropped };
+        Some(StoryPanel::of(vec![statement]).offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))))
     }
 
     fn clients_of(&self, ops: &[OpId]) -> BTreeSet<ClientId> {
         ops.iter().filter_map(|op| Some(self.playback.trace_index().operation(*op)?.client)).collect()
-    }
-
-    /// Names some adds by their number, and by their client if they have only one: "two of Alice’s adds".
-    pub(super) fn whose_adds(&self, ops: &[OpId]) -> String {
-        let clients = self.clients_of(ops);
-        match clients.first().filter(|_| clients.len() == 1) {
-            Some(client) => {
-                format!("{} of {}’s adds", number_word(ops.len()).to_lowercase(), self.client_name(*client))
-            }
-            None => count(ops.len() as u64, "add", "adds"),
-        }
     }
 }

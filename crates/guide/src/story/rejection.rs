@@ -28,7 +28,7 @@ pub(super) fn rejection_panel(playback: &Playback, frame: &StageFrame, running: 
     let both = latest.next().filter(is_read).filter(|it| has_quorum(it) == Some(true)).and_then(|read| {
         let (_, Outcome::Ok { values, .. }) = ended(read)? else { return None };
         let (writer, reader) = (names.client(write.client), names.client(read.client));
-        Some(format!("{writer}’s write is rejected. {reader} reads {}.", format_values(&values)))
+        Some(format!("{writer}’s write was rejected. {reader} read {}.", format_values(&values)))
     });
     let headline = headline_or(both.unwrap_or_default(), &running.headline);
     Some(StoryPanel::new(&headline, "The side without a quorum gives up availability to stay consistent."))

@@ -1,55 +1,83 @@
-//! Sentences about how the cluster stands. They say nothing about what follows from it, so they spoil no prediction.
+//! How the cluster stands. It says nothing about what follows from that, so it spoils no prediction.
 
-use super::situation::Situation;
-use netsplit_sim::base::NodeId;
+use std::fmt;
+
+use netsplit_sim::base::NodeSet;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 use netsplit_view::text::describe::{count, list};
 
 use super::panel::headline_or;
+use super::situation::Situation;
+use super::statement::{Activity, Statement};
+use super::wording::number_word;
 
-/// A small number as the first word of a sentence.
-pub(super) fn number_word(number: usize) -> String {
-    const WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
-    WORDS.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned())
+/// The cluster's most serious fault, or that it has none. It displays as a headline.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum ClusterState {
+    /// There are this many sides, and more than two.
+    Partitions(usize),
+    CutOff {
+        smaller: NodeSet,
+        larger: NodeSet,
+    },
+    Down(NodeSet),
+    Paused(NodeSet),
+    /// This many links are cut, but there is no partition.
+    LinksCut(usize),
+    /// There are this many nodes, and no fault.
+    Connected(usize),
+}
+
+impl ClusterState {
+    pub(super) fn of(frame: &StageFrame) -> Self {
+        let nodes = |is_so: fn(&NodeFrame) -> bool| {
+            Some(frame.nodes.iter().filter(|node| is_so(node)).map(|node| node.id).collect::<NodeSet>())
+                .filter(|nodes| !nodes.is_empty())
+        };
+        match (&frame.sides[..], cut_link_count(frame)) {
+            ([larger, smaller], _) => Self::CutOff { smaller: smaller.nodes, larger: larger.nodes },
+            ([_, ..], _) => Self::Partitions(frame.sides.len()),
+            _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => Self::Down(down),
+            _ if let Some(paused) = nodes(|node| node.is_paused) => Self::Paused(paused),
+            (_, 0) => Self::Connected(frame.nodes.len()),
+            (_, cut) => Self::LinksCut(cut),
+        }
+    }
+
+    /// The state, unless there is no fault.
+    pub(super) fn fault(frame: &StageFrame) -> Option<Self> {
+        Some(Self::of(frame)).filter(|state| !matches!(state, Self::Connected(_)))
+    }
+}
+
+impl fmt::Display for ClusterState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let are = |nodes: NodeSet, state: &str, general: &str| {
+            let verb = if nodes.len() == 1 { "is" } else { "are" };
+            headline_or(format!("{} {verb} {state}.", list(nodes.iter())), general)
+        };
+        f.write_str(&match *self {
+            Self::Partitions(sides) => format!("The network is split into {sides} partitions."),
+            Self::CutOff { smaller, larger } => are(
+                smaller,
+                &format!("cut off from {}", list(larger.iter())),
+                "The network is split into two partitions.",
+            ),
+            Self::Down(nodes) => are(nodes, "down", "Most nodes have stopped."),
+            Self::Paused(nodes) => are(nodes, "paused", "Most nodes have stopped."),
+            Self::LinksCut(cut) => {
+                format!("{} cut, but there is no partition.", count(cut as u64, "link is", "links are"))
+            }
+            Self::Connected(1) => "A single node.".to_owned(),
+            Self::Connected(nodes) => format!("{} nodes, all connected.", number_word(nodes)),
+        })
+    }
 }
 
 /// The number of links between nodes that are cut in at least one direction.
 pub(super) fn cut_link_count(frame: &StageFrame) -> usize {
     frame.links.iter().filter(|link| matches!(link.state, LinkState::Cut | LinkState::OneWay)).count()
-}
-
-/// A headline that names the cluster's faults, or says that all nodes are connected.
-pub(super) fn describe_state(frame: &StageFrame) -> String {
-    describe_fault(frame).unwrap_or_else(|| match frame.nodes.len() {
-        1 => "A single node.".to_owned(),
-        nodes => format!("{} nodes, all connected.", number_word(nodes)),
-    })
-}
-
-/// A headline that names the most serious fault: a partition, stopped nodes or cut links. `None` if there is none.
-pub(super) fn describe_fault(frame: &StageFrame) -> Option<String> {
-    let are = |nodes: Vec<NodeId>, state: &str| {
-        let verb = if nodes.len() == 1 { "is" } else { "are" };
-        (!nodes.is_empty()).then(|| format!("{} {verb} {state}.", list(nodes)))
-    };
-    let nodes_that = |is_so: fn(&NodeFrame) -> bool| -> Vec<NodeId> {
-        frame.nodes.iter().filter(|node| is_so(node)).map(|node| node.id).collect()
-    };
-    match &frame.sides[..] {
-        [] => are(nodes_that(|node| node.role == DisplayRole::Down), "down")
-            .or_else(|| are(nodes_that(|node| node.is_paused), "paused"))
-            .map(|stopped| headline_or(stopped, "Most nodes have stopped."))
-            .or_else(|| {
-                let cut = cut_link_count(frame) as u64;
-                (cut > 0).then(|| format!("{} cut, but there is no partition.", count(cut, "link is", "links are")))
-            }),
-        [larger, smaller] => {
-            are(smaller.nodes.iter().collect(), &format!("cut off from {}", list(larger.nodes.iter())))
-                .map(|named| headline_or(named, "The network is split into two partitions."))
-        }
-        sides => Some(format!("The network is split into {} partitions.", sides.len())),
-    }
 }
 
 impl Situation<'_> {
@@ -62,32 +90,21 @@ impl Situation<'_> {
     }
 }
 
-/// The line that introduces the playground's cluster and what its clients do by themselves.
-pub(super) fn describe_cluster(playback: &Playback, frame: &StageFrame) -> String {
-    let (scenario, nodes) = (playback.session().scenario(), frame.nodes.len());
+/// Introduces the playground's cluster and what its clients do by themselves.
+pub(super) fn introduce_cluster(playback: &Playback, frame: &StageFrame) -> Statement {
+    let scenario = playback.session().scenario();
     let replicas = match scenario.system.capabilities().replication_factor() {
         Some(replicas) => usize::from(replicas),
         None => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
     };
-    let thing = if scenario.counter.is_some() { "counter" } else { "number" };
-    let cluster = match replicas {
-        1 => format!("One node holds one {thing}."),
-        _ if replicas < nodes => {
-            format!("{} of the {nodes} nodes hold a replica of one {thing}.", number_word(replicas))
-        }
-        _ => format!("{} nodes each hold a replica of one {thing}.", number_word(nodes)),
-    };
-    let (mut writers, mut readers) = (Vec::new(), Vec::new());
-    for (id, client) in playback.session().cluster().clients().into_iter().filter(|(_, client)| client.is_running) {
-        let (name, writes) =
-            (&client.config.name, client.config.workload.as_ref().map(|it| it.mix.total() > it.mix.read.into()));
+    let running = playback.session().cluster().clients().into_iter().filter(|(_, client)| client.is_running);
+    let clients = running.map(|(id, client)| {
+        let writes = client.config.workload.as_ref().is_some_and(|it| it.mix.total() > it.mix.read.into());
         match scenario.counter.as_ref().map(|amounts| amounts.get(id.slot())) {
-            Some(Some(amount @ 1..)) => writers.push(format!("{name} adds {amount}")),
-            None if writes == Some(true) => writers.push(format!("{name} writes it")),
-            _ => readers.push(name),
+            Some(Some(amount @ 1..)) => (id, Activity::Adds(*amount)),
+            None if writes => (id, Activity::Writes),
+            _ => (id, Activity::Reads),
         }
-    }
-    let verb = if readers.len() == 1 { "reads" } else { "read" };
-    writers.extend((!readers.is_empty()).then(|| format!("{} {verb} it", list(readers))));
-    if writers.is_empty() { cluster } else { format!("{cluster} {}.", list(writers)) }
+    });
+    Statement::Cluster { replicas, nodes: frame.nodes.len(), clients: clients.collect() }
 }

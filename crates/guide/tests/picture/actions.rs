@@ -28,8 +28,8 @@ pub(super) enum Action {
     Change(Change),
     /// Chooses the known database with this index.
     Database(u8),
-    /// Sets R and W.
-    Quorums(u8, u8),
+    /// Sets N, R and W. The panel keeps each within its limit.
+    Quorums(u8, u8, u8),
     /// Types a number on a client's card, and sends it.
     Send(u8, u8),
     Read(u8),
@@ -63,7 +63,7 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         19..21 => Action::ToggleCrash(below(9)),
         21..31 => Action::Change(change(&mut below)),
         31 => Action::Database(below(u8::MAX)),
-        32 => Action::Quorums(1 + below(3), 1 + below(3)),
+        32 => Action::Quorums(1 + below(9), 1 + below(3), 1 + below(3)),
         33..35 => Action::Send(below(6), 1 + below(100)),
         35 => Action::Read(below(6)),
         36 => Action::Auto(below(6), below(2) == 0),

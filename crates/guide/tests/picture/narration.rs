@@ -1,188 +1,285 @@
-//! What each sentence of the headline and the line under it claims. The rules read the words that the user reads, so a
-//! sentence can't say more than is checked by being reworded.
+//! What each statement of the headline and the line under it claims. There is one `match`, so a new kind of statement
+//! doesn't compile until it has a rule.
 
-use super::forecasts::{CLASSES, QUORUMS, RIVALS};
+use netsplit_guide::story::ClusterState;
+use netsplit_guide::story::statement::{Activity, DeposedLog, LwwMerge, Recovery, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::SimDuration;
-use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::Role;
-use netsplit_sim::protocol::Value;
-use netsplit_sim::sim::NodeStatus;
+use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
+use netsplit_sim::protocol::{Role, Value};
+use netsplit_sim::sim::{NodeStatus, Outcome};
+use netsplit_view::playback::caption::Caption;
 
 use super::page::{Checks, Page, Verdict};
+use super::partitions;
+use super::truth::Request;
 
-/// A sentence with `{}` for its variable parts, and whether it is true with those parts.
-pub(super) type Rule = (&'static str, fn(&Page<'_>, &[&str]) -> bool);
-
-const NETWORK: &[Rule] = &[
-    ("{} nodes each hold a replica of one counter", |page, it| count(it[0]) == Some(page.truth.all().len())),
-    // A scripted node may stop itself, and is drawn down although its process exists.
-    ("{} is down", |page, it| {
-        !page.is_free_play || nodes(it[0]).difference(page.truth.with_status(NodeStatus::Down)).is_empty()
-    }),
-    ("{} are down", |page, it| nodes(it[0]) == page.truth.with_status(NodeStatus::Down)),
-    ("{} cut, but there is no partition", |page, it| {
-        count(it[0]) == Some(page.truth.cut_links()) && page.truth.groups(page.truth.running()).len() < 2
-    }),
-    ("{} are cut off from {}", |page, it| {
-        let (one, other) = (nodes(it[0]).intersection(page.truth.running()), nodes(it[1]));
-        !page.is_free_play || one.iter().all(|node| page.truth.neighbours(node).intersection(other).is_empty())
-    }),
-    ("The partition has healed", |page, _| !page.is_free_play || page.truth.groups(page.truth.all()).len() == 1),
-    ("All links work again", |page, _| page.truth.cut_links() == 0),
-    ("Only the link {} still joins the two sides", |page, it| {
-        let (ends, truth) = (nodes(it[0]), &page.truth);
-        let mut side: NodeSet = ends.iter().take(1).collect();
-        for _ in truth.all().iter() {
-            let joins = |node: &NodeId| {
-                side.iter().any(|it| truth.is_linked(it, *node) && NodeSet::EMPTY.with(it).with(*node) != ends)
-            };
-            side = side.union(truth.all().iter().filter(joins).collect());
-        }
-        truth.groups(truth.all()).len() == 1 && side != truth.all()
-    }),
+/// The kinds of statement that the playground's visitors can't come across. The scripted runs or `setup.rs` have them.
+const NOT_IN_FREE_PLAY: [&str; 9] = [
+    "Title",
+    "Overloaded",
+    "LockHeldTwice",
+    "MinorityCommitsNothing",
+    "SetMerge",
+    "UnionMerge",
+    "HighestWins",
+    "ValuesMeet",
+    "Removed",
 ];
 
-const LEADERS: &[Rule] = &[
-    ("The majority goes on, and the minority waits", |page, _| page.truth.is_partitioned() && can_commit(page)),
-    ("No side has a {}", |page, _| !page.truth.all().iter().any(|node| page.truth.reaches_majority(node))),
-    ("{} saw a higher term and stepped down", |page, it| {
-        // The run pauses a microsecond early, while the old log can still be read.
-        let mut next = page.playback.session().clone();
-        next.advance(next.now().time + SimDuration(1));
-        nodes(it[0]).iter().all(|node| next.cluster().observation(node).is_some_and(|it| it.role == Role::Follower))
-    }),
-    ("{} acknowledged, so no acknowledged write is lost with them", |page, _| {
-        let discarded = page.frame.mechanisms.step_down.iter().flat_map(|step| &step.requests);
-        discarded.into_iter().all(|op| !page.truth.requests[op.0 as usize - 1].is_acknowledged())
-    }),
-    ("Zombie leader: {} thinks it still leads", |page, it| nodes(it[0]).iter().all(|it| page.truth.is_superseded(it))),
-    ("Split brain: two {}, two histories", |page, _| {
-        page.truth.all().iter().filter(|node| page.truth.leads_in(*node).is_some()).count() > 1
-    }),
-];
+/// The verbs that would make an event's caption a claim about the present.
+const PRESENT_TENSE: [&str; 12] =
+    ["is", "are", "has", "have", "can", "can't", "leads", "needs", "knows", "follows", "thinks", "waits"];
 
-const DATA: &[Rule] = &[
-    ("AP: every side of the partition keeps answering", |page, _| {
-        let has_running = |group: &NodeSet| !group.intersection(page.truth.running()).is_empty();
-        page.truth.is_partitioned() && page.truth.groups(page.truth.all()).iter().all(has_running)
-    }),
-    ("Both sides acknowledge, so replicas diverge", |page, _| page.truth.groups(page.truth.running()).len() == 2),
-    ("PC/EC: every read is fresh, but pays latency", |page, _| page.score.stale_reads.count == 0),
-    ("Healed, and no acknowledged write is lost", |page, _| {
-        // Without a quorum behind each write, its only copy may be on a node that is down.
-        let is_raft = page.playback.session().scenario().system.as_raft().is_some();
-        page.score.lost_writes.count == 0 && (is_raft || page.truth.running() == page.truth.all())
-    }),
-    ("{}’s acknowledged write is lost", |page, _| page.score.lost_writes.count > 0),
-    ("{}, so every replica keeps {} {}", |page, it| {
-        let is_kept = |values: &Vec<Value>| matches!(values[..], [Value::Int(held)] if held.to_string() == it[2]);
-        it[2].parse::<i64>().is_err() || page.truth.held().iter().all(is_kept)
-    }),
-    ("The total should be {}, but {}", |page, it| {
-        let ((least, most), total) = (page.truth.added(), it[0].parse::<i64>().ok());
-        let added = total.zip(page.truth.counter_start()).map(|(total, start)| total - start);
-        !page.is_free_play || added.is_some_and(|added| (least..=most).contains(&added))
-    }),
-    ("CRDT merge: both writes survive", |page, _| rule(page) == Some(Conflicts::Counter)),
-    ("Siblings: both versions are kept", |page, _| page.truth.held().iter().any(|values| values.len() > 1)),
-    ("Siblings: the replicas keep concurrent versions", |page, _| {
-        page.truth.all().iter().any(|node| page.truth.values(node).len() > 1)
-    }),
-    ("Siblings: {}’s read returned {} values", |page, it| {
-        let read = page.truth.client(it[0]).and_then(|client| page.truth.world.last_read(client));
-        read.map(<[Value]>::len) == count(it[1])
-    }),
-    ("{}’s merge dropped {}", |page, it| {
-        let dropped = if it[1] == "an add" { Some(1) } else { count(it[1]) };
-        rule(page) == Some(Conflicts::Siblings)
-            && dropped <= Some(page.score.lost_writes.count + page.score.writes_at_risk)
-    }),
-    ("LWW merge: {} acknowledged adds are lost", |page, it| count(it[0]) <= Some(page.score.lost_writes.count)),
-    ("Alice adds 1{}", |page, it| is_running(page, "Alice") && it[0].contains("Bob") == is_running(page, "Bob")),
-    ("{} reads it", |page, it| it[0].rsplit(' ').next().is_some_and(|name| is_running(page, name))),
-];
-
-/// Sentences about data that only lessons and scenarios have.
-const SCRIPTED: &[Rule] = &[("Union merge: the removed {} is back", |page, it| {
-    rule(page) == Some(Conflicts::Union)
-        && page.truth.held().concat().iter().any(|list| list.to_string().contains(it[0]))
-})];
-
-/// The rules for a page. Scripts change the members and break rules, so only free play can be held to the forecasts.
-fn rules(is_free_play: bool) -> impl Iterator<Item = &'static Rule> {
-    let own: &[&[Rule]] = if is_free_play { &[QUORUMS, CLASSES, RIVALS] } else { &[SCRIPTED] };
-    [NETWORK, LEADERS, DATA].into_iter().chain(own.iter().copied()).flatten()
+/// The name of every kind of statement, read from the enum's source.
+fn kinds() -> impl Iterator<Item = &'static str> {
+    let source = include_str!("../../src/story/statement.rs");
+    let lines = source.lines().skip_while(|line| *line != "pub enum Statement {").take_while(|line| *line != "}");
+    let variants = lines.filter_map(|line| line.strip_prefix("    ")).filter(|it| it.starts_with(char::is_uppercase));
+    variants.map(first_word)
 }
 
-/// The sentences that have a rule, and that a visitor can come across.
-pub(super) fn patterns() -> impl Iterator<Item = &'static str> {
-    rules(true).map(|(pattern, _)| *pattern)
+/// The kinds of statement that a long swarm must have checked.
+pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
+    kinds().filter(|kind| !NOT_IN_FREE_PLAY.contains(kind))
+}
+
+fn first_word(text: &str) -> &str {
+    text.split(|it: char| !it.is_alphabetic()).next().unwrap_or_default()
 }
 
 pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
-    let text = format!("{} {} ", page.told.headline, page.told.detail);
-    let evidence = || format!("“{text}” with {:?} and {:?}", page.truth.held(), page.score);
+    let text = format!("{} {}", page.told.headline, page.told.detail);
+    for statement in &page.told.statements {
+        let shown = format!("{statement:?}");
+        let kind = kinds().find(|kind| *kind == first_word(&shown)).expect("every variant is in the source");
+        checks.expect(kind, holds(page, statement), || {
+            format!("“{text}” from {shown} with {:?} and {:?}", page.truth.held(), page.score)
+        })?;
+    }
     if page.is_free_play {
+        let evidence = || format!("“{text}”");
+        checks.expect("every sentence comes from a statement", !page.told.statements.is_empty(), evidence)?;
         checks.expect(
             "a sentence names only nodes that exist",
-            nodes(&text).difference(page.truth.all()).is_empty(),
+            named_nodes(&text).difference(page.truth.all()).is_empty(),
             evidence,
         )?;
-    }
-    for sentence in text.split(". ") {
-        let mut has_rule = false;
-        for (pattern, is_true) in rules(page.is_free_play) {
-            if let Some(parts) = variable_parts(pattern, sentence) {
-                checks.expect(pattern, is_true(page, &parts), evidence)?;
-                has_rule = true;
-            }
-        }
-        if !has_rule && !sentence.trim().is_empty() {
-            checks.without_rule.insert(sentence.replace(|it: char| it.is_ascii_digit(), "").replace("Bob", "Alice"));
-        }
     }
     Ok(())
 }
 
-/// The parts of a sentence that stand in for the `{}` of a pattern, if it fits.
-fn variable_parts<'a>(pattern: &str, sentence: &'a str) -> Option<Vec<&'a str>> {
-    let fixed: Vec<&str> = pattern.split("{}").collect();
-    let [first, middle @ .., last] = &fixed[..] else { return (pattern == sentence).then(Vec::new) };
-    let (mut rest, mut parts) = (sentence.strip_prefix(first)?.strip_suffix(last)?, Vec::new());
-    for words in middle {
-        let (part, after) = rest.split_once(words)?;
-        parts.push(part);
-        rest = after;
+/// Whether a statement is true. Scripts change the members, break rules and let nodes stop themselves, so some
+/// conditions only apply in free play.
+fn holds(page: &Page<'_>, statement: &Statement) -> bool {
+    let (truth, is_script) = (&page.truth, !page.is_free_play);
+    let is_calm = truth.cut_links() == 0 && truth.running() == truth.all();
+    let is_lost = |op: &OpId| truth.request(*op).is_acknowledged() && (is_script || page.marked.contains(op));
+    match statement {
+        Statement::Title | Statement::Invitation => is_calm,
+        Statement::Cluster { replicas, nodes, clients } => {
+            let running = truth.world.clients().into_iter().filter(|(_, it)| it.is_running).map(|(id, _)| id);
+            let amounts = page.playback.session().scenario().counter.clone().unwrap_or_default();
+            let does =
+                |slot: usize| amounts.get(slot).filter(|it| **it > 0).map_or(Activity::Reads, |it| Activity::Adds(*it));
+            (*nodes, *replicas) == (truth.all().len(), truth.replicas().len())
+                && running.map(|id| (id, does(id.slot()))).eq(clients.iter().copied())
+        }
+        Statement::State(state) => is_script || state_holds(page, *state),
+        Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
+        Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
+        Statement::LastLink(one, other) => is_last_link(page, *one, *other),
+        Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
+        Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
+        Statement::Quorum { tally, client, is_at_leader } => {
+            tally.op.is_some_and(|op| truth.request(op).client == *client)
+                && (!is_at_leader || truth.leads_in(tally.node).is_some())
+                && partitions::tally_holds(page, tally)
+        }
+        Statement::TradeOff { class, .. } => {
+            let is_fresh = class.to_string() != "PC/EC" || page.score.stale_reads.count == 0;
+            is_calm && partitions::has_class(page, *class) && is_fresh
+        }
+
+        Statement::Forecast(forecast) => is_script || partitions::forecast_holds(page, forecast),
+        Statement::JustSplit { state, quorum, voters } => {
+            state_holds(page, *state) && truth.is_partitioned() && truth.is_majority(*quorum, *voters)
+        }
+        Statement::NoSideHasQuorum { quorum, voters } => truth.is_majority(*quorum, *voters) && !truth.has_majority(),
+        Statement::MajorityCommits { .. } => truth.is_partitioned() && truth.can_commit(),
+        Statement::AddNeedsQuorum => page.playback.session().scenario().system.has_elections(),
+        Statement::MinorityCommitsNothing { leader, minority, zombie, .. } => {
+            truth.leads_in(*leader).is_some()
+                && !minority.iter().any(|node| truth.reaches_majority(node))
+                && zombie.is_none_or(|node| truth.is_superseded(node))
+        }
+        Statement::EverySideAnswers(conflicts) => partitions::every_side_answers(page) && has_rule(page, *conflicts),
+        Statement::SidesDiverge { writing, sides, w, conflicts } => {
+            let groups = truth.groups(truth.running()).len();
+            (2..=groups).contains(writing)
+                && (*sides == 2) == (groups == 2 && truth.groups(truth.all()).len() <= 2)
+                && truth.leaderless().is_some_and(|config| config.w == *w)
+                && has_rule(page, *conflicts)
+        }
+        Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.amount() > 0 && !it.is_acknowledged()),
+        Statement::ClassInPartition(class, does) => {
+            partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
+        }
+        Statement::FollowersServeReads => {
+            truth.running().iter().any(|node| !truth.reaches_majority(node) && truth.leads_in(node).is_none())
+        }
+        Statement::Rivals { rivalry, doomed } => {
+            partitions::rivalry_holds(page, rivalry) && doomed.is_none_or(|op| truth.request(op).is_acknowledged())
+        }
+
+        Statement::LwwMerge(merge) => merge.lost.iter().all(is_lost) && lww_merge_holds(page, merge),
+        Statement::CounterMerge => is_script || has_rule(page, Conflicts::Counter) && page.score.lost_writes.count == 0,
+        Statement::SetMerge => !has_rule(page, Conflicts::Union),
+        Statement::UnionMerge(undone) => {
+            let is_back =
+                |item: &_| truth.held().concat().iter().any(|list| list.to_string().contains(&format!("{item}")));
+            has_rule(page, Conflicts::Union) && undone.as_ref().is_none_or(is_back)
+        }
+        Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),
+        Statement::SiblingsMerge(values) => {
+            let has_both =
+                |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
+            truth.held().iter().any(|held| held.len() > 1 && (is_script || has_both(held)))
+        }
+        Statement::SiblingsHeld => truth.held().iter().any(|values| values.len() > 1),
+        Statement::SiblingsRead { client, values } => {
+            truth.world.last_read(*client).map(<[Value]>::len) == Some(*values)
+        }
+        Statement::ClientMerged { dropped, .. } => {
+            has_rule(page, Conflicts::Siblings)
+                && dropped.iter().all(|op| truth.request(*op).is_acknowledged())
+                && dropped.len() <= page.score.lost_writes.count + page.score.writes_at_risk
+        }
+        Statement::SteppedDown { node, leader, term, log } => {
+            // The run pauses a microsecond early, while the old log can still be read.
+            let mut next = page.playback.session().clone();
+            next.advance(next.now().time + SimDuration(1));
+            let is_reported = match log {
+                DeposedLog::Replaced { requests, has_acknowledged } => {
+                    *has_acknowledged == requests.iter().any(|op| truth.request(*op).is_acknowledged())
+                }
+                DeposedLog::Agrees => {
+                    let last = |node: NodeId| truth.world.observation(node).map(|it| it.last_index);
+                    last(*node) <= last(*leader)
+                }
+                DeposedLog::Conflicts => {
+                    truth.world.observation(*node).is_some_and(|it| it.last_index > it.commit_index)
+                }
+            };
+            let is_follower = next.cluster().observation(*node).is_some_and(|it| it.role == Role::Follower);
+            is_follower && truth.leads_in(*leader) == Some(*term) && is_reported
+        }
+
+        Statement::Healed { replicas_differ } => {
+            truth.cut_links() == 0
+                && (is_script || *replicas_differ == truth.held().windows(2).any(|it| it[0] != it[1]))
+        }
+        Statement::HealedWithFault(fault) => truth.cut_links() == 0 && state_holds(page, *fault),
+        Statement::NothingLost { has_earlier_losses, recovery } => {
+            // Without a quorum behind each write, its only copy may be on a node that is down.
+            let is_raft = page.playback.session().scenario().system.as_raft().is_some();
+            let has_stepped_down = !matches!(recovery, Recovery::Deposed(node, term) if truth.leads_in(*node).is_some_and(|it| it < *term));
+            (*has_earlier_losses || page.score.lost_writes.count == 0)
+                && (is_calm || is_raft && truth.cut_links() == 0)
+                && has_stepped_down
+        }
+        Statement::LostAfterHeal { write, has_later_write } => {
+            let write = truth.request(*write);
+            let is_later = |it: &Request| it.op > write.op && it.is_acknowledged() && !it.operation.update.is_read();
+            is_lost(&write.op) && (!has_later_write || truth.requests_of(write.client).any(is_later))
+        }
+        Statement::CommittedAfterTimeout(adds) => {
+            let late: i64 = adds.iter().map(|op| truth.request(*op).amount()).sum();
+            let least = truth.counter_start().map(|start| start + late);
+            adds.iter().all(|op| matches!(truth.request(*op).ended, Some((.., Outcome::Unknown))))
+                && (truth.running() != truth.all()
+                    || truth.held().concat().iter().any(|it| matches!(it, Value::Int(total) if Some(*total) >= least)))
+        }
+
+        Statement::Event(caption) => is_script || event_holds(page, caption),
+        Statement::ValuesMeet(values) => {
+            let held: Vec<Vec<Value>> = truth.held();
+            values[0] != values[1] && held.iter().any(|it| *it != held[0])
+        }
+        Statement::Removed { node, voters } => truth.all().contains(*node) && *voters < truth.all().len(),
+        Statement::WriteLost { write, is_still_served, .. } => {
+            truth.request(*write).is_acknowledged() && (is_script || *is_still_served || is_lost(write))
+        }
+        Statement::RequestsFailed { client, count, timed_out } => {
+            let has_failed_so = |it: &&Request| match it.ended {
+                Some((.., Outcome::Unknown)) => *timed_out,
+                Some((.., Outcome::Failed(_))) => !timed_out,
+                _ => false,
+            };
+            let ended = truth.requests_of(*client).rev().filter(|it| it.ended.is_some());
+            ended.take_while(has_failed_so).count() >= *count
+        }
+        Statement::StaleRead { read, count } => {
+            truth.request(*read).returned().is_some()
+                && (is_script || page.marked.contains(read) && page.score.stale_reads.count >= *count)
+        }
     }
-    parts.push(rest);
-    Some(parts)
+}
+
+fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
+    let truth = &page.truth;
+    let (of_all, of_running) = (truth.groups(truth.all()).len(), truth.groups(truth.running()).len());
+    match state {
+        ClusterState::Partitions(sides) => (of_all.min(of_running)..=of_all + of_running).contains(&sides) && sides > 2,
+        ClusterState::CutOff { smaller, larger } => {
+            let mut running = smaller.intersection(truth.running()).iter();
+            smaller.union(larger) == truth.all()
+                && running.all(|node| truth.neighbours(node).intersection(larger).is_empty())
+        }
+        ClusterState::Down(nodes) => nodes == truth.with_status(NodeStatus::Down),
+        ClusterState::Paused(nodes) => nodes == truth.with_status(NodeStatus::Paused),
+        ClusterState::LinksCut(cut) => cut == truth.cut_links() && of_running < 2,
+        ClusterState::Connected(nodes) => nodes == truth.running().len() && truth.cut_links() == 0,
+    }
+}
+
+/// Whether all nodes are connected, but wouldn't be without this link.
+fn is_last_link(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
+    let (truth, mut side) = (&page.truth, NodeSet::EMPTY.with(one));
+    for _ in truth.all().iter() {
+        let joins = |node: &NodeId| side.iter().any(|it| truth.is_linked(it, *node) && (it, *node) != (one, other));
+        side = side.union(truth.all().iter().filter(joins).collect());
+    }
+    truth.groups(truth.all()).len() == 1 && side != truth.all()
+}
+
+fn lww_merge_holds(page: &Page<'_>, merge: &LwwMerge) -> bool {
+    let truth = &page.truth;
+    let is_kept = |values: &Vec<Value>| matches!(values[..], [Value::Int(held)] if held.to_string() == merge.value);
+    let is_spread = !merge.is_everywhere || merge.value.parse::<i64>().is_err() || truth.held().iter().all(is_kept);
+    let (least, most) = truth.added();
+    let added = merge.correct_total.zip(truth.counter_start()).map(|(total, start)| total - start);
+    is_spread && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
+}
+
+/// Whether an event has happened in the last four seconds, and is told as a thing of the past.
+fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
+    let now = page.playback.session().now().time;
+    let is_present = |word: &str| PRESENT_TENSE.contains(&word.trim_end_matches([',', '.', ':']));
+    // The reason after a colon may quote a node's response.
+    let event = caption.text.split(": ").next().unwrap_or_default();
+    caption.record.is_some_and(|record| record.0 < page.truth.world.record_count())
+        && caption.at <= now
+        && now.since(caption.at) <= SimDuration::from_secs(4)
+        && !event.split(' ').any(is_present)
 }
 
 /// The nodes that a text names.
-pub(super) fn nodes(text: &str) -> NodeSet {
+fn named_nodes(text: &str) -> NodeSet {
     let numbers = text.split(|it: char| !it.is_alphanumeric()).filter_map(|word| word.strip_prefix('n')?.parse().ok());
     numbers.map(NodeId).collect()
 }
 
-/// The number with which a text begins, in digits or as a word.
-pub(super) fn count(text: &str) -> Option<usize> {
-    let word = text.split(' ').next()?.to_lowercase();
-    let words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
-    word.parse().ok().or_else(|| words.iter().position(|it| *it == word))
-}
-
-/// Whether a leader reaches a majority.
-fn can_commit(page: &Page<'_>) -> bool {
-    page.truth.all().iter().any(|node| page.truth.leads_in(node).is_some() && page.truth.reaches_majority(node))
-}
-
-/// How the replicas resolve conflicts.
-fn rule(page: &Page<'_>) -> Option<Conflicts> {
-    page.playback.session().scenario().system.capabilities().conflict_rule(&page.truth.key)
-}
-
-/// Whether the client with this name sends requests by itself.
-fn is_running(page: &Page<'_>, name: &str) -> bool {
-    page.truth.world.clients().iter().any(|(_, client)| client.config.name == name && client.is_running)
+/// Whether the replicas resolve conflicts by this rule.
+fn has_rule(page: &Page<'_>, rule: Conflicts) -> bool {
+    page.playback.session().scenario().system.capabilities().conflict_rule(&page.truth.key) == Some(rule)
 }

@@ -1,6 +1,6 @@
 //! Everything that the page shows at one instant, and the record of what has been checked.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::fmt;
 
 use netsplit_guide::story::{Audience, StoryPanel};
@@ -30,8 +30,6 @@ pub(super) struct Checks {
     counts: BTreeMap<&'static str, u64>,
     /// The rules that are known to be broken. Passing over them lets the others be found in the same run.
     pub(super) known: Vec<&'static str>,
-    /// The sentences that no rule has checked, without their numbers. The long run lists them.
-    pub(super) without_rule: BTreeSet<String>,
     /// The only rule that counts, while a visit is being shrunk.
     only: Option<&'static str>,
 }
@@ -59,8 +57,7 @@ impl Checks {
 
 impl fmt::Display for Checks {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.counts.iter().try_for_each(|(rule, count)| writeln!(f, "{count:>10}  {rule}"))?;
-        self.without_rule.iter().try_for_each(|sentence| writeln!(f, "   no rule  {sentence}"))
+        self.counts.iter().try_for_each(|(rule, count)| writeln!(f, "{count:>10}  {rule}"))
     }
 }
 

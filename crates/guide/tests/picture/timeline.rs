@@ -17,7 +17,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         ..TimelineInput::from_playback(page.playback, SeenBy::Observer, true)
     };
     let (timeline, _) = Timeline::lay_out(&input, SIZE, &|text| 7.0 * text.chars().count() as f64);
-    let request = |bar: &RequestBar| &page.truth.requests[bar.op.0 as usize - 1];
+    let request = |bar: &RequestBar| page.truth.request(bar.op);
     for (at, bar) in timeline.bars.iter().enumerate() {
         let ended = request(bar).ended.as_ref().map(|end| end.1);
         let is_right = timeline.bars[at + 1..].iter().all(|later| {

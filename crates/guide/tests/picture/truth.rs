@@ -2,6 +2,8 @@
 //! index or anything else that the page is built on.
 
 use netsplit_check::Consistency;
+use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
@@ -136,14 +138,41 @@ impl Truth<'_> {
         self.running().contains(node) && 2 * self.neighbours(node).len() > self.all().len()
     }
 
-    pub(super) fn requests_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Request> {
-        self.requests.iter().filter(move |request| request.client == client)
+    /// Whether any node reaches a majority.
+    pub(super) fn has_majority(&self) -> bool {
+        self.all().iter().any(|node| self.reaches_majority(node))
     }
 
-    /// The client with this name.
-    pub(super) fn client(&self, name: &str) -> Option<ClientId> {
-        let slot = self.world.config().clients.iter().position(|client| client.name == name)?;
-        Some(ClientId(slot as u8))
+    /// Whether a leader reaches a majority.
+    pub(super) fn can_commit(&self) -> bool {
+        self.all().iter().any(|node| self.leads_in(node).is_some() && self.reaches_majority(node))
+    }
+
+    /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes.
+    pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
+        usize::from(voters) == self.all().len() && quorum == voters / 2 + 1
+    }
+
+    pub(super) fn leaderless(&self) -> Option<&LeaderlessConfig> {
+        Some(self.world.downcast::<Leaderless>()?.protocol())
+    }
+
+    /// The nodes that are meant to hold the key.
+    pub(super) fn replicas(&self) -> NodeSet {
+        if let Some(world) = self.world.downcast::<Backup>() {
+            return world.protocol().data_nodes(self.all());
+        }
+        let replica =
+            self.world.downcast::<Leaderless>().and_then(|world| world.nodes().find_map(|(_, it)| it.process()));
+        replica.map_or(self.all(), |replica| replica.preference_list(&self.key).iter().copied().collect())
+    }
+
+    pub(super) fn request(&self, op: OpId) -> &Request {
+        &self.requests[op.0 as usize - 1]
+    }
+
+    pub(super) fn requests_of(&self, client: ClientId) -> impl DoubleEndedIterator<Item = &Request> {
+        self.requests.iter().filter(move |request| request.client == client)
     }
 
     /// The first number of the key in free play, where clients only add to it, or write back one of its siblings.

@@ -68,9 +68,10 @@ impl Visitor {
                 let known = DATABASES[usize::from(*index) % DATABASES.len()].clone();
                 self.change(&Change::Database(Box::new(known)), checks)?;
             }
-            Action::Quorums(r, w) => {
-                if let Controls::Leaderless { n, .. } = Setup::of(self.playback.session().scenario()).controls {
-                    self.change(&Change::Quorums { n, r: *r, w: *w }, checks)?;
+            Action::Quorums(n, r, w) => {
+                if let Controls::Leaderless { .. } = Setup::of(self.playback.session().scenario()).controls {
+                    let n = (*n).min(frame.nodes.len() as u8);
+                    self.change(&Change::Quorums { n, r: n.min(*r), w: n.min(*w) }, checks)?;
                 }
             }
             Action::SeekBack(tenths) => {

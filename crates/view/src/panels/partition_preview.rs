@@ -1,16 +1,16 @@
-//! The preview of a partition: which sides to suggest, and a description of what each side could still do. It also
-//! describes an existing partition. Majorities are counted here, and replica quorums in `replicas`. The dialog is
-//! elsewhere.
+//! The preview of a partition: which sides to suggest, and a description of what each side could still do.
+//! Majorities are counted here, and replica quorums in `replicas`. The dialog is elsewhere.
 
+mod forecast;
 mod replicas;
 
-pub use replicas::{AvailabilityRule, QuorumSetup};
+pub use forecast::Forecast;
+pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
 use netsplit_sim::base::{NodeId, NodeSet};
 
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
-use crate::trace::sides::Side;
 use replicas::SideConnectivity;
 
 /// The most instructive partition to suggest: the leader is cut off in the largest possible minority. An existing
@@ -148,69 +148,12 @@ fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet,
     lines
 }
 
-/// What the partitioned cluster can still do, in two short sentences. `None` if there is no partition.
-#[must_use]
-pub fn describe_current_partition(frame: &StageFrame, rules: &AvailabilityRule) -> Option<String> {
-    let sides = &frame.sides;
-    let of = sides.first()?.total_voters;
-    match rules {
-        AvailabilityRule::LonePrimary { primaries, .. } if primaries.len() > 1 => {
-            Some("Two primaries acknowledge writes. Only the new primary’s writes will survive.".to_owned())
-        }
-        AvailabilityRule::LonePrimary { primaries, has_lease }
-            if let Some(node) = sides
-                .iter()
-                .filter(|side| !side.has_quorum())
-                .find_map(|side| side.nodes.intersection(*primaries).iter().next()) =>
-        {
-            Some(match has_lease {
-                true => format!(
-                    "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
-                ),
-                false => format!("{node} goes on alone. Once the others have a new primary, both acknowledge writes."),
-            })
-        }
-        AvailabilityRule::Majority if sides.iter().filter(|side| side.has_quorum()).count() > 1 => {
-            Some("The sides disagree on who the voters are, so each counts a majority and can go on.".to_owned())
-        }
-        AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
-            Some(match sides.iter().find(|side| side.has_quorum()) {
-                Some(side) => format!(
-                    "{} of {} are a majority, so {} can go on. The others can’t acknowledge a write.",
-                    side.size(),
-                    side.total_voters,
-                    list(side.running_voters.iter())
-                ),
-                None => format!(
-                    "No side has a majority of the {of}, so no write can be acknowledged until you heal the \
-                             partition."
-                ),
-            })
-        }
-        AvailabilityRule::SingleWriter { node: writer, required_replicas: copies } => {
-            let at = sides.iter().position(|side| side.nodes.contains(*writer))?;
-            let here = frame.nodes.iter().filter(|node| sides[at].nodes.contains(node.id) && is_running(node)).count();
-            let but = if here < *copies { ", and they wait for replicas on the other side" } else { "" };
-            Some(format!("Only {writer} accepts writes{but}. The other side serves reads, which may be stale."))
-        }
-        AvailabilityRule::Quorums(replication) => {
-            let all_run: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
-            let meets = |one: NodeId, other: NodeId| {
-                frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
-            };
-            let side_nodes =
-                |side: &Side| SideConnectivity { running: side.nodes.intersection(all_run), are_linked: &meets };
-            let all_sides: Vec<SideConnectivity<'_>> = sides.iter().map(side_nodes).collect();
-            Some(replicas::describe_sides(replication, &all_sides))
-        }
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::replicas::WriteCoordinator;
     use super::*;
     use crate::stage::nodes::blank_frame;
+    use crate::trace::sides::Side;
 
     fn frame(looks: &[DisplayRole]) -> StageFrame {
         let node =
@@ -292,10 +235,8 @@ mod tests {
             total_voters: 5,
         };
         let now = |sides: &[Side]| {
-            describe_current_partition(
-                &StageFrame { sides: sides.to_vec(), ..frame(&[F; 5]) },
-                &AvailabilityRule::Majority,
-            )
+            Forecast::of(&StageFrame { sides: sides.to_vec(), ..frame(&[F; 5]) }, &AvailabilityRule::Majority)
+                .map(|forecast| forecast.to_string())
         };
         let told = now(&[side(&[3, 4, 5]), side(&[1, 2])]);
         assert!(told.is_some_and(|told| told.starts_with("3 of 5 are a majority, so n3, n4 and n5 can go on.")));

@@ -1,33 +1,35 @@
-//! The moments at which a run with a shared counter pauses by itself. Each follows a heal, and the next request would
-//! change what it has to show.
+//! The moments at which a run with a shared counter pauses by itself, because the next request would change what it has
+//! to show, and those at which its clock holds for an animation.
 
 use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::sim::Command;
 
 use super::Playback;
-use crate::trace::index::{
-    KeyEventKind, LeadershipRole, LogLoss, OperationSpan, SiblingRead, TraceIndex, VersionConflict,
-};
+use super::deposed::{Beat, DeposedLeader};
+use crate::trace::index::{KeyEventKind, OperationSpan, SiblingRead, TraceIndex, VersionConflict};
 
 /// How long after a heal its consequences may pause the run.
 const AFTERMATH: SimDuration = SimDuration::from_secs(5);
 /// The longest wait for the result of a merge to reach the replicas that lack it.
 const MAX_SPREAD: SimDuration = SimDuration::from_millis(600);
-/// How many of the next conflicts, log losses and reads of siblings are considered.
+/// How many of the next conflicts, step-downs and reads of siblings are considered.
 const CANDIDATES: usize = 16;
+/// The screen time of one beat of an animation, in microseconds. The style sheets call it `--beat`.
+const BEAT_US: u64 = 600_000;
 
 /// What the run pauses for.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Pause<'a> {
     /// The first conflict since the heal has been merged.
     Merge(&'a VersionConflict),
-    /// The old leader loses these entries a microsecond later, so both logs can still be read.
-    StepDown(&'a LogLoss),
+    /// A leader is stepping down. Only [`Beat::Discards`] waits for the user.
+    StepDown(DeposedLeader<'a>, Beat),
     /// A client has read these siblings, and may choose what to write back.
     Siblings(&'a SiblingRead),
 }
 
 /// The time of the latest command that healed a link, if that was shortly before `time`.
-fn recent_heal(index: &TraceIndex, time: SimTime) -> Option<SimTime> {
+pub(super) fn recent_heal(index: &TraceIndex, time: SimTime) -> Option<SimTime> {
     let events = index.key_events()[..index.first_event_at(time)].iter().rev();
     let recent = events.take_while(|event| time.since(event.when.at) <= AFTERMATH);
     let mut commands = recent.filter(|event| matches!(event.kind, KeyEventKind::Command(_))).map(|event| event.when.at);
@@ -59,24 +61,15 @@ fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
     Some(limits.into_iter().flatten().fold(conflict.when.at + MAX_SPREAD, SimTime::min))
 }
 
-/// When to pause for a loss of log entries, if it is the first of a leader that the heal has deposed.
-fn step_down_time(index: &TraceIndex, loss: &LogLoss) -> Option<SimTime> {
-    let heal = recent_heal(index, loss.when.at).filter(|_| !loss.by_crash && !index.is_primary_backup())?;
-    let mut since =
-        index.key_events()[index.first_event_at(heal)..].iter().take_while(|event| event.when.at <= loss.when.at);
-    let is_deposed = since.any(|event| {
-        matches!(event.kind, KeyEventKind::StepsDown { node, was: LeadershipRole::Leader, was_term, term, .. } if node == loss.node && term > was_term)
-    });
-    let is_first = !index.losses().iter().any(|it| it.node == loss.node && (heal..loss.when.at).contains(&it.when.at));
-    (is_deposed && is_first).then(|| SimTime(loss.when.at.0 - 1))
-}
-
-/// When to pause for the read with this index, if it is the first to return those siblings.
+/// When to pause for the read with this index, if it is the first to return those siblings. Automatic reads only pause
+/// the run after a heal, since under load one would meet siblings all the time.
 fn sibling_read_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
-    let all = index.sibling_reads();
-    recent_heal(index, all[at].when.at)
-        .filter(|_| at == 0 || all[at - 1].options != all[at].options)
-        .map(|_| all[at].when.at)
+    let (all, read) = (index.sibling_reads(), &index.sibling_reads()[at]);
+    let sent = index.operation(read.op)?.invoked_at;
+    let mut events = index.key_events()[index.first_event_at(sent)..].iter().take_while(|event| event.when.at == sent);
+    let is_by_hand = events.any(|event| matches!(event.kind, KeyEventKind::Command(Command::Invoke { .. })));
+    let is_news = recent_heal(index, read.when.at).is_some() && (at == 0 || all[at - 1].options != read.options);
+    (is_by_hand || is_news).then_some(read.when.at)
 }
 
 impl Playback {
@@ -86,13 +79,13 @@ impl Playback {
         if self.session.scenario().counter.is_none() {
             return all;
         }
-        let (conflicts, losses, reads) = (index.conflicts(), index.losses(), index.sibling_reads());
+        let (conflicts, reads) = (index.conflicts(), index.sibling_reads());
         let next = |first: usize, end: usize| (first..end).take(CANDIDATES);
         for at in next(conflicts.partition_point(|it| it.when.at + MAX_SPREAD < from), conflicts.len()) {
             all.extend(merge_time(index, at).map(|time| (time, Pause::Merge(&conflicts[at]))));
         }
-        for at in next(losses.partition_point(|it| it.when.at < from), losses.len()) {
-            all.extend(step_down_time(index, &losses[at]).map(|time| (time, Pause::StepDown(&losses[at]))));
+        for leader in self.deposed_from(from) {
+            all.extend(leader.discards_at().map(|time| (time, Pause::StepDown(leader, Beat::Discards))));
         }
         for at in next(reads.partition_point(|it| it.when.at < from), reads.len()) {
             all.extend(sibling_read_time(index, at).map(|time| (time, Pause::Siblings(&reads[at]))));
@@ -101,22 +94,49 @@ impl Playback {
         all
     }
 
+    /// The leaders whose step-down is shown from a time on.
+    fn deposed_from(&self, from: SimTime) -> impl Iterator<Item = DeposedLeader<'_>> {
+        let most = if self.session.scenario().counter.is_some() { CANDIDATES } else { 0 };
+        DeposedLeader::from_time(self.trace_index(), from).take(most)
+    }
+
+    /// The first time after the cursor at which the clock holds for a step-down's animation, and for how many
+    /// microseconds of screen time.
+    pub(super) fn next_hold(&self) -> Option<(SimTime, u64)> {
+        let (now, mut holds) = (self.session.now().time, Vec::new());
+        for leader in self.deposed_from(now) {
+            // If the same message discards entries, the pause just before it has shown the first two beats.
+            if leader.loss.is_none_or(|loss| loss.when.at > leader.when.at) {
+                holds.push((leader.when.at, 2 * BEAT_US));
+            }
+            holds.extend(leader.caught_up.map(|time| (time, BEAT_US)));
+        }
+        let first = holds.iter().map(|(time, _)| *time).filter(|time| *time > now).min()?;
+        Some((first, holds.iter().filter(|(time, _)| *time == first).map(|(_, length)| length).sum()))
+    }
+
     /// The time of the first pause after the cursor.
     pub(super) fn next_pause(&self) -> Option<SimTime> {
         self.pauses_from(self.session.now().time + SimDuration(1)).into_iter().map(|(time, _)| time).min()
     }
 
-    /// What the run is paused for at the cursor, unless the user has intervened there.
+    /// What the run is paused for at the cursor, or the step-down that is under way, unless the user has intervened.
     pub(crate) fn pause_at_cursor(&self) -> Option<Pause<'_>> {
         let (now, seen) = (self.session.now().time, self.records_at_cursor());
         let applied = &self.session.active_branch().commands()[..self.session.applied()];
+        let is_untouched = |since: SimTime| applied.last().is_none_or(|(moment, _)| moment.time < since);
         let has_happened = |pause: &Pause<'_>| match pause {
             Pause::Merge(conflict) => conflict.when.record.0 < seen,
-            Pause::StepDown(_) => true,
+            Pause::StepDown(..) => true,
             Pause::Siblings(read) => read.when.record.0 < seen,
         };
-        let (_, pause) = self.pauses_from(now).into_iter().find(|(time, pause)| *time == now && has_happened(pause))?;
-        applied.last().is_none_or(|(moment, _)| moment.time < now).then_some(pause)
+        match self.pauses_from(now).into_iter().find(|(time, pause)| *time == now && has_happened(pause)) {
+            Some((_, pause)) => is_untouched(now).then_some(pause),
+            None => self
+                .deposed_from(now)
+                .filter(|leader| is_untouched(leader.when.at))
+                .find_map(|leader| Some(Pause::StepDown(leader, leader.beat(now, seen)?))),
+        }
     }
 
     /// Simulates ahead until a time, so that the pauses up to there are known.

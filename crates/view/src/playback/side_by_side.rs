@@ -12,11 +12,14 @@ impl Playback {
         if !self.is_playing {
             return TickResult::default();
         }
-        let (before, done) = (self.session.now(), [progress_counts(&self.session), progress_counts(&other.session)]);
+        if self.holds_for(passed_us) {
+            return TickResult { has_moved: true, ..TickResult::default() };
+        }
+        let done = [progress_counts(&self.session), progress_counts(&other.session)];
         let targets = [self.target_screen_time(passed_us), other.target_screen_time(passed_us)];
         let last = self.end_time();
         let reach = self.pace.sim_at(targets[0]).min(other.pace.sim_at(targets[1]));
-        let (_, is_over) = self.advance_session(reach.min(last).max(before.time));
+        let (_, is_over) = self.advance_session(reach.min(last));
         let now = self.session.now();
         other.session.advance_some(now.time, MAX_EVENTS_PER_TICK);
         self.sync_screen_to(targets[0], now.time, passed_us);

@@ -209,9 +209,17 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
     for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
         entries.push((Mark::Value(card.hue), format!("{}’s version", card.name)));
     }
+    let is_empty = |node: &NodeFrame| {
+        node.disc.items.is_empty() && node.key_state.as_ref().is_some_and(|it| it.replica_rank.is_none())
+    };
     let others = [
         (Mark::Merged, discs().any(|disc| disc.merged_hues.is_some()), "Merged from both"),
         (Mark::CutLink, is_whole && frame.links.iter().any(|link| link.state == LinkState::Cut), "Cut link"),
+        (
+            Mark::Remark,
+            frame.map.is_none() && frame.nodes.iter().any(is_empty),
+            "Empty nodes hold no replica of the counter.",
+        ),
         (Mark::Remark, frame.map.is_some(), MAP_REMARK),
         (Mark::Message, is_whole && !frame.links.is_empty(), "Message"),
         (Mark::Connection, is_whole && !system.has_leaders() && !frame.clients.is_empty(), "Client connection"),

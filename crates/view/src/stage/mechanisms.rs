@@ -20,9 +20,11 @@ pub use placement::{Measure, Overlay, TallyForm};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
 pub use side_tallies::SideTally;
-pub use step_down::StepDown;
+pub use step_down::{ComparedLogs, StepDown};
 pub use tallies::{NodeTag, Tally, TallyState, TallySubject};
 pub use tally_words::Tone;
+
+pub use crate::playback::deposed::Beat;
 
 use crate::playback::pauses::Pause;
 use crate::stage::client_hue;
@@ -56,7 +58,7 @@ pub struct Mechanisms {
     pub sibling_read: Option<SiblingRead>,
     /// With a shared counter, these take the place of other tallies and of the sides' notes during a partition.
     pub side_tallies: Vec<SideTally>,
-    /// Whether the run has paused for what is on show, which is gone as soon as it plays on.
+    /// Whether the run pauses or holds for what is on show, which is gone soon after it plays on.
     is_pause: bool,
     /// A line about each side of a partition, or of the one that has just healed.
     pub side_notes: Vec<SideNote>,
@@ -98,7 +100,7 @@ impl Mechanisms {
         }
     }
 
-    /// Whether they hold only at the instant at which the run has paused for them.
+    /// Whether they can end without an event, because the run has only paused or held for them.
     #[must_use]
     pub fn is_for_one_instant(&self) -> bool {
         self.is_pause
@@ -207,6 +209,7 @@ fn sibling_hues(now: &Now<'_>) -> Vec<(String, Hue)> {
 /// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a
 /// follower.
 fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(String, Hue)]) {
+    let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
     for node in &mut frame.nodes {
         if let items @ [_, _, ..] = &mut node.disc.items[..] {
             for item in items {
@@ -215,10 +218,7 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(Strin
         }
         let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1);
         let hue = match &shown.step_down {
-            Some(step) if node.disc.pending_hue.is_none() && node.id != step.node => {
-                step.replacements.last().map(|it| it.hue)
-            }
-            Some(_) => None,
+            Some(step) => (node.number == newest).then_some(step.hue),
             None if frame.sides.is_empty() => continue,
             None => side,
         };

@@ -11,6 +11,7 @@ mod operations;
 
 pub use crate::family::raft::words as raft;
 pub use command::describe_command;
+pub(crate) use command::describe_past_command;
 pub use names_and_numbers::{
     Names, format_distribution, format_duration, format_percent, format_tenths, format_time, list, possessive,
 };

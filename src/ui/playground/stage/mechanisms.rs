@@ -118,7 +118,7 @@ fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
         Overlay::SideTally(tally, form) => {
             (format!("quorum-tally docked {} {}", tally.hue.class(), form.class()), side_tally_parts(tally))
         }
-        Overlay::Logs(step) => ("step-down-logs".to_owned(), step_down::logs(step)),
+        Overlay::Logs(step, logs) => step_down::logs(step, logs),
         Overlay::Term(term, from, to) => ("step-down-term second".to_owned(), step_down::term(term, rect, from, to)),
         Overlay::Crown => ("step-down-crown".to_owned(), vec![icon("crown")]),
         Overlay::Stamp(name, reason, is_split) => {

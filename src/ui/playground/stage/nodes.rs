@@ -4,6 +4,7 @@
 use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
 use netsplit_view::stage::disc_text::{DiscLine, DiscRoom, MIN_FONT_SIZE, SPLIT_WIDTH};
+use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::{DiscContent, Hue};
 
 use super::gestures::Gestures;
@@ -95,6 +96,10 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
         (siblings.is_some(), " split"),
         (disc.merged_hues.is_some(), " merged"),
         (is_hollow, " hollow"),
+        (
+            frame.mechanisms.step_down.as_ref().is_some_and(|it| (it.node, it.beat) == (id, Beat::CatchesUp)),
+            " catching-up",
+        ),
         (node.is_hidden, " dim"),
         (node.is_paused, " frozen"),
         (node.is_removed, " removed"),

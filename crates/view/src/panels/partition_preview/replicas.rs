@@ -72,12 +72,12 @@ pub(super) struct SideConnectivity<'a> {
 
 /// The number of keys that one side of a partition can write and read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct SideAvailability {
-    pub(super) writable_keys: u64,
-    pub(super) readable_keys: u64,
-    pub(super) total_keys: u64,
+pub struct SideAvailability {
+    pub writable_keys: u64,
+    pub readable_keys: u64,
+    pub total_keys: u64,
     /// Whether some of these keys only reach a quorum through fallback nodes.
-    pub(super) needs_fallbacks: bool,
+    pub needs_fallbacks: bool,
 }
 
 impl QuorumSetup {
@@ -194,8 +194,8 @@ impl SideAvailability {
 }
 
 /// What the sides of a partitioned cluster can do now, in one sentence.
-pub(super) fn describe_sides(rules: &QuorumSetup, sides: &[SideConnectivity<'_>]) -> String {
-    let able: Vec<SideAvailability> = sides.iter().map(|side| rules.availability(side)).collect();
+pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
+    let able: Vec<SideAvailability> = sides.iter().map(|(_, able)| *able).collect();
     if able.iter().all(|able| able.total_keys == 0) {
         return "No key is in use yet.".to_owned();
     }
@@ -210,7 +210,7 @@ pub(super) fn describe_sides(rules: &QuorumSetup, sides: &[SideConnectivity<'_>]
             "{all} sides stay available: each acknowledges writes and serves reads without hearing from the {rest}.{fallbacks}"
         );
     }
-    let sentence = |(side, able): (&SideConnectivity<'_>, &SideAvailability)| {
+    let sentence = |(running, able): &(NodeSet, SideAvailability)| {
         let keys = |count| {
             if count == able.total_keys { String::new() } else { format!(" {}", able.describe_key_count(count)) }
         };
@@ -223,9 +223,9 @@ pub(super) fn describe_sides(rules: &QuorumSetup, sides: &[SideConnectivity<'_>]
                 format!("can read {} and write {}", able.describe_key_count(reads), able.describe_key_count(writes))
             }
         };
-        (!side.running.is_empty()).then(|| format!("{} {can}", list(side.running.iter())))
+        (!running.is_empty()).then(|| format!("{} {can}", list(running.iter())))
     };
-    format!("{}.{fallbacks}", sides.iter().zip(&able).filter_map(sentence).collect::<Vec<String>>().join("; "))
+    format!("{}.{fallbacks}", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
 }
 
 #[cfg(test)]
@@ -298,12 +298,13 @@ mod tests {
                 .may_conflict(&sides)
         );
         assert!(rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]).may_conflict(&sides));
+        let describe = |is_sloppy: bool| {
+            let rules = rules(is_sloppy, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]);
+            describe_sides(&sides.each_ref().map(|side| (side.running, rules.availability(side))))
+        };
+        assert_eq!(describe(false), "n1 and n2 can read and write; n3, n4 and n5 can’t read or write.");
         assert_eq!(
-            describe_sides(&rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
-            "n1 and n2 can read and write; n3, n4 and n5 can’t read or write."
-        );
-        assert_eq!(
-            describe_sides(&rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]), &sides),
+            describe(true),
             "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in for unreachable replicas."
         );
     }

@@ -17,15 +17,15 @@ pub(super) fn new_leader_caption(
 ) -> (Rank, String) {
     let others = votes.without(node);
     let forms = match rival {
-        _ if votes.is_empty() => vec![format!("{node} leads term {term} without any votes.")],
-        _ if others.is_empty() => vec![format!("{node} leads term {term}: its own vote is a majority.")],
+        _ if votes.is_empty() => vec![format!("{node} took over in term {term} without any votes.")],
+        _ if others.is_empty() => vec![format!("{node} won term {term}: its own vote was a majority.")],
         Some((other, _)) => vec![
-            format!("{} elect {node} for term {term}; {other} still thinks it leads.", list(votes.iter())),
-            format!("{} of {voters} elect {node} for term {term}; {other} still thinks it leads.", votes.len()),
+            format!("{} elected {node} for term {term}; {other} didn't know.", list(votes.iter())),
+            format!("{} of {voters} elected {node} for term {term}; {other} didn't know.", votes.len()),
         ],
         None => vec![
-            format!("{node} leads term {term}: {} voted for it.", list(others.iter())),
-            format!("{node} leads term {term}: {} of {voters} voted for it.", votes.len()),
+            format!("{node} won term {term}: {} voted for it.", list(others.iter())),
+            format!("{node} won term {term}: {} of {voters} voted for it.", votes.len()),
         ],
     };
     (Rank::Leader, first_fitting(&forms))
@@ -40,9 +40,9 @@ pub(super) fn new_primary_caption(
 ) -> (Rank, String) {
     let others = votes.without(node);
     let text = match rival {
-        Some((other, _)) => format!("{node} is the primary of epoch {epoch}; {other} doesn't know yet."),
-        None if others.is_empty() => format!("{node} is the primary of epoch {epoch}."),
-        None => format!("{node} is the primary of epoch {epoch}, granted by {}.", list(others.iter())),
+        Some((other, _)) => format!("{node} became the primary of epoch {epoch}; {other} didn't know."),
+        None if others.is_empty() => format!("{node} became the primary of epoch {epoch}."),
+        None => format!("{node} became the primary of epoch {epoch}, granted by {}.", list(others.iter())),
     };
     (Rank::Leader, text)
 }
@@ -56,20 +56,20 @@ pub(super) fn step_down_caption(
     why: StepDownCause,
 ) -> (Rank, String) {
     let (era, led) = (index.term_name(), was == LeadershipRole::Leader);
-    let does = if led { "steps down" } else { "stops campaigning" };
+    let did = if led { "stepped down" } else { "stopped campaigning" };
     let text = match why {
         StepDownCause::NewerTerm(Some(from)) if led => {
-            format!("{node} hears of {era} {term} from {from} and steps down.")
+            format!("{node} heard of {era} {term} from {from} and stepped down.")
         }
-        StepDownCause::NewerTerm(_) => format!("{node} hears of {era} {term} and {does}."),
+        StepDownCause::NewerTerm(_) => format!("{node} heard of {era} {term} and {did}."),
         StepDownCause::HeardLeader(leader) if index.is_primary_backup() => {
-            format!("{node} {does}: {leader} is the primary.")
+            format!("{node} {did}: {leader} had become the primary.")
         }
-        StepDownCause::HeardLeader(leader) => format!("{node} {does}: {leader} leads term {term}."),
+        StepDownCause::HeardLeader(leader) => format!("{node} {did}: {leader} had won term {term}."),
         StepDownCause::LostQuorum(length) => {
-            format!("{node} {does}: it hasn't heard from a majority for {}.", round_to_ms(length))
+            format!("{node} {did}: it hadn't heard from a majority for {}.", round_to_ms(length))
         }
-        StepDownCause::Removed => format!("{node} {does}: it's no longer a voter."),
+        StepDownCause::Removed => format!("{node} {did}: it was no longer a voter."),
     };
     (if led { Rank::Leader } else { Rank::Routine }, text)
 }
@@ -79,8 +79,8 @@ pub(super) fn step_down_caption(
 pub(super) fn too_few_votes_text(era: &str, node: NodeId, term: u64, is_pre: bool, tally: QuorumTally) -> String {
     let QuorumTally { have, of, need } = tally;
     if is_pre {
-        format!("{node} would get {have} of {of} votes for {era} {term}, and needs {need}.")
+        format!("{node} was promised {have} of {of} votes for {era} {term}, but needed {need}.")
     } else {
-        format!("{node} has {have} of {of} votes for {era} {term}, and needs {need}.")
+        format!("{node} got {have} of {of} votes for {era} {term}, but needed {need}.")
     }
 }

@@ -18,21 +18,25 @@ impl CaptionWriter<'_> {
         Some(match event {
             LockEvent::ExpiredAtClient { .. } if self.has_just_overwritten(when) => return None,
             LockEvent::LeaseEnded { client } => {
-                (Rank::Leader, format!("{}'s lease has expired, so the service releases the lock.", name(client)))
+                (Rank::Leader, format!("{}'s lease expired, so the service released the lock.", name(client)))
             }
             LockEvent::ExpiredAtNode { node, client } => {
-                (Rank::Quorum, format!("By {node}'s clock, {}'s lease has expired.", name(client)))
+                (Rank::Quorum, format!("By {node}'s clock, {}'s lease expired.", name(client)))
             }
             LockEvent::ExpiredAtClient { client } => {
-                (Rank::Leader, format!("{} checks the clock and stops: the lease has expired.", name(client)))
+                (Rank::Leader, format!("{} checked the clock and stopped: the lease had expired.", name(client)))
             }
             LockEvent::Fenced { save, seen } => (
                 Rank::BadOutcome,
-                format!("Storage rejects {}'s token {}: it has already seen {seen}.", name(save.by.client), save.token),
+                format!(
+                    "Storage rejected {}'s token {}: it had already seen {seen}.",
+                    name(save.by.client),
+                    save.token
+                ),
             ),
             LockEvent::Overwritten { save, lost } => {
                 let (late, holder) = (name(save.by.client), name(lost.by.client));
-                (Rank::LostWrite, format!("{late}'s late save overwrites {holder}'s. Storage can't tell."))
+                (Rank::LostWrite, format!("{late}'s late save overwrote {holder}'s. Storage couldn't tell."))
             }
         })
     }
@@ -56,16 +60,14 @@ impl CaptionWriter<'_> {
             Outcome::Failed(_) | Outcome::Unknown => return None,
         };
         Some(match (act, token_in(values)) {
-            (LockOp::Acquire, Some(token)) => {
-                Some((Rank::Leader, format!("{name} gets the lock, with token {token}.")))
-            }
-            (LockOp::Acquire, None) => Some((Rank::Commit, format!("{name} asks for the lock, but it's taken."))),
-            (LockOp::KeepAlive(_), _) if is_yes => Some((Rank::Routine, format!("{name} renews the lease."))),
-            (LockOp::KeepAlive(_), _) => Some((Rank::Commit, format!("{name} learns that the lock is gone."))),
+            (LockOp::Acquire, Some(token)) => Some((Rank::Leader, format!("{name} got the lock, with token {token}."))),
+            (LockOp::Acquire, None) => Some((Rank::Commit, format!("{name} asked for the lock, but it was taken."))),
+            (LockOp::KeepAlive(_), _) if is_yes => Some((Rank::Routine, format!("{name} renewed the lease."))),
+            (LockOp::KeepAlive(_), _) => Some((Rank::Commit, format!("{name} learned that the lock was gone."))),
             (LockOp::Withdraw(_), _) => None,
-            (LockOp::Release(_), _) => is_yes.then(|| (Rank::Quorum, format!("{name} releases the lock."))),
+            (LockOp::Release(_), _) => is_yes.then(|| (Rank::Quorum, format!("{name} released the lock."))),
             (LockOp::Save(token), _) => {
-                Some((Rank::Commit, format!("{name}'s save with token {token} is acknowledged.")))
+                Some((Rank::Commit, format!("{name}'s save with token {token} was acknowledged.")))
             }
         })
     }

@@ -34,19 +34,19 @@ impl CaptionWriter<'_> {
         let (rank, forms) = match outcome {
             Outcome::Ok { values, .. } if op_span.operation.update.is_read() => {
                 let forms = vec![
-                    format!("{name} reads {key} = {}, after {}.", format_values(values), round_to_ms(took)),
-                    format!("{name} reads {}, after {}.", quote_key(key), round_to_ms(took)),
+                    format!("{name} read {key} = {}, after {}.", format_values(values), round_to_ms(took)),
+                    format!("{name} read {}, after {}.", quote_key(key), round_to_ms(took)),
                 ];
                 (Rank::Commit, forms)
             }
             Outcome::Ok { swapped: false, values } => {
                 let forms = vec![
                     format!(
-                        "{name}'s compare-and-set finds {} = {}, so nothing changes.",
+                        "{name}'s compare-and-set found {} = {}, so nothing changed.",
                         quote_key(key),
                         format_values(values)
                     ),
-                    format!("{name}'s compare-and-set changes nothing."),
+                    format!("{name}'s compare-and-set changed nothing."),
                 ];
                 (Rank::Commit, forms)
             }
@@ -54,8 +54,8 @@ impl CaptionWriter<'_> {
             Outcome::Failed(refusal) => {
                 let why = rejection_reason(op_span, *refusal);
                 let forms = vec![
-                    format!("{name} is rejected: {why}. Nothing was changed."),
-                    format!("{name} is rejected: {why}."),
+                    format!("{name} was rejected: {why}. Nothing was changed."),
+                    format!("{name} was rejected: {why}."),
                 ];
                 (Rank::BadOutcome, forms)
             }
@@ -104,17 +104,17 @@ impl CaptionWriter<'_> {
         match self.last_decision(op_span, when) {
             Some(KeyEventKind::Committed { tally: Some(QuorumTally { have, of, need }), .. }) if have >= need => {
                 // The entry is on disk but not applied yet, so the replicas on the stage still show the previous value.
-                let who = if *of == 1 { "the only disk has".to_owned() } else { format!("{have} of {of} disks have") };
+                let who = if *of == 1 { "the only disk had".to_owned() } else { format!("{have} of {of} disks had") };
                 let forms = vec![
-                    format!("{name}'s write is acknowledged: {who} {what}."),
-                    format!("{name}'s write is acknowledged: {who} it."),
+                    format!("{name}'s write was acknowledged: {who} {what}."),
+                    format!("{name}'s write was acknowledged: {who} it."),
                 ];
                 (Rank::Commit, forms)
             }
             Some(KeyEventKind::Replica(ReplicaEvent::WriteQuorum { rival: Some(_), .. })) => {
                 let forms = vec![
-                    format!("{name}'s write is acknowledged too: both sides of the partition have written {key}."),
-                    format!("{name}'s write is acknowledged too, on the other side of the partition."),
+                    format!("{name}'s write was acknowledged too: both sides of the partition wrote {key}."),
+                    format!("{name}'s write was acknowledged too, on the other side of the partition."),
                 ];
                 (Rank::Quorum, forms)
             }
@@ -125,16 +125,16 @@ impl CaptionWriter<'_> {
                 && !self.trace_index.leadership_spans().is_empty() =>
             {
                 let forms = vec![
-                    format!("{name}'s write is acknowledged before a majority has {what}."),
-                    format!("{name}'s write is acknowledged before a majority has it."),
+                    format!("{name}'s write was acknowledged before a majority had {what}."),
+                    format!("{name}'s write was acknowledged before a majority had it."),
                 ];
                 (Rank::Commit, forms)
             }
             _ => (
                 Rank::Commit,
                 vec![
-                    format!("{name}'s request is acknowledged: {}.", op_span.operation),
-                    format!("{name}'s write is acknowledged."),
+                    format!("{name}'s request was acknowledged: {}.", op_span.operation),
+                    format!("{name}'s write was acknowledged."),
                 ],
             ),
         }
@@ -152,11 +152,11 @@ impl CaptionWriter<'_> {
         let ended = op_span.attempts.last().and_then(|last| last.ended).map(|(_, end)| end);
         let why = match (self.last_decision(op_span, when), ended) {
             (Some(KeyEventKind::Committed { .. }), _) if !op_span.operation.update.is_read() => {
-                "the write is committed, but the reply did not arrive".to_owned()
+                "the write was committed, but the reply did not arrive".to_owned()
             }
             (Some(KeyEventKind::TooFewAcks { tally, .. }), _) => {
                 let QuorumTally { have, need, .. } = tally;
-                let what = if op_span.operation.update.is_read() { "responded" } else { "have the write" };
+                let what = if op_span.operation.update.is_read() { "responded" } else { "had the write" };
                 format!("{have} of the {need} required nodes {what}")
             }
             (Some(KeyEventKind::Replica(ReplicaEvent::GaveUp { need, replied, .. })), _) => {
@@ -164,13 +164,13 @@ impl CaptionWriter<'_> {
             }
             _ if timed_out => {
                 let patience = self.names.timeout(op_span.client);
-                return vec![format!("{name}'s request to {contact} times out after {patience}.")];
+                return vec![format!("{name}'s request to {contact} timed out after {patience}.")];
             }
             (_, Some(AttemptEnd::Reset)) => "the connection broke".to_owned(),
             (_, Some(AttemptEnd::GaveUp)) => "too few replicas answered".to_owned(),
             _ => "an earlier attempt may have succeeded".to_owned(),
         };
-        vec![format!("{name}'s outcome is unknown: {why}.")]
+        vec![format!("{name}'s outcome was unknown: {why}.")]
     }
 
     /// The caption for a write that commits after its client gave up with an unknown outcome.
@@ -179,7 +179,7 @@ impl CaptionWriter<'_> {
         let (end, outcome) = op_span.ended.as_ref()?;
         let is_late = end.record < when.record && *outcome == Outcome::Unknown && !op_span.operation.update.is_read();
         let name = self.names.client(op_span.client);
-        is_late.then(|| format!("{name}'s write is committed after all, but {name} has stopped waiting."))
+        is_late.then(|| format!("{name}'s write was committed after all, but {name} had stopped waiting."))
     }
 }
 
@@ -187,22 +187,21 @@ impl CaptionWriter<'_> {
 /// quorum. `acked` are the nodes that acknowledged it, and `home` the key's own replicas.
 fn write_quorum_wordings(name: &str, what: &str, acked: NodeSet, home: NodeSet) -> Vec<String> {
     let who = list(acked.iter());
-    let have = if acked.len() == 1 { "has" } else { "have" };
     let stand_ins = acked.difference(home);
     if !stand_ins.is_empty() {
         let stand = if stand_ins.len() == 1 { "a fallback node" } else { "fallback nodes" };
-        return vec![format!("{name}'s write is acknowledged, counting {} as {stand}.", list(stand_ins.iter()))];
+        return vec![format!("{name}'s write was acknowledged, counting {} as {stand}.", list(stand_ins.iter()))];
     }
     if acked == home && home.len() > 1 {
         return vec![
-            format!("{name}'s write is acknowledged: all {} replicas have {what}.", home.len()),
-            format!("{name}'s write is acknowledged: all {} replicas have it.", home.len()),
+            format!("{name}'s write was acknowledged: all {} replicas had {what}.", home.len()),
+            format!("{name}'s write was acknowledged: all {} replicas had it.", home.len()),
         ];
     }
     vec![
-        format!("{name}'s write is acknowledged once {who} {have} {what}."),
-        format!("{name}'s write is acknowledged once {who} {have} it."),
-        format!("{name}'s write is acknowledged once {} of {} replicas have it.", acked.len(), home.len()),
+        format!("{name}'s write was acknowledged once {who} had {what}."),
+        format!("{name}'s write was acknowledged once {who} had it."),
+        format!("{name}'s write was acknowledged once {} of {} replicas had it.", acked.len(), home.len()),
     ]
 }
 
@@ -211,13 +210,13 @@ pub(super) fn reply_count_text(have: usize, need: u8) -> String {
     if need == 1 { "no node responded".to_owned() } else { format!("{have} of the {need} required nodes responded") }
 }
 
-/// A clause that says why a client's operation was rejected: "n2 knows no leader".
+/// A clause that says why a client's operation was rejected: "n2 knew no leader".
 fn rejection_reason(op_span: &OperationSpan, refusal: Refusal) -> String {
     let contact = op_span.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
     match refusal {
-        Refusal::NotLeader { hint: Some(leader) } => format!("{contact} follows {leader}"),
-        Refusal::NotLeader { hint: None } => format!("{contact} knows no leader"),
-        Refusal::Down => format!("{contact} is down"),
+        Refusal::NotLeader { hint: Some(leader) } => format!("{contact} followed {leader}"),
+        Refusal::NotLeader { hint: None } => format!("{contact} knew no leader"),
+        Refusal::Down => format!("{contact} was down"),
         Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable | Refusal::OldToken { .. } => {
             refusal.to_string()
         }

@@ -21,7 +21,7 @@ impl CaptionWriter<'_> {
     pub(super) fn replica_caption(&self, event: &ReplicaEvent) -> ReplicaCaption {
         match event {
             ReplicaEvent::Deleted { node, key } => {
-                Some((Rank::Minor, format!("{node} stores a tombstone: {} is deleted.", quote_key(key))))
+                Some((Rank::Minor, format!("{node} stored a tombstone: {} was deleted.", quote_key(key))))
             }
             ReplicaEvent::WriteQuorum { request, acked, home, rival } => {
                 self.write_quorum_caption(*request, (*acked, *home), *rival)
@@ -58,13 +58,13 @@ impl CaptionWriter<'_> {
             }
             ReplicaEvent::Purged { node, key } => Some((
                 Rank::Minor,
-                format!("{node} removes its tombstone of {}: it forgets the deletion.", quote_key(key)),
+                format!("{node} removed its tombstone of {}, and so forgot the deletion.", quote_key(key)),
             )),
             ReplicaEvent::Suspects { node, whom } => {
-                Some((Rank::Minor, format!("{node} hears nothing from {whom} and considers it dead.")))
+                Some((Rank::Minor, format!("{node} heard nothing from {whom} and declared it dead.")))
             }
             ReplicaEvent::Trusts { node, whom } => {
-                Some((Rank::Minor, format!("{node} hears from {whom} again: it is alive.")))
+                Some((Rank::Minor, format!("{node} heard from {whom} again and marked it alive.")))
             }
             ReplicaEvent::GaveUp { node, request, need, replied } => {
                 self.gave_up_caption(*node, *request, *need, *replied)
@@ -89,8 +89,8 @@ impl CaptionWriter<'_> {
     fn element_back_caption(&self, removal: OpId, element: &Element) -> ReplicaCaption {
         let who = self.client_name(removal)?;
         let forms = [
-            format!("{element} is back despite {who}'s acknowledged removal. A union forgets removals."),
-            format!("{who}'s removal was acknowledged, but the union brings the element back."),
+            format!("{element} came back despite {who}'s acknowledged removal. A union forgets removals."),
+            format!("{who}'s removal was acknowledged, but the union brought the element back."),
         ];
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
@@ -99,7 +99,7 @@ impl CaptionWriter<'_> {
     fn restored_caption(&self, op: OpId) -> ReplicaCaption {
         Some((
             Rank::Quorum,
-            format!("{}'s write survives after all: another replica still had it.", self.client_name(op)?),
+            format!("{}'s write survived after all: another replica still had it.", self.client_name(op)?),
         ))
     }
 
@@ -120,35 +120,34 @@ impl CaptionWriter<'_> {
         if let Some(other) = rival.and_then(|op| self.trace_index.operation(op)) {
             let key = quote_key(&self.trace_index.operation(request.op)?.operation.key);
             let (one, two) = (self.names.client(other.client), self.names.client(request.client));
-            let named = format!("Both sides of the partition have written {key}: {one} first, now {two}.");
+            let named = format!("Both sides of the partition wrote {key}: {one} first, then {two}.");
             let first = (one != two).then_some(named);
-            let plain = format!("Both sides of the partition have written {key}.");
+            let plain = format!("Both sides of the partition wrote {key}.");
             let forms: Vec<String> = first.into_iter().chain([plain]).collect();
             return Some((Rank::Quorum, first_fitting(&forms)));
         }
         let (missing, stand_ins) = (home.difference(acked), acked.difference(home));
         let who = list(acked.iter());
-        let have = if acked.len() == 1 { "has" } else { "have" };
         let (count, of) = (acked.len(), home.len());
         let forms = if !stand_ins.is_empty() {
-            let stand = if stand_ins.len() == 1 { "is a fallback" } else { "are fallback nodes" };
-            let all = format!("{who} {have} acknowledged {whose}, but only as fallback nodes.");
+            let stand = if stand_ins.len() == 1 { "was a fallback" } else { "were fallback nodes" };
+            let all = format!("{who} acknowledged {whose}, but only as fallback nodes.");
             let first = (stand_ins == acked).then_some(all);
             let others = [
-                format!("{who} {have} acknowledged {whose}. {} {stand}.", list(stand_ins.iter())),
+                format!("{who} acknowledged {whose}. {} {stand}.", list(stand_ins.iter())),
                 format!("{count} acknowledged {whose}; {} of them {stand}.", stand_ins.len()),
             ];
             first.into_iter().chain(others).collect()
         } else if missing.is_empty() {
             vec![
-                format!("{who} {have} acknowledged {whose}: all {of} replicas."),
-                format!("All {of} replicas have acknowledged {whose}."),
+                format!("{who} acknowledged {whose}: all {of} replicas."),
+                format!("All {of} replicas acknowledged {whose}."),
             ]
         } else {
             vec![
-                format!("{who} {have} acknowledged {whose}: {count} of {of}, and that is enough."),
-                format!("{who} {have} acknowledged {whose}: {count} of {of}."),
-                format!("{count} of {of} replicas have acknowledged {whose}: enough."),
+                format!("{who} acknowledged {whose}: {count} of {of}, and that was enough."),
+                format!("{who} acknowledged {whose}: {count} of {of}."),
+                format!("{count} of {of} replicas acknowledged {whose}: enough."),
             ]
         };
         Some((Rank::Commit, first_fitting(&forms)))
@@ -160,21 +159,21 @@ impl CaptionWriter<'_> {
             return None;
         };
         let who = self.client_name(*op)?;
-        let verb = if *is_immediate { "drops" } else { "discards" };
+        let verb = if *is_immediate { "dropped" } else { "discarded" };
         let why =
-            format!("{node} {verb} {}: {} has the later timestamp.", describe_version(key, dropped), value_text(kept));
-        let short = format!("{node} {verb} {who}'s write of {}: another has the later timestamp.", quote_key(key));
+            format!("{node} {verb} {}: {} had the later timestamp.", describe_version(key, dropped), value_text(kept));
+        let short = format!("{node} {verb} {who}'s write of {}: another had the later timestamp.", quote_key(key));
         if !is_acknowledged {
             return Some((Rank::Quorum, first_fitting(&[why, short])));
         }
         let forms = [
             format!("{why} {who}'s write was acknowledged."),
             format!(
-                "{node} {verb} {who}'s acknowledged {}: {} has the later timestamp.",
+                "{node} {verb} {who}'s acknowledged {}: {} had the later timestamp.",
                 value_text(dropped),
                 value_text(kept)
             ),
-            format!("{node} {verb} {who}'s acknowledged write, which has the earlier timestamp."),
+            format!("{node} {verb} {who}'s acknowledged write, which had the earlier timestamp."),
         ];
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
@@ -185,12 +184,12 @@ impl CaptionWriter<'_> {
         let (op_span, who) = (self.trace_index.operation(op)?, self.client_name(op)?);
         let forms = [
             format!(
-                "{who}'s request is acknowledged: {}. But {} has the later timestamp.",
+                "{who}'s request was acknowledged: {}. But {} had the later timestamp.",
                 op_span.operation,
                 value_text(kept)
             ),
-            format!("{who}'s write is acknowledged, but {} has the later timestamp and wins.", value_text(kept)),
-            format!("{who}'s write is acknowledged, but another has the later timestamp and wins."),
+            format!("{who}'s write was acknowledged, but {} had the later timestamp and won.", value_text(kept)),
+            format!("{who}'s write was acknowledged, but another had the later timestamp and won."),
         ];
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
@@ -208,15 +207,15 @@ impl CaptionWriter<'_> {
         match op.and_then(|op| self.client_name(op)) {
             Some(who) => {
                 let forms = [
-                    format!("{value} is back at {node}, although {who}'s delete was acknowledged."),
-                    format!("{key} is back at {node}, although {who}'s delete was acknowledged."),
+                    format!("{value} came back at {node}, although {who}'s delete was acknowledged."),
+                    format!("{key} came back at {node}, although {who}'s delete was acknowledged."),
                 ];
                 (Rank::LostWrite, first_fitting(&forms))
             }
             None => {
                 let forms = [
-                    format!("{value} is back at {node}, from {from}: the deletion is forgotten."),
-                    format!("{key} is back at {node}, from {from}: the deletion is forgotten."),
+                    format!("{value} came back at {node}, from {from}: the deletion had been forgotten."),
+                    format!("{key} came back at {node}, from {from}: the deletion had been forgotten."),
                 ];
                 (Rank::Quorum, first_fitting(&forms))
             }
@@ -227,8 +226,11 @@ impl CaptionWriter<'_> {
     fn lost_write_caption(&self, op: OpId) -> ReplicaCaption {
         let (op_span, who) = (self.trace_index.operation(op)?, self.client_name(op)?);
         let forms = [
-            format!("{who}'s write was acknowledged, but {} is lost.", describe_write(&op_span.operation.key, op_span)),
-            format!("{who}'s acknowledged write is lost."),
+            format!(
+                "{who}'s write was acknowledged, but {} was lost.",
+                describe_write(&op_span.operation.key, op_span)
+            ),
+            format!("{who}'s acknowledged write was lost."),
         ];
         Some((Rank::LostWrite, first_fitting(&forms)))
     }
@@ -239,11 +241,11 @@ impl CaptionWriter<'_> {
         let have = replied.len();
         let is_read = self.trace_index.operation(request.op)?.operation.update.is_read();
         let forms = if is_read || have == 0 {
-            vec![format!("{node} gives up on {whose}: {}.", reply_count_text(have, need))]
+            vec![format!("{node} gave up on {whose}: {}.", reply_count_text(have, need))]
         } else {
             vec![
-                format!("{node} gives up on {whose}, but keeps it: {have} of {need} acknowledged."),
-                format!("{node} gives up on {whose}."),
+                format!("{node} gave up on {whose}, but kept it: {have} of {need} acknowledged."),
+                format!("{node} gave up on {whose}."),
             ]
         };
         Some((Rank::Quorum, first_fitting(&forms)))
@@ -254,13 +256,13 @@ impl CaptionWriter<'_> {
         let who = self.names.client(request.client);
         let replicas = if need == 1 { "1 replica".to_owned() } else { format!("{need} replicas") };
         let seem = match alive.len() {
-            0 => "none seems alive".to_owned(),
-            1 => format!("only {} seems alive", list(alive.iter())),
-            _ => format!("only {} seem alive", list(alive.iter())),
+            0 => "none seemed alive".to_owned(),
+            1 => format!("only {} seemed alive", list(alive.iter())),
+            _ => format!("only {} seemed alive", list(alive.iter())),
         };
         let forms = [
-            format!("{node} rejects {who}'s request immediately: it needs {replicas}; {seem}."),
-            format!("{node} rejects {who}'s request immediately: too few replicas seem alive."),
+            format!("{node} rejected {who}'s request immediately: it needed {replicas}; {seem}."),
+            format!("{node} rejected {who}'s request immediately: too few replicas seemed alive."),
         ];
         Some((Rank::Quorum, first_fitting(&forms)))
     }
@@ -269,10 +271,10 @@ impl CaptionWriter<'_> {
     /// unavailable.
     fn owner_unavailable_caption(&self, node: NodeId, request: RequestId, key: &Key, owner: NodeId) -> (Rank, String) {
         let who = self.names.client(request.client);
-        let why = if node == owner { "is catching up" } else { "seems dead" };
+        let why = if node == owner { "was catching up" } else { "seemed dead" };
         let forms = [
-            format!("{node} rejects {who}'s write: only {owner} accepts writes to {key}, and it {why}."),
-            format!("{node} rejects {who}'s write: {owner}, which owns {key}, {why}."),
+            format!("{node} rejected {who}'s write: only {owner} accepts writes to {key}, and it {why}."),
+            format!("{node} rejected {who}'s write: {owner}, which owns {key}, {why}."),
         ];
         (Rank::Quorum, first_fitting(&forms))
     }
@@ -287,9 +289,9 @@ impl CaptionWriter<'_> {
             Some(_) | None => return None,
         };
         let forms = [
-            format!("{who} reads {key} = {values}, but {what} was acknowledged earlier."),
-            format!("{who} reads stale data: {what} was acknowledged earlier."),
-            format!("{who} reads stale data: a newer write was acknowledged earlier."),
+            format!("{who} read {key} = {values}, but {what} was acknowledged earlier."),
+            format!("{who} read stale data: {what} was acknowledged earlier."),
+            format!("{who} read stale data: a newer write was acknowledged earlier."),
         ];
         Some((Rank::BadOutcome, first_fitting(&forms)))
     }
@@ -347,50 +349,50 @@ fn siblings_text(node: NodeId, key: &Key, held: u8, met: &[VersionContent], are_
     let mut forms = Vec::new();
     if are_confirmed && is_all {
         let all = if held == 2 { "Both" } else { "All" };
-        forms.push(format!("{node} holds {number} versions of {key}: {}. {all} were acknowledged.", list(met)));
-        forms.push(format!("{node} holds {number} versions of {key}. {all} were acknowledged."));
+        forms.push(format!("{node} kept {number} versions of {key}: {}. {all} were acknowledged.", list(met)));
+        forms.push(format!("{node} kept {number} versions of {key}. {all} were acknowledged."));
     } else if is_all {
-        forms.push(format!("{node} holds {number} versions of {key}: {}.", list(met)));
+        forms.push(format!("{node} kept {number} versions of {key}: {}.", list(met)));
     }
-    forms.push(format!("{node} holds {number} versions of {key}."));
+    forms.push(format!("{node} kept {number} versions of {key}."));
     first_fitting(&forms)
 }
 
 /// The caption for a replica's merge of a key. `said` describes the result, and is shortened if it is too long.
 fn merge_text(node: NodeId, key: &Key, said: &str) -> String {
     let (key, short) = (quote_key(key), said.split(':').next().unwrap_or_default());
-    first_fitting(&[format!("{node} merges {key}: {said}."), format!("{node} merges {key}: {short}.")])
+    first_fitting(&[format!("{node} merged {key}: {said}."), format!("{node} merged {key}: {short}.")])
 }
 
 /// The caption for a write that is held back until its causal dependencies arrive.
 fn held_back_text(node: NodeId, key: &Key, missing: &[Key]) -> String {
     let key = quote_key(key);
     first_fitting(&[
-        format!("{node} holds {key} back: it builds on {}, which has not arrived.", quote_keys(missing)),
-        format!("{node} holds {key} back until everything it builds on has arrived."),
-        format!("{node} holds a write back until its causes have arrived."),
+        format!("{node} held {key} back: it built on {}, which hadn't arrived.", quote_keys(missing)),
+        format!("{node} held {key} back to wait for the writes it built on."),
+        format!("{node} held a write back to wait for its causes."),
     ])
 }
 
 /// The caption for a replica that lacks versions which the client has already seen.
 fn behind_client_text(node: NodeId, who: &str, missing: &[Key]) -> String {
     first_fitting(&[
-        format!("{who} has seen a newer {} than {node} has, so {node} asks the others.", quote_keys(missing)),
-        format!("{who} has seen newer data than {node} has, so {node} asks the others."),
+        format!("{who} had seen a newer {} than {node} had, so {node} asked the others.", quote_keys(missing)),
+        format!("{who} had seen newer data than {node} had, so {node} asked the others."),
     ])
 }
 
 /// The caption for a replica that has lost its disk and serves no requests until it has caught up.
 fn catch_up_started_text(node: NodeId) -> String {
     first_fitting(&[
-        format!("{node} has lost its disk. It serves no requests until it catches up."),
-        format!("{node} has lost its disk and serves no requests yet."),
+        format!("{node} lost its disk, and stopped serving requests in order to catch up."),
+        format!("{node} lost its disk and stopped serving requests."),
     ])
 }
 
 /// The caption for a wiped replica that has recovered its data from the nodes in `with`.
 fn caught_up_text(node: NodeId, with: NodeSet) -> String {
-    format!("{node} has caught up with {} and serves requests again.", list(with.iter()))
+    format!("{node} caught up with {} and resumed serving requests.", list(with.iter()))
 }
 
 /// The caption for a replica that receives a newer version of a key, by the mechanism `way`, such as read repair.
@@ -399,30 +401,30 @@ fn received_text(node: NodeId, from: NodeId, (key, value): (&Key, &VersionConten
     let forms = match way {
         ArrivalPath::ReadRepair => {
             vec![
-                format!("Read repair updates {node} with {what}."),
-                format!("Read repair updates {node} with {short}."),
+                format!("Read repair updated {node} with {what}."),
+                format!("Read repair updated {node} with {short}."),
             ]
         }
         ArrivalPath::WriteBack => vec![
-            format!("Before it answers, a read writes {what} back to {node}."),
-            format!("Before it answers, a read writes {short} back to {node}."),
+            format!("Before it answered, a read wrote {what} back to {node}."),
+            format!("Before it answered, a read wrote {short} back to {node}."),
         ],
         ArrivalPath::Handoff => {
-            vec![format!("{from} hands {what} off to {node}."), format!("{from} hands {short} off to {node}.")]
+            vec![format!("{from} handed {what} off to {node}."), format!("{from} handed {short} off to {node}.")]
         }
         ArrivalPath::AntiEntropy => vec![
-            format!("After anti-entropy with {from}, {node} stores {what}."),
-            format!("After anti-entropy with {from}, {node} stores {short}."),
+            format!("After anti-entropy with {from}, {node} stored {what}."),
+            format!("After anti-entropy with {from}, {node} stored {short}."),
         ],
         ArrivalPath::Causes => vec![
-            format!("{from} sends {node} what it was waiting for: {what}."),
-            format!("{from} sends {node} what it was waiting for: {short}."),
+            format!("{from} sent {node} what it was waiting for: {what}."),
+            format!("{from} sent {node} what it was waiting for: {short}."),
         ],
         ArrivalPath::CatchingUp => vec![
-            format!("{node} is catching up: it takes {what} from {from}."),
-            format!("{node} is catching up: it takes {short} from {from}."),
+            format!("To catch up, {node} took {what} from {from}."),
+            format!("To catch up, {node} took {short} from {from}."),
         ],
-        ArrivalPath::Write | ArrivalPath::Typing => vec![format!("{node} takes {what}.")],
+        ArrivalPath::Write | ArrivalPath::Typing => vec![format!("{node} took {what}.")],
     };
     first_fitting(&forms)
 }
@@ -432,11 +434,11 @@ fn received_text(node: NodeId, from: NodeId, (key, value): (&Key, &VersionConten
 fn hint_text(node: NodeId, home: NodeId, key: &Key, what: HintEvent) -> String {
     let key = quote_key(key);
     match what {
-        HintEvent::Stored => format!("{node} keeps the write of {key} for {home}, with a hint."),
-        HintEvent::Delivered => format!("{home} has the new value of {key} now, so {node} deletes its hint."),
-        HintEvent::Expired => format!("{node}'s hint has expired: {home} will not get the write of {key} from it."),
+        HintEvent::Stored => format!("{node} kept the write of {key} for {home}, with a hint."),
+        HintEvent::Delivered => format!("{home} got the new value of {key}, so {node} deleted its hint."),
+        HintEvent::Expired => format!("{node}'s hint expired before {home} got the write of {key} from it."),
         HintEvent::DroppedOnSend => {
-            format!("{node} sends the write of {key} to {home} and drops the hint immediately.")
+            format!("{node} sent the write of {key} to {home} and dropped the hint immediately.")
         }
     }
 }
@@ -445,15 +447,15 @@ fn hint_text(node: NodeId, home: NodeId, key: &Key, what: HintEvent) -> String {
 /// `sent`.
 fn trees_differ_text(node: NodeId, with: NodeId, leaves: u32, sent: &[Key]) -> String {
     let ranges = match leaves {
-        1 => "1 range of keys differs".to_owned(),
-        more => format!("{more} ranges of keys differ"),
+        1 => "1 range of keys differed".to_owned(),
+        more => format!("{more} ranges of keys differed"),
     };
     let mut forms = Vec::new();
     if !sent.is_empty() {
-        forms.push(format!("{node} and {with} run anti-entropy; {node} sends its {}.", quote_keys(sent)));
-        forms.push(format!("{node} and {with} run anti-entropy; {node} sends {} keys.", sent.len()));
+        forms.push(format!("{node} and {with} ran anti-entropy; {node} sent its {}.", quote_keys(sent)));
+        forms.push(format!("{node} and {with} ran anti-entropy; {node} sent {} keys.", sent.len()));
     }
-    forms.push(format!("{node} and {with} run anti-entropy: {ranges}."));
+    forms.push(format!("{node} and {with} ran anti-entropy: {ranges}."));
     first_fitting(&forms)
 }
 
@@ -461,8 +463,8 @@ fn trees_differ_text(node: NodeId, with: NodeId, leaves: u32, sent: &[Key]) -> S
 fn read_repair_text(node: NodeId, key: &Key, behind: NodeSet) -> String {
     let it = if behind.len() == 1 { "it" } else { "them" };
     let forms = [
-        format!("A read of {} finds {} behind, so {node} repairs {it}.", quote_key(key), list(behind.iter())),
-        format!("A read finds {} replicas behind, so {node} repairs them.", behind.len()),
+        format!("A read of {} found {} behind, so {node} repaired {it}.", quote_key(key), list(behind.iter())),
+        format!("A read found {} replicas behind, so {node} repaired them.", behind.len()),
     ];
     first_fitting(&forms)
 }
@@ -471,5 +473,5 @@ fn read_repair_text(node: NodeId, key: &Key, behind: NodeSet) -> String {
 fn hints_lost_text(node: NodeId, hints: u32, by_wipe: bool) -> String {
     let what = if hints == 1 { "a hint".to_owned() } else { format!("{hints} hints") };
     let why = if by_wipe { "disk" } else { "memory" };
-    format!("{node} loses its {why}, and with it {what} for others.")
+    format!("{node} lost its {why}, and with it {what} for others.")
 }

@@ -1,4 +1,4 @@
-//! The text of captions. Each says what happened and why, using the phrases from `describe`. If a wording is too long,
+//! The text of captions. Each says in the past tense what happened and why, so it stays true. If a wording is too long,
 //! a shorter alternative is used.
 
 use netsplit_check::InvariantBroken;
@@ -9,7 +9,7 @@ use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpe
 use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
 use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
-use crate::text::describe::{Names, admin_rejection_reason, count, describe_command, list};
+use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, list};
 use crate::trace::index::{
     KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
 };
@@ -30,9 +30,9 @@ type RankedText = Option<(Rank, String)>;
 /// The caption of a violated invariant.
 pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
     let forms = [
-        format!("Rule {} is broken: {}.", broken.invariant.id(), broken.seen),
+        format!("Rule {} was broken: {}.", broken.invariant.id(), broken.seen),
         format!("{}.", capitalize(&broken.seen)),
-        format!("A rule is broken: {}, {}.", broken.invariant.id(), broken.invariant.name()),
+        format!("A rule was broken: {}, {}.", broken.invariant.id(), broken.invariant.name()),
     ];
     Caption {
         rank: Rank::Invariant,
@@ -83,11 +83,11 @@ impl CaptionWriter<'_> {
                 Some((Rank::Quorum, first_fitting(&[what.caption(*node, self.names)?])))
             }
             KeyEventKind::LearnerPromoted { node, learner } => {
-                Some((Rank::Minor, format!("{learner} has caught up. {node} gives it a vote.")))
+                Some((Rank::Minor, format!("{learner} caught up, so {node} gave it a vote.")))
             }
             KeyEventKind::AdminRequestRejected { node, order, why } => {
-                let with_reason = format!("{node} does not {order}: {}.", admin_rejection_reason(*why));
-                Some((Rank::BadOutcome, first_fitting(&[with_reason, format!("{node} does not {order}.")])))
+                let with_reason = format!("{node} did not {order}: {}.", admin_rejection_reason(*why));
+                Some((Rank::BadOutcome, first_fitting(&[with_reason, format!("{node} did not {order}.")])))
             }
             KeyEventKind::TooFewVotes { node, term, is_pre, tally } => {
                 Some((Rank::Routine, too_few_votes_text(self.trace_index.term_name(), *node, *term, *is_pre, *tally)))
@@ -117,10 +117,10 @@ impl CaptionWriter<'_> {
             }
             KeyEventKind::QuorumLost { best, of } => {
                 let need = of / 2 + 1;
-                Some((Rank::Quorum, format!("No side has a majority: {best} of {of} at best, not {need}.")))
+                Some((Rank::Quorum, format!("The cluster lost its majority: {best} of {of} at best, not {need}.")))
             }
             KeyEventKind::QuorumRegained { best, of } => {
-                Some((Rank::Quorum, format!("A majority can talk again: {best} of {of}.")))
+                Some((Rank::Quorum, format!("The cluster regained a majority: {best} of {of}.")))
             }
             KeyEventKind::EntriesLost(at) => Some(self.lost_entries_caption(self.trace_index.losses().get(*at)?)),
             KeyEventKind::Replica(it) => self.replica_caption(it),
@@ -134,8 +134,8 @@ impl CaptionWriter<'_> {
         let QuorumTally { have, of, need } = tally;
         let what = self.describe_request(request).unwrap_or_else(|| format!("{node}'s entry {index}"));
         match request.is_some_and(|request| self.is_read(request.op)) {
-            true => format!("{what} has {have} of {of} responses and needs {need}."),
-            false => format!("{what} is on {have} of {of} nodes and needs {need}."),
+            true => format!("{what} got {have} of {of} responses but needed {need}."),
+            false => format!("{what} reached {have} of {of} nodes but needed {need}."),
         }
     }
 
@@ -175,11 +175,11 @@ impl CaptionWriter<'_> {
             let reach = sides.iter().map(|side| side.reach).max().unwrap_or(0);
             let of = sides.first().map_or(0, |side| side.total_voters);
             if of == 0 {
-                return Some((Rank::Minor, "All links are healed.".to_owned()));
+                return Some((Rank::Minor, "All links were healed.".to_owned()));
             }
-            return Some((Rank::Minor, format!("All links are healed: {reach} of {of} can talk to each other.")));
+            return Some((Rank::Minor, format!("All links were healed: {reach} of {of} could reach each other.")));
         }
-        let said = to_sentence(&describe_command(it, self.names));
+        let said = to_sentence(&describe_past_command(it, self.names));
         let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
         Some((Rank::Minor, first_fitting(&[said, short])))
     }
@@ -187,10 +187,10 @@ impl CaptionWriter<'_> {
     /// The caption for links that are cut or healed at once. It names the nodes that a cut separates from the rest.
     fn several_links_text(&self, links: usize, is_cut: bool, when: TracePoint) -> String {
         let state = if is_cut { "cut" } else { "healed" };
-        let counted = format!("{} {state}.", count(links as u64, "link is", "links are"));
+        let counted = format!("{} {state}.", count(links as u64, "link was", "links were"));
         match &self.trace_index.sides_at(when.record)[..] {
             [larger, smaller] if is_cut => {
-                let are = if smaller.nodes.len() == 1 { "is" } else { "are" };
+                let are = if smaller.nodes.len() == 1 { "was" } else { "were" };
                 let named = format!("{} {are} cut off from {}.", list(smaller.nodes.iter()), list(larger.nodes.iter()));
                 first_fitting(&[named, counted])
             }
@@ -204,8 +204,8 @@ impl CaptionWriter<'_> {
         let takes = delay.constant().map_or_else(|| format!("about {}", delay.median()), |length| length.to_string());
         let (from, to) = (self.names.endpoint(wire.from), self.names.endpoint(wire.to));
         Some(match wire.direction {
-            Direction::Both => format!("Messages between {from} and {to} now take {takes}."),
-            Direction::OneWay => format!("Messages from {from} to {to} now take {takes}."),
+            Direction::Both => format!("The delay between {from} and {to} changed to {takes}."),
+            Direction::OneWay => format!("The delay from {from} to {to} changed to {takes}."),
         })
     }
 
@@ -231,9 +231,9 @@ impl CaptionWriter<'_> {
         let cut = self.trace_index.cut_links_at(when.record);
         let unheard = cut.iter().filter(|(from, end)| end == to && !cut.contains(&(*end, *from)));
         let unheard: Vec<String> = unheard.map(|(from, _)| self.names.endpoint(*from)).collect();
-        let hear = if unheard.len() == 1 { "which still hears" } else { "who still hear" };
+        let hear = if unheard.len() == 1 { "which still heard" } else { "who still heard" };
         let to = self.names.endpoint(*to);
-        (!unheard.is_empty()).then(|| format!("{to} no longer hears {}, {hear} {to}.", list(unheard.into_iter())))
+        (!unheard.is_empty()).then(|| format!("{to} stopped hearing {}, {hear} {to}.", list(unheard.into_iter())))
     }
 
     /// The caption for running nodes on the minority side of a partition, if another side has a majority.
@@ -244,10 +244,10 @@ impl CaptionWriter<'_> {
         }
         let small = sides.iter().find(|side| !side.has_quorum() && side.size() > 0)?;
         let (size, of) = (small.size(), small.total_voters);
-        let are = if size == 1 { "is" } else { "are" };
+        let are = if size == 1 { "was" } else { "were" };
         let forms = [
-            format!("{} {are} cut off: {size} of {of} is not a majority.", list(small.running_voters.iter())),
-            format!("{size} nodes are cut off: {size} of {of} is not a majority."),
+            format!("{} {are} cut off: {size} of {of} isn't a majority.", list(small.running_voters.iter())),
+            format!("{size} nodes were cut off: {size} of {of} isn't a majority."),
         ];
         Some(first_fitting(&forms))
     }
@@ -266,22 +266,22 @@ impl CaptionWriter<'_> {
             before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
         let text = match (role, before) {
             _ if self.trace_index.is_primary_backup() && is_transfer => {
-                format!("{node} asks to be primary in epoch {term}, at the primary's request.")
+                format!("{node} asked to be primary in epoch {term}, at the primary's request.")
             }
-            _ if self.trace_index.is_primary_backup() => format!("{node} hears no primary and asks for epoch {term}."),
-            _ if is_transfer => format!("{node} starts an election in term {term}, as the leader asked."),
-            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asks again whether it would win term {term}."),
+            _ if self.trace_index.is_primary_backup() => format!("{node} heard no primary and asked for epoch {term}."),
+            _ if is_transfer => format!("{node} started an election in term {term}, as the leader asked."),
+            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asked again whether it would win term {term}."),
             (LeadershipRole::PreCandidate, None) => {
-                format!("{node} hears no leader and asks whether it would win a vote.")
+                format!("{node} heard no leader and asked whether it would win a vote.")
             }
             (_, Some((LeadershipRole::Candidate, old))) => {
-                format!("{node} did not win term {old} and tries again in term {term}.")
+                format!("{node} did not win term {old} and tried again in term {term}.")
             }
             (_, Some((LeadershipRole::PreCandidate, _))) => {
-                format!("{node} would win, so it starts an election in term {term}.")
+                format!("{node} would win, so it started an election in term {term}.")
             }
             (_, Some((LeadershipRole::Leader, _)) | None) => {
-                format!("{node} hears no leader and starts an election in term {term}.")
+                format!("{node} heard no leader and started an election in term {term}.")
             }
         };
         Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))
@@ -291,7 +291,7 @@ impl CaptionWriter<'_> {
     fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> RankedText {
         let (from, to) = (self.names.endpoint(from), self.names.endpoint(to));
         let way = if is_up { "up" } else { "down" };
-        Some((Rank::Minor, format!("The flapping link from {from} to {to} goes {way}.")))
+        Some((Rank::Minor, format!("The flapping link from {from} to {to} went {way}.")))
     }
 
     /// The caption for the commit of log entries `first` to `last`. `request` is the client request behind them, and
@@ -312,13 +312,13 @@ impl CaptionWriter<'_> {
         let is_one = first == last;
         match tally.filter(|tally| tally.have >= tally.need) {
             Some(QuorumTally { have, of, .. }) if is_one => {
-                format!("{} is on {have} of {of} disks: it is committed.", capitalize(&what))
+                format!("{} reached {have} of {of} disks and was committed.", capitalize(&what))
             }
             Some(QuorumTally { have, of, .. }) => {
-                format!("{} are committed: the last is on {have} of {of} disks.", capitalize(&what))
+                format!("{} were committed: the last reached {have} of {of} disks.", capitalize(&what))
             }
             None => format!(
-                "{node} learns that {} is committed.",
+                "{node} learned that {} had committed.",
                 self.describe_request(request)
                     .filter(|_| first == last)
                     .unwrap_or_else(|| entry_range_text(first, last))
@@ -335,14 +335,14 @@ impl CaptionWriter<'_> {
         let client = self.names.client(request.client);
         let text = match refusal {
             Refusal::NotLeader { hint: Some(leader) } => {
-                format!("{node} rejects {client}'s request, because it follows {leader}.")
+                format!("{node} rejected {client}'s request, because it followed {leader}.")
             }
-            Refusal::NotLeader { hint: None } => format!("{node} rejects {client}'s request: it knows no leader."),
-            Refusal::Down => format!("{node} is down, so {client}'s request is rejected."),
+            Refusal::NotLeader { hint: None } => format!("{node} rejected {client}'s request: it knew no leader."),
+            Refusal::Down => format!("{node} was down, so {client}'s request was rejected."),
             // The storage's rejection has its own caption.
             Refusal::OldToken { .. } => return None,
             Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable => {
-                format!("{node} rejects {client}'s request: {refusal}.")
+                format!("{node} rejected {client}'s request: {refusal}.")
             }
         };
         Some((Rank::Minor, text))
@@ -356,10 +356,10 @@ impl CaptionWriter<'_> {
         }
         let client = self.names.client(request.client);
         let text = match end {
-            AttemptEnd::Reset => format!("{client}'s connection to {node} broke, so the outcome is unknown."),
-            AttemptEnd::GaveUp => format!("{node} heard from too few replicas, and tells {client} so."),
+            AttemptEnd::Reset => format!("{client}'s connection to {node} broke, leaving the outcome unknown."),
+            AttemptEnd::GaveUp => format!("{node} heard from too few replicas, and told {client} so."),
             AttemptEnd::Answered | AttemptEnd::Refused(_) | AttemptEnd::TimedOut => format!(
-                "{client}'s request to {node} times out after {}, so {client} retries.",
+                "{client}'s request to {node} timed out after {}, so {client} retried.",
                 self.names.timeout(request.client)
             ),
         };
@@ -371,8 +371,8 @@ impl CaptionWriter<'_> {
         let client = self.names.client(request.client);
         let what = operation_noun(self.trace_index.operation(request.op)?);
         let text = match is_response {
-            true => format!("{client} waits: {node} responded, but the response was lost on a cut link."),
-            false => format!("{client} waits: the {what} to {node} was lost on a cut link."),
+            true => format!("{node} responded to {client}, but the response was lost on a cut link."),
+            false => format!("{client}'s {what} to {node} was lost on a cut link."),
         };
         Some((Rank::Quorum, text))
     }
@@ -393,10 +393,10 @@ impl CaptionWriter<'_> {
             let client = self.names.client(op_span.client);
             let forms = [
                 format!(
-                    "{client}'s write was acknowledged, but {} is lost.",
+                    "{client}'s write was acknowledged, but {} was lost.",
                     describe_write(&op_span.operation.key, op_span)
                 ),
-                format!("{client}'s acknowledged {} is lost.", operation_noun(op_span)),
+                format!("{client}'s acknowledged {} was lost.", operation_noun(op_span)),
             ];
             return (Rank::LostWrite, first_fitting(&forms));
         }
@@ -407,9 +407,9 @@ impl CaptionWriter<'_> {
         let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
         let leader = if self.trace_index.is_primary_backup() { "primary" } else { "leader" };
         let text = if was_acknowledged {
-            format!("{node} replaces {what} with the {leader}'s.")
+            format!("{node} replaced {what} with the {leader}'s.")
         } else {
-            format!("{node} replaces {what} with the {leader}'s. Nothing acknowledged is dropped.")
+            format!("{node} replaced {what} with the {leader}'s. Nothing acknowledged was dropped.")
         };
         (Rank::Quorum, text)
     }

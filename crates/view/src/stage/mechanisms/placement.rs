@@ -1,12 +1,11 @@
 //! Finds room on the stage for each mechanism, in its full form or a smaller one. What fits nowhere is left out, rather
 //! than cover a node or a client.
 
-use super::{SideTally, StepDown};
 use netsplit_sim::base::NodeId;
 
 use super::{
-    Mechanisms, MergeCard, MergeColumn, MergeRule, NodeLog, NodeTag, RivalryKind, SideNote, Tally, TallyState,
-    TallySubject,
+    ComparedLogs, Mechanisms, MergeCard, MergeColumn, MergeRule, NodeLog, NodeTag, RivalryKind, SideNote, SideTally,
+    StepDown, Tally, TallyState, TallySubject,
 };
 use crate::layout::{Layout, Point, Rect};
 
@@ -38,7 +37,7 @@ pub enum Overlay<'a> {
     /// A side's tally and its form.
     SideTally(&'a SideTally, TallyForm),
     /// The two logs at a step-down.
-    Logs(&'a StepDown),
+    Logs(&'a StepDown, &'a ComparedLogs),
     /// The later term, on its way from the first point to the second.
     Term(u64, Point, Point),
     /// The crown that a leader loses.
@@ -239,21 +238,28 @@ impl<'a> Placer<'a, '_> {
 
     /// Places the term that deposes a leader, its crown, and the card with both logs.
     fn add_step_down(&mut self, step: &'a StepDown) {
-        let Some((old, new)) = self.layout.node(step.node).zip(self.layout.node(step.leader)) else { return };
+        let Some((old, new)) = self.layout.node(step.node).zip(self.layout.node(step.sender)) else { return };
         let (way, far) = (old.centre.minus(new.centre).unit(), old.centre.distance(new.centre));
         let (from, to) = (new.centre.plus(way.times(new.radius)), old.centre.minus(way.times(old.halo_radius())));
         let pill = Rect::around(to.minus(way.times(0.3 * far.min(260.0))), 92.0, 34.0);
-        let cells = usize::from(step.common.is_some()) + step.discarded.len().max(step.replacements.len());
-        let (width, middle) = (92.0 + 43.0 * cells as f32, self.layout.sheet().centre());
-        // The card keeps clear of the arrow. Where there isn't room for both, the card says more.
-        let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
-        let card = self.layout.free_rect(middle, (width, 92.0), &along.chain([pill]).collect::<Vec<Rect>>());
-        let low = self.layout.middle_rect((width, 78.0)).filter(|_| card.is_none());
-        self.add(low.is_none().then_some(pill), Overlay::Term(step.term, from, to));
-        self.add(card.or(low), Overlay::Logs(step));
+        let middle = self.layout.sheet().centre();
         let outwards = if old.centre.x < middle.x { -1.0 } else { 1.0 };
         let fallen = old.centre.plus(Point::new(outwards * (old.radius + 60.0), -old.radius));
-        self.add(self.layout.free_rect(fallen, (44.0, 44.0), &self.taken), Overlay::Crown);
+        // The crown comes first, so that it stays where it fell while the others change.
+        self.add(self.layout.free_rect(fallen, (44.0, 44.0), &[]), Overlay::Crown);
+        let mut has_room = true;
+        if let Some(logs) = &step.logs {
+            let cells = usize::from(logs.common.is_some()) + logs.own.len().max(logs.replacements.len());
+            let width = 92.0 + 43.0 * cells as f32;
+            // The card keeps clear of the arrow. Where there isn't room for both, the card says more.
+            let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
+            let taken: Vec<Rect> = along.chain([pill]).chain(self.taken.iter().copied()).collect();
+            let card = self.layout.free_rect(middle, (width, 92.0), &taken);
+            let low = self.layout.middle_rect((width, 78.0)).filter(|_| card.is_none());
+            has_room = low.is_none();
+            self.add(card.or(low), Overlay::Logs(step, logs));
+        }
+        self.add(has_room.then_some(pill), Overlay::Term(step.term, from, to));
     }
 
     /// Places the card that counts a quorum at its node, in the largest form that fits, if any does.

@@ -1,16 +1,17 @@
-//! The moment at which a deposed leader's log is overwritten by that of its successor.
+//! A deposed leader steps down, and its log is overwritten by that of its successor.
 
 use netsplit_sim::base::{NodeId, OpId};
 
-use super::{LogCell, Now, log_tails};
+use super::{Beat, LogCell, Now, log_tails};
 use crate::playback::pauses::Pause;
+use crate::stage::Hue;
 
 /// The most entries of each log that the card shows after the last common one.
 const SHOWN_ENTRIES: usize = 4;
 /// How many of the logs' last entries are searched for the place where they part.
 const ENTRIES_SEARCHED: usize = 512;
 
-/// A leader has learned of a later term, and the new leader's entries are about to replace some of its own.
+/// A leader has learned of a later term, and takes the new leader's entries.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepDown {
     pub node: NodeId,
@@ -18,33 +19,61 @@ pub struct StepDown {
     pub old_term: u64,
     pub leader: NodeId,
     pub term: u64,
+    /// The node whose message has just arrived: the leader, or a follower that rejected the old leader's request.
+    pub sender: NodeId,
+    pub beat: Beat,
+    /// Whether it had entries that the leader's replace. Otherwise [`Beat::Discards`] is skipped.
+    pub has_conflict: bool,
+    /// The two logs, from the moment at which they are compared.
+    pub logs: Option<ComparedLogs>,
+    /// The colour of the leader's latest add.
+    pub hue: Hue,
+}
+
+/// The logs of an old and a new leader, where they part.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ComparedLogs {
     /// The last entry that both logs have, if it is a client's.
     pub common: Option<LogCell>,
-    /// The first of the entries that are discarded, and of those that take their place.
-    pub discarded: Vec<LogCell>,
+    /// The old leader's next entries: first those that it discards, then those that it has taken instead.
+    pub own: Vec<LogCell>,
     pub replacements: Vec<LogCell>,
     /// The requests of all discarded entries.
     pub requests: Vec<OpId>,
+    /// Whether the message that discards them also deposes the leader, so that the card comes after those beats.
+    pub is_with_term: bool,
 }
 
-/// The step-down for which the run has paused, if any.
+/// The step-down that is under way at the cursor, if any.
 pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
-    let Pause::StepDown(loss) = now.playback.pause_at_cursor()? else { return None };
-    let (first, (term, leader)) = (&loss.entries.first()?.entry, now.leaders().max().filter(|it| it.1 != loss.node)?);
-    let logs = log_tails(now.playback, now.frame, ENTRIES_SEARCHED);
-    let log = |node: NodeId| logs.iter().find(|log| log.node == node).map(|log| &log.entries[..]);
-    let tail = |log: &[LogCell]| {
-        let from = log.iter().position(|cell| cell.index == first.index)?;
-        Some(log[from..].iter().take(SHOWN_ENTRIES).cloned().collect())
-    };
+    let Pause::StepDown(deposed, beat) = now.playback.pause_at_cursor()? else { return None };
+    let (node, (term, leader)) = (deposed.node, now.leaders().max().filter(|it| it.1 != deposed.node)?);
+    let tails = log_tails(now.playback, now.frame, ENTRIES_SEARCHED);
+    let log = |node: NodeId| tails.iter().find(|log| log.node == node).map(|log| &log.entries[..]);
+    let (own, newer) = (log(node)?, log(leader)?);
+    let (last, newest) = (own.last()?, newer.last()?);
+    let differs = last.index > newest.index || newer.iter().any(|it| it.index == last.index && it.term != last.term);
+    let logs = deposed.loss.filter(|_| beat != Beat::StepsDown).and_then(|loss| {
+        let first = loss.entries.first()?.entry.index;
+        let tail =
+            |log: &[LogCell]| log.iter().skip_while(|it| it.index < first).take(SHOWN_ENTRIES).cloned().collect();
+        Some(ComparedLogs {
+            common: own.iter().find(|cell| cell.index + 1 == first && !cell.is_noop).cloned(),
+            own: tail(own),
+            replacements: tail(newer),
+            requests: loss.entries.iter().filter_map(|lost| Some(lost.entry.request?.op)).collect(),
+            is_with_term: loss.when.at == deposed.when.at,
+        })
+    });
     Some(StepDown {
-        node: loss.node,
-        old_term: loss.entries.last()?.entry.term,
+        node,
+        old_term: deposed.old_term,
         leader,
         term,
-        common: log(loss.node)?.iter().find(|cell| cell.index + 1 == first.index && !cell.is_noop).cloned(),
-        discarded: tail(log(loss.node)?)?,
-        replacements: tail(log(leader)?)?,
-        requests: loss.entries.iter().filter_map(|lost| Some(lost.entry.request?.op)).collect(),
+        sender: deposed.sender.filter(|_| beat == Beat::StepsDown).unwrap_or(leader),
+        beat,
+        has_conflict: differs || logs.is_some(),
+        logs,
+        hue: newest.hue,
     })
 }

@@ -9,66 +9,103 @@ use super::names_and_numbers::{Names, format_distribution, format_percent, list}
 /// Describes a command to the simulator, such as a crash or a partition, in one line of English.
 #[must_use]
 pub fn describe_command(command: &Command, names: &Names<'_>) -> String {
+    describe(command, names, &|present, _| present)
+}
+
+/// The same in the past tense, for a sentence that stays on screen while the run goes on.
+#[must_use]
+pub(crate) fn describe_past_command(command: &Command, names: &Names<'_>) -> String {
+    describe(command, names, &|_, past| past)
+}
+
+/// Chooses between a verb's present and past form.
+type Tense<'a> = &'a dyn Fn(&'static str, &'static str) -> &'static str;
+
+fn describe(command: &Command, names: &Names<'_>, tense: Tense<'_>) -> String {
+    let (is, are) = (tense("is", "was"), tense("are", "were"));
+    let (starts, asks) = (tense("starts", "started"), tense("asks", "asked"));
     match command {
-        Command::Cut(it) => format!("{} is cut", describe_link(*it, names)),
-        Command::CutMany(wires) => format!("these links are cut: {}", list_links(wires, names)),
-        Command::HealMany(wires) => format!("these links are healed: {}", list_links(wires, names)),
-        Command::Heal(it) => format!("{} is healed", describe_link(*it, names)),
-        Command::Partition { groups } => describe_partition(groups, names),
-        Command::HealAll => "all links are healed".to_owned(),
-        Command::Isolate(endpoint) => format!("{} is cut off from everybody", names.endpoint(*endpoint)),
+        Command::Cut(it) => format!("{} {is} cut", describe_link(*it, names)),
+        Command::CutMany(wires) => format!("these links {are} cut: {}", list_links(wires, names)),
+        Command::HealMany(wires) => format!("these links {are} healed: {}", list_links(wires, names)),
+        Command::Heal(it) => format!("{} {is} healed", describe_link(*it, names)),
+        Command::Partition { groups } => describe_partition(groups, names, tense),
+        Command::HealAll => format!("all links {are} healed"),
+        Command::Isolate(endpoint) => format!("{} {is} cut off from everybody", names.endpoint(*endpoint)),
         Command::SetLink { wire: it, patch } => {
-            format!("{} changes: {}", describe_link(*it, names), describe_link_patch(patch))
+            format!("{} {}: {}", describe_link(*it, names), tense("changes", "changed"), describe_link_patch(patch))
         }
         Command::Flap { wire: it, up, down } => {
             let (up, down) = (format_distribution(up), format_distribution(down));
-            format!("{} starts flapping: up {up}, down {down}", describe_link(*it, names))
+            format!("{} {starts} flapping: up {up}, down {down}", describe_link(*it, names))
         }
-        Command::Crash { node, keep_some: false } => format!("{node} crashes"),
-        Command::Crash { node, keep_some: true } => format!("{node} crashes; some of its unsynced writes may survive"),
-        Command::Restart(node) => format!("{node} is started"),
-        Command::Wipe(node) => format!("{node} is stopped and its disk is erased"),
-        Command::Pause(node) => format!("{node} freezes: it keeps its role, and its messages wait"),
-        Command::Resume(node) => format!("{node} goes on"),
-        Command::SetService { node, service } if is_always_zero(service) => format!("{node} runs at full speed again"),
+        Command::Crash { node, keep_some } => {
+            let rest = if *keep_some { "; some of its unsynced writes may survive" } else { "" };
+            format!("{node} {}{rest}", tense("crashes", "crashed"))
+        }
+        Command::Restart(node) => format!("{node} {is} started"),
+        Command::Wipe(node) => format!("{node} {is} stopped and its disk {is} erased"),
+        Command::Pause(node) => {
+            format!("{node} {}: it keeps its role, and its messages wait", tense("freezes", "froze"))
+        }
+        Command::Resume(node) => format!("{node} {}", tense("goes on", "resumed")),
+        Command::SetService { node, service } if is_always_zero(service) => {
+            format!("{node} {}", tense("runs at full speed again", "returned to full speed"))
+        }
         Command::SetService { node, service } => {
-            format!("{node} slows down: it needs {} for each message", format_distribution(service))
+            let slows = tense("slows down: it needs", "slowed down to");
+            format!("{node} {slows} {} for each message", format_distribution(service))
         }
-        Command::SetSync { node, sync } => format!("{node}'s disk now needs {} for a write", format_distribution(sync)),
+        Command::SetSync { node, sync } => {
+            format!("{node}'s disk {} {} for a write", tense("now needs", "changed to"), format_distribution(sync))
+        }
         Command::SetLying { node, flush_after: None } => {
-            format!("{node}'s disk is honest again, and writes out its cache")
+            format!(
+                "{node}'s disk {} its cache",
+                tense("is honest again, and writes out", "stopped lying, and wrote out")
+            )
         }
         Command::SetLying { node, flush_after: Some(length) } => {
             format!(
-                "{node}'s disk starts lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
+                "{node}'s disk {starts} lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
             )
         }
-        Command::SetDrift { node, drift } => describe_drift(*node, *drift),
+        Command::SetDrift { node, drift } => describe_drift(*node, *drift, tense),
         Command::StepWall { node, by_us } => {
             let way = if *by_us < 0 { "back" } else { "forward" };
-            format!("{node}'s wall clock jumps {way} by {}", SimDuration(by_us.unsigned_abs()))
+            format!("{node}'s wall clock {} {way} by {}", tense("jumps", "jumped"), SimDuration(by_us.unsigned_abs()))
         }
         Command::Invoke { client, operation, contact: None } => {
-            format!("{} is asked to {operation}", names.client(*client))
+            format!("{} {is} asked to {operation}", names.client(*client))
         }
         Command::Invoke { client, operation, contact: Some(node) } => {
-            format!("{} is asked to {operation}, at {node}", names.client(*client))
+            format!("{} {is} asked to {operation}, at {node}", names.client(*client))
         }
-        Command::SetWorkload { client, on: true } => format!("{} starts sending requests", names.client(*client)),
-        Command::SetWorkload { client, on: false } => format!("{} stops sending requests", names.client(*client)),
-        Command::Sleep { client, stops_clock: false } => format!("{} pauses", names.client(*client)),
+        Command::SetWorkload { client, on } => {
+            format!(
+                "{} {} sending requests",
+                names.client(*client),
+                if *on { starts } else { tense("stops", "stopped") }
+            )
+        }
+        Command::Sleep { client, stops_clock: false } => {
+            format!("{} {}", names.client(*client), tense("pauses", "paused"))
+        }
         Command::Sleep { client, stops_clock: true } => {
-            format!("{} is suspended, with the clock stopped", names.client(*client))
+            format!("{} {is} suspended, with the clock stopped", names.client(*client))
         }
-        Command::Wake(client) => format!("{} resumes as if nothing had happened", names.client(*client)),
-        Command::AddNode => "a new node starts with an empty disk".to_owned(),
+        Command::Wake(client) => {
+            format!("{} {} as if nothing had happened", names.client(*client), tense("resumes", "resumed"))
+        }
+        Command::AddNode => format!("a new node {starts} with an empty disk"),
         Command::Order { node: None, order: AdminCommand::Transfer { to } } => {
-            format!("the operator wants {to} to lead")
+            format!("the operator {} {to} to lead", tense("wants", "asked for"))
         }
-        Command::Order { node: None, order } => format!("the operator asks the leader to {order}"),
-        Command::Order { node: Some(node), order } => format!("the operator asks {node} to {order}"),
+        Command::Order { node: None, order } => format!("the operator {asks} the leader to {order}"),
+        Command::Order { node: Some(node), order } => format!("the operator {asks} {node} to {order}"),
+        // Typing gets no caption, so it needs no past tense.
         Command::Type { node, typing } => describe_typing(*node, typing),
-        Command::Move { who, to, .. } => format!("{} moves to {}", names.endpoint(*who), to.name),
+        Command::Move { who, to, .. } => format!("{} {} to {}", names.endpoint(*who), tense("moves", "moved"), to.name),
     }
 }
 
@@ -106,15 +143,15 @@ fn list_links(wires: &[LinkSpec], names: &Names<'_>) -> String {
 }
 
 /// Describes a network partition into these groups: "n1 is cut off from n2 and n3".
-fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>) -> String {
+fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>, tense: Tense<'_>) -> String {
     let side = |group: &Vec<Endpoint>| list(group.iter().map(|&endpoint| names.endpoint(endpoint)));
     let sides: Vec<String> = groups.iter().map(side).collect();
     match (groups, &sides[..]) {
         ([first, _], [one, other]) => {
-            let are = if first.len() == 1 { "is" } else { "are" };
+            let are = if first.len() == 1 { tense("is", "was") } else { tense("are", "were") };
             format!("{one} {are} cut off from {other}")
         }
-        _ => format!("the network splits in {}: {}", sides.len(), sides.join("; ")),
+        _ => format!("the network {} in {}: {}", tense("splits", "split"), sides.len(), sides.join("; ")),
     }
 }
 
@@ -130,12 +167,12 @@ fn describe_link_patch(patch: &LinkPatch) -> String {
 }
 
 /// Describes a node's clock drift: "n1's clock runs 5 % fast".
-fn describe_drift(node: impl std::fmt::Display, Drift(ppm): Drift) -> String {
+fn describe_drift(node: impl std::fmt::Display, Drift(ppm): Drift, tense: Tense<'_>) -> String {
     let by = format_percent(u64::from(ppm.unsigned_abs()));
     match ppm {
-        0 => format!("{node}'s clock keeps true time"),
-        1.. => format!("{node}'s clock runs {by} fast"),
-        _ => format!("{node}'s clock runs {by} slow"),
+        0 => format!("{node}'s clock {} true time", tense("keeps", "returned to")),
+        1.. => format!("{node}'s clock {} {by} fast", tense("runs", "began to run")),
+        _ => format!("{node}'s clock {} {by} slow", tense("runs", "began to run")),
     }
 }
 

@@ -31,13 +31,13 @@ impl ClockEvent {
     /// The sentence shown to the user for this event at `node`; `None` for a commit wait that is too short to mention.
     pub(crate) fn caption(self, node: NodeId, names: &Names<'_>) -> Option<String> {
         match self {
-            Self::CommitWait { request, left } => (left >= MIN_CAPTIONED_WAIT)
-                .then(|| format!("{}'s write is replicated, and waits for the clock.", names.client(request.client))),
-            Self::ReadRestart { request } => Some(format!(
-                "{}'s read meets a write that may be older, and starts again.",
-                names.client(request.client)
-            )),
-            Self::SelfShutdown => Some(format!("{node} finds its clock far from the others, and stops itself.")),
+            Self::CommitWait { request, left } => (left >= MIN_CAPTIONED_WAIT).then(|| {
+                format!("{}'s write was replicated, and began to wait for the clock.", names.client(request.client))
+            }),
+            Self::ReadRestart { request } => {
+                Some(format!("{}'s read met a write that might be older, and restarted.", names.client(request.client)))
+            }
+            Self::SelfShutdown => Some(format!("{node} found its clock far from the others, and stopped itself.")),
         }
     }
 }

@@ -1,13 +1,13 @@
-//! What the stage shows while a leader steps down: the later term arrives, and its entries are struck out.
+//! What the stage shows while a leader steps down: the later term arrives, and its entries are replaced.
 
 use leptos::prelude::*;
 use netsplit_view::layout::{Point, Rect, polyline};
-use netsplit_view::stage::mechanisms::{LogCell, StepDown};
+use netsplit_view::stage::mechanisms::{Beat, ComparedLogs, LogCell, StepDown};
 
 use super::{group, text};
 
-/// The old leader's log above the entries that it receives.
-pub(super) fn logs(step: &StepDown) -> Vec<AnyView> {
+/// The class and the content of the card that shows the old leader's log above the entries that it receives.
+pub(super) fn logs(step: &StepDown, logs: &ComparedLogs) -> (String, Vec<AnyView>) {
     let cell = |cell: &LogCell, state: &str| {
         text(&format!("cell {state} {}", cell.hue.class()), if cell.is_noop { "no-op" } else { &cell.text })
     };
@@ -15,17 +15,13 @@ pub(super) fn logs(step: &StepDown) -> Vec<AnyView> {
         let head = group("", vec![text("strong", &name), text("detail", &format!("term {term}"))]);
         group("log", std::iter::once(head).chain(common).chain(cells.iter().map(|it| cell(it, state))).collect())
     };
-    let common = step.common.as_ref();
-    vec![
-        row(format!("{}’s log", step.node), step.old_term, common.map(|it| cell(it, "")), &step.discarded, "struck"),
-        row(
-            format!("From {}", step.leader),
-            step.term,
-            common.map(|_| text("cell blank", "")),
-            &step.replacements,
-            "new",
-        ),
-    ]
+    let common = logs.common.as_ref();
+    let (term, state) = if step.beat == Beat::CatchesUp { (step.term, "taken") } else { (step.old_term, "struck") };
+    let rows = vec![
+        row(format!("{}’s log", step.node), term, common.map(|it| cell(it, "")), &logs.own, state),
+        row(format!("From {}", step.leader), step.term, common.map(|_| text("cell blank", "")), &logs.replacements, ""),
+    ];
+    (format!("step-down-logs{}", if logs.is_with_term { " delayed" } else { "" }), rows)
 }
 
 /// The term as a label at `rect`, on an arrow between two points of the stage.

@@ -1,52 +1,45 @@
-//! The sentence about what is happening now: the last turning point or consequence that still holds, in plain language.
-//! Repeated events are counted rather than announced again.
+//! The latest turning point or consequence that still matters. Repeated events are counted rather than announced again.
 
 use netsplit_sim::base::{ClientId, SimTime};
-use netsplit_sim::protocol::{AdminCommand, Key, Update};
+use netsplit_sim::protocol::{AdminCommand, Update};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::readings::{LossKind, reported_loss};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event};
 use netsplit_view::stage::client_cards::{is_stale_read, is_still_served};
-use netsplit_view::text::describe::{Names, format_values, unquoted, with_key_labels};
+use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
 
-/// The narration at the cursor for a story that began at `since`, and whether it reports a violated guarantee. Captions
-/// from before `told` have already been shown. `conflict` is two conflicting values that nodes hold.
-pub(super) fn current_sentence(
+use super::statement::Statement;
+
+/// The news at the cursor for a story that began at `since`. Events from before `told` have already been shown.
+/// `conflict` is two conflicting values that nodes hold.
+pub(super) fn latest_news(
     playback: &Playback,
     since: SimTime,
     told: SimTime,
-    conflict: Option<(&str, &str)>,
-) -> Option<(String, bool)> {
+    conflict: Option<[&str; 2]>,
+) -> Option<Statement> {
     let run = StoryNarrator { playback, story_start: since };
     let overtaking = run.unannounced_change();
     let news = overtaking.as_ref().or(playback.last_notable_caption());
     let news = news.filter(|news| news.at >= told && run.is_still_current(news));
-    let things = &playback.session().scenario().story.things;
-    let worded = |news: &Caption| match conflict {
-        Some((one, other)) if run.is_heal_without_voters(news) => {
-            format!("The partition has healed. Now {one} meets {other}.")
-        }
-        _ => run
-            .reword_for_client(news)
-            .or_else(|| run.describe_removal(news))
-            .unwrap_or_else(|| with_key_labels(&news.text, things)),
-    };
-    let last = run.last_stale_read();
-    let newer = last.filter(|(read, _)| {
+    let newer = run.last_stale_read().filter(|(read, _)| {
         let is_newer =
             |end: TracePoint| news.is_none_or(|news| news.rank < Rank::LostWrite && news.record < Some(end.record));
         read.ended.as_ref().is_some_and(|(end, _)| end.at >= told && is_newer(*end))
     });
-    match (newer, news) {
-        (Some((read, count)), _) => Some((run.describe_stale_read(read, count), false)),
-        (None, Some(news)) => Some((worded(news), news.rank >= Rank::LostWrite)),
-        (None, None) => None,
+    if let Some((read, count)) = newer {
+        return Some(Statement::StaleRead { read: read.op, count });
     }
+    let news = news?;
+    let meeting =
+        conflict.filter(|_| run.is_heal_without_voters(news)).map(|it| Statement::ValuesMeet(it.map(str::to_owned)));
+    let specific = meeting.or_else(|| run.for_client(news)).or_else(|| run.removal(news));
+    Some(specific.unwrap_or_else(|| Statement::Event(news.clone())))
 }
 
-/// Puts into words the events between the start of a narrated run and the playback position.
+/// Reads the events between the start of a narrated run and the playback position.
 struct StoryNarrator<'a> {
     playback: &'a Playback,
     story_start: SimTime,
@@ -80,7 +73,7 @@ impl<'a> StoryNarrator<'a> {
     }
 
     /// Says that a node has left the cluster, once the operator's request that a caption reports has been carried out.
-    fn describe_removal(&self, news: &Caption) -> Option<String> {
+    fn removal(&self, news: &Caption) -> Option<Statement> {
         let node = self.events_of(news).find_map(|kind| match kind {
             KeyEventKind::Command(Command::Order { order: AdminCommand::RemoveServer(node), .. }) => Some(*node),
             _ => None,
@@ -89,7 +82,7 @@ impl<'a> StoryNarrator<'a> {
         let members = changes.iter().rfind(|change| change.from.record.0 < seen)?;
         let voters = members.voters.len();
         (!members.voters.contains(node) && !members.learners.contains(node))
-            .then(|| format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
+            .then_some(Statement::Removed { node, voters })
     }
 
     /// Whether a caption still applies. One about a client's request no longer does once that client has had a later
@@ -119,17 +112,17 @@ impl<'a> StoryNarrator<'a> {
         events[first..].iter().take_while(move |event| Some(event.when.record) == record).map(|event| &event.kind)
     }
 
-    /// Rewords a caption from the client's point of view, if it is about a lost write or a repeated failure.
-    fn reword_for_client(&self, news: &Caption) -> Option<String> {
+    /// Restates a caption from the client's point of view, if it is about a lost write or a repeated failure.
+    fn for_client(&self, news: &Caption) -> Option<Statement> {
         if news.rank != Rank::LostWrite {
             let asked = self.playback.trace_index().operation(news.subject.operation()?)?;
-            return self.describe_repeated_failure(asked.client);
+            return self.repeated_failure(asked.client);
         }
-        self.events_of(news).find_map(|kind| self.describe_lost_write(kind))
+        self.events_of(news).find_map(|kind| self.lost_write(kind))
     }
 
-    /// Describes the acknowledged write that a key event reports as lost.
-    fn describe_lost_write(&self, key_event: &KeyEventKind) -> Option<String> {
+    /// The acknowledged write that a key event reports as lost.
+    fn lost_write(&self, key_event: &KeyEventKind) -> Option<Statement> {
         let trace_index = self.playback.trace_index();
         let (op, how) = match key_event {
             KeyEventKind::Replica(it) => reported_loss(it)?,
@@ -139,35 +132,29 @@ impl<'a> StoryNarrator<'a> {
             }
             _ => return None,
         };
-        let bar = trace_index.operation(op)?;
-        let (who, thing) = (self.client_name(bar.client), self.key_display_name(&bar.operation.key));
-        Some(match &bar.operation.update {
-            Update::Write(value) if is_still_served(self.playback, bar) => {
-                format!("{who}’s {thing} {value} loses to a later timestamp.")
-            }
-            Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
-            Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
-            Update::Exclude(what) if how == LossKind::Undone => {
-                format!("{who} removed the {}, but it is back.", unquoted(what))
-            }
-            Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
-            _ => return None,
+        let write = trace_index.operation(op)?;
+        let has_value = match write.operation.update {
+            Update::Write(_) | Update::Add(_) | Update::Include(_) => true,
+            Update::Exclude(_) => how == LossKind::Undone,
+            _ => false,
+        };
+        has_value.then(|| Statement::WriteLost {
+            write: op,
+            how,
+            is_still_served: is_still_served(self.playback, write),
         })
     }
 
-    /// Describes a client's run of timeouts or rejections, if there has been more than one in a row.
-    fn describe_repeated_failure(&self, client: ClientId) -> Option<String> {
+    /// A client's run of timeouts or rejections, if there has been more than one in a row.
+    fn repeated_failure(&self, client: ClientId) -> Option<Statement> {
         let mut own =
             self.completed_operations().rev().filter(|bar| bar.client == client).filter_map(|bar| bar.ended.as_ref());
         let (_, last) = own.next()?;
         let is_same =
             |(_, other): &&(TracePoint, Outcome)| std::mem::discriminant(other) == std::mem::discriminant(last);
-        let (who, count) = (self.client_name(client), 1 + own.take_while(is_same).count());
-        match last {
-            Outcome::Unknown if count > 1 => Some(format!("{who}’s requests have timed out {count} times.")),
-            Outcome::Failed(_) if count > 1 => Some(format!("{who}’s requests were rejected {count} times.")),
-            _ => None,
-        }
+        let (count, timed_out) = (1 + own.take_while(is_same).count(), *last == Outcome::Unknown);
+        let has_failed = !matches!(last, Outcome::Ok { .. });
+        (has_failed && count > 1).then_some(Statement::RequestsFailed { client, count, timed_out })
     }
 
     /// The most recent stale read that is some client's latest read, and how many of that client's reads were stale.
@@ -181,26 +168,5 @@ impl<'a> StoryNarrator<'a> {
         let of_each = (0..people.len() as u8).filter_map(|client| reads(ClientId(client)).next());
         let last = of_each.filter(is_old).max_by_key(|read| read.record)?;
         Some((last, reads(last.client).filter(is_old).count()))
-    }
-
-    /// A sentence about a client's stale read. `count` is how many of that client's reads were stale.
-    fn describe_stale_read(&self, read: &OperationSpan, count: usize) -> String {
-        let (who, thing) = (self.client_name(read.client), self.key_display_name(&read.operation.key));
-        match &read.ended {
-            Some((_, Outcome::Ok { values, .. })) if count == 1 => {
-                format!("{who} reads {}, a stale {thing}.", format_values(values))
-            }
-            _ => format!("{who} has read a stale {thing} {count} times."),
-        }
-    }
-
-    fn client_name(&self, client: ClientId) -> String {
-        Names::new(self.playback.session().cluster().config()).client(client)
-    }
-
-    /// The story's everyday name for a key, such as "price".
-    fn key_display_name(&self, key: &Key) -> &'a str {
-        let things = &self.playback.session().scenario().story.things;
-        things.iter().find(|(it, _)| it == key).map_or("value", |(_, thing)| thing)
     }
 }

@@ -1,0 +1,80 @@
+//! What to say just after a heal: what was lost, or else what became of the logs.
+
+use netsplit_session::lesson::System;
+use netsplit_sim::base::SimDuration;
+use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
+use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, TracePoint};
+
+use super::demo::Demo;
+use super::panel::{StoryAction, StoryChoice, StoryPanel};
+use super::situation::{NEWS_LASTS, Situation};
+use super::state::{ClusterState, cut_link_count};
+use super::statement::{Recovery, Statement};
+use crate::setup::fencing_switch;
+
+/// How long replicas get to catch up after a heal, before the narration concludes that nothing was lost.
+const CATCH_UP: SimDuration = SimDuration::from_millis(600);
+
+impl Situation<'_> {
+    /// What a partition that has just healed came to.
+    pub(super) fn aftermath(&self) -> Option<StoryPanel> {
+        let healed = self.healed.filter(|_| cut_link_count(self.frame) == 0)?;
+        let (index, system) = (self.playback.trace_index(), &self.scenario().system);
+        let since = self.playback.session().now().time.since(healed.at);
+        if since > NEWS_LASTS && !self.is_idle() {
+            return None;
+        }
+        if let Some(panel) = self.client_merge(healed) {
+            return Some(panel);
+        }
+        let lost = lost_writes_since(self.playback, healed.record);
+        let gone =
+            lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
+        if let Some(write) = gone.max_by_key(|write| write.record) {
+            let has_later_write =
+                self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at);
+            let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
+                .then_some(StoryAction::ReplayWithFencing);
+            // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
+            let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
+            let statement = Statement::LostAfterHeal { write: write.op, has_later_write };
+            return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
+        }
+        if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.disc.items.len() > 1) {
+            return Some(StoryPanel::of(vec![Statement::SiblingsHeld]));
+        }
+        if since < CATCH_UP || !lost.is_empty() {
+            let running = self.frame.nodes.iter().filter(|node| node.role != DisplayRole::Down);
+            let mut held = running.map(|node| &node.disc.items).filter(|items| !items.is_empty());
+            let first = held.next().map_or(&[][..], Vec::as_slice);
+            let replicas_differ =
+                held.any(|items| !items.iter().map(|it| &it.text).eq(first.iter().map(|it| &it.text)));
+            return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]));
+        }
+        if let Some(fault) = ClusterState::fault(self.frame).filter(|_| system.as_raft().is_none()) {
+            return Some(StoryPanel::of(vec![Statement::HealedWithFault(fault)]));
+        }
+        let has_zombies = system.as_raft().is_some_and(|raft| !raft.check_quorum);
+        let is_zombie_demo = Demo::of(self.scenario()) == Some(Demo::ZombieLeader) && has_zombies;
+        let next =
+            if is_zombie_demo { Some(StoryChoice::Main(StoryAction::ReplayWithCheckQuorum)) } else { self.cut_offer() };
+        let has_earlier_losses = !lost_writes(self.playback).is_empty();
+        let statement = Statement::NothingLost { has_earlier_losses, recovery: self.recovery(healed) };
+        Some(StoryPanel::of(vec![statement]).offering(next))
+    }
+
+    /// What became of a superseded leader and of uncommitted entries since a heal.
+    fn recovery(&self, healed: TracePoint) -> Recovery {
+        let (index, since) = (self.playback.trace_index(), healed.record.0..self.playback.records_at_cursor());
+        let losses = || index.losses().iter().filter(|loss| since.contains(&loss.when.record.0));
+        let mut events = index.key_events().iter().filter(|event| since.contains(&event.when.record.0));
+        let deposed = events.find_map(|event| match event.kind {
+            KeyEventKind::StepsDown { node, was: LeadershipRole::Leader, was_term, term, .. } if term > was_term => {
+                losses().any(|loss| loss.node == node).then_some(Recovery::Deposed(node, term))
+            }
+            _ => None,
+        });
+        deposed.unwrap_or(if losses().next().is_some() { Recovery::Overwritten } else { Recovery::Nothing })
+    }
+}

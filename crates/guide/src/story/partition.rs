@@ -1,0 +1,130 @@
+//! What to say while the network is partitioned: what each side can do, and what it has done.
+
+use netsplit_session::lesson::System;
+use netsplit_session::lesson::hands::manual_key;
+use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::protocol::{OnPartition, Otherwise};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
+use netsplit_view::stage::mechanisms::RivalryKind;
+use netsplit_view::stage::{DisplayRole, Hue};
+
+use super::first_minute::has_clients_on_both_sides;
+use super::panel::{StoryAction, StoryChoice, StoryPanel};
+use super::situation::Situation;
+use super::state::ClusterState;
+use super::statement::Statement;
+
+/// How long the narration waits for an answer on the majority's side before it says that the majority goes on.
+const ANSWER_WAIT: SimDuration = SimDuration::from_secs(2);
+
+impl Situation<'_> {
+    /// The first minute is about the majority, so a zombie leader gets only the second line until the user does more
+    /// than cut.
+    pub(super) fn first_zombie(&self) -> Option<StoryPanel> {
+        let is_zombie = self.frame.mechanisms.rivalry.as_ref()?.kind == RivalryKind::Zombie;
+        let counts_votes = self.scenario().system.as_raft().is_some();
+        (is_zombie && counts_votes && self.is_home() && self.is_only_cut && !self.frame.sides.is_empty())
+            .then(|| self.partitioned())
+    }
+
+    /// A failover that fences the old primary is part of what a PACELC class does in a partition.
+    pub(super) fn fenced_failover(&self) -> Option<StoryPanel> {
+        let is_fenced = self.frame.mechanisms.rivalry?.kind == RivalryKind::Fenced;
+        let panel = self.conflict().filter(|_| is_fenced && !self.frame.sides.is_empty())?;
+        Some(self.pacelc_in_partition(panel, false))
+    }
+
+    /// The narration while the network is partitioned: what each side can do, and where it applies, what that means in
+    /// PACELC terms.
+    pub(super) fn partitioned(&self) -> StoryPanel {
+        let nodes = self.scenario().world.nodes;
+        let is_available = matches!(&self.scenario().system, System::Leaderless(config)
+            if config.w == 1 && config.r == 1 && !config.one_owner && config.n == nodes);
+        let is_running =
+            |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
+        let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(is_running));
+        self.pacelc_in_partition(self.describe_sides(is_available), is_available)
+    }
+
+    /// What the sides of a partition can do. `is_available` says whether every node answers on its own.
+    fn describe_sides(&self, is_available: bool) -> StoryPanel {
+        let rules = AvailabilityRule::from_cluster(self.playback.session().cluster());
+        let heal = self.heal_action();
+        let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
+            .then_some(StoryAction::ReplayAsAvailable);
+        let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
+        if rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
+            return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
+        }
+        let (writing, sides) = (self.writing_sides(), self.frame.sides.len());
+        if let System::Leaderless(config) = &self.scenario().system {
+            let conflicts = config.conflicts_of(&manual_key(self.scenario()));
+            if writing >= 2 {
+                let statement = Statement::SidesDiverge { writing, sides, w: config.w, conflicts };
+                return StoryPanel::of(vec![statement]).offering(heal.map(StoryChoice::Main));
+            }
+            if is_available {
+                let statement = Statement::EverySideAnswers(conflicts);
+                return StoryPanel::of(vec![statement]).offering(heal.map(StoryChoice::Optional));
+            }
+        }
+        let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
+        statements.extend(Forecast::of(self.frame, &rules).map(Statement::Forecast));
+        let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
+        if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1) {
+            statements.push(Statement::UnacknowledgedAddStored);
+        }
+        StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional))
+    }
+
+    /// How many sides have acknowledged a write since they were cut off, and still have a node running.
+    pub(super) fn writing_sides(&self) -> usize {
+        let is_running = |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down);
+        let sides = self.frame.sides.iter().filter(|side| side.nodes.iter().any(is_running));
+        sides.filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
+    }
+
+    /// The narration of a partition in a system that needs a majority. `next` is offered once its effect has shown.
+    fn partitioned_by_majority(&self, next: Option<StoryChoice>) -> StoryPanel {
+        let (quorum, voters) =
+            self.frame.sides.first().map_or((0, 0), |side| (side.majority_size(), side.total_voters));
+        let Some(majority) = self.frame.sides.iter().find(|side| side.has_quorum()) else {
+            return StoryPanel::of(vec![Statement::NoSideHasQuorum { quorum, voters }]).offering(next);
+        };
+        let reaches_quorum = |leader: NodeId| {
+            let is_linked = |it: &NodeId| {
+                self.frame.link(leader.into(), (*it).into()).is_none_or(|it| it.passes_forward && it.passes_backward)
+            };
+            majority.running_voters.contains(leader)
+                && majority.running_voters.iter().filter(is_linked).count() >= usize::from(quorum)
+        };
+        let leader = self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader && reaches_quorum(node.id));
+        let has_shown = self.acknowledged().next().is_some()
+            || self.is_idle()
+            || self.playback.session().now().time.since(self.cut_at) > ANSWER_WAIT;
+        let Some(leader) = leader.filter(|_| has_shown) else {
+            let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters };
+            return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
+        };
+        let class = self.scenario().system.class(self.scenario().world.nodes);
+        let minority_waits =
+            class.is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait));
+        // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
+        let reason = match self.frame.has_counter {
+            true => Statement::AddNeedsQuorum,
+            false => Statement::MinorityCommitsNothing {
+                leader: leader.id,
+                minority: self
+                    .frame
+                    .sides
+                    .iter()
+                    .filter(|it| !it.has_quorum())
+                    .flat_map(|it| it.nodes.iter())
+                    .collect(),
+                zombie: self.frame.mechanisms.rivalry.map(|rivalry| rivalry.old),
+                quorum,
+            },
+        };
+        StoryPanel::of(vec![Statement::MajorityCommits { minority_waits }, reason]).offering(next)
+    }
+}

@@ -1,0 +1,195 @@
+//! What the narration can say, as typed values. Each is made anew for every frame, and only while the condition in its
+//! comment holds. Events are told in the past tense instead. `wording` turns them into text last.
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
+use netsplit_sim::protocol::{Class, Element};
+use netsplit_view::panels::partition_preview::Forecast;
+use netsplit_view::panels::readings::LossKind;
+use netsplit_view::playback::caption::{Caption, Rank};
+use netsplit_view::stage::mechanisms::{Rivalry, Tally};
+
+use super::state::ClusterState;
+
+/// One thing that the headline or the line under it says about a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Statement {
+    /// A scenario has nothing to report, so its title and summary stand.
+    Title,
+    /// The playground has no fault, and nothing to report.
+    Invitation,
+    /// So many of the nodes hold a replica, and these clients send requests by themselves.
+    Cluster { replicas: usize, nodes: usize, clients: Vec<(ClientId, Activity)> },
+    /// The most serious fault, or that there is none.
+    State(ClusterState),
+    /// Half of a Raft cluster's nodes or more are down.
+    NoMajorityRunning,
+    /// Links are cut, but the running nodes still reach each other.
+    HowToPartition,
+    /// Cutting this one link would partition the network.
+    LastLink(NodeId, NodeId),
+    /// This node has a long queue, or several nodes have. The flag says whether it is the leader.
+    Overloaded(Option<(NodeId, bool)>),
+    /// Several clients believe that they hold the lock. The text names them.
+    LockHeldTwice(String),
+    /// A node is counting, or has counted, a quorum for this client's request.
+    Quorum { tally: Tally, client: ClientId, is_at_leader: bool },
+    /// There is no fault, and the cluster on the map has this PACELC class.
+    TradeOff { class: Class, lag: Option<ReplicationLag> },
+
+    /// What the sides of the partition can do.
+    Forecast(Forecast),
+    /// A system that needs a majority is partitioned, and no leader with a quorum has answered since.
+    JustSplit { state: ClusterState, quorum: u8, voters: u8 },
+    /// No node reaches a quorum.
+    NoSideHasQuorum { quorum: u8, voters: u8 },
+    /// A leader reaches a quorum in a partition. Unless `minority_waits`, the other side still serves reads.
+    MajorityCommits { minority_waits: bool },
+    /// The shared counter is replicated by a system that needs a majority.
+    AddNeedsQuorum,
+    /// `leader` reaches a quorum, and `minority` doesn't. One of its nodes may be a zombie leader.
+    MinorityCommitsNothing { leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8 },
+    /// Every side has a running replica, and one replica is enough to read or write.
+    EverySideAnswers(Conflicts),
+    /// `writing` of the `sides` have acknowledged a write since they were cut off.
+    SidesDiverge { writing: usize, sides: usize, w: u8, conflicts: Conflicts },
+    /// The counter has gone up on a side that can't acknowledge an add.
+    UnacknowledgedAddStored,
+    /// What the cluster's PACELC class does in this partition.
+    ClassInPartition(Class, InPartition),
+    /// A side without a quorum has a follower that reads locally.
+    FollowersServeReads,
+    /// Two nodes believe that they lead. In split brain, the heal will discard the acknowledged write `doomed`.
+    Rivals { rivalry: Rivalry, doomed: Option<OpId> },
+
+    /// Two versions have just met, and the later timestamp has won.
+    LwwMerge(LwwMerge),
+    /// Two versions of a CRDT counter have just met.
+    CounterMerge,
+    /// Two versions of a CRDT set have just met.
+    SetMerge,
+    /// Two lists have just become their union, which may have brought back a removed item.
+    UnionMerge(Option<Element>),
+    /// Two versions have just met, and reads return this higher one.
+    HighestWins(String),
+    /// These two values have just met, and both are kept.
+    SiblingsMerge([String; 2]),
+    /// A replica holds several versions of the counter.
+    SiblingsHeld,
+    /// This client's read has just returned several values.
+    SiblingsRead { client: ClientId, values: usize },
+    /// Since the heal, this client has replaced siblings by a value that lacks these acknowledged adds.
+    ClientMerged { client: ClientId, dropped: Vec<OpId> },
+    /// `node` has just learned that `leader` leads a later term.
+    SteppedDown { node: NodeId, leader: NodeId, term: u64, log: DeposedLog },
+
+    /// All links have only just been healed, or a write that was discarded since is still held somewhere.
+    Healed { replicas_differ: bool },
+    /// All links have been healed, but nodes have stopped, and they may hold a write's only copy.
+    HealedWithFault(ClusterState),
+    /// No acknowledged write has been lost since the heal.
+    NothingLost { has_earlier_losses: bool, recovery: Recovery },
+    /// No node has held this acknowledged write since the heal. Its client may have had another acknowledged since.
+    LostAfterHeal { write: OpId, has_later_write: bool },
+    /// These adds were committed in the last few seconds, after their clients had stopped waiting.
+    CommittedAfterTimeout(Vec<OpId>),
+
+    /// The latest turning point or bad outcome.
+    Event(Caption),
+    /// The partition has just healed, and replicas hold both of these values.
+    ValuesMeet([String; 2]),
+    /// This node is no longer a member, which leaves so many voters.
+    Removed { node: NodeId, voters: usize },
+    /// This acknowledged write was lost, although a replica may not have heard of that yet.
+    WriteLost { write: OpId, how: LossKind, is_still_served: bool },
+    /// The client's last `count` requests all timed out, or were all rejected.
+    RequestsFailed { client: ClientId, count: usize, timed_out: bool },
+    /// This is its client's latest read, and the last of `count` stale ones.
+    StaleRead { read: OpId, count: usize },
+}
+
+/// What a client does by itself.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Activity {
+    Adds(u32),
+    Writes,
+    Reads,
+}
+
+/// The least time that a commit takes from the leader to the replica that a client reads.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ReplicationLag {
+    pub client: ClientId,
+    pub lag: SimDuration,
+    /// The leader's location.
+    pub site: String,
+}
+
+/// What a cluster on the map does in a partition.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum InPartition {
+    /// There are two sides, and both have acknowledged a write.
+    BothDiverge,
+    EverySideAnswers,
+    MayLoseWrites,
+    OneSideWrites,
+    NoQuorum,
+    MinorityWaits,
+    /// The minority still serves reads.
+    OnlyMajorityCommits,
+}
+
+/// The outcome of a last-writer-wins merge.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LwwMerge {
+    pub value: String,
+    /// The client whose write has won, if it isn't also the loser.
+    pub winner: Option<ClientId>,
+    /// Whether the timestamps are equal.
+    pub is_tie: bool,
+    /// Whether every replica holds the value.
+    pub is_everywhere: bool,
+    /// The acknowledged writes that the merge has lost, the losing version's own last.
+    pub lost: Vec<OpId>,
+    /// What the counter would be with them, if they are all that the run has lost.
+    pub correct_total: Option<i64>,
+}
+
+/// What becomes of a deposed leader's log.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum DeposedLog {
+    /// None of its entries conflicts with the new leader's.
+    Agrees,
+    /// Some do, but the new leader's haven't arrived yet.
+    Conflicts,
+    /// The entries of these requests are replaced.
+    Replaced { requests: Vec<OpId>, has_acknowledged: bool },
+}
+
+/// What a heal has done to the logs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Recovery {
+    /// This leader saw that term, and its uncommitted entries were overwritten.
+    Deposed(NodeId, u64),
+    /// Uncommitted entries of followers were overwritten.
+    Overwritten,
+    Nothing,
+}
+
+impl Statement {
+    /// Whether it reports a lost write or another violated guarantee.
+    pub(super) fn is_violation(&self) -> bool {
+        match self {
+            Self::LwwMerge(merge) => !merge.lost.is_empty(),
+            Self::UnionMerge(undone) => undone.is_some(),
+            Self::Event(caption) => caption.rank >= Rank::LostWrite,
+            Self::ClientMerged { .. } | Self::LostAfterHeal { .. } | Self::WriteLost { .. } => true,
+            _ => false,
+        }
+    }
+
+    /// Whether it takes the line under the headline for itself, because the picture would be puzzling without it.
+    pub(super) fn is_urgent(&self) -> bool {
+        matches!(self, Self::LastLink(..) | Self::CommittedAfterTimeout(_))
+    }
+}

@@ -1,0 +1,250 @@
+//! Puts statements into words. Nothing here decides what is true.
+
+mod events;
+mod merges;
+mod partitions;
+mod quorums;
+
+use netsplit_session::lesson::Scenario;
+use netsplit_sim::base::{ClientId, NodeId, OpId};
+use netsplit_sim::protocol::Update;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::nodes::SERVICE_TIME;
+use netsplit_view::text::describe::{Names, count, format_duration, list, with_key_labels};
+use netsplit_view::trace::index::OperationSpan;
+
+use super::panel::{StoryPanel, fits};
+use super::statement::{Activity, Statement};
+
+/// A statement's part of the headline, of the line under it, and of what a phone shows in that line's place. Any of
+/// them may be empty.
+#[derive(Default)]
+pub(super) struct Words {
+    pub(super) headline: String,
+    detail: String,
+    gist: String,
+}
+
+impl Words {
+    fn new(headline: &str, detail: &str) -> Self {
+        Self { headline: headline.to_owned(), detail: detail.to_owned(), gist: String::new() }
+    }
+
+    fn headline(headline: &str) -> Self {
+        Self::new(headline, "")
+    }
+
+    fn detail(detail: &str) -> Self {
+        Self::new("", detail)
+    }
+
+    fn with_gist(self, gist: &str) -> Self {
+        Self { gist: gist.to_owned(), ..self }
+    }
+}
+
+/// Words the statements about one run, with its names for clients, keys and roles.
+pub(super) struct Wording<'a>(pub(super) &'a Playback);
+
+impl<'a> Wording<'a> {
+    /// Fills in a panel's texts from its statements. The first headline stands, and the second is the fallback if that
+    /// is too long. The line under it has every statement's detail.
+    pub(super) fn fill(&self, panel: StoryPanel) -> StoryPanel {
+        let all: Vec<Words> = panel.statements.iter().map(|statement| self.words(statement)).collect();
+        let mut headlines = all.iter().map(|words| words.headline.as_str()).filter(|text| !text.is_empty());
+        let (headline, fallback) = (headlines.next().unwrap_or_default(), headlines.next());
+        let is_spilling = fallback.is_some() && !fits(headline);
+        let shown = match panel.statements.iter().position(Statement::is_urgent) {
+            Some(urgent) => &all[urgent..=urgent],
+            None if is_spilling => &[],
+            None => &all[..],
+        };
+        let details: Vec<&str> = shown.iter().map(|it| it.detail.as_str()).filter(|text| !text.is_empty()).collect();
+        let panel = StoryPanel {
+            headline: headline.to_owned(),
+            detail: details.join(" "),
+            gist: shown.iter().map(|words| words.gist.as_str()).collect(),
+            ..panel
+        };
+        if is_spilling { panel.fitted(fallback.unwrap_or_default()) } else { panel }
+    }
+
+    pub(super) fn words(&self, statement: &Statement) -> Words {
+        match statement {
+            Statement::Title => {
+                let StoryPanel { headline, detail, .. } = StoryPanel::title_of(self.scenario());
+                Words::new(&headline, &detail)
+            }
+            Statement::Invitation => Words::headline(StoryPanel::INVITATION),
+            Statement::Cluster { replicas, nodes, clients } => self.cluster(*replicas, *nodes, clients),
+            Statement::State(state) => Words::headline(&state.to_string()),
+            Statement::NoMajorityRunning => {
+                Words::detail("No majority of the nodes is running, so nothing can commit.")
+            }
+            Statement::HowToPartition => {
+                Words::detail("To partition the network, cut all the links between two groups of nodes.")
+            }
+            Statement::LastLink(one, other) => Words::detail(&format!(
+                "Only the link {one}–{other} still joins the two sides. Cut it to partition the network."
+            )),
+            Statement::Overloaded(node) => overloaded(*node),
+            Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
+            Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
+            Statement::TradeOff { class, lag } => self.trade_off(*class, lag.as_ref()),
+
+            Statement::Forecast(forecast) => Words::detail(&forecast.to_string()),
+            // A small embed shows only the headline, and its nodes have no names.
+            Statement::JustSplit { state, quorum, voters } => Words::new(
+                "The network splits. Who still gets an answer?",
+                &format!("{state} A quorum is {quorum} of the {voters} nodes."),
+            ),
+            Statement::NoSideHasQuorum { quorum, voters } => Words::new(
+                "No side has a quorum, so nothing can commit.",
+                &format!("A write needs {quorum} of the {voters} nodes, and no side can reach that many."),
+            ),
+            Statement::MajorityCommits { minority_waits: true } => {
+                Words::headline("The majority goes on, and the minority waits.")
+            }
+            Statement::MajorityCommits { minority_waits: false } => {
+                Words::headline("Only the majority can commit writes.")
+            }
+            Statement::AddNeedsQuorum => Words::detail("An add commits only after a quorum of nodes has stored it."),
+            Statement::MinorityCommitsNothing { leader, minority, zombie, quorum } => {
+                partitions::minority(*leader, *minority, *zombie, *quorum)
+            }
+            Statement::EverySideAnswers(conflicts) => partitions::every_side_answers(*conflicts),
+            Statement::SidesDiverge { writing, sides, w, conflicts } => {
+                partitions::sides_diverge(*writing, *sides, *w, *conflicts)
+            }
+            Statement::UnacknowledgedAddStored => Words::detail("An add that isn’t acknowledged may still be stored."),
+            Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
+            Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
+            Statement::Rivals { rivalry, doomed } => self.rivals(rivalry, *doomed),
+
+            Statement::LwwMerge(merge) => self.lww_merge(merge),
+            Statement::CounterMerge => merges::counter_merge(),
+            Statement::SetMerge => merges::set_merge(),
+            Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
+            Statement::HighestWins(value) => merges::highest_wins(value),
+            Statement::SiblingsMerge(values) => self.siblings_merge(values),
+            Statement::SiblingsHeld => Words::new(
+                "Siblings: the replicas keep concurrent versions.",
+                "Neither write had seen the other. The next add builds on the greatest, and replaces both.",
+            ),
+            Statement::SiblingsRead { client, values } => self.siblings_read(*client, *values),
+            Statement::ClientMerged { client, dropped } => self.client_merged(*client, dropped),
+            Statement::SteppedDown { node, leader, term, log } => self.stepped_down(*node, *leader, *term, log),
+
+            Statement::Healed { replicas_differ: true } => {
+                Words::new("The partition has healed.", "The replicas that were cut off are catching up.")
+            }
+            Statement::Healed { replicas_differ: false } => {
+                Words::new("The partition has healed.", "All links work again.")
+            }
+            Statement::HealedWithFault(fault) => Words::new(
+                "The partition has healed.",
+                &format!("{fault} A write that no running node has stored can’t be read for now."),
+            ),
+            Statement::NothingLost { has_earlier_losses, recovery } => {
+                self.nothing_lost(*has_earlier_losses, *recovery)
+            }
+            Statement::LostAfterHeal { write, has_later_write } => self.lost_after_heal(*write, *has_later_write),
+            Statement::CommittedAfterTimeout(adds) => self.committed_after_timeout(adds),
+
+            Statement::Event(caption) => {
+                Words::headline(&with_key_labels(&caption.text, &self.scenario().story.things))
+            }
+            Statement::ValuesMeet([one, other]) => {
+                Words::headline(&format!("The partition has healed. Now {one} meets {other}."))
+            }
+            Statement::Removed { node, voters } => {
+                Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
+            }
+            Statement::WriteLost { write, how, is_still_served } => self.write_lost(*write, *how, *is_still_served),
+            Statement::RequestsFailed { client, count, timed_out } => {
+                let how = if *timed_out { "have timed out" } else { "were rejected" };
+                Words::headline(&format!("{}’s requests {how} {count} times.", self.name(*client)))
+            }
+            Statement::StaleRead { read, count } => self.stale_read(*read, *count),
+        }
+    }
+
+    fn cluster(&self, replicas: usize, nodes: usize, clients: &[(ClientId, Activity)]) -> Words {
+        let thing = if self.scenario().counter.is_some() { "counter" } else { "number" };
+        let cluster = match replicas {
+            1 => format!("One node holds one {thing}."),
+            _ if replicas < nodes => {
+                format!("{} of the {nodes} nodes hold a replica of one {thing}.", number_word(replicas))
+            }
+            _ => format!("{} nodes each hold a replica of one {thing}.", number_word(nodes)),
+        };
+        let (mut writers, mut readers) = (Vec::new(), Vec::new());
+        for (client, activity) in clients {
+            let name = self.name(*client);
+            match activity {
+                Activity::Adds(amount) => writers.push(format!("{name} adds {amount}")),
+                Activity::Writes => writers.push(format!("{name} writes it")),
+                Activity::Reads => readers.push(name),
+            }
+        }
+        let verb = if readers.len() == 1 { "reads" } else { "read" };
+        writers.extend((!readers.is_empty()).then(|| format!("{} {verb} it", list(readers))));
+        Words::detail(&if writers.is_empty() { cluster } else { format!("{cluster} {}.", list(writers)) })
+    }
+
+    fn scenario(&self) -> &'a Scenario {
+        self.0.session().scenario()
+    }
+
+    fn name(&self, client: ClientId) -> String {
+        Names::new(self.0.session().cluster().config()).client(client)
+    }
+
+    /// A request that a statement names. Statements are made from the same index, so it is there.
+    fn request(&self, op: OpId) -> &'a OperationSpan {
+        self.0.trace_index().operation(op).expect("a statement names only requests of its run")
+    }
+
+    /// Names an acknowledged write: "Alice’s acknowledged +5".
+    fn acknowledged(&self, write: OpId) -> String {
+        let write = self.request(write);
+        let what = match &write.operation.update {
+            Update::Add(amount) => format!("{amount:+}"),
+            Update::Write(value) => value.to_string(),
+            _ => "write".to_owned(),
+        };
+        format!("{}’s acknowledged {what}", self.name(write.client))
+    }
+
+    /// Names some adds by their number, and by their client if they have only one: "two of Alice’s adds".
+    pub(super) fn whose_adds(&self, ops: &[OpId]) -> String {
+        let mut clients = ops.iter().map(|op| self.request(*op).client);
+        match clients.next().filter(|first| clients.all(|other| other == *first)) {
+            Some(client) => format!("{} of {}’s adds", number_word(ops.len()).to_lowercase(), self.name(client)),
+            None => count(ops.len() as u64, "add", "adds"),
+        }
+    }
+}
+
+/// Names the node that has a long queue. It gives no count, which would change with every frame.
+fn overloaded(node: Option<(NodeId, bool)>) -> Words {
+    let each = format_duration(SERVICE_TIME);
+    let Some((node, is_leader)) = node else {
+        let detail =
+            format!("Each message takes {each}, and they arrive faster than that. Requests wait, and can time out.");
+        return Words::new("Several nodes are overloaded.", &detail);
+    };
+    let cause = if is_leader {
+        "Every write means several messages for the leader"
+    } else {
+        "Every request means several messages"
+    };
+    let detail = format!("{cause}, and each takes {each}. Requests wait, and can time out.");
+    Words::new(&format!("{node} is overloaded, so requests queue up."), &detail)
+}
+
+/// A small number as the first word of a sentence.
+pub(super) fn number_word(number: usize) -> String {
+    const WORDS: [&str; 10] = ["No", "One", "Two", "Three", "Four", "Five", "Six", "Seven", "Eight", "Nine"];
+    WORDS.get(number).map_or_else(|| number.to_string(), |word| (*word).to_owned())
+}

@@ -1,0 +1,113 @@
+//! The words for what a heal has led to, and for lost writes and stale reads.
+
+use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::protocol::Update;
+use netsplit_sim::sim::Outcome;
+use netsplit_view::panels::readings::LossKind;
+use netsplit_view::playback::caption::wording::capitalize;
+use netsplit_view::text::describe::{format_values, unquoted};
+use netsplit_view::trace::index::OperationSpan;
+
+use super::{Wording, Words};
+use crate::story::panel::headline_or;
+use crate::story::statement::{DeposedLog, Recovery};
+
+impl<'a> Wording<'a> {
+    pub(super) fn stepped_down(&self, node: NodeId, leader: NodeId, term: u64, log: &DeposedLog) -> Words {
+        let detail = match log {
+            DeposedLog::Agrees => {
+                format!("{leader} leads term {term}. Their logs don’t conflict, so {node} only has to catch up.")
+            }
+            DeposedLog::Conflicts => format!("{leader} leads term {term}, and its log lacks {node}’s latest entries."),
+            DeposedLog::Replaced { requests, has_acknowledged } => match (requests.len(), self.whose_adds(requests)) {
+                (0, _) => format!("{leader}’s entries replace its own, none of which is a client’s."),
+                (_, adds) if *has_acknowledged => format!("{leader}’s entries replace {adds}."),
+                (1, add) => {
+                    format!(
+                        "{leader}’s entries replace {add}. It wasn’t acknowledged, so no acknowledged write is lost."
+                    )
+                }
+                (_, adds) => {
+                    format!(
+                        "{leader}’s entries replace {adds}. None was acknowledged, so no acknowledged write is lost."
+                    )
+                }
+            },
+        };
+        Words::new(&format!("{node} saw a higher term and stepped down."), &detail)
+    }
+
+    pub(super) fn nothing_lost(&self, has_earlier_losses: bool, recovery: Recovery) -> Words {
+        let headline = match has_earlier_losses {
+            true => "Healed, and no further write is lost.",
+            false => "Healed, and no acknowledged write is lost.",
+        };
+        match recovery {
+            Recovery::Deposed(node, term) => {
+                let detail = format!(
+                    "{node} saw {} {term} and stepped down. Its uncommitted entries were overwritten, but none had been acknowledged.",
+                    self.0.trace_index().term_name()
+                );
+                Words::new(headline, &detail)
+                    .with_gist(&format!("{node} stepped down. Only unacknowledged writes are gone."))
+            }
+            Recovery::Overwritten => Words::new(
+                headline,
+                "The minority’s uncommitted entries were overwritten, but no client had been told that they succeeded.",
+            ),
+            Recovery::Nothing => Words::new(headline, "All links work again."),
+        }
+    }
+
+    pub(super) fn lost_after_heal(&self, write: OpId, has_later_write: bool) -> Words {
+        let named = format!("{}’s acknowledged write is lost.", self.name(self.request(write).client));
+        let why = match self.scenario().system.has_leaders() {
+            true => "the winning side never had it",
+            false => "a concurrent write replaced it",
+        };
+        // The client's card shows its latest write, which is a different one.
+        let when = if has_later_write { " from before the heal" } else { "" };
+        Words::new(
+            &headline_or(named, "An acknowledged write is lost."),
+            &format!("The partition has healed, and {}{when} is gone because {why}.", self.acknowledged(write)),
+        )
+    }
+
+    pub(super) fn committed_after_timeout(&self, adds: &[OpId]) -> Words {
+        let (whose, was) = (capitalize(&self.whose_adds(adds)), if adds.len() == 1 { "was" } else { "were" });
+        Words::detail(&format!("{whose} timed out, but {was} committed later. A timeout leaves the outcome unknown."))
+            .with_gist(&format!("{whose} committed after timing out."))
+    }
+
+    pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool) -> Words {
+        let write = self.request(write);
+        let (who, thing) = (self.name(write.client), self.thing(write));
+        Words::headline(&match &write.operation.update {
+            Update::Write(value) if is_still_served => format!("{who}’s {thing} {value} lost to a later timestamp."),
+            Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
+            Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
+            Update::Exclude(what) if how == LossKind::Undone => {
+                format!("{who} removed the {}, but it is back.", unquoted(what))
+            }
+            Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
+            _ => format!("{who}’s acknowledged write is lost."),
+        })
+    }
+
+    pub(super) fn stale_read(&self, read: OpId, count: usize) -> Words {
+        let read = self.request(read);
+        let (who, thing) = (self.name(read.client), self.thing(read));
+        Words::headline(&match &read.ended {
+            Some((_, Outcome::Ok { values, .. })) if count == 1 => {
+                format!("{who} read {}, a stale {thing}.", format_values(values))
+            }
+            _ => format!("{who} has read a stale {thing} {count} times."),
+        })
+    }
+
+    /// The story's everyday name for a request's key, such as "price".
+    fn thing(&self, request: &OperationSpan) -> &'a str {
+        let things = &self.scenario().story.things;
+        things.iter().find(|(key, _)| *key == request.operation.key).map_or("value", |(_, thing)| thing)
+    }
+}

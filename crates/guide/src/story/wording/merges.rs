@@ -1,0 +1,108 @@
+//! The words for concurrent versions that meet, and for what clients do with siblings.
+
+use netsplit_sim::base::{ClientId, OpId};
+use netsplit_sim::protocol::{Element, Update};
+use netsplit_view::playback::caption::wording::capitalize;
+use netsplit_view::stage::mechanisms::quoted;
+use netsplit_view::text::describe::{possessive, unquoted};
+
+use super::{Wording, Words, number_word};
+use crate::story::demo::is_home;
+use crate::story::panel::headline_or;
+use crate::story::statement::LwwMerge;
+
+pub(super) fn counter_merge() -> Words {
+    let how = "A conflict-free replicated data type: each column counts what one node added, so the larger number is the \
+               newer one.";
+    Words::new("CRDT merge: both writes survive.", how)
+        .with_gist("Each node adds to its own count, so neither overwrites the other.")
+}
+
+pub(super) fn set_merge() -> Words {
+    let how = "In this conflict-free replicated data type (CRDT), every replica applies the same rule and ends with the \
+               same set.";
+    Words::new("CRDT merge: two sets become one.", how).with_gist("CRDT means conflict-free replicated data type.")
+}
+
+pub(super) fn union_merge(undone: Option<&Element>) -> Words {
+    let how =
+        "The merge keeps every item that is in either list, so it can’t tell a removed item from one that was added.";
+    let Some(item) = undone else { return Words::new("Union merge: two lists become one.", how) };
+    let named = format!("Union merge: the removed {} is back.", unquoted(item));
+    Words::new(&headline_or(named, "Union merge: a removed item is back."), how)
+}
+
+pub(super) fn highest_wins(value: &str) -> Words {
+    let how =
+        format!("Neither write had seen the other, so the replicas keep both, and a read returns {}.", quoted(value));
+    Words::new("Merge: the highest value wins.", &how)
+}
+
+impl Wording<'_> {
+    pub(super) fn lww_merge(&self, merge: &LwwMerge) -> Words {
+        const HEADLINE: &str = "LWW merge: the last writer wins.";
+        let value = quoted(&merge.value);
+        let won = match merge.winner.map(|client| self.name(client)) {
+            _ if merge.is_tie => format!("The timestamps are equal, and the {value} wins the tie on every replica."),
+            Some(name) if merge.is_everywhere => {
+                format!("{name}’s timestamp is later, so every replica keeps {} {value}.", possessive(&name))
+            }
+            Some(name) => format!("{name}’s timestamp is later, so {} {value} wins.", possessive(&name)),
+            None => format!("The {value} has the later timestamp, so it wins."),
+        };
+        let Some(last) = merge.lost.last().map(|op| self.request(*op)) else { return Words::new(HEADLINE, &won) };
+        let (what, named) = match merge.lost.len() {
+            count @ 2.. if matches!(last.operation.update, Update::Add(_)) => (
+                format!("{} are gone", self.whose_adds(&merge.lost)),
+                format!("LWW merge: {} acknowledged adds are lost.", number_word(count).to_lowercase()),
+            ),
+            _ => (
+                format!("{} is gone", self.acknowledged(last.op)),
+                format!("LWW merge: {}’s acknowledged write is lost.", self.name(last.client)),
+            ),
+        };
+        let detail = match merge.correct_total {
+            Some(total) => format!("{won} The total should be {total}, but {what}."),
+            None => format!("{won} {}.", capitalize(&what)),
+        };
+        // The first minute ends with its lost write.
+        Words::new(
+            &if is_home(&self.scenario().id) { headline_or(named, HEADLINE) } else { HEADLINE.to_owned() },
+            &detail,
+        )
+    }
+
+    pub(super) fn siblings_merge(&self, [one, other]: &[String; 2]) -> Words {
+        let (one, other) = (quoted(one), quoted(other));
+        let how = match self.scenario().counter {
+            Some(_) => format!(
+                "A read returns both {one} and {other}. If you play on, the next add builds on the greater one."
+            ),
+            None => format!(
+                "Neither write had seen the other, so a read returns both {one} and {other}, and the client has to merge them."
+            ),
+        };
+        Words::new("Siblings: both versions are kept.", &how)
+    }
+
+    pub(super) fn siblings_read(&self, client: ClientId, values: usize) -> Words {
+        let named =
+            format!("Siblings: {}’s read returned {} values.", self.name(client), number_word(values).to_lowercase());
+        Words::new(
+            &headline_or(named, "Siblings: a read returned several values."),
+            "The versions are concurrent, so none of them replaces another. Only a client’s write can.",
+        )
+    }
+
+    pub(super) fn client_merged(&self, client: ClientId, dropped: &[OpId]) -> Words {
+        let adds = match dropped.len() {
+            1 => "an add".to_owned(),
+            count => format!("{} adds", number_word(count).to_lowercase()),
+        };
+        let (client, whose) = (self.name(client), self.whose_adds(dropped));
+        Words::new(
+            &headline_or(format!("{client}’s merge dropped {adds}."), "A client’s merge dropped acknowledged adds."),
+            &format!("The database kept the siblings, but {client} built on only one of them, without {whose}."),
+        )
+    }
+}

@@ -1,0 +1,115 @@
+//! The words for a partition: what its sides do, and the rival leaders that it leads to.
+
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
+use netsplit_sim::protocol::Class;
+use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind};
+use netsplit_view::text::describe::list;
+
+use super::{Wording, Words, number_word};
+use crate::story::statement::InPartition;
+
+pub(super) fn minority(leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8) -> Words {
+    let minority = match zombie {
+        Some(old) => {
+            format!("{old} is now a zombie leader: it can’t reach a quorum of {quorum}, so it commits nothing.")
+        }
+        None => format!("{} can’t reach a quorum of {quorum}, so nothing commits there.", list(minority.iter())),
+    };
+    Words::detail(&format!("{leader} leads the majority. {minority}"))
+}
+
+/// What happens to two conflicting writes.
+fn resolution(conflicts: Conflicts) -> &'static str {
+    match conflicts {
+        Conflicts::LastWriterWins => "the last writer wins (LWW)",
+        Conflicts::Siblings => "both are kept as siblings",
+        Conflicts::Union | Conflicts::Highest => "they are merged",
+        _ => "a CRDT merges them",
+    }
+}
+
+pub(super) fn every_side_answers(conflicts: Conflicts) -> Words {
+    let detail = format!(
+        "Any node answers on its own, so reads can be stale. If two writes conflict, {}.",
+        resolution(conflicts)
+    );
+    Words::new("AP: every side of the partition keeps answering.", &detail)
+}
+
+pub(super) fn sides_diverge(writing: usize, sides: usize, w: u8, conflicts: Conflicts) -> Words {
+    match sides {
+        2 => Words::new(
+            "Both sides acknowledge, so replicas diverge.",
+            &format!(
+                "With W = {w}, neither side waits for the other. When the two writes meet, {}.",
+                resolution(conflicts)
+            ),
+        ),
+        _ => Words::new(
+            &format!("{} partitions acknowledge different writes.", number_word(writing)),
+            &format!("With W = {w}, no side waits for another, so the replicas diverge until you heal the links."),
+        ),
+    }
+}
+
+pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
+    let does = match does {
+        InPartition::BothDiverge => "both sides answer, and they diverge",
+        InPartition::EverySideAnswers => "every side keeps answering",
+        InPartition::MayLoseWrites => "writes go on, but some may be lost",
+        InPartition::OneSideWrites => "at most one side takes writes",
+        InPartition::NoQuorum => "no side has a quorum, so nothing commits",
+        InPartition::MinorityWaits => "the majority goes on, the minority waits",
+        InPartition::OnlyMajorityCommits => "only the majority can commit writes",
+    };
+    Words::headline(&format!("{class}: {does}."))
+}
+
+impl Wording<'_> {
+    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>) -> Words {
+        let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
+        let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
+        let has_primary = system.capabilities().has_primary();
+        let (role, roles) = if has_primary { ("primary", "primaries") } else { ("leader", "leaders") };
+        match rivalry.kind {
+            RivalryKind::SplitBrain => {
+                let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
+                let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
+                let doomed =
+                    doomed.map_or_else(|| format!("what {old} acknowledged"), |write| self.acknowledged(write));
+                Words::new(
+                    &format!("Split brain: two {roles}, two histories."),
+                    &format!(
+                        "{cause} the old {role}. When the partition heals, {term} wins and {doomed} will be lost."
+                    ),
+                )
+            }
+            RivalryKind::TwoPrimaries => Words::new(
+                &format!("Two {roles}: {old} doesn’t know it was replaced."),
+                &format!(
+                    "{new} has taken over in {term}, but {old} still takes writes. If both acknowledge one, that is split brain."
+                ),
+            ),
+            RivalryKind::Fenced => Words::new(
+                &format!("{old} is fenced, so there is no split brain."),
+                &format!("{old} has no lease any more, so it rejects writes. {new} has taken over in {term}."),
+            ),
+            RivalryKind::Zombie => {
+                let detail = if has_primary || !system.switched_off().is_empty() {
+                    format!(
+                        "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
+                    )
+                } else {
+                    format!(
+                        "The majority has elected {new}. Unlike in split brain, {old} can’t acknowledge a write, so no \
+                         acknowledged write is lost."
+                    )
+                };
+                Words::new(&format!("Zombie leader: {old} thinks it still leads."), &detail)
+                    .with_gist(&format!("No split brain: {old} can’t acknowledge any write."))
+            }
+        }
+    }
+}

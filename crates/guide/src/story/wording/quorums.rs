@@ -1,0 +1,99 @@
+//! The words for a cluster without a partition: the quorum of a request, and what a PACELC class trades.
+
+use netsplit_sim::base::ClientId;
+use netsplit_sim::protocol::Class;
+use netsplit_view::stage::map::format_whole_ms;
+use netsplit_view::stage::mechanisms::{Tally, TallyState, TallySubject};
+use netsplit_view::text::describe::list;
+
+use super::{Wording, Words};
+use crate::story::statement::ReplicationLag;
+
+impl Wording<'_> {
+    pub(super) fn quorum(&self, tally: &Tally, client: ClientId, is_at_leader: bool) -> Words {
+        let (node, needed, members, client) = (tally.node, tally.needed, tally.members, self.name(client));
+        let is_write = tally.subject == TallySubject::Write;
+        let (request, reply) = match tally.subject {
+            TallySubject::Write => ("write", "acknowledgement"),
+            TallySubject::WriteBack => ("write-back", "acknowledgement"),
+            _ => ("read", "reply"),
+        };
+        let value = if tally.value.is_empty() { request } else { &tally.value };
+        let commits = is_write && self.scenario().system.has_leaders();
+        if needed <= 1 {
+            let (risk, why) = match is_write {
+                true => {
+                    ("writes can be lost", "Until the write spreads, reads can be stale and one disk failure loses it")
+                }
+                false => ("reads can be stale", "That replica may have missed the latest write"),
+            };
+            let detail = format!("{node} needs only one replica to answer {client}. {why}.");
+            return Words::new(&format!("No quorum: fast, but {risk}."), &detail);
+        }
+        let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
+        let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
+        let who = if is_at_leader { "The leader".to_owned() } else { node.to_string() };
+        let needs = format!("a {request} needs {needed} of the {members} nodes.");
+        match tally.state {
+            TallyState::Counting => {
+                let more = match usize::from(needed).saturating_sub(tally.counted.len()) {
+                    0 | 1 => format!("one more {reply}"),
+                    missing => format!("{missing} more"),
+                };
+                let commit = if commits { format!("commits the {value} and ") } else { String::new() };
+                let answers =
+                    if tally.contact == node { "answers".to_owned() } else { format!("lets {} answer", tally.contact) };
+                let detail = format!("{who} has counted {counted}. After {more} it {commit}{answers} {client}.");
+                Words::new(&format!("Quorum: {needs}"), &detail)
+            }
+            TallyState::Stuck => Words::new(
+                &format!("No quorum: {needs}"),
+                &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
+            ),
+            TallyState::Reached => {
+                let done = match tally.contact {
+                    _ if commits => format!("committed the {value}"),
+                    _ if tally.has_leader && !tally.is_acknowledged => "knew that it still leads".to_owned(),
+                    contact if contact == node => format!("answered {client}"),
+                    contact => format!("let {contact} answer {client}"),
+                };
+                let rest = if needed < members { ", without waiting for the rest" } else { "" };
+                let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
+                Words::new(&format!("Quorum reached: {needed} of the {members} nodes were enough."), &detail)
+            }
+        }
+    }
+
+    pub(super) fn trade_off(&self, class: Class, lag: Option<&ReplicationLag>) -> Words {
+        let [strict, fast_reads, available, _] = Class::ALL;
+        let headline = match class {
+            _ if class == strict => "PC/EC: every read is fresh, but pays latency.",
+            _ if class == fast_reads => "PC/EL: nearby reads are fast, but can be stale.",
+            _ if class == available => "PA/EC: consistent until the network splits.",
+            _ => "PA/EL: everything is fast, but can be stale.",
+        };
+        let detail = match lag {
+            _ if class == strict => {
+                "No read is answered from a replica that may be behind, so distance costs time. Drag a node to see how much."
+            }
+            Some(ReplicationLag { client, lag, site }) => &format!(
+                "{} reads from the nearest replica, which hears of each commit at least {} after the leader in {site}.",
+                self.name(*client),
+                format_whole_ms(*lag),
+            ),
+            None if class == fast_reads => {
+                "Clients read from the replica next to them, which hears of each write some time later."
+            }
+            None if class != available => {
+                "Requests don’t wait for overlapping quorums, so distant replicas hear of each write later."
+            }
+            None if self.scenario().system.capabilities().has_primary() => {
+                "Every request travels to the primary, which costs latency. A partition can lose acknowledged writes."
+            }
+            None => {
+                "Requests wait for overlapping quorums, which costs latency. In a partition, each side answers anyway."
+            }
+        };
+        Words::new(headline, detail)
+    }
+}

@@ -1,0 +1,92 @@
+//! What statements claim about quorums, rival leaders and what the sides of a partition can do.
+
+use netsplit_guide::story::statement::InPartition;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::{Class, OnPartition};
+use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
+use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
+
+use super::page::Page;
+
+/// Whether a tally has the threshold that the settings call for, and the state that its count does. A primary's rules
+/// are too varied to say what it needs.
+pub(super) fn tally_holds(page: &Page<'_>, tally: &Tally) -> bool {
+    let needs_right = match page.truth.leaderless() {
+        Some(config) => tally.needed == if tally.subject == TallySubject::Read { config.r } else { config.w },
+        None if page.playback.session().scenario().system.as_raft().is_some() => {
+            page.truth.is_majority(tally.needed, tally.members)
+        }
+        None => true,
+    };
+    let counted: NodeSet = tally.counted.iter().copied().collect();
+    let has_enough = counted.len() >= usize::from(tally.needed);
+    needs_right && counted.len() == tally.counted.len() && (tally.state == TallyState::Reached) == has_enough
+}
+
+pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
+    let truth = &page.truth;
+    let leaders: NodeSet = truth.all().iter().filter(|node| truth.leads_in(*node).is_some()).collect();
+    match forecast {
+        Forecast::TwoPrimaries => leaders.len() > 1,
+        Forecast::LonePrimary { node, .. } => leaders.contains(*node) && !truth.reaches_majority(*node),
+        // In free play the members never change.
+        Forecast::RivalMajorities => false,
+        Forecast::Majority(side) => {
+            truth.groups(truth.running()).contains(&side.running_voters)
+                && side.running_voters.iter().any(|node| truth.reaches_majority(node))
+        }
+        Forecast::NoMajority { voters } => usize::from(*voters) == truth.all().len() && !truth.has_majority(),
+        Forecast::SingleWriter { node, .. } => {
+            truth.running().contains(*node) && leaders.without(*node).iter().all(|other| truth.is_superseded(other))
+        }
+        Forecast::Quorums(sides) => sides.iter().all(|(running, able)| availability_holds(page, *running, able)),
+    }
+}
+
+/// Whether a side of a leaderless cluster can read and write exactly if one of its nodes reaches R or W replicas.
+fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability) -> bool {
+    let Some(config) = page.truth.leaderless() else { return false };
+    let members = if able.needs_fallbacks { page.truth.all() } else { page.truth.replicas() };
+    let reach = |node: NodeId| page.truth.neighbours(node).intersection(members).len();
+    let reached = running.iter().map(reach).max().unwrap_or(0);
+    let has_quorum = reached >= usize::from(config.w);
+    // The key's owner, or a replica of a CRDT, has to be there as well.
+    let can_write = has_quorum && (able.writable_keys > 0 || !config.one_owner && !able.needs_fallbacks);
+    (able.writable_keys > 0, able.readable_keys > 0) == (can_write, reached >= usize::from(config.r))
+}
+
+pub(super) fn every_side_answers(page: &Page<'_>) -> bool {
+    let (truth, replicas) = (&page.truth, page.truth.replicas().intersection(page.truth.running()));
+    truth.is_partitioned()
+        && truth.leaderless().is_some_and(|config| (config.r, config.w) == (1, 1))
+        && truth.groups(truth.all()).iter().all(|group| !group.intersection(replicas).is_empty())
+}
+
+pub(super) fn has_class(page: &Page<'_>, class: Class) -> bool {
+    let scenario = page.playback.session().scenario();
+    scenario.system.class(scenario.world.nodes) == Some(class)
+}
+
+pub(super) fn class_does(page: &Page<'_>, class: Class, does: InPartition) -> bool {
+    let (truth, answers) = (&page.truth, class.when_cut == OnPartition::Answer);
+    truth.is_partitioned()
+        && match does {
+            InPartition::BothDiverge => every_side_answers(page) && truth.groups(truth.running()).len() == 2,
+            InPartition::EverySideAnswers => every_side_answers(page),
+            InPartition::MayLoseWrites => answers,
+            InPartition::OneSideWrites => !answers,
+            InPartition::NoQuorum => !answers && !truth.has_majority(),
+            InPartition::MinorityWaits | InPartition::OnlyMajorityCommits => !answers && truth.has_majority(),
+        }
+}
+
+pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
+    let truth = &page.truth;
+    let both_lead = [(rivalry.old, rivalry.old_term), (rivalry.new, rivalry.new_term)]
+        .into_iter()
+        .all(|(node, term)| truth.leads_in(node) == Some(term));
+    // Only a broken rule lets two nodes lead the same term.
+    let is_replaced = truth.is_superseded(rivalry.old) || !page.is_free_play && rivalry.kind != RivalryKind::Zombie;
+    let is_raft = page.is_free_play && page.playback.session().scenario().system.as_raft().is_some();
+    both_lead && is_replaced && (!is_raft || rivalry.kind == RivalryKind::Zombie)
+}

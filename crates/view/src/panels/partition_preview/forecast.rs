@@ -1,0 +1,110 @@
+//! What the sides of an existing partition can still do.
+
+use std::fmt;
+
+use netsplit_sim::base::{NodeId, NodeSet};
+
+use super::replicas::{SideAvailability, SideConnectivity, describe_sides};
+use super::{AvailabilityRule, is_running};
+use crate::stage::StageFrame;
+use crate::text::describe::list;
+use crate::trace::sides::Side;
+
+/// What a partitioned cluster can still do. It displays as one or two short sentences.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Forecast {
+    /// An old and a new primary both acknowledge writes.
+    TwoPrimaries,
+    /// A primary without a majority acknowledges writes, until its lease expires if it has one.
+    LonePrimary {
+        node: NodeId,
+        has_lease: bool,
+    },
+    /// Several sides count a majority, because they disagree on who the voters are.
+    RivalMajorities,
+    /// Only this side can go on.
+    Majority(Side),
+    NoMajority {
+        voters: u8,
+    },
+    /// Only one node takes writes, which may have to wait for replicas that it can't reach.
+    SingleWriter {
+        node: NodeId,
+        waits: bool,
+    },
+    /// The running nodes of each side of a leaderless cluster, and the keys for which they have a quorum.
+    Quorums(Vec<(NodeSet, SideAvailability)>),
+}
+
+impl Forecast {
+    /// The forecast for the partition in a frame. `None` if there is none.
+    #[must_use]
+    pub fn of(frame: &StageFrame, rules: &AvailabilityRule) -> Option<Self> {
+        let (sides, voters) = (&frame.sides, frame.sides.first()?.total_voters);
+        let running: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
+        let mut majorities = sides.iter().filter(|side| side.has_quorum());
+        let mut minority = sides.iter().filter(|side| !side.has_quorum()).flat_map(|side| side.nodes.iter());
+        Some(match rules {
+            AvailabilityRule::LonePrimary { primaries, .. } if primaries.len() > 1 => Self::TwoPrimaries,
+            AvailabilityRule::LonePrimary { primaries, has_lease }
+                if let Some(node) = minority.find(|node| primaries.contains(*node)) =>
+            {
+                Self::LonePrimary { node, has_lease: *has_lease }
+            }
+            AvailabilityRule::Majority if majorities.clone().count() > 1 => Self::RivalMajorities,
+            AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
+                majorities.next().map_or(Self::NoMajority { voters }, |side| Self::Majority(*side))
+            }
+            AvailabilityRule::SingleWriter { node, required_replicas } => {
+                let side = sides.iter().find(|side| side.nodes.contains(*node))?;
+                Self::SingleWriter { node: *node, waits: side.nodes.intersection(running).len() < *required_replicas }
+            }
+            AvailabilityRule::Quorums(setup) => {
+                let are_linked = |one: NodeId, other: NodeId| {
+                    frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
+                };
+                let of_side = |side: &Side| {
+                    let running = side.nodes.intersection(running);
+                    (running, setup.availability(&SideConnectivity { running, are_linked: &are_linked }))
+                };
+                Self::Quorums(sides.iter().map(of_side).collect())
+            }
+        })
+    }
+}
+
+impl fmt::Display for Forecast {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::TwoPrimaries => {
+                f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
+            }
+            Self::LonePrimary { node, has_lease: true } => write!(
+                f,
+                "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
+            ),
+            Self::LonePrimary { node, has_lease: false } => {
+                write!(f, "{node} goes on alone. Once the others have a new primary, both acknowledge writes.")
+            }
+            Self::RivalMajorities => {
+                f.write_str("The sides disagree on who the voters are, so each counts a majority and can go on.")
+            }
+            Self::Majority(side) => write!(
+                f,
+                "{} of {} are a majority, so {} can go on. The others can’t acknowledge a write.",
+                side.size(),
+                side.total_voters,
+                list(side.running_voters.iter())
+            ),
+            Self::NoMajority { voters } => write!(
+                f,
+                "No side has a majority of the {voters}, so no write can be acknowledged until you heal the partition."
+            ),
+            Self::SingleWriter { node, waits } => {
+                let but = if *waits { ", and they wait for replicas on the other side" } else { "" };
+                write!(f, "Only {node} accepts writes{but}. The other side serves reads, which may be stale.")
+            }
+            Self::Quorums(sides) => f.write_str(&describe_sides(sides)),
+        }
+    }
+}
