@@ -92,7 +92,7 @@ test("a zombie leader steps down in a pause that shows both logs", async ({ page
   await page.locator("#play").click();
   await says(page, "n1 saw a higher term and stepped down.");
   await expect(page.locator(".step-down-logs .struck")).toHaveText(["+1", "+1"]);
-  await expect(page.locator(".step-down-logs .new")).toHaveText(["no-op", "+5"]);
+  await expect(page.locator(".step-down-logs .log").last().locator(".cell:not(.blank)")).toHaveText(["no-op", "+5"]);
   await expect(page.locator('[data-node="n1"] .value')).toHaveText("12");
   await press(page, "Continue");
   await expect(page.locator(".step-down-logs")).toHaveCount(0);

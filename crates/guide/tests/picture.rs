@@ -4,6 +4,7 @@
 //! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
 
 mod actions;
+mod heals;
 mod narration;
 mod page;
 mod partitions;

@@ -71,43 +71,22 @@ impl<'a> Wording<'a> {
 
     pub(super) fn words(&self, statement: &Statement) -> Words {
         match statement {
-            Statement::Title => {
-                let StoryPanel { headline, detail, .. } = StoryPanel::title_of(self.scenario());
-                Words::new(&headline, &detail)
-            }
+            Statement::Title => self.title(),
             Statement::Invitation => Words::headline(StoryPanel::INVITATION),
             Statement::Cluster { replicas, nodes, clients } => self.cluster(*replicas, *nodes, clients),
             Statement::State(state) => Words::headline(&state.to_string()),
-            Statement::NoMajorityRunning => {
-                Words::detail("No majority of the nodes is running, so nothing can commit.")
-            }
-            Statement::HowToPartition => {
-                Words::detail("To partition the network, cut all the links between two groups of nodes.")
-            }
-            Statement::LastLink(one, other) => Words::detail(&format!(
-                "Only the link {one}–{other} still joins the two sides. Cut it to partition the network."
-            )),
+            Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
+            Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
+            Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::Overloaded(node) => overloaded(*node),
             Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
             Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
             Statement::TradeOff { class, lag } => self.trade_off(*class, lag.as_ref()),
 
             Statement::Forecast(forecast) => Words::detail(&forecast.to_string()),
-            // A small embed shows only the headline, and its nodes have no names.
-            Statement::JustSplit { state, quorum, voters } => Words::new(
-                "The network splits. Who still gets an answer?",
-                &format!("{state} A quorum is {quorum} of the {voters} nodes."),
-            ),
-            Statement::NoSideHasQuorum { quorum, voters } => Words::new(
-                "No side has a quorum, so nothing can commit.",
-                &format!("A write needs {quorum} of the {voters} nodes, and no side can reach that many."),
-            ),
-            Statement::MajorityCommits { minority_waits: true } => {
-                Words::headline("The majority goes on, and the minority waits.")
-            }
-            Statement::MajorityCommits { minority_waits: false } => {
-                Words::headline("Only the majority can commit writes.")
-            }
+            Statement::JustSplit { state, quorum, voters } => partitions::just_split(*state, *quorum, *voters),
+            Statement::NoSideHasQuorum { quorum, voters } => partitions::no_quorum(*quorum, *voters),
+            Statement::MajorityCommits { minority_waits } => partitions::majority_commits(*minority_waits),
             Statement::AddNeedsQuorum => Words::detail("An add commits only after a quorum of nodes has stored it."),
             Statement::MinorityCommitsNothing { leader, minority, zombie, quorum } => {
                 partitions::minority(*leader, *minority, *zombie, *quorum)
@@ -127,24 +106,13 @@ impl<'a> Wording<'a> {
             Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
             Statement::HighestWins(value) => merges::highest_wins(value),
             Statement::SiblingsMerge(values) => self.siblings_merge(values),
-            Statement::SiblingsHeld => Words::new(
-                "Siblings: the replicas keep concurrent versions.",
-                "Neither write had seen the other. The next add builds on the greatest, and replaces both.",
-            ),
+            Statement::SiblingsHeld => merges::siblings_held(),
             Statement::SiblingsRead { client, values } => self.siblings_read(*client, *values),
             Statement::ClientMerged { client, dropped } => self.client_merged(*client, dropped),
             Statement::SteppedDown { node, leader, term, log } => self.stepped_down(*node, *leader, *term, log),
 
-            Statement::Healed { replicas_differ: true } => {
-                Words::new("The partition has healed.", "The replicas that were cut off are catching up.")
-            }
-            Statement::Healed { replicas_differ: false } => {
-                Words::new("The partition has healed.", "All links work again.")
-            }
-            Statement::HealedWithFault(fault) => Words::new(
-                "The partition has healed.",
-                &format!("{fault} A write that no running node has stored can’t be read for now."),
-            ),
+            Statement::Healed { replicas_differ } => partitions::healed(*replicas_differ),
+            Statement::HealedWithFault(fault) => partitions::healed_with_fault(*fault),
             Statement::NothingLost { has_earlier_losses, recovery } => {
                 self.nothing_lost(*has_earlier_losses, *recovery)
             }
@@ -161,12 +129,19 @@ impl<'a> Wording<'a> {
                 Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
             }
             Statement::WriteLost { write, how, is_still_served } => self.write_lost(*write, *how, *is_still_served),
-            Statement::RequestsFailed { client, count, timed_out } => {
-                let how = if *timed_out { "have timed out" } else { "were rejected" };
-                Words::headline(&format!("{}’s requests {how} {count} times.", self.name(*client)))
-            }
+            Statement::RequestsFailed { client, count, timed_out } => self.requests_failed(*client, *count, *timed_out),
             Statement::StaleRead { read, count } => self.stale_read(*read, *count),
         }
+    }
+
+    fn title(&self) -> Words {
+        let StoryPanel { headline, detail, .. } = StoryPanel::title_of(self.scenario());
+        Words::new(&headline, &detail)
+    }
+
+    fn requests_failed(&self, client: ClientId, count: usize, timed_out: bool) -> Words {
+        let how = if timed_out { "have timed out" } else { "were rejected" };
+        Words::headline(&format!("{}’s requests {how} {count} times.", self.name(client)))
     }
 
     fn cluster(&self, replicas: usize, nodes: usize, clients: &[(ClientId, Activity)]) -> Words {

@@ -106,3 +106,10 @@ impl Wording<'_> {
         )
     }
 }
+
+pub(super) fn siblings_held() -> Words {
+    Words::new(
+        "Siblings: the replicas keep concurrent versions.",
+        "Neither write had seen the other. The next add builds on the greatest, and replaces both.",
+    )
+}

@@ -8,6 +8,7 @@ use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind};
 use netsplit_view::text::describe::list;
 
 use super::{Wording, Words, number_word};
+use crate::story::state::ClusterState;
 use crate::story::statement::InPartition;
 
 pub(super) fn minority(leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8) -> Words {
@@ -112,4 +113,46 @@ impl Wording<'_> {
             }
         }
     }
+}
+
+pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so nothing can commit.";
+pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
+
+pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
+    Words::detail(&format!("Only the link {one}–{other} still joins the two sides. Cut it to partition the network."))
+}
+
+/// A small embed shows only the headline, and its nodes have no names.
+pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8) -> Words {
+    Words::new(
+        "The network splits. Who still gets an answer?",
+        &format!("{state} A quorum is {quorum} of the {voters} nodes."),
+    )
+}
+
+pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
+    Words::new(
+        "No side has a quorum, so nothing can commit.",
+        &format!("A write needs {quorum} of the {voters} nodes, and no side can reach that many."),
+    )
+}
+
+pub(super) fn majority_commits(minority_waits: bool) -> Words {
+    Words::headline(match minority_waits {
+        true => "The majority goes on, and the minority waits.",
+        false => "Only the majority can commit writes.",
+    })
+}
+
+pub(super) fn healed(replicas_differ: bool) -> Words {
+    let detail =
+        if replicas_differ { "The replicas that were cut off are catching up." } else { "All links work again." };
+    Words::new("The partition has healed.", detail)
+}
+
+pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
+    Words::new(
+        "The partition has healed.",
+        &format!("{fault} A write that no running node has stored can’t be read for now."),
+    )
 }

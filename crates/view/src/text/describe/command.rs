@@ -49,27 +49,11 @@ fn describe(command: &Command, names: &Names<'_>, tense: Tense<'_>) -> String {
             format!("{node} {}: it keeps its role, and its messages wait", tense("freezes", "froze"))
         }
         Command::Resume(node) => format!("{node} {}", tense("goes on", "resumed")),
-        Command::SetService { node, service } if is_always_zero(service) => {
-            format!("{node} {}", tense("runs at full speed again", "returned to full speed"))
-        }
-        Command::SetService { node, service } => {
-            let slows = tense("slows down: it needs", "slowed down to");
-            format!("{node} {slows} {} for each message", format_distribution(service))
-        }
+        Command::SetService { node, service } => describe_service(*node, service, tense),
         Command::SetSync { node, sync } => {
             format!("{node}'s disk {} {} for a write", tense("now needs", "changed to"), format_distribution(sync))
         }
-        Command::SetLying { node, flush_after: None } => {
-            format!(
-                "{node}'s disk {} its cache",
-                tense("is honest again, and writes out", "stopped lying, and wrote out")
-            )
-        }
-        Command::SetLying { node, flush_after: Some(length) } => {
-            format!(
-                "{node}'s disk {starts} lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
-            )
-        }
+        Command::SetLying { node, flush_after } => describe_lying_disk(*node, *flush_after, tense),
         Command::SetDrift { node, drift } => describe_drift(*node, *drift, tense),
         Command::StepWall { node, by_us } => {
             let way = if *by_us < 0 { "back" } else { "forward" };
@@ -82,11 +66,8 @@ fn describe(command: &Command, names: &Names<'_>, tense: Tense<'_>) -> String {
             format!("{} {is} asked to {operation}, at {node}", names.client(*client))
         }
         Command::SetWorkload { client, on } => {
-            format!(
-                "{} {} sending requests",
-                names.client(*client),
-                if *on { starts } else { tense("stops", "stopped") }
-            )
+            let verb = if *on { starts } else { tense("stops", "stopped") };
+            format!("{} {verb} sending requests", names.client(*client))
         }
         Command::Sleep { client, stops_clock: false } => {
             format!("{} {}", names.client(*client), tense("pauses", "paused"))
@@ -107,6 +88,27 @@ fn describe(command: &Command, names: &Names<'_>, tense: Tense<'_>) -> String {
         Command::Type { node, typing } => describe_typing(*node, typing),
         Command::Move { who, to, .. } => format!("{} {} to {}", names.endpoint(*who), tense("moves", "moved"), to.name),
     }
+}
+
+/// Describes a change of the time that a node needs for each message.
+fn describe_service(node: NodeId, service: &Distribution, tense: Tense<'_>) -> String {
+    if is_always_zero(service) {
+        return format!("{node} {}", tense("runs at full speed again", "returned to full speed"));
+    }
+    let slows = tense("slows down: it needs", "slowed down to");
+    format!("{node} {slows} {} for each message", format_distribution(service))
+}
+
+/// Describes a disk that begins or ceases to report writes as durable while they are only in its cache.
+fn describe_lying_disk(node: NodeId, flush_after: Option<SimDuration>, tense: Tense<'_>) -> String {
+    let Some(length) = flush_after else {
+        let stops = tense("is honest again, and writes out", "stopped lying, and wrote out");
+        return format!("{node}'s disk {stops} its cache");
+    };
+    let starts = tense("starts", "started");
+    format!(
+        "{node}'s disk {starts} lying: what it reports as durable stays in a cache for {length}, and a crash loses it"
+    )
 }
 
 /// Describes a user's edit of a collaborative text at a node: "3 letters are deleted at n1".

@@ -1,0 +1,90 @@
+//! What the statements about a heal claim: merges, a leader's step-down, and the writes that were kept or lost.
+
+use netsplit_guide::story::statement::{DeposedLog, LwwMerge, Recovery};
+use netsplit_sim::base::{NodeId, OpId, SimDuration};
+use netsplit_sim::protocol::{Element, Role, Value};
+use netsplit_sim::sim::Outcome;
+
+use super::narration::is_calm;
+use super::page::Page;
+use super::truth::Request;
+
+pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
+    let truth = &page.truth;
+    let is_kept = |values: &Vec<Value>| matches!(values[..], [Value::Int(held)] if held.to_string() == merge.value);
+    let is_spread = !merge.is_everywhere || merge.value.parse::<i64>().is_err() || truth.held().iter().all(is_kept);
+    let (least, most) = truth.added();
+    let added = merge.correct_total.zip(truth.counter_start()).map(|(total, start)| total - start);
+    merge.lost.iter().all(|op| lost(page, *op, false))
+        && is_spread
+        && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
+}
+
+/// Whether a replica holds the item whose removal a union has undone.
+pub(super) fn is_back(page: &Page<'_>, undone: Option<&Element>) -> bool {
+    undone.is_none_or(|item| page.truth.held().concat().iter().any(|list| list.to_string().contains(&item.to_string())))
+}
+
+pub(super) fn holds_both(page: &Page<'_>, values: &[String; 2]) -> bool {
+    let has_both = |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
+    page.truth.held().iter().any(|held| held.len() > 1 && (!page.is_free_play || has_both(held)))
+}
+
+/// Whether these adds were acknowledged, and the scoreboard counts as many.
+pub(super) fn dropped(page: &Page<'_>, adds: &[OpId]) -> bool {
+    adds.iter().all(|op| page.truth.request(*op).is_acknowledged())
+        && adds.len() <= page.score.lost_writes.count + page.score.writes_at_risk
+}
+
+pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: u64, log: &DeposedLog) -> bool {
+    let truth = &page.truth;
+    // The run pauses a microsecond early, while the old log can still be read.
+    let mut next = page.playback.session().clone();
+    next.advance(next.now().time + SimDuration(1));
+    let last = |node: NodeId| truth.world.observation(node).map(|it| it.last_index);
+    let is_reported = match log {
+        DeposedLog::Replaced { requests, has_acknowledged } => {
+            *has_acknowledged == requests.iter().any(|op| truth.request(*op).is_acknowledged())
+        }
+        DeposedLog::Agrees => last(node) <= last(leader),
+        DeposedLog::Conflicts => truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index),
+    };
+    let is_follower = next.cluster().observation(node).is_some_and(|it| it.role == Role::Follower);
+    is_follower && truth.leads_in(leader) == Some(term) && is_reported
+}
+
+pub(super) fn healed(page: &Page<'_>, replicas_differ: bool) -> bool {
+    page.truth.cut_links() == 0
+        && (!page.is_free_play || replicas_differ == page.truth.held().windows(2).any(|it| it[0] != it[1]))
+}
+
+/// Whether it is known that the heal has lost nothing, and a leader that is called deposed has stepped down.
+pub(super) fn has_recovered(page: &Page<'_>, recovery: Recovery) -> bool {
+    let truth = &page.truth;
+    // Without a quorum behind each write, its only copy may be on a node that is down.
+    let is_raft = page.playback.session().scenario().system.as_raft().is_some();
+    let still_leads = match recovery {
+        Recovery::Deposed(node, term) => truth.leads_in(node).is_some_and(|it| it < term),
+        Recovery::Overwritten | Recovery::Nothing => false,
+    };
+    (is_calm(page) || is_raft && truth.cut_links() == 0) && !still_leads
+}
+
+/// Whether a write was acknowledged, and the timeline strikes it out.
+pub(super) fn lost(page: &Page<'_>, write: OpId, has_later_write: bool) -> bool {
+    let write = page.truth.request(write);
+    let is_later = |it: &Request| it.op > write.op && it.is_acknowledged() && !it.operation.update.is_read();
+    write.is_acknowledged()
+        && (!page.is_free_play || page.marked.contains(&write.op))
+        && (!has_later_write || page.truth.requests_of(write.client).any(is_later))
+}
+
+/// Whether these adds timed out, and yet the counter includes them.
+pub(super) fn committed_late(page: &Page<'_>, adds: &[OpId]) -> bool {
+    let truth = &page.truth;
+    let late: i64 = adds.iter().map(|op| truth.request(*op).amount()).sum();
+    let least = truth.counter_start().map(|start| start + late);
+    adds.iter().all(|op| matches!(truth.request(*op).ended, Some((.., Outcome::Unknown))))
+        && (truth.running() != truth.all()
+            || truth.held().concat().iter().any(|it| matches!(it, Value::Int(total) if Some(*total) >= least)))
+}
