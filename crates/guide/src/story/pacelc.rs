@@ -18,11 +18,10 @@ impl Situation<'_> {
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
         let [strict, fast_reads, ..] = Class::ALL;
         let lag = self.replication_lag().filter(|_| class == fast_reads);
-        let other = if class == strict { fast_reads } else { strict };
-        Some(
-            StoryPanel::of(vec![Statement::TradeOff { class, lag }])
-                .offering(Some(StoryChoice::Main(StoryAction::TryClass(other)))),
-        )
+        // The trade-off on a healthy network comes first, and then the partition.
+        let next =
+            if class == strict { Some(StoryChoice::Main(StoryAction::TryClass(fast_reads))) } else { self.cut_offer() };
+        Some(StoryPanel::of(vec![Statement::TradeOff { class, lag }]).offering(next))
     }
 
     /// Restates the narration of a partition on the map as what the cluster's PACELC class does in one, and offers the

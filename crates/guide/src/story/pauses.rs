@@ -1,13 +1,11 @@
 //! The narration of a leader that steps down, and of siblings: a client reads them, or merges them and drops adds.
 
-use std::collections::BTreeSet;
-
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::{ClientId, OpId};
+use netsplit_sim::base::OpId;
 use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::stage::mechanisms::Beat;
-use netsplit_view::trace::index::{SiblingRead, TracePoint};
+use netsplit_view::trace::index::{SiblingRead, TracePoint, WriteBack};
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
@@ -20,8 +18,6 @@ pub struct SiblingChoice {
     pub value: i64,
     /// "Drop Alice’s two adds".
     pub effect: String,
-    /// The client whose adds it keeps while it drops another's.
-    pub keeps: Option<ClientId>,
 }
 
 impl Situation<'_> {
@@ -50,24 +46,14 @@ impl Situation<'_> {
 
     /// What the client that has read siblings could write back.
     pub(super) fn sibling_choices(&self, read: &SiblingRead) -> Vec<SiblingChoice> {
-        let clients = |ops: &[OpId]| self.clients_of(ops);
-        let all: Vec<OpId> = read.options.iter().flat_map(|option| option.dropped.iter().copied()).collect();
-        let choices = read.options.iter().map(|option| {
-            let kept: Vec<ClientId> = clients(&all).difference(&clients(&option.dropped)).copied().collect();
-            match &option.dropped[..] {
-                [] => SiblingChoice {
-                    value: option.value,
-                    effect: "Keep all, using the app’s own log".to_owned(),
-                    keeps: None,
-                },
-                dropped => SiblingChoice {
-                    value: option.value,
-                    effect: format!("Drop {}", Wording(self.playback).whose_adds(dropped)),
-                    keeps: kept.first().copied(),
-                },
-            }
-        });
-        choices.collect()
+        let choice = |option: &WriteBack| {
+            let effect = match &option.dropped[..] {
+                [] => "Keep all, using the app’s own log".to_owned(),
+                dropped => format!("Drop {}", Wording(self.playback).whose_adds(dropped)),
+            };
+            SiblingChoice { value: option.value, effect }
+        };
+        read.options.iter().map(choice).collect()
     }
 
     /// The narration once a client has merged siblings since a heal, and so dropped acknowledged adds.
@@ -82,9 +68,5 @@ impl Situation<'_> {
         })?;
         let statement = Statement::ClientMerged { client: index.operation(merge.op)?.client, dropped };
         Some(StoryPanel::of(vec![statement]).offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))))
-    }
-
-    fn clients_of(&self, ops: &[OpId]) -> BTreeSet<ClientId> {
-        ops.iter().filter_map(|op| Some(self.playback.trace_index().operation(*op)?.client)).collect()
     }
 }

@@ -72,6 +72,9 @@ impl Layout {
         // A node that was added later has no location yet, so it goes at the bottom of the map.
         let unplaced = Point::new(room.centre().x, room.bottom());
         let wishes: Vec<Point> = contents.nodes.iter().map(|node| place((*node).into()).unwrap_or(unplaced)).collect();
+        if !self.is_tall && self.clients.len() <= 2 {
+            (0..self.clients.len()).for_each(|at| self.uncover_regions(at, &wishes));
+        }
         self.place_near(contents, &wishes);
         for at in 0..self.clients.len() {
             if let Some(region) = place(self.clients[at].client.into()).filter(|_| !self.is_tall) {
@@ -98,6 +101,23 @@ impl Layout {
         };
         map.leader_lines = self.nodes.iter().filter_map(lead).collect();
         self.map = Some(map);
+    }
+
+    /// Slides the card with index `at` inwards if it covers the region of a node, and there is room beside that.
+    fn uncover_regions(&mut self, at: usize, regions: &[Point]) {
+        let card = self.clients[at].card;
+        if !regions.iter().any(|region| card.contains(*region)) {
+            return;
+        }
+        let others =
+            self.clients.iter().map(|it| it.card.grown(8.0, 0.0)).enumerate().filter(|(other, _)| *other != at);
+        let discs = regions.iter().map(|region| Rect::around(*region, 4.4 * COMPACT_RADIUS, 2.0 * COMPACT_RADIUS));
+        let blocked: Vec<Rect> = others.map(|(_, rect)| rect).chain(discs).collect();
+        let row = Rect::new(12.0, card.y, self.size.width - 24.0, card.height);
+        let free = nearest_free(card.centre(), (card.width, card.height), row, &blocked);
+        if let Some(centre) = free.filter(|centre| centre.distance(card.centre()) <= card.width) {
+            self.clients[at].card = Rect::around(centre, card.width, card.height);
+        }
     }
 
     /// Slides the card with index `at` along the bottom until it is below its region at `x`, unless its corner is near

@@ -7,24 +7,32 @@ mod replicas;
 pub use forecast::Forecast;
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::{NodeId, NodeSet, sort_by_key};
 
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
 use replicas::SideConnectivity;
 
-/// The most instructive partition to suggest: the leader is cut off in the largest possible minority. An existing
-/// partition is suggested unchanged.
+/// The most instructive partition to suggest: the leader is cut off in the largest possible minority. On a map,
+/// that minority is the west or the east. An existing partition is suggested unchanged.
 #[must_use]
 pub fn suggested_sides(frame: &StageFrame) -> Vec<NodeSet> {
     if frame.sides.len() > 1 {
         return frame.sides.iter().map(|side| side.nodes).collect();
     }
-    let all: Vec<NodeId> = frame.nodes.iter().map(|node| node.id).collect();
-    let leads = |node: &NodeFrame| matches!(node.role, DisplayRole::Leader);
-    let first = frame.nodes.iter().position(leads).unwrap_or_default();
+    let mut all: Vec<NodeId> = frame.nodes.iter().map(|node| node.id).collect();
+    if let Some(map) = &frame.map {
+        sort_by_key(&mut all, |node| map.site((*node).into()).map(|site| site.east));
+    }
+    let leads = |node: &NodeId| frame.node(*node).is_some_and(|node| node.role == DisplayRole::Leader);
+    let leader = all.iter().position(leads).unwrap_or_default();
     // With two nodes there is no minority, and even so they can be partitioned.
     let few = (all.len().saturating_sub(1) / 2).max(usize::from(all.len() == 2));
+    let first = match frame.map {
+        Some(_) if leader + few >= all.len() => all.len() - few,
+        Some(_) => 0,
+        None => leader,
+    };
     let minority: NodeSet = all.iter().cycle().skip(first).take(few).copied().collect();
     let majority: NodeSet = all.iter().copied().filter(|node| !minority.contains(*node)).collect();
     [majority, minority].into_iter().filter(|side| !side.is_empty()).collect()

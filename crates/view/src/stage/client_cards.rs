@@ -65,6 +65,17 @@ pub struct ClientCardContent {
     pub is_earlier: bool,
     /// Whether the client's workload is running. `None` if it has none.
     pub is_automatic: Option<bool>,
+    /// What it has just read, while the run is paused for it to choose what to write back.
+    pub siblings: Vec<Sibling>,
+}
+
+/// One of the concurrent sums that a read of the shared counter has returned.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sibling {
+    pub value: i64,
+    pub hue: Hue,
+    /// The amounts of the adds that it has, and another sibling lacks.
+    pub adds: Vec<i64>,
 }
 
 impl ClientCardContent {
@@ -90,6 +101,7 @@ impl ClientCardContent {
             counter_amount: None,
             is_earlier: false,
             is_automatic: None,
+            siblings: Vec::new(),
         }
     }
 

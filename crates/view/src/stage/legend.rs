@@ -2,6 +2,7 @@
 
 use netsplit_session::lesson::System;
 
+use crate::stage::client_cards::Sibling;
 use crate::stage::{DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
 
 /// How long an entry stays after its mark has left the stage during playback, in milliseconds. Marks that come and go
@@ -23,6 +24,8 @@ const CROWDED_NODES: usize = 7;
 const MAP_REMARK: &str = "Point at a link for its round-trip time.";
 /// The most entries for a run with a shared counter.
 const COUNTER_ENTRIES: usize = 3;
+/// The most adds that an entry spells out.
+const SUMMANDS: usize = 4;
 
 /// A mark on the stage, in the order of the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -197,6 +200,19 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     entries
 }
 
+/// How the only sibling of a colour came about, while a client chooses among them: ": 12 + 1 + 1". Empty if that is long.
+fn sum_of_sibling(frame: &StageFrame, hue: Hue) -> String {
+    let mut own = frame.cards.iter().flat_map(|card| &card.siblings).filter(|sibling| sibling.hue == hue);
+    match (own.next(), own.next()) {
+        (Some(Sibling { value, adds, .. }), None) if (1..=SUMMANDS).contains(&adds.len()) => {
+            let common = value - adds.iter().sum::<i64>();
+            let term = |add: &i64| format!(" {} {}", if *add < 0 { '−' } else { '+' }, add.unsigned_abs());
+            format!(": {common}{}", adds.iter().map(term).collect::<String>())
+        }
+        _ => String::new(),
+    }
+}
+
 /// The few entries for a run with a shared counter. Its badges and tallies explain themselves.
 fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
     let discs = || frame.nodes.iter().filter(|node| !node.is_hidden).map(|node| &node.disc);
@@ -207,11 +223,12 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
         entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
     }
     for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
-        entries.push((Mark::Value(card.hue), format!("{}’s version", card.name)));
+        entries.push((Mark::Value(card.hue), format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue))));
     }
     let is_empty = |node: &NodeFrame| {
         node.disc.items.is_empty() && node.key_state.as_ref().is_some_and(|it| it.replica_rank.is_none())
     };
+    let is_plain = is_whole && frame.mechanisms.sibling_read.is_none();
     let others = [
         (Mark::Merged, discs().any(|disc| disc.merged_hues.is_some()), "Merged from both"),
         (Mark::CutLink, is_whole && frame.links.iter().any(|link| link.state == LinkState::Cut), "Cut link"),
@@ -221,8 +238,8 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
             "Empty nodes hold no replica of the counter.",
         ),
         (Mark::Remark, frame.map.is_some(), MAP_REMARK),
-        (Mark::Message, is_whole && !frame.links.is_empty(), "Message"),
-        (Mark::Connection, is_whole && !system.has_leaders() && !frame.clients.is_empty(), "Client connection"),
+        (Mark::Message, is_plain && !frame.links.is_empty(), "Message"),
+        (Mark::Connection, is_plain && !system.has_leaders() && !frame.clients.is_empty(), "Client connection"),
     ];
     entries.extend(others.into_iter().filter(|it| it.1).map(|(mark, _, text)| (mark, text.to_owned())));
     entries.into_iter().take(COUNTER_ENTRIES).map(|(mark, text)| LegendEntry { mark, text }).collect()

@@ -6,6 +6,7 @@ mod merge;
 mod merge_words;
 mod placement;
 mod rivalry;
+mod siblings;
 mod side_notes;
 mod side_tallies;
 mod step_down;
@@ -27,7 +28,6 @@ pub use tally_words::Tone;
 pub use crate::playback::deposed::Beat;
 
 use crate::playback::pauses::Pause;
-use crate::stage::client_hue;
 use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
@@ -38,9 +38,6 @@ use crate::trace::index::{OperationSpan, Outage, OutageKind, TraceIndex, TracePo
 
 /// How many entries of its log are drawn under a node.
 pub const SHOWN_ENTRIES: usize = 3;
-
-/// How many of the latest adds are searched for the one that made a sibling.
-const ADDS_SEARCHED: usize = 256;
 
 /// What the stage explains at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -167,8 +164,13 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
-        let siblings = sibling_hues(&now);
-        colour_counter(frame, &shown, &siblings);
+        let hues = siblings::sibling_hues(&now);
+        if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
+            && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
+        {
+            card.siblings = read;
+        }
+        colour_counter(frame, &shown, &hues);
     }
     if let Some(card) = &shown.merge {
         card.colour_discs(frame);
@@ -192,18 +194,6 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
         (shown.tallies, shown.tags, shown.side_notes) = Default::default();
     }
     shown.rivalry.take_if(|_| shown.step_down.is_some());
-}
-
-/// The text of each sibling on the stage, and the colour of the client whose add made that sum.
-fn sibling_hues(now: &Now<'_>) -> Vec<(String, Hue)> {
-    let all = now.index.applied_adds();
-    let recent = all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take(ADDS_SEARCHED);
-    let hue = |text: &String| {
-        let add = recent.clone().find(|add| text.parse() == Ok(add.values[1]))?;
-        Some((text.clone(), client_hue(now.index.operation(add.op)?.client)))
-    };
-    let with_siblings = now.frame.nodes.iter().filter(|node| node.disc.items.len() > 1);
-    with_siblings.flat_map(|node| &node.disc.items).filter_map(|item| hue(&item.text)).collect()
 }
 
 /// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a

@@ -8,7 +8,7 @@ use netsplit_sim::base::ClientId;
 use netsplit_sim::sim::Command;
 use netsplit_view::layout::Rect;
 use netsplit_view::stage::Hue;
-use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus};
+use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus, Sibling};
 
 use super::gestures::Gestures;
 use super::keyboard_navigation::on_key_down;
@@ -24,6 +24,9 @@ const FULL_SIZE: (f32, f32) = (148.0, 158.0);
 
 /// The least width and height of a card whose form is one row, in pixels.
 const ROW_SIZE: (f32, f32) = (132.0, 100.0);
+
+/// The height of a card without a form, in pixels.
+const PLAIN_HEIGHT: f32 = 88.0;
 
 /// How many clients have their form open from the start.
 const OPEN_FORMS: usize = 2;
@@ -147,13 +150,14 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     }
     let is_hidden = client.is_some_and(|client| client.is_hidden);
     let class = format!(
-        "client-card {} {} is-{}{}{}{}{}{}{}",
+        "client-card {} {} is-{}{}{}{}{}{}{}{}",
         room.0.class(),
         card.hue.class(),
         card.status.class(),
         when(card.is_pending, " is-pending"),
         when(card.is_predicted, " is-predicted"),
         when(card.is_earlier, " is-earlier"),
+        when(!card.siblings.is_empty(), " is-asked"),
         when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
         when(is_marked(run_state, id.into()), " marked"),
         when(is_hidden, " dim"),
@@ -170,11 +174,18 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
 fn client_card(id: ClientId) -> AnyView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let is_expanded = RwSignal::new(false);
-    let form = Memo::new(move |_| {
+    // The question about the siblings that it has read takes the form's place.
+    let is_asked =
+        Memo::new(move |_| run_state.frame.read().cards.iter().any(|it| it.client == id && !it.siblings.is_empty()));
+    let rect = move || {
         let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
+        if is_asked.get() { Rect { height: card.height.min(PLAIN_HEIGHT), ..card } } else { card }
+    };
+    let form = Memo::new(move |_| {
+        let card = rect();
         let has_room = placing.layout.read().is_upright || card.width >= ROW_SIZE.0 && card.height >= ROW_SIZE.1;
         match () {
-            () if !allows_forms(run_state) => FormState::Absent,
+            () if !allows_forms(run_state) || is_asked.get() => FormState::Absent,
             () if has_room && clients_with_form(run_state).contains(&id) => FormState::Fixed,
             () if is_expanded.get() => FormState::Expanded,
             () => FormState::Collapsed,
@@ -182,15 +193,14 @@ fn client_card(id: ClientId) -> AnyView {
     });
     let has_form = Memo::new(move |_| matches!(form.get(), FormState::Fixed | FormState::Expanded));
     let room = Memo::new(move |_| {
-        let card = placing.layout.read().client(id).map_or_else(Rect::default, |place| place.card);
+        let card = rect();
         let (width, height) = if form.get() == FormState::Expanded { FULL_SIZE } else { (card.width, card.height) };
         let can_fold = matches!(form.get(), FormState::Collapsed | FormState::Expanded);
         (CardShape::of(width, height, has_form.get()), width.floor(), can_fold)
     });
     let shown = Memo::new(move |_| shown(run_state, id, room.get()));
     let place = move || {
-        let layout = placing.layout.read();
-        let mut card = layout.client(id).map_or_else(Rect::default, |place| place.card);
+        let (mut card, layout) = (rect(), placing.layout.read());
         if form.get() == FormState::Expanded {
             (card.width, card.height) = FULL_SIZE;
             card.x = card.x.min(layout.size.width - card.width - 4.0);
@@ -261,9 +271,19 @@ fn lines(shown: Memo<Shown>) -> AnyView {
         </p>
         <p class="lines" class:has-outcome=move || !shown.read().text.response.is_empty() aria-hidden="true">
             <span class=class(0, "request", "request tight")>{text(|it| it.request.clone())}</span>
-            <b class=class(1, "told", "told tight")>{text(|it| it.response.clone())}</b>
+            <b class=class(1, "told", "told tight")>{move || outcome(&shown.read())}</b>
             <mark>{move || if shown.read().card.status == ResponseStatus::Lost { "lost" } else { "" }}</mark>
         </p>
     }
     .into_any()
+}
+
+/// A card's outcome. Siblings keep the colours that they have on the nodes, if there is room to name them all.
+fn outcome(Shown { card, text, .. }: &Shown) -> AnyView {
+    if card.siblings.is_empty() || text.response != card.response {
+        return text.response.clone().into_any();
+    }
+    let chip =
+        |it: &Sibling| view! { " " <span class=format!("chip {}", it.hue.class())>{it.value.to_string()}</span> };
+    view! { "got" {card.siblings.iter().map(chip).collect_view()} }.into_any()
 }

@@ -32,12 +32,18 @@ pub(crate) fn fetch_coast(run_state: RunState) {
 }
 
 /// The land, and the lines to nodes that are drawn away from their sites.
-pub(super) fn land(run_state: RunState, map: &MapLayout) -> AnyView {
+/// On torn paper, the land is cut out of these `pieces`, which have the colours of their sides.
+pub(super) fn land(run_state: RunState, map: &MapLayout, pieces: Vec<AnyView>) -> AnyView {
     let at =
         format!("translate({:.1} {:.1}) scale({:.4})", map.origin.x, map.origin.y, map.scale / COAST_UNITS_PER_DEGREE);
     let leads: String = map.leader_lines.iter().map(|(from, to)| polyline(&[*from, *to])).collect();
-    view! { <g class="map"><path class="land" transform=at d=run_state.coast.get()></path><path class="lead" d=leads></path></g> }
-        .into_any()
+    let mut land = view! { <path class="land" transform=at d=run_state.coast.get()></path> }.into_any();
+    if !pieces.is_empty() {
+        let id = format!("{}coast", run_state.id_prefix);
+        let clip = format!("url(#{id})");
+        land = view! { <clipPath id=id>{land}</clipPath> <g clip-path=clip>{pieces}</g> }.into_any();
+    }
+    view! { <g class="map">{land}<path class="lead" d=leads></path></g> }.into_any()
 }
 
 /// A text with a lighter note after it, centred on a point of the stage.

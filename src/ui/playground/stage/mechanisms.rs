@@ -23,10 +23,11 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 pub(crate) fn Mechanisms() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let shown = Memo::new(move |_| visible_mechanisms(run_state));
-    // Both of two compared runs show where their partition was, also the one that has nothing to merge.
+    // Both of two compared runs show where their partition was, also the one that has nothing to merge. So does a
+    // run that has paused for what a heal has caused.
     let healed_sides = Memo::new(move |_| {
         let is_compared = run_state.main().comparison.read().is_some() && run_state.seen_by.get() == SeenBy::Observer;
-        is_compared.then(|| run_state.frame.track())?;
+        (is_compared || shown.read().is_for_one_instant()).then(|| run_state.frame.track())?;
         run_state.with_playback(healed_partition).flatten().map(|(_, sides)| sides)
     });
     let content = move || {

@@ -29,16 +29,17 @@ pub(super) fn Sheet() -> impl IntoView {
         let sheet = |layout: &Layout, opacity: f32| {
             let path =
                 |class: String, d: String, width: f32| view! { <path class=class d=d stroke-width=width></path> };
-            let piece = |piece: &SheetPiece| {
+            let piece = |class: &str, piece: &SheetPiece| {
                 let hue = hues.iter().find(|(nodes, _)| !nodes.intersection(piece.nodes).is_empty());
-                path(format!("piece {}", hue.map_or(Hue::Neutral, |it| it.1).class()), piece.path(), 0.0)
+                path(format!("{class} {}", hue.map_or(Hue::Neutral, |it| it.1).class()), piece.path(), 0.0).into_any()
             };
+            let pieces = |class: &str| layout.pieces.iter().map(|it| piece(class, it)).collect::<Vec<_>>();
             let tear = layout.tear_path();
             view! {
                 <g clip-path=format!("url(#{clip})") opacity=opacity>
                     {rect(layout, "paper", 0.5)}
-                    {layout.pieces.iter().map(piece).collect_view()}
-                    {layout.map.as_ref().map(|map| land(run_state, map))}
+                    {pieces("piece")}
+                    {layout.map.as_ref().map(|map| land(run_state, map, pieces("torn-land")))}
                     {rect(layout, "edge", 0.5)}
                     {path("edge".to_owned(), tear.clone(), layout.gap + 2.0)}
                     {path("gap".to_owned(), tear, layout.gap)}

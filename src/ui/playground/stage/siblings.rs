@@ -6,9 +6,11 @@ use netsplit_guide::story::{SiblingChoice, StoryPanel};
 use netsplit_session::lesson::Tool;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::protocol::{Update, Value};
+use netsplit_view::layout::Rect;
 use netsplit_view::stage::Hue;
 use netsplit_view::stage::{Conflict, SeenBy, conflicts};
 
+use super::layout_state::LayoutState;
 use crate::ui::playground::interventions;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 
@@ -77,18 +79,27 @@ fn write_back_prompt(run_state: RunState, client: ClientId, choices: Vec<Sibling
     let frame = run_state.frame.get_untracked();
     let card = |id: ClientId| frame.cards.iter().find(|card| card.client == id);
     let question = format!("What should {} write back?", card(client).map_or("the client", |it| &it.name));
-    let button = |SiblingChoice { value, effect, keeps }| {
+    let siblings = card(client).map_or(&[][..], |it| &it.siblings);
+    let is_of_both = [Hue::First, Hue::Second].iter().all(|hue| siblings.iter().any(|it| it.hue == *hue));
+    let button = |(at, SiblingChoice { value, effect }): (usize, SiblingChoice)| {
         let write = move |_| {
             interventions::request(run_state, client.into(), Update::Write(Value::Int(value)));
             resume(run_state);
         };
-        let hue = keeps.and_then(card).map_or(Hue::Neutral, |it| it.hue);
-        view! { <button type="button" on:click=write><b class=hue.class()>{value.to_string()}</b> " " {effect}</button> }
+        let hue =
+            siblings.get(at).map_or(if is_of_both { "first both" } else { Hue::Neutral.class() }, |it| it.hue.class());
+        view! { <button type="button" on:click=write><b class=hue>{value.to_string()}</b> " " {effect}</button> }
+    };
+    let layout = expect_context::<LayoutState>().layout;
+    let is_under_card = move || {
+        let layout = layout.read();
+        let gap = |card: Rect| (layout.size.width - card.right(), layout.size.height - card.y);
+        layout.client(client).is_some_and(|it| matches!(gap(it.card), (..16.0, 260.0..310.0)))
     };
     view! {
-        <section class="write-back" aria-label="Siblings">
+        <section class="write-back" class:pointing=is_under_card aria-label="Siblings">
             <h3>{question}</h3>
-            {choices.into_iter().map(button).collect_view()}
+            {choices.into_iter().enumerate().map(button).collect_view()}
         </section>
     }
     .into_any()

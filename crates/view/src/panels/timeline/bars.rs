@@ -14,8 +14,10 @@ use crate::trace::index::OperationSpan;
 
 /// The least width of a bar, in pixels, unless widening it would make it overlap another.
 const MIN_WIDTH: f64 = 5.0;
-/// The space between a label and the edge of a bar or another label, in pixels.
+/// The space between a label and a bar or label beside it, in pixels.
 const PADDING: f64 = 3.0;
+/// The least space between a label and the ends of the bar that it is in, in pixels.
+const INSET: f64 = 1.0;
 /// The least height of a bar that has its label inside, in pixels.
 const LABEL_HEIGHT: f64 = 14.0;
 /// Only this many of the latest requests are drawn.
@@ -192,7 +194,7 @@ fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes,
                 && others.all(|it| is_apart(it.left, it.right))
         };
         let place = |width: f64| {
-            let has_room = bar.height >= LABEL_HEIGHT && width + 2.0 * PADDING <= bar.right - bar.left;
+            let has_room = bar.height >= LABEL_HEIGHT && width + 2.0 * INSET <= bar.right - bar.left;
             let inside = has_room.then(|| (bar.left + bar.right - width) / 2.0);
             // A request that was made on purpose is worth a label that sticks out of its bar.
             let is_wide = request.is_scheduled && bar.height >= LABEL_HEIGHT && bar.right - bar.left > 4.0 * PADDING;

@@ -182,7 +182,14 @@ pub(crate) fn bar_words(op_span: &OperationSpan, status: ResponseStatus, has_lat
         _ => chip_words(op_span, status, has_latency),
     };
     let full = if status == ResponseStatus::Lost { (full, " lost".to_owned()) } else { (String::new(), full) };
-    std::iter::once(full).chain((!problem.is_empty()).then(|| (String::new(), problem.to_owned()))).collect()
+    let short = match &op_span.ended {
+        // Siblings are too rare to go without a label.
+        Some((_, Outcome::Ok { values, .. })) if status == ResponseStatus::Ok && values.len() > 1 => {
+            values.iter().map(|value| shortened(&value.to_string())).collect::<Vec<_>>().join(", ")
+        }
+        _ => problem.to_owned(),
+    };
+    std::iter::once(full).chain((!short.is_empty()).then(|| (String::new(), short))).collect()
 }
 
 #[cfg(test)]

@@ -9,7 +9,8 @@ use super::{group, text};
 /// The class and the content of the card that shows the old leader's log above the entries that it receives.
 pub(super) fn logs(step: &StepDown, logs: &ComparedLogs) -> (String, Vec<AnyView>) {
     let cell = |cell: &LogCell, state: &str| {
-        text(&format!("cell {state} {}", cell.hue.class()), if cell.is_noop { "no-op" } else { &cell.text })
+        let (kind, words) = if cell.is_noop { ("no-op", "no-op") } else { ("", cell.text.as_str()) };
+        text(&format!("cell {state} {kind} {}", cell.hue.class()), words)
     };
     let row = |name: String, term: u64, common: Option<AnyView>, cells: &[LogCell], state: &str| {
         let head = group("", vec![text("strong", &name), text("detail", &format!("term {term}"))]);
