@@ -163,6 +163,15 @@ impl Setup {
         (known.nodes > 1 || scenario.world.nodes == 1)
             && comparable(known.system.clone()) == comparable(scenario.system.clone())
     }
+
+    /// How a known database is set up. Its description counts its own nodes, and the user may have another number.
+    #[must_use]
+    pub fn describe_database(scenario: &Scenario, known: &KnownSystem) -> String {
+        match scenario.world.nodes {
+            nodes if nodes == known.nodes => known.setup.clone(),
+            nodes => format!("{} That describes {} nodes, and this cluster has {nodes}.", known.setup, known.nodes),
+        }
+    }
 }
 
 /// Who adds what to a scenario's counter, and what an add is under its settings. `None` without a counter.

@@ -1,16 +1,16 @@
 //! What to say just after a heal: what was lost, or else what became of the logs.
 
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::SimDuration;
-use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
-use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, TracePoint};
+use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 
 use super::demo::Demo;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::{NEWS_LASTS, Situation};
 use super::state::{ClusterState, cut_link_count};
-use super::statement::{Recovery, Statement};
+use super::statement::{LossCause, Recovery, Statement};
 use crate::setup::fencing_switch;
 
 /// How long replicas get to catch up after a heal, before the narration concludes that nothing was lost.
@@ -32,20 +32,21 @@ impl Situation<'_> {
         let gone =
             lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
         if let Some(write) = gone.max_by_key(|write| write.record) {
-            let has_later_write =
-                self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at);
+            let has_later_write = write.invoked_at < healed.at
+                && self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at);
             let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
                 .then_some(StoryAction::ReplayWithFencing);
             // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
             let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
-            let statement = Statement::LostAfterHeal { write: write.op, has_later_write };
+            let statement =
+                Statement::LostAfterHeal { write: write.op, has_later_write, cause: self.cause_of_loss(write) };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
         if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.disc.items.len() > 1) {
             return Some(StoryPanel::of(vec![Statement::SiblingsHeld]));
         }
         if since < CATCH_UP || !lost.is_empty() {
-            let running = self.frame.nodes.iter().filter(|node| node.role != DisplayRole::Down);
+            let running = self.frame.nodes.iter().filter(|node| node.is_running());
             let mut held = running.map(|node| &node.disc.items).filter(|items| !items.is_empty());
             let first = held.next().map_or(&[][..], Vec::as_slice);
             let replicas_differ =
@@ -62,6 +63,18 @@ impl Situation<'_> {
         let has_earlier_losses = !lost_writes(self.playback).is_empty();
         let statement = Statement::NothingLost { has_earlier_losses, recovery: self.recovery(healed) };
         Some(StoryPanel::of(vec![statement]).offering(next))
+    }
+
+    fn cause_of_loss(&self, write: &OperationSpan) -> Option<LossCause> {
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let losses = index.losses().iter().filter(|loss| !loss.by_crash && loss.when.record.0 < seen);
+        if losses.flat_map(|loss| loss.entries.iter()).any(|it| it.entry.request.is_some_and(|it| it.op == write.op)) {
+            return Some(LossCause::Overwritten);
+        }
+        let rule = self.scenario().system.capabilities().conflict_rule(&write.operation.key);
+        let mut merges = index.merges().iter().take_while(|merge| merge.when.record.0 < seen);
+        (rule == Some(Conflicts::LastWriterWins) && merges.any(|merge| merge.undoes.contains(&write.op)))
+            .then_some(LossCause::LaterTimestamp)
     }
 
     /// What became of a superseded leader and of uncommitted entries since a heal.

@@ -6,7 +6,7 @@ use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::readings::{LossKind, reported_loss};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event};
-use netsplit_view::stage::client_cards::{is_stale_read, is_still_served};
+use netsplit_view::stage::client_cards::{is_stale_read, is_still_served, lost_writes};
 use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
 
@@ -86,8 +86,13 @@ impl<'a> StoryNarrator<'a> {
     }
 
     /// Whether a caption still applies. One about a client's request no longer does once that client has had a later
-    /// acknowledgement.
+    /// acknowledgement, nor one about a lost write once a sum that includes it has won.
     fn is_still_current(&self, news: &Caption) -> bool {
+        let reported =
+            |kind: &KeyEventKind| if let KeyEventKind::Replica(it) = kind { reported_loss(it) } else { None };
+        if self.events_of(news).find_map(reported).is_some_and(|(op, _)| !lost_writes(self.playback).contains(&op)) {
+            return false;
+        }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
         let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
         // What was said of an attempt is over with the request's own answer.

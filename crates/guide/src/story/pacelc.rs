@@ -44,7 +44,8 @@ impl Situation<'_> {
             (_, Otherwise::BeFast) => InPartition::OnlyMajorityCommits,
         };
         panel.statements.insert(0, Statement::ClassInPartition(class, does));
-        let is_follower = |node| self.frame.node(node).is_some_and(|it| it.role == DisplayRole::Follower);
+        let is_follower =
+            |node| self.frame.node(node).is_some_and(|it| it.role == DisplayRole::Follower && !it.is_paused);
         let has_follower = self.frame.sides.iter().any(|side| !side.has_quorum() && side.nodes.iter().any(is_follower));
         if has_follower && raft.is_some_and(|raft| raft.follower_reads == FollowerReads::Local) {
             panel.statements.push(Statement::FollowersServeReads);

@@ -6,7 +6,7 @@ use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::stage::mechanisms::RivalryKind;
-use netsplit_view::stage::{DisplayRole, Hue};
+use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
 
 use super::first_minute::has_clients_on_both_sides;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -40,8 +40,7 @@ impl Situation<'_> {
         let nodes = self.scenario().world.nodes;
         let is_available = matches!(&self.scenario().system, System::Leaderless(config)
             if config.w == 1 && config.r == 1 && !config.one_owner && config.n == nodes);
-        let is_running =
-            |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
+        let is_running = |node: NodeId| self.frame.node(node).is_some_and(NodeFrame::is_running);
         let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(is_running));
         self.pacelc_in_partition(self.describe_sides(is_available), is_available)
     }
@@ -79,7 +78,7 @@ impl Situation<'_> {
 
     /// How many sides have acknowledged a write since they were cut off, and still have a node running.
     pub(super) fn writing_sides(&self) -> usize {
-        let is_running = |node: NodeId| self.frame.node(node).is_some_and(|it| it.role != DisplayRole::Down);
+        let is_running = |node: NodeId| self.frame.node(node).is_some_and(NodeFrame::is_running);
         let sides = self.frame.sides.iter().filter(|side| side.nodes.iter().any(is_running));
         sides.filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
     }

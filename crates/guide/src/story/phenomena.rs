@@ -34,7 +34,11 @@ impl Situation<'_> {
             MergeRule::Siblings if merge.conflicts == Conflicts::Highest => {
                 Statement::HighestWins(merge.result.clone())
             }
-            MergeRule::Siblings => Statement::SiblingsMerge(merge.versions.each_ref().map(|it| it.value.clone())),
+            // Either side may have had siblings already, of which the other has replaced some.
+            MergeRule::Siblings if self.frame.has_counter => {
+                Statement::SiblingsMerge(merge.result.split(" | ").map(str::to_owned).collect())
+            }
+            MergeRule::Siblings => Statement::SiblingsMerge(merge.versions.iter().map(|it| it.value.clone()).collect()),
         };
         let action = match (&statement, merge.versions[1].client) {
             // The first minute ends with its lost write.

@@ -72,8 +72,8 @@ pub enum Statement {
     UnionMerge(Option<Element>),
     /// Two versions have just met, and reads return this higher one.
     HighestWins(String),
-    /// These two values have just met, and both are kept.
-    SiblingsMerge([String; 2]),
+    /// These values have just met, and all are kept.
+    SiblingsMerge(Vec<String>),
     /// A replica holds several versions of the counter.
     SiblingsHeld,
     /// This client's read has just returned several values.
@@ -90,7 +90,7 @@ pub enum Statement {
     /// No acknowledged write has been lost since the heal.
     NothingLost { has_earlier_losses: bool, recovery: Recovery },
     /// No node has held this acknowledged write since the heal. Its client may have had another acknowledged since.
-    LostAfterHeal { write: OpId, has_later_write: bool },
+    LostAfterHeal { write: OpId, has_later_write: bool, cause: Option<LossCause> },
     /// These adds were committed in the last few seconds, after their clients had stopped waiting.
     CommittedAfterTimeout(Vec<OpId>),
 
@@ -164,6 +164,15 @@ pub enum DeposedLog {
     Conflicts,
     /// The entries of these requests are replaced.
     Replaced { requests: Vec<OpId>, has_acknowledged: bool },
+}
+
+/// Why an acknowledged write is gone, if the trace shows it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LossCause {
+    /// A version that lacks it has won by its timestamp. With skewed clocks, that need not be a concurrent one.
+    LaterTimestamp,
+    /// Its log entry was replaced by those of another leader.
+    Overwritten,
 }
 
 /// What a heal has done to the logs.

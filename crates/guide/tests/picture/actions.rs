@@ -25,6 +25,11 @@ pub(super) enum Action {
     ChangeSides(u8),
     /// Crashes a node, or restarts it.
     ToggleCrash(u8),
+    /// Pauses a node, or resumes it.
+    TogglePause(u8),
+    /// Moves a node's clock by half a second, forward or back.
+    SkewClock(u8, bool),
+    Isolate(u8),
     Change(Change),
     /// Chooses the known database with this index.
     Database(u8),
@@ -48,10 +53,10 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         drawn += 1;
         range(stream.at(drawn), 0, u64::from(end) - 1) as u8
     };
-    let action = |at: usize| match below(40) {
+    let action = |at: usize| match below(43) {
         kind if at % 2 == 1 => match kind {
-            0..30 => Action::Watch(1 + below(40)),
-            30..36 => Action::WatchSlowly(1 + below(16)),
+            0..33 => Action::Watch(1 + below(40)),
+            33..39 => Action::WatchSlowly(1 + below(16)),
             _ => Action::Step(1 + below(20)),
         },
         0..6 => Action::PressButton,
@@ -68,7 +73,10 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         35 => Action::Read(below(6)),
         36 => Action::Auto(below(6), below(2) == 0),
         37..39 => Action::SeekBack(below(30)),
-        _ => Action::Undo,
+        39 => Action::Undo,
+        40 => Action::TogglePause(below(9)),
+        41 => Action::SkewClock(below(9), below(2) == 0),
+        _ => Action::Isolate(below(9)),
     };
     (0..count).map(action).collect()
 }

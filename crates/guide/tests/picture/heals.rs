@@ -1,11 +1,12 @@
 //! What the statements about a heal claim: merges, a leader's step-down, and the writes that were kept or lost.
 
-use netsplit_guide::story::statement::{DeposedLog, LwwMerge, Recovery};
+use netsplit_guide::story::statement::{DeposedLog, LossCause, LwwMerge, Recovery};
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
 use netsplit_sim::sim::Outcome;
 
-use super::narration::is_calm;
+use super::narration::{has_rule, is_calm};
 use super::page::Page;
 use super::truth::Request;
 
@@ -25,9 +26,9 @@ pub(super) fn is_back(page: &Page<'_>, undone: Option<&Element>) -> bool {
     undone.is_none_or(|item| page.truth.held().concat().iter().any(|list| list.to_string().contains(&item.to_string())))
 }
 
-pub(super) fn holds_both(page: &Page<'_>, values: &[String; 2]) -> bool {
-    let has_both = |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
-    page.truth.held().iter().any(|held| held.len() > 1 && (!page.is_free_play || has_both(held)))
+pub(super) fn holds_all(page: &Page<'_>, values: &[String]) -> bool {
+    let has_all = |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
+    page.truth.held().iter().any(|held| held.len() > 1 && (!page.is_free_play || has_all(held)))
 }
 
 /// Whether these adds were acknowledged, and the scoreboard counts as many.
@@ -77,6 +78,14 @@ pub(super) fn lost(page: &Page<'_>, write: OpId, has_later_write: bool) -> bool 
     write.is_acknowledged()
         && (!page.is_free_play || page.marked.contains(&write.op))
         && (!has_later_write || page.truth.requests_of(write.client).any(is_later))
+}
+
+/// Whether the system can lose a write in this way.
+pub(super) fn is_possible(page: &Page<'_>, cause: Option<LossCause>) -> bool {
+    cause.is_none_or(|cause| match cause {
+        LossCause::LaterTimestamp => has_rule(page, Conflicts::LastWriterWins),
+        LossCause::Overwritten => page.playback.session().scenario().system.has_leaders(),
+    })
 }
 
 /// Whether these adds timed out, and yet the counter includes them.

@@ -115,7 +115,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
         Statement::UnionMerge(undone) => has_rule(page, Conflicts::Union) && heals::is_back(page, undone.as_ref()),
         Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),
-        Statement::SiblingsMerge(values) => heals::holds_both(page, values),
+        Statement::SiblingsMerge(values) => heals::holds_all(page, values),
         Statement::SiblingsHeld => truth.held().iter().any(|values| values.len() > 1),
         Statement::SiblingsRead { client, values } => truth.world.last_read(*client).map(<[_]>::len) == Some(*values),
         Statement::ClientMerged { dropped, .. } => has_rule(page, Conflicts::Siblings) && heals::dropped(page, dropped),
@@ -126,7 +126,9 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::NothingLost { has_earlier_losses, recovery } => {
             (*has_earlier_losses || page.score.lost_writes.count == 0) && heals::has_recovered(page, *recovery)
         }
-        Statement::LostAfterHeal { write, has_later_write } => heals::lost(page, *write, *has_later_write),
+        Statement::LostAfterHeal { write, has_later_write, cause } => {
+            heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause)
+        }
         Statement::CommittedAfterTimeout(adds) => heals::committed_late(page, adds),
 
         Statement::Event(caption) => is_script || event_holds(page, caption),
@@ -240,6 +242,6 @@ fn named_nodes(text: &str) -> NodeSet {
 }
 
 /// Whether the replicas resolve conflicts by this rule.
-fn has_rule(page: &Page<'_>, rule: Conflicts) -> bool {
+pub(super) fn has_rule(page: &Page<'_>, rule: Conflicts) -> bool {
     page.playback.session().scenario().system.capabilities().conflict_rule(&page.truth.key) == Some(rule)
 }

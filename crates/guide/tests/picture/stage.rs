@@ -1,6 +1,6 @@
 //! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
 
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{NodeStatus, Outcome};
 use netsplit_view::stage::DisplayRole;
@@ -30,6 +30,10 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         if matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader) {
             checks.expect("a leader's badge is on a leader", page.truth.leads_in(node.id).is_some(), evidence)?;
         }
+        if node.role == DisplayRole::Follower {
+            let leads = node.role_label.contains("leader") || node.accessible_name.contains("says: leader");
+            checks.expect("a follower isn't called a leader elsewhere", !leads, evidence)?;
+        }
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
             let has_more = page.truth.world.observation(node.id).is_some_and(|it| it.last_index > it.applied_index);
             checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
@@ -58,6 +62,13 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = usize::from(tally.reached) == reached
             || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
         checks.expect("a side's tally counts its nodes", is_right, evidence)?;
+        if tally.has_leader && tally.values.len() == 1 {
+            checks.expect(
+                "a side that is still at a value has added nothing",
+                !has_added(page, tally.nodes),
+                evidence,
+            )?;
+        }
         if let Some(last) = tally.values.last() {
             let is_held = running.iter().any(|node| truth.values(node) == [Value::Int(*last)]);
             let is_add =
@@ -70,6 +81,19 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         }
     }
     Ok(())
+}
+
+/// Whether a client of a side has had an add acknowledged that it sent after the visitor's last intervention.
+fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
+    let (truth, session) = (&page.truth, page.playback.session());
+    let Some((last, _)) = session.active_branch().commands()[..session.applied()].last() else { return false };
+    let is_there = |client: ClientId| {
+        truth.all().iter().all(|node| side.contains(node) || !truth.world.passes(client.into(), node.into()))
+    };
+    truth
+        .requests
+        .iter()
+        .any(|it| it.began.1 > last.time && it.amount() > 0 && it.is_acknowledged() && is_there(it.client))
 }
 
 /// Whether a card describes this request and its outcome.
@@ -131,5 +155,9 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let evidence = || format!("{entries:?} with {:?}", page.truth.held());
     let is_repeated = |at: usize| entries[..at].iter().any(|other| other.text == entries[at].text);
     checks.expect("the legend says nothing twice", !(0..entries.len()).any(is_repeated), evidence)?;
+    for sibling in page.frame.cards.iter().flat_map(|card| &card.siblings) {
+        let is_add = |amount: &i64| page.truth.requests.iter().any(|it| it.amount() == *amount);
+        checks.expect("a sibling is a sum of adds that were made", sibling.adds.iter().all(is_add), evidence)?;
+    }
     checks.expect("the legend has three entries at most", entries.len() <= 3, evidence)
 }

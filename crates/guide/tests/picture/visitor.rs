@@ -66,7 +66,11 @@ impl Visitor {
             Action::Change(change) => self.change(change, checks)?,
             Action::Database(index) => {
                 let known = DATABASES[usize::from(*index) % DATABASES.len()].clone();
-                self.change(&Change::Database(Box::new(known)), checks)?;
+                self.change(&Change::Database(Box::new(known.clone())), checks)?;
+                let scenario = self.playback.session().scenario();
+                let (text, nodes) = (Setup::describe_database(scenario, &known), scenario.world.nodes);
+                let is_right = nodes == known.nodes || text.ends_with(&format!("this cluster has {nodes}."));
+                checks.expect("a database's description fits the number of nodes", is_right, || text)?;
             }
             Action::Quorums(n, r, w) => {
                 if let Controls::Leaderless { .. } = Setup::of(self.playback.session().scenario()).controls {
@@ -118,6 +122,12 @@ impl Visitor {
             }
             Action::ToggleCrash(it) if frame.node(node(it))?.role == DisplayRole::Down => Command::Restart(node(it)),
             Action::ToggleCrash(it) => Command::Crash { node: node(it), keep_some: false },
+            Action::TogglePause(it) if frame.node(node(it))?.is_paused => Command::Resume(node(it)),
+            Action::TogglePause(it) if frame.node(node(it))?.role != DisplayRole::Down => Command::Pause(node(it)),
+            Action::SkewClock(it, is_forward) => {
+                Command::StepWall { node: node(it), by_us: if is_forward { 500_000 } else { -500_000 } }
+            }
+            Action::Isolate(it) if frame.nodes.len() > 1 => Command::Isolate(node(it).into()),
             Action::Send(by, number) => request(by, frame.cards[0].write_kind.parse(&number.to_string()).ok()?),
             Action::WriteBack(choice) => {
                 let (by, choices) = StoryPanel::sibling_question(&self.playback, frame)?;

@@ -67,19 +67,14 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
 /// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge
 /// one.
 fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
-    let here = frame.nodes.iter().filter(|node| side.contains(node.id) && is_running(node)).count();
-    match frame.node(writer).is_some_and(is_running) {
+    let here = frame.nodes.iter().filter(|node| side.contains(node.id) && node.is_running()).count();
+    match frame.node(writer).is_some_and(NodeFrame::is_running) {
         true if side.contains(writer) && here < copies => {
             format!("serves reads; writes to {writer} wait for replicas on another side")
         }
         true if side.contains(writer) => format!("{writer} accepts writes, and every node serves reads"),
         _ => "serves reads, which may be stale, but accepts no writes".to_owned(),
     }
-}
-
-/// Whether a node handles messages.
-fn is_running(node: &NodeFrame) -> bool {
-    node.role != DisplayRole::Down && !node.is_paused
 }
 
 /// Whether a node counts towards a majority. A lock's storage server isn't part of the lock service.
@@ -114,7 +109,7 @@ fn preview_by_majority(
     let mut lines = Vec::new();
     for (nodes, clients) in sides {
         let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(frame, node));
-        let run = here().filter(|node| is_running(node)).count();
+        let run = here().filter(|node| node.is_running()).count();
         let (count, idle) = (here().count(), here().count() - run);
         let primary = lone_primaries.intersection(*nodes).iter().next();
         let words = match () {
@@ -138,7 +133,7 @@ fn preview_by_majority(
 
 /// Describes each side of a leaderless system by the keys for which it has a quorum.
 fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
-    let all_run: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
+    let all_run: NodeSet = frame.nodes.iter().filter(|node| node.is_running()).map(|node| node.id).collect();
     let side_nodes =
         |nodes: NodeSet| SideConnectivity { running: nodes.intersection(all_run), are_linked: &|_, _| true };
     let words = |nodes: NodeSet| {

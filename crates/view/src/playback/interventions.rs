@@ -11,6 +11,7 @@ impl Playback {
     /// # Errors
     /// When the command cannot be carried out; nothing has changed then.
     pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
+        self.finish_step_down();
         let common = self.records_at_cursor();
         self.session.apply(command)?;
         self.lookahead.fork(&self.session, common);

@@ -139,6 +139,14 @@ impl Playback {
         }
     }
 
+    /// Lets the message arrive for which a step-down has paused a microsecond early. The page has already said what it
+    /// does, so a command must come after it, and so must a close look at the old leader.
+    pub fn finish_step_down(&mut self) {
+        if let Some(Pause::StepDown(_, Beat::Discards)) = self.pause_at_cursor() {
+            self.seek(self.session.now().time + SimDuration(1));
+        }
+    }
+
     /// Simulates ahead until a time, so that the pauses up to there are known.
     fn look_ahead_to(&mut self, time: SimTime) {
         while self.lookahead.known_through() <= time && self.lookahead.advance() {}

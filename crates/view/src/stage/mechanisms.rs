@@ -215,8 +215,13 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(Strin
         if let [item] = &mut node.disc.items[..] {
             (item.hue, node.disc.hue) = (hue.unwrap_or_default(), hue.unwrap_or_default());
         }
-        if shown.step_down.as_ref().is_some_and(|step| step.node == node.id) {
-            (node.role, node.disc.pending_hue) = (DisplayRole::Follower, None);
+        if let Some(step) = shown.step_down.as_ref().filter(|step| step.node == node.id) {
+            node.disc.pending_hue = None;
+            if node.term < Some(step.term) {
+                let label = format!("follower, term {}", step.term);
+                node.accessible_name = node.accessible_name.replacen(&node.role_label, &label, 1);
+                (node.role, node.term, node.role_label) = (DisplayRole::Follower, Some(step.term), label);
+            }
         }
     }
 }

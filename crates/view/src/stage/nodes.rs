@@ -51,6 +51,14 @@ pub struct NodeFrame {
     pub accessible_name: String,
 }
 
+impl NodeFrame {
+    /// Whether it handles messages: it is neither down nor paused.
+    #[must_use]
+    pub fn is_running(&self) -> bool {
+        self.role != DisplayRole::Down && !self.is_paused
+    }
+}
+
 /// The node roles that the cluster diagram tells apart by colour, shape and sign.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum DisplayRole {

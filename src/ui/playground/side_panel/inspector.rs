@@ -9,7 +9,9 @@ use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
 use netsplit_view::panels::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
+use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::mechanisms::Beat;
 
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
@@ -38,6 +40,19 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
     let node =
         Memo::new(move |_| if let Some(Selected::Node(node)) = run_state.selected.get() { Some(node) } else { None });
+    Effect::new(move |_| {
+        let deposed = run_state
+            .frame
+            .read()
+            .mechanisms
+            .step_down
+            .as_ref()
+            .filter(|it| it.beat == Beat::Discards)
+            .map(|it| it.node);
+        if deposed.is_some() && deposed == node.get() {
+            run_state.update(Playback::finish_step_down);
+        }
+    });
     let deselect = move |_| {
         run_state.selected.set(None);
         focus("panel");

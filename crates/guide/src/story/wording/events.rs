@@ -10,7 +10,7 @@ use netsplit_view::trace::index::OperationSpan;
 
 use super::{Wording, Words};
 use crate::story::panel::headline_or;
-use crate::story::statement::{DeposedLog, Recovery};
+use crate::story::statement::{DeposedLog, LossCause, Recovery};
 
 impl<'a> Wording<'a> {
     pub(super) fn stepped_down(&self, node: NodeId, leader: NodeId, term: u64, log: &DeposedLog) -> Words {
@@ -59,17 +59,18 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub(super) fn lost_after_heal(&self, write: OpId, has_later_write: bool) -> Words {
+    pub(super) fn lost_after_heal(&self, write: OpId, has_later_write: bool, cause: Option<LossCause>) -> Words {
         let named = format!("{}’s acknowledged write is lost.", self.name(self.request(write).client));
-        let why = match self.scenario().system.has_leaders() {
-            true => "the winning side never had it",
-            false => "a concurrent write replaced it",
+        let why = match cause {
+            Some(LossCause::Overwritten) => " because the winning side never had it",
+            Some(LossCause::LaterTimestamp) => ": a version without it had a later timestamp",
+            None => "",
         };
         // The client's card shows its latest write, which is a different one.
         let when = if has_later_write { " from before the heal" } else { "" };
         Words::new(
             &headline_or(named, "An acknowledged write is lost."),
-            &format!("The partition has healed, and {}{when} is gone because {why}.", self.acknowledged(write)),
+            &format!("The partition has healed, and {}{when} is gone{why}.", self.acknowledged(write)),
         )
     }
 

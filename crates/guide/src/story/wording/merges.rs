@@ -4,7 +4,7 @@ use netsplit_sim::base::{ClientId, OpId};
 use netsplit_sim::protocol::{Element, Update};
 use netsplit_view::playback::caption::wording::capitalize;
 use netsplit_view::stage::mechanisms::quoted;
-use netsplit_view::text::describe::{possessive, unquoted};
+use netsplit_view::text::describe::{list, possessive, unquoted};
 
 use super::{Wording, Words, number_word};
 use crate::story::demo::is_home;
@@ -12,7 +12,7 @@ use crate::story::panel::headline_or;
 use crate::story::statement::LwwMerge;
 
 pub(super) fn counter_merge() -> Words {
-    let how = "A conflict-free replicated data type: each column counts what one node added, so the larger number is the \
+    let how = "A conflict-free replicated data type: every node counts its own adds, and its larger count is the \
                newer one.";
     Words::new("CRDT merge: both writes survive.", how)
         .with_gist("Each node adds to its own count, so neither overwrites the other.")
@@ -72,17 +72,17 @@ impl Wording<'_> {
         )
     }
 
-    pub(super) fn siblings_merge(&self, [one, other]: &[String; 2]) -> Words {
-        let (one, other) = (quoted(one), quoted(other));
+    pub(super) fn siblings_merge(&self, values: &[String]) -> Words {
+        let all = list(values.iter().map(|value| quoted(value)));
+        let (which, returned, greatest) =
+            if values.len() == 2 { ("both", format!("both {all}"), "greater") } else { ("all", all, "greatest") };
         let how = match self.scenario().counter {
-            Some(_) => format!(
-                "A read returns both {one} and {other}. If you play on, the next add builds on the greater one."
-            ),
+            Some(_) => format!("A read returns {returned}. If you play on, the next add builds on the {greatest} one."),
             None => format!(
-                "Neither write had seen the other, so a read returns both {one} and {other}, and the client has to merge them."
+                "Neither write had seen the other, so a read returns {returned}, and the client has to merge them."
             ),
         };
-        Words::new("Siblings: both versions are kept.", &how)
+        Words::new(&format!("Siblings: {which} versions are kept."), &how)
     }
 
     pub(super) fn siblings_read(&self, client: ClientId, values: usize) -> Words {

@@ -151,8 +151,5 @@ pub(super) fn healed(replicas_differ: bool) -> Words {
 }
 
 pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
-    Words::new(
-        "The partition has healed.",
-        &format!("{fault} A write that no running node has stored can’t be read for now."),
-    )
+    Words::new("The partition has healed.", &format!("{fault} A write that no running node has stored can’t be read."))
 }

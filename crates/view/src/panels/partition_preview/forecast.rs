@@ -4,8 +4,8 @@ use std::fmt;
 
 use netsplit_sim::base::{NodeId, NodeSet};
 
+use super::AvailabilityRule;
 use super::replicas::{SideAvailability, SideConnectivity, describe_sides};
-use super::{AvailabilityRule, is_running};
 use crate::stage::StageFrame;
 use crate::text::describe::list;
 use crate::trace::sides::Side;
@@ -41,7 +41,7 @@ impl Forecast {
     #[must_use]
     pub fn of(frame: &StageFrame, rules: &AvailabilityRule) -> Option<Self> {
         let (sides, voters) = (&frame.sides, frame.sides.first()?.total_voters);
-        let running: NodeSet = frame.nodes.iter().filter(|node| is_running(node)).map(|node| node.id).collect();
+        let running: NodeSet = frame.nodes.iter().filter(|node| node.is_running()).map(|node| node.id).collect();
         let mut majorities = sides.iter().filter(|side| side.has_quorum());
         let mut minority = sides.iter().filter(|side| !side.has_quorum()).flat_map(|side| side.nodes.iter());
         Some(match rules {

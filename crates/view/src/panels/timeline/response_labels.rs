@@ -67,12 +67,14 @@ pub fn find_bad_responses(playback: &Playback) -> Vec<OpId> {
         recent.iter().filter(|it| matches!(it.operation.update, Update::Add(_))).map(|it| &it.operation.key).collect();
     let main = manual_key(playback.session().scenario());
     for key in counters.into_iter().filter(|key| **key != main).take(COUNTERS_SEARCHED).chain([&main]) {
-        stale.extend(stale_counter_reads(
-            playback.trace_index(),
-            playback.session().scenario(),
-            key,
-            playback.known_records(),
-        ));
+        let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
+        let stale_by = |records: u64| stale_counter_reads(index, playback.session().scenario(), key, records);
+        stale.extend(stale_by(seen));
+        // A read that has ended is judged as the scoreboard judges it, whatever becomes of a lost add later.
+        if playback.known_records() > seen {
+            let end = |op: &OpId| Some(index.operation(*op)?.ended.as_ref()?.0.record.0);
+            stale.extend(stale_by(playback.known_records()).into_iter().filter(|op| end(op) >= Some(seen)));
+        }
     }
     // Don't call a write lost while a node still serves its value.
     let is_shown =

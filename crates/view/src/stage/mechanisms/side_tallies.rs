@@ -8,7 +8,7 @@ use netsplit_sim::protocol::{Update, Value};
 use super::{Now, Tone};
 use crate::family::run_view::view_of;
 use crate::stage::values_on_discs::displayed_key;
-use crate::stage::{DisplayRole, Hue, NodeFrame};
+use crate::stage::{Hue, NodeFrame};
 use crate::trace::index::{TracePoint, TracedCommand};
 use crate::trace::sides::Side;
 
@@ -73,7 +73,7 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         return Vec::new();
     }
     let tally = |side: &Side| {
-        let is_running = |it: &&NodeFrame| side.nodes.contains(it.id) && it.role != DisplayRole::Down && !it.is_paused;
+        let is_running = |it: &&NodeFrame| side.nodes.contains(it.id) && it.is_running();
         let running = || now.frame.nodes.iter().filter(is_running);
         let is_replica = |it: &&NodeFrame| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_some());
         let (reached, members, needed) = match config {
@@ -110,7 +110,7 @@ fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64
     };
     let mut values = vec![value];
     if cluster.downcast::<Leaderless>().is_none() {
-        for amount in committed_adds(now, node, cut).into_iter().take(VALUES - 1) {
+        for amount in committed_adds(now, node, cut)?.into_iter().take(VALUES - 1) {
             values.insert(0, values[0].saturating_sub(amount));
         }
         return Some(values);
@@ -127,8 +127,10 @@ fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64
 }
 
 /// The amounts of the latest adds that a node has applied and that were committed after a point, the latest first.
-fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Vec<i64> {
-    let (entries, committed) = view_of(now.playback.session().cluster()).log_tail(node, 8).unwrap_or_default();
+/// `None` if its protocol has no log that would tell.
+fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<i64>> {
+    let (entries, committed) =
+        view_of(now.playback.session().cluster()).log_tail(node, 8).filter(|it| !it.0.is_empty())?;
     let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
     let adds = applied.filter_map(|entry| match &entry.content {
         TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {
@@ -138,5 +140,5 @@ fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Vec<i64> {
     });
     let is_new =
         |(op, _): &(_, i64)| now.index.operation(*op).and_then(|it| it.committed).is_some_and(|when| when > since);
-    adds.take_while(is_new).map(|(_, amount)| amount).collect()
+    Some(adds.take_while(is_new).map(|(_, amount)| amount).collect())
 }

@@ -4,7 +4,7 @@ use netsplit_sim::base::{NodeId, OpId};
 
 use super::{Beat, LogCell, Now, log_tails};
 use crate::playback::pauses::Pause;
-use crate::stage::Hue;
+use crate::stage::{DisplayRole, Hue};
 
 /// The most entries of each log that the card shows after the last common one.
 const SHOWN_ENTRIES: usize = 4;
@@ -48,6 +48,12 @@ pub struct ComparedLogs {
 pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
     let Pause::StepDown(deposed, beat) = now.playback.pause_at_cursor()? else { return None };
     let (node, (term, leader)) = (deposed.node, now.leaders().max().filter(|it| it.1 != deposed.node)?);
+    // If the new leader has stopped, the old one soon campaigns again.
+    let own = now.frame.node(node)?;
+    let is_about_to = beat == Beat::Discards && own.term == Some(deposed.old_term);
+    if !is_about_to && (own.role, own.term) != (DisplayRole::Follower, Some(term)) {
+        return None;
+    }
     let tails = log_tails(now.playback, now.frame, ENTRIES_SEARCHED);
     let log = |node: NodeId| tails.iter().find(|log| log.node == node).map(|log| &log.entries[..]);
     let (own, newer) = (log(node)?, log(leader)?);

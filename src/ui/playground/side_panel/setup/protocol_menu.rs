@@ -68,7 +68,7 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
                     </select>
                 </div>
                 {source}
-                <small>{database.map(|known| known.setup.clone())}</small>
+                <small>{database.map(|known| Setup::describe_database(&scenario, known))}</small>
                 {limits}
             </div>
         })
