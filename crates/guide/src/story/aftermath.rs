@@ -42,7 +42,8 @@ impl Situation<'_> {
                 Statement::LostAfterHeal { write: write.op, has_later_write, cause: self.cause_of_loss(write) };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
-        if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.disc.items.len() > 1) {
+        if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.is_running() && node.disc.items.len() > 1)
+        {
             return Some(StoryPanel::of(vec![Statement::SiblingsHeld]));
         }
         if since < CATCH_UP || !lost.is_empty() {

@@ -52,6 +52,10 @@ impl Situation<'_> {
         let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
             .then_some(StoryAction::ReplayAsAvailable);
         let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
+        if !self.frame.nodes.iter().any(NodeFrame::is_running) {
+            let state = Statement::State(ClusterState::of(self.frame));
+            return StoryPanel::of(vec![state]).offering(heal.map(StoryChoice::Optional));
+        }
         if rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
         }
@@ -70,10 +74,20 @@ impl Situation<'_> {
         let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
         statements.extend(Forecast::of(self.frame, &rules).map(Statement::Forecast));
         let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
-        if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1) {
+        if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1)
+            && self.has_unacknowledged_write()
+        {
             statements.push(Statement::UnacknowledgedAddStored);
         }
         StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional))
+    }
+
+    /// Whether a write that was sent since the partition began has not been acknowledged.
+    fn has_unacknowledged_write(&self) -> bool {
+        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        let since =
+            all[all.partition_point(|it| it.invoked_at < self.cut_at)..].iter().take_while(|it| it.record.0 < seen);
+        since.filter(|it| !it.operation.update.is_read()).count() > self.acknowledged_writes().count()
     }
 
     /// How many sides have acknowledged a write since they were cut off, and still have a node running.

@@ -1,6 +1,7 @@
 //! Names the mechanism that the stage draws: a merge, two leaders or a quorum.
 
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, OpId, SimDuration};
 use netsplit_sim::protocol::Update;
 use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
@@ -19,13 +20,13 @@ impl Situation<'_> {
     /// The narration of the merge or the rival leaders on the stage, if there are any.
     pub(super) fn conflict(&self) -> Option<StoryPanel> {
         let mechanisms = &self.frame.mechanisms;
-        let merge = mechanisms.merge.as_ref().map(|merge| self.merge(merge));
+        let merge = mechanisms.merge.as_ref().and_then(|merge| self.merge(merge));
         merge.or_else(|| mechanisms.rivalry.map(|rivalry| self.rivalry(rivalry)))
     }
 
     /// The narration of a merge of conflicting versions, by last writer wins, a CRDT or siblings. Once the merge is
     /// complete, it offers a next step, usually a replay with a different merge rule.
-    fn merge(&self, merge: &MergeCard) -> StoryPanel {
+    fn merge(&self, merge: &MergeCard) -> Option<StoryPanel> {
         let statement = match &merge.rule {
             MergeRule::Lww { timestamps: [one, other] } => Statement::LwwMerge(self.lww_merge(merge, one.0 == other.0)),
             MergeRule::Counter { .. } => Statement::CounterMerge,
@@ -35,9 +36,10 @@ impl Situation<'_> {
                 Statement::HighestWins(merge.result.clone())
             }
             // Either side may have had siblings already, of which the other has replaced some.
-            MergeRule::Siblings if self.frame.has_counter => {
-                Statement::SiblingsMerge(merge.result.split(" | ").map(str::to_owned).collect())
-            }
+            MergeRule::Siblings if self.frame.has_counter => match self.most_siblings() {
+                values if values.len() > 1 => Statement::SiblingsMerge(values),
+                _ => return None,
+            },
             MergeRule::Siblings => Statement::SiblingsMerge(merge.versions.iter().map(|it| it.value.clone()).collect()),
         };
         let action = match (&statement, merge.versions[1].client) {
@@ -49,11 +51,19 @@ impl Situation<'_> {
         };
         let (panel, action) = (StoryPanel::of(vec![statement]), merge.is_complete.then_some(action));
         if self.frame.has_counter {
-            return panel.offering(Some(StoryChoice::Main(action.unwrap_or(StoryAction::Continue))));
+            return Some(panel.offering(Some(StoryChoice::Main(action.unwrap_or(StoryAction::Continue)))));
         }
         let has_settled = self.playback.session().now().time.since(merge.when.at) >= MERGE_TAIL;
         let is_finished = merge.is_complete && has_settled && self.is_idle();
-        StoryPanel { is_finished, ..panel }.offering(action.map(StoryChoice::Main))
+        Some(StoryPanel { is_finished, ..panel }.offering(action.map(StoryChoice::Main)))
+    }
+
+    /// The values of the running replica that holds the most.
+    fn most_siblings(&self) -> Vec<String> {
+        let (cluster, key) = (self.playback.session().cluster(), manual_key(self.scenario()));
+        let held =
+            self.frame.nodes.iter().filter(|node| node.is_running()).filter_map(|node| cluster.values(node.id, &key));
+        held.max_by_key(Vec::len).unwrap_or_default().iter().map(ToString::to_string).collect()
     }
 
     /// A merge of two lists into their union, which undoes a removal on either side.

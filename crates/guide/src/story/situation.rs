@@ -147,6 +147,7 @@ impl<'a> Situation<'a> {
                     && self.healed < Some(commit)
                     && commit.record.0 < seen
                     && now.since(commit.at) <= NEWS_LASTS
+                    && !self.playback.trace_index().is_abandoned(request)
             }
             _ => false,
         };

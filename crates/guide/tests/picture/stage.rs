@@ -25,7 +25,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for node in &page.frame.nodes {
         let (values, evidence) = (page.truth.values(node.id), || format!("{node:?}"));
-        let is_down = page.truth.world.status(node.id) == Some(NodeStatus::Down);
+        let is_down = page.truth.status(node.id) == Some(NodeStatus::Down);
         checks.expect("a node is drawn down while it is", (node.role == DisplayRole::Down) == is_down, evidence)?;
         if matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader) {
             checks.expect("a leader's badge is on a leader", page.truth.leads_in(node.id).is_some(), evidence)?;

@@ -3,6 +3,7 @@
 
 use netsplit_check::Consistency;
 use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
@@ -78,7 +79,13 @@ impl Truth<'_> {
     }
 
     pub(super) fn with_status(&self, status: NodeStatus) -> NodeSet {
-        self.all().iter().filter(|node| self.world.status(*node) == Some(status)).collect()
+        self.all().iter().filter(|node| self.status(*node) == Some(status)).collect()
+    }
+
+    /// A node that has stopped itself because of its clock is as good as down.
+    pub(super) fn status(&self, node: NodeId) -> Option<NodeStatus> {
+        let process = self.world.downcast::<Clocked>().and_then(|world| world.node(node)?.process());
+        if process.is_some_and(Clocked::has_stopped) { Some(NodeStatus::Down) } else { self.world.status(node) }
     }
 
     pub(super) fn running(&self) -> NodeSet {
@@ -87,7 +94,7 @@ impl Truth<'_> {
 
     /// What a node would return for the key; empty if it is down.
     pub(super) fn values(&self, node: NodeId) -> Vec<Value> {
-        self.world.values(node, &self.key).unwrap_or_default()
+        self.world.values(node, &self.key).filter(|_| self.status(node) != Some(NodeStatus::Down)).unwrap_or_default()
     }
 
     /// The values of the running nodes that have any.

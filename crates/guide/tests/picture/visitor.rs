@@ -22,6 +22,7 @@ use netsplit_view::stage::{DisplayRole, SeenBy, StageFrame};
 
 use super::actions::Action;
 use super::page::{Checks, Observer, Verdict};
+use super::truth::Requests;
 use crate::first_minute::replayed;
 
 static HOME: LazyLock<Scenario> = LazyLock::new(|| scenario(HOME_SCENARIO));
@@ -189,13 +190,13 @@ impl Visitor {
     }
 }
 
-/// Each client's adds and reads so far. What it has written back belongs to the siblings of one run.
+/// Each client's adds and reads before the present instant. Those of one instant have no order. What a client has written
+/// back belongs to the siblings of one run.
 fn requests(session: &Session) -> Vec<Vec<Update>> {
-    let mut all = vec![Vec::new(); session.scenario().world.clients.len()];
-    for request in
-        session.cluster().history().operations().iter().filter(|it| !matches!(it.operation.update, Update::Write(_)))
-    {
-        all[request.client.slot()].push(request.operation.update.clone());
-    }
-    all
+    let mut made = Requests::default().catch_up(session.cluster()).to_vec();
+    made.retain(|it| it.began.1 < session.now().time && !matches!(it.operation.update, Update::Write(_)));
+    made.sort_by_key(|it| (it.began.1, it.amount()));
+    let of =
+        |slot: usize| made.iter().filter(|it| it.client.slot() == slot).map(|it| it.operation.update.clone()).collect();
+    (0..session.scenario().world.clients.len()).map(of).collect()
 }

@@ -45,6 +45,10 @@ impl ProtocolView for Clocked {
         })
     }
 
+    fn is_stopped(&self) -> bool {
+        self.has_stopped()
+    }
+
     fn membership(world: &World<Self>) -> Option<Configuration> {
         Some(Configuration::of(NodeSet::first(world.config().nodes)))
     }

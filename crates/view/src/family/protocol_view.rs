@@ -41,6 +41,11 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         Terms::CONSENSUS
     }
 
+    /// Whether the process has stopped itself, so that it is as good as down.
+    fn is_stopped(&self) -> bool {
+        false
+    }
+
     /// The newest membership that any node knows.
     fn membership(_: &World<Self>) -> Option<Configuration> {
         None

@@ -195,7 +195,12 @@ impl Layout {
         let is_one_side = self.side_at(start).is_some_and(|side| side.contains(node.node));
         let tears = if is_one_side { self.tear_lines() } else { Vec::new() };
         let is_whole = |curve: &CubicBezier| !curve.segments().any(|(from, to)| self.touches_tear(from, to, &tears));
-        if is_clear(&direct) && is_whole(&direct) {
+        // On a phone, a connection crosses its whole side, and would be taken for a link if it arrived along one.
+        let is_distinct = |curve: &CubicBezier| {
+            let others = self.nodes.iter().filter(|it| it.node != node.node && self.is_upright);
+            others.map(|other| end_from(other.centre)).all(|link| link.distance(curve.end) > 0.4 * node.radius)
+        };
+        if is_clear(&direct) && is_whole(&direct) && is_distinct(&direct) {
             return direct;
         }
         let aside = node.centre.minus(start).unit().perpendicular().times(node.radius);
@@ -205,7 +210,8 @@ impl Layout {
         };
         let detours = [0.0, -1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0].into_iter().map(around);
         let clear: Vec<CubicBezier> = [direct].into_iter().chain(detours).filter(is_clear).collect();
-        clear.iter().copied().find(is_whole).or(clear.first().copied()).unwrap_or(direct)
+        let whole = || clear.iter().copied().filter(is_whole);
+        whole().find(is_distinct).or_else(|| whole().next()).or(clear.first().copied()).unwrap_or(direct)
     }
 
     /// Where a client's connection to a node starts, and the point that it heads for at first.

@@ -2,7 +2,7 @@
 
 use super::StageFrame;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
-use netsplit_sim::sim::{LinkHealth, NodeStatus, World};
+use netsplit_sim::sim::{LinkHealth, NodeSlot, NodeStatus, World};
 
 use crate::family::protocol_view::ProtocolView;
 use crate::text::describe::{count, list};
@@ -12,7 +12,8 @@ use crate::trace::sides::{self, Side};
 /// on each key's replicas, so quorums aren't counted.
 pub(crate) fn find_sides<P: ProtocolView>(world: &World<P>) -> Vec<Side> {
     let all: NodeSet = world.nodes().map(|(node, _)| node).collect();
-    let running = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
+    let runs = |slot: &NodeSlot<P>| slot.status() == NodeStatus::Up && !slot.process().is_some_and(P::is_stopped);
+    let running = world.nodes().filter(|(_, slot)| runs(slot)).map(|(node, _)| node).collect();
     let up: Vec<(Endpoint, Endpoint)> =
         world.links().filter(|(_, _, link)| link.health() == LinkHealth::Up).map(|(from, to, _)| (from, to)).collect();
     let voters = P::membership(world).map_or(NodeSet::EMPTY, |members| members.voters);

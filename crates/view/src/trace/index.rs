@@ -237,6 +237,17 @@ impl TraceIndex {
         &self.tables.commits
     }
 
+    /// Whether a committed request had no effect, because its client had given up on it, and said so in a request that
+    /// is earlier in the log.
+    #[must_use]
+    pub fn is_abandoned(&self, request: &OperationSpan) -> bool {
+        let Some((end, _)) = &request.ended else { return false };
+        let since = &self.commits()[self.commits().partition_point(|commit| commit.when < *end)..];
+        let ops = since.iter().filter_map(|commit| self.operation(commit.request?.op));
+        request.committed > Some(*end)
+            && ops.take_while(|it| it.op != request.op).any(|it| it.client == request.client && it.record > end.record)
+    }
+
     /// Every time a node advanced its commit index, with the new index.
     pub(crate) fn commit_indexes(&self) -> &[(TracePoint, NodeId, u64)] {
         &self.tables.commit_indexes

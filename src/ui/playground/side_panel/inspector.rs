@@ -40,19 +40,7 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
     let node =
         Memo::new(move |_| if let Some(Selected::Node(node)) = run_state.selected.get() { Some(node) } else { None });
-    Effect::new(move |_| {
-        let deposed = run_state
-            .frame
-            .read()
-            .mechanisms
-            .step_down
-            .as_ref()
-            .filter(|it| it.beat == Beat::Discards)
-            .map(|it| it.node);
-        if deposed.is_some() && deposed == node.get() {
-            run_state.update(Playback::finish_step_down);
-        }
-    });
+    finish_step_down_of(node);
     let deselect = move |_| {
         run_state.selected.set(None);
         focus("panel");
@@ -124,6 +112,17 @@ fn key_names(run_state: RunState) -> Option<impl IntoView> {
     let called = scenario.story.things.iter().filter(|(key, thing)| key.to_string() != *thing && is_here(key));
     let called: Vec<String> = called.map(|(key, thing)| format!("Key “{key}” holds the {thing}")).collect();
     (!called.is_empty()).then(|| view! { <p class="detail">{called.join(". ")} "."</p> })
+}
+
+/// A step-down pauses just before its message arrives. While the old leader is inspected, it must have arrived.
+fn finish_step_down_of(node: Memo<Option<NodeId>>) {
+    let run_state = use_run_state();
+    Effect::new(move |_| {
+        let step = run_state.frame.read().mechanisms.step_down.as_ref().map(|it| (it.node, it.beat));
+        if node.get().is_some_and(|node| step == Some((node, Beat::Discards))) {
+            run_state.update(Playback::finish_step_down);
+        }
+    });
 }
 
 /// The inspector's heading. If it starts with the name of the selected `node`, that is set apart.

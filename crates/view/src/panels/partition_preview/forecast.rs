@@ -56,7 +56,7 @@ impl Forecast {
                 majorities.next().map_or(Self::NoMajority { voters }, |side| Self::Majority(*side))
             }
             AvailabilityRule::SingleWriter { node, required_replicas } => {
-                let side = sides.iter().find(|side| side.nodes.contains(*node))?;
+                let side = sides.iter().find(|side| side.nodes.intersection(running).contains(*node))?;
                 Self::SingleWriter { node: *node, waits: side.nodes.intersection(running).len() < *required_replicas }
             }
             AvailabilityRule::Quorums(setup) => {

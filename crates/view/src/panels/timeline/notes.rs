@@ -29,6 +29,8 @@ pub struct Note {
 const GAP: f64 = 6.0;
 /// How far from its time the note of a partition or a heal may be moved to find room between the sides, in pixels.
 const MAX_SHIFT: f64 = 30.0;
+/// How many times as far the note of a partition may be moved in a window.
+const WINDOW_SHIFTS: u8 = 6;
 /// How far the rows of notes above and below the strands are from their middle, in pixels.
 const ROWS: [f64; 2] = [22.0, -17.0];
 /// Only this many recent notes of each kind are tried, because a flapping link causes hundreds.
@@ -97,7 +99,7 @@ fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
 }
 
 /// Lays out the notes that fit, each at its time: between the sides of a partition if they leave room, and otherwise
-/// below or above the strands. Partitions come first, and of each kind the latest.
+/// below or above the strands. Of each kind, the latest come first.
 pub(super) fn place_notes(
     input: &TimelineInput<'_>,
     periods: &[ConnectivityPeriod],
@@ -125,15 +127,17 @@ pub(super) fn place_notes(
         ROWS.into_iter().take(if periods[0].client_groups.len() > 2 || bundle.is_split_at(at) { 1 } else { 2 })
     };
     let kinds = [partition_notes(periods), fault_notes(input, periods), event_notes(input)];
+    // In a window, the band shows where a partition began, so its name can make way for an election.
+    let (order, shifts) = if input.window_at.is_some() { ([1, 2, 0], WINDOW_SHIFTS) } else { ([0, 1, 2], 1) };
     for (kind, (time, text)) in
-        kinds.iter().enumerate().flat_map(|(at, kind)| kind.iter().rev().take(MAX_NOTES).map(move |it| (at, it)))
+        order.into_iter().flat_map(|at| kinds[at].iter().rev().take(MAX_NOTES).map(move |it| (at, it)))
     {
         let (at, width) = (x(*time), measure(text));
         let is_heal = kind == 0 && periods.iter().any(|it| it.from == *time && !it.is_partitioned());
         let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
         let inside = match kind {
             0 if is_heal => vec![beside[1]],
-            0 => vec![at + MAX_SHIFT],
+            0 => (1..=shifts).map(|times| at + f64::from(times) * MAX_SHIFT).collect(),
             _ => beside.to_vec(),
         };
         let fits =

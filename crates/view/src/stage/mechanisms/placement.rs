@@ -254,7 +254,7 @@ impl<'a> Placer<'a, '_> {
             // The card keeps clear of the arrow. Where there isn't room for both, the card says more.
             let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
             let taken: Vec<Rect> = along.chain([pill]).chain(self.taken.iter().copied()).collect();
-            let card = self.layout.free_rect(old.centre.towards(middle, 0.5), (width, 92.0), &taken);
+            let card = self.layout.free_rect(middle, (width, 92.0), &taken);
             let low = self.layout.middle_rect((width, 78.0)).filter(|_| card.is_none());
             has_room = low.is_none();
             self.add(card.or(low), Overlay::Logs(step, logs));

@@ -140,5 +140,6 @@ fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<
     });
     let is_new =
         |(op, _): &(_, i64)| now.index.operation(*op).and_then(|it| it.committed).is_some_and(|when| when > since);
-    Some(adds.take_while(is_new).map(|(_, amount)| amount).collect())
+    let has_counted = |(op, _): &(_, i64)| now.index.operation(*op).is_some_and(|it| !now.index.is_abandoned(it));
+    Some(adds.take_while(is_new).filter(has_counted).map(|(_, amount)| amount).collect())
 }

@@ -17,6 +17,8 @@ pub(super) struct Lineage {
     by_sibling: SharedMap<(Key, SiblingValue), OpId>,
     /// The latest update that led to each value.
     by_value: SharedMap<(Key, Value), OpId>,
+    /// The updates whose coordinator hasn't sent them to any replica, as when it knows that it is cut off, by their values.
+    unsent: SharedMap<(Key, Value), OpId>,
     /// The greatest value of each key, which will be chosen over all others, and its update.
     greatest: SharedMap<Key, (Value, OpId)>,
 }
@@ -59,6 +61,7 @@ impl Lineage {
         // A retry applies the same update again, perhaps on top of itself.
         self.parents.get_or_insert_with(update.op, || (depth, parent));
         self.by_value.insert((key.clone(), result.clone()), update.op);
+        self.unsent.insert((key.clone(), result.clone()), update.op);
         if self.greatest.get(key).is_none_or(|(greatest, _)| result >= greatest) {
             self.greatest.insert(key.clone(), (result.clone(), update.op));
         }
@@ -71,6 +74,9 @@ impl Lineage {
             && let [sibling] = siblings(versions)[..]
         {
             self.by_sibling.insert((key.clone(), sibling.clone()), op);
+            if let Some(value) = sibling.content.value() {
+                self.unsent.remove(&(key.clone(), value.clone()));
+            }
         }
     }
 
@@ -131,7 +137,8 @@ impl Lineage {
 
     /// The addition or append that produced a sibling of a key, if one did.
     fn update_behind(&self, key: &Key, sibling: &SiblingValue) -> Option<OpId> {
-        self.by_sibling.get(&(key.clone(), sibling.clone())).copied()
+        let sent = self.by_sibling.get(&(key.clone(), sibling.clone()));
+        sent.or_else(|| self.unsent.get(&(key.clone(), sibling.content.value()?.clone()))).copied()
     }
 
     /// An update followed by those that it built on, each with its number of ancestors.
