@@ -99,6 +99,16 @@ test("a zombie leader steps down in a pause that shows both logs", async ({ page
   await fastForward(page, () => expect(page.locator('[data-node="n1"] .value')).toHaveText("17"));
 });
 
+test("a leader that has stepped down is a follower in the inspector too", async ({ page }) => {
+  await at(page, "show-zombie-leader-2", 3.2);
+  await page.getByRole("button", { name: "Heal all", exact: true }).click();
+  await page.locator("#play").click();
+  await expect(page.locator(".step-down-logs .struck")).toHaveCount(2);
+  await page.getByRole("tab", { name: "Inspect" }).click();
+  await page.locator('[data-node="n1"]').click();
+  await expect(page.locator("#inspected")).toContainText("follower");
+});
+
 test("siblings show on the nodes, and the client that drops one is blamed", async ({ page }) => {
   await open(page);
   await press(page, "Cut it for me");

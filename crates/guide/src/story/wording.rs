@@ -10,7 +10,7 @@ use netsplit_sim::base::{ClientId, NodeId, OpId};
 use netsplit_sim::protocol::Update;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::nodes::SERVICE_TIME;
-use netsplit_view::text::describe::{Names, count, format_duration, list, with_key_labels};
+use netsplit_view::text::describe::{Names, format_duration, list, with_key_labels};
 use netsplit_view::trace::index::OperationSpan;
 
 use super::panel::{StoryPanel, fits};
@@ -198,7 +198,7 @@ impl<'a> Wording<'a> {
         let mut clients = ops.iter().map(|op| self.request(*op).client);
         match clients.next().filter(|first| clients.all(|other| other == *first)) {
             Some(client) => format!("{} of {}’s adds", number_word(ops.len()).to_lowercase(), self.name(client)),
-            None => count(ops.len() as u64, "add", "adds"),
+            None => format!("{} adds", number_word(ops.len()).to_lowercase()),
         }
     }
 }
