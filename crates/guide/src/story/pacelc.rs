@@ -3,6 +3,7 @@
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_sim::base::Endpoint;
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_view::panels::timeline::find_bad_responses;
 use netsplit_view::stage::DisplayRole;
 use netsplit_view::trace::sides::Side;
 
@@ -17,6 +18,11 @@ impl Situation<'_> {
         self.frame.map.as_ref()?;
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
         let [strict, fast_reads, ..] = Class::ALL;
+        // A class says nothing of failover, in which a primary that isn't fenced serves stale reads.
+        let has_primary = self.scenario().system.capabilities().has_primary();
+        if class == strict && has_primary && !find_bad_responses(self.playback).is_empty() {
+            return None;
+        }
         let lag = self.replication_lag().filter(|_| class == fast_reads);
         // The trade-off on a healthy network comes first, and then the partition.
         let next =

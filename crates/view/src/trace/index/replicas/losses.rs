@@ -11,6 +11,10 @@ use super::super::spans::TracePoint;
 use super::super::tables::Tables;
 use super::{LwwWrite, ReplicaTracker, push_event};
 
+/// How many ancestors of a sum that aren't reported lost are passed over in search of one that is. Without a limit, every
+/// add would walk the whole history.
+const UNREPORTED_ANCESTORS: usize = 32;
+
 impl ReplicaTracker {
     /// Forgets the versions that a dropped message carried.
     pub(in super::super) fn on_dropped(&mut self, message: RecordId, when: TracePoint, tables: &mut Tables) {
@@ -133,8 +137,19 @@ impl ReplicaTracker {
         }
         let is_dropped = |op: OpId| self.is_reported(op) || self.dropped_updates.contains_key(&op);
         let pairs = winning().zip(winning().skip(1));
-        let included = pairs.take_while(|(child, parent)| is_read_modify_write(tables, *child) && is_dropped(*parent));
-        self.restore(included.map(|(_, parent)| parent).collect(), when, tables);
+        let included = pairs.take_while(|(child, _)| is_read_modify_write(tables, *child)).map(|(_, parent)| parent);
+        // A replica that lagged may have dropped an early sum, while the later ones were never reported.
+        let (mut restored, mut unreported) = (Vec::new(), 0);
+        for parent in included {
+            if is_dropped(parent) {
+                restored.push(parent);
+            } else if unreported == UNREPORTED_ANCESTORS {
+                break;
+            } else {
+                unreported += 1;
+            }
+        }
+        self.restore(restored, when, tables);
     }
 
     /// Stops treating these writes as lost, and emits a `Restored` event for each one whose loss had been reported.
