@@ -135,7 +135,7 @@ test("the hints for beginners stay away after a demonstration", { tag: "@rare" }
   await says(page, POINTS["Split brain"]);
   await stops(page);
   await button(page, "Heal the partition").first().click();
-  await says(page, "Alice’s acknowledged write is lost.");
+  await says(page, /acknowledged writes? (is|are) lost\./);
   await stops(page);
   await expect(page.locator(".gesture-hint, .suggested-stroke")).toHaveCount(0);
 });

@@ -84,6 +84,7 @@ fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime)>) {
     }
     assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
     assert!(checks.total() > 1_000, "{checks}");
+    println!("{checks}");
 }
 
 #[test]

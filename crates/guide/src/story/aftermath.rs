@@ -1,5 +1,7 @@
 //! What to say just after a heal: what was lost, or else what became of the logs.
 
+use std::collections::BTreeSet;
+
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::SimDuration;
@@ -31,6 +33,7 @@ impl Situation<'_> {
         let lost = lost_writes_since(self.playback, healed.record);
         let gone =
             lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
+        let count = gone.clone().map(|write| write.op).collect::<BTreeSet<_>>().len();
         if let Some(write) = gone.max_by_key(|write| write.record) {
             let has_later_write = write.invoked_at < healed.at
                 && self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at);
@@ -39,7 +42,7 @@ impl Situation<'_> {
             // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
             let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
             let statement =
-                Statement::LostAfterHeal { write: write.op, has_later_write, cause: self.cause_of_loss(write) };
+                Statement::LostAfterHeal { write: write.op, has_later_write, cause: self.cause_of_loss(write), count };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
         if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.is_running() && node.disc.items.len() > 1)

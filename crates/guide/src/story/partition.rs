@@ -5,7 +5,7 @@ use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
-use netsplit_view::stage::mechanisms::RivalryKind;
+use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
 
 use super::first_minute::has_clients_on_both_sides;
@@ -115,7 +115,13 @@ impl Situation<'_> {
         let has_shown = self.acknowledged().next().is_some()
             || self.is_idle()
             || self.playback.session().now().time.since(self.cut_at) > ANSWER_WAIT;
-        let Some(leader) = leader.filter(|_| has_shown) else {
+        // A primary that waits for its in-sync replicas can be stuck although it reaches a majority.
+        let is_stuck = |leader: NodeId| {
+            let has_written = self.acknowledged_writes().next().is_some() || self.is_idle();
+            self.scenario().system.capabilities().has_primary() && self.frame.has_counter && !has_written
+                || self.frame.mechanisms.tallies.iter().any(|it| it.node == leader && it.state == TallyState::Stuck)
+        };
+        let Some(leader) = leader.filter(|leader| has_shown && !is_stuck(leader.id)) else {
             let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters };
             return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
         };

@@ -90,7 +90,8 @@ pub enum Statement {
     /// No acknowledged write has been lost since the heal.
     NothingLost { has_earlier_losses: bool, recovery: Recovery },
     /// No node has held this acknowledged write since the heal. Its client may have had another acknowledged since.
-    LostAfterHeal { write: OpId, has_later_write: bool, cause: Option<LossCause> },
+    /// It is the latest of `count`.
+    LostAfterHeal { write: OpId, has_later_write: bool, cause: Option<LossCause>, count: usize },
     /// These adds were committed in the last few seconds, after their clients had stopped waiting.
     CommittedAfterTimeout(Vec<OpId>),
 

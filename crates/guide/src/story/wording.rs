@@ -116,8 +116,8 @@ impl<'a> Wording<'a> {
             Statement::NothingLost { has_earlier_losses, recovery } => {
                 self.nothing_lost(*has_earlier_losses, *recovery)
             }
-            Statement::LostAfterHeal { write, has_later_write, cause } => {
-                self.lost_after_heal(*write, *has_later_write, *cause)
+            Statement::LostAfterHeal { write, has_later_write, cause, count } => {
+                self.lost_after_heal(*write, *has_later_write, *cause, *count)
             }
             Statement::CommittedAfterTimeout(adds) => self.committed_after_timeout(adds),
 

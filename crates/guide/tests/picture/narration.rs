@@ -15,7 +15,7 @@ use super::truth::Request;
 use super::{heals, partitions};
 
 /// The kinds of statement that the playground's visitors can't come across. The scripted runs or `setup.rs` have them.
-const NOT_IN_FREE_PLAY: [&str; 9] = [
+const NOT_IN_FREE_PLAY: [&str; 10] = [
     "Title",
     "Overloaded",
     "LockHeldTwice",
@@ -25,6 +25,7 @@ const NOT_IN_FREE_PLAY: [&str; 9] = [
     "HighestWins",
     "ValuesMeet",
     "Removed",
+    "StaleRead",
 ];
 
 /// The verbs that would make an event's caption a claim about the present.
@@ -90,7 +91,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             state_holds(page, *state) && truth.is_partitioned() && truth.is_majority(*quorum, *voters)
         }
         Statement::NoSideHasQuorum { quorum, voters } => truth.is_majority(*quorum, *voters) && !truth.has_majority(),
-        Statement::MajorityCommits { .. } => truth.is_partitioned() && truth.can_commit(),
+        Statement::MajorityCommits { .. } => partitions::majority_commits(page),
         Statement::AddNeedsQuorum => page.playback.session().scenario().system.has_elections(),
         Statement::MinorityCommitsNothing { leader, minority, zombie, .. } => {
             minority_holds(page, *leader, *minority, *zombie)
@@ -126,8 +127,8 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::NothingLost { has_earlier_losses, recovery } => {
             (*has_earlier_losses || page.score.lost_writes.count == 0) && heals::has_recovered(page, *recovery)
         }
-        Statement::LostAfterHeal { write, has_later_write, cause } => {
-            heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause)
+        Statement::LostAfterHeal { write, has_later_write, cause, count } => {
+            heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause, *count)
         }
         Statement::CommittedAfterTimeout(adds) => heals::committed_late(page, adds),
 

@@ -4,6 +4,7 @@ use netsplit_guide::story::statement::InPartition;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
+use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
 
 use super::page::Page;
@@ -55,6 +56,17 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     (able.writable_keys > 0, able.readable_keys > 0) == (can_write, reached >= usize::from(config.r))
 }
 
+/// Whether a leader reaches a majority, and the stage doesn't show it stuck all the same, as on its in-sync replicas.
+pub(super) fn majority_commits(page: &Page<'_>) -> bool {
+    let truth = &page.truth;
+    let is_stuck = |tally: &Tally| {
+        tally.state == TallyState::Stuck && truth.leads_in(tally.node).is_some() && truth.reaches_majority(tally.node)
+    };
+    truth.is_partitioned()
+        && truth.can_commit()
+        && !(page.is_free_play && page.frame.mechanisms.tallies.iter().any(is_stuck))
+}
+
 pub(super) fn every_side_answers(page: &Page<'_>) -> bool {
     let (truth, replicas) = (&page.truth, page.truth.replicas().intersection(page.truth.running()));
     truth.is_partitioned()
@@ -88,5 +100,7 @@ pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
     // Only a broken rule lets two nodes lead the same term.
     let is_replaced = truth.is_superseded(rivalry.old) || !page.is_free_play && rivalry.kind != RivalryKind::Zombie;
     let is_raft = page.is_free_play && page.playback.session().scenario().system.as_raft().is_some();
-    both_lead && is_replaced && (!is_raft || rivalry.kind == RivalryKind::Zombie)
+    let is_crowned = page.frame.node(rivalry.old).is_some_and(|node| node.role == DisplayRole::Leader);
+    let has_badge = !page.is_free_play || rivalry.kind != RivalryKind::Zombie || !is_crowned;
+    both_lead && is_replaced && has_badge && (!is_raft || rivalry.kind == RivalryKind::Zombie)
 }

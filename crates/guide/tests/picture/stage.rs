@@ -3,9 +3,9 @@
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{NodeStatus, Outcome};
-use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
+use netsplit_view::stage::{ClientFrame, DisplayRole};
 
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
@@ -158,6 +158,23 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for sibling in page.frame.cards.iter().flat_map(|card| &card.siblings) {
         let is_add = |amount: &i64| page.truth.requests.iter().any(|it| it.amount() == *amount);
         checks.expect("a sibling is a sum of adds that were made", sibling.adds.iter().all(is_add), evidence)?;
+    }
+    for (client, card) in page.frame.clients.iter().zip(&page.frame.cards) {
+        let side = page.frame.sides.iter().find(|side| side.nodes.contains(client.contact));
+        let shares = |other: &ClientFrame| {
+            other.id != client.id
+                && side.is_some_and(|it| it.nodes.contains(other.contact))
+                && page.frame.node(other.contact).is_some_and(|it| it.disc.items.len() == 1)
+        };
+        let is_named = entries.iter().any(|entry| entry.text == format!("{}’s version", card.name));
+        let is_shared = page.frame.clients.iter().any(shares) && page.frame.mechanisms.merge.is_none();
+        let is_side_colour =
+            page.frame.node(client.contact).is_some_and(|node| node.disc.hue == card.hue && node.disc.items.len() == 1);
+        checks.expect(
+            "a version that clients share has no single owner",
+            !(is_named && is_shared && is_side_colour),
+            evidence,
+        )?;
     }
     checks.expect("the legend has three entries at most", entries.len() <= 3, evidence)
 }

@@ -64,7 +64,12 @@ impl ProtocolView for Backup {
             // Without a lease, a stale primary keeps serving alongside the new one.
             let primaries: NodeSet = match config.fencing {
                 true => stage::newest_primary(world).and_then(Backup::primary).into_iter().collect(),
-                false => world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node).collect(),
+                // A replaced primary may have stopped acknowledging, for lack of replicas.
+                false => {
+                    let all = world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node);
+                    all.filter(|it| stage::superseded_primary(world, *it).is_none_or(RivalryKind::can_acknowledge))
+                        .collect()
+                }
             };
             let is_alone = copies == 1 && !waits && !primaries.is_empty();
             return if is_alone {

@@ -1,9 +1,10 @@
 //! The legend: which of the stage's marks need explaining at the moment, and in which words.
 
 use netsplit_session::lesson::System;
+use netsplit_sim::base::NodeId;
 
-use crate::stage::client_cards::Sibling;
-use crate::stage::{DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
+use crate::stage::client_cards::{ClientCardContent, Sibling};
+use crate::stage::{ClientFrame, DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
 
 /// How long an entry stays after its mark has left the stage during playback, in milliseconds. Marks that come and go
 /// with every request would otherwise make the legend flicker.
@@ -200,6 +201,16 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     entries
 }
 
+/// Whether the nodes in a client's colour serve another client too, or hold a sum that another has made. A side keeps the
+/// colour of its first add.
+fn is_shared(frame: &StageFrame, card: &ClientCardContent) -> bool {
+    let has_hue = |node: NodeId| frame.node(node).is_some_and(|it| it.disc.hue == card.hue && it.disc.items.len() == 1);
+    let is_served = |it: &ClientFrame| it.id != card.client && has_hue(it.contact) && !frame.sides.is_empty();
+    frame.mechanisms.merge.is_none()
+        && (frame.clients.iter().any(is_served)
+            || frame.mechanisms.adders.iter().any(|(node, adder)| has_hue(*node) && *adder != card.hue))
+}
+
 /// How the only sibling of a colour came about, while a client chooses among them: ": 12 + 1 + 1". Empty if that is long.
 fn sum_of_sibling(frame: &StageFrame, hue: Hue) -> String {
     let mut own = frame.cards.iter().flat_map(|card| &card.siblings).filter(|sibling| sibling.hue == hue);
@@ -223,7 +234,11 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
         entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
     }
     for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
-        entries.push((Mark::Value(card.hue), format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue))));
+        let text = match is_shared(frame, card) {
+            true => format!("Version from {}’s side", card.name),
+            false => format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue)),
+        };
+        entries.push((Mark::Value(card.hue), text));
     }
     let is_empty = |node: &NodeFrame| {
         node.disc.items.is_empty() && node.key_state.as_ref().is_some_and(|it| it.replica_rank.is_none())

@@ -32,7 +32,7 @@ use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
 use crate::playback::Playback;
-use crate::stage::{DisplayRole, Hue, SeenBy, StageFrame};
+use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, StageFrame};
 use crate::text::describe::Names;
 use crate::trace::index::{OperationSpan, Outage, OutageKind, TraceIndex, TracePoint};
 
@@ -61,6 +61,8 @@ pub struct Mechanisms {
     pub side_notes: Vec<SideNote>,
     /// The sides that have acknowledged a write since the partition began, with that write's colour.
     side_hues: Vec<(NodeSet, Hue)>,
+    /// The colour of the client whose add made each number that a node holds, where that is known.
+    pub(crate) adders: Vec<(NodeId, Hue)>,
 }
 
 /// The things that Netsplit exists to show.
@@ -165,6 +167,8 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
         let hues = siblings::sibling_hues(&now);
+        let adder = |node: &NodeFrame| Some((node.id, siblings::hue_of_sum(&now, node.number?)?));
+        shown.adders = now.frame.nodes.iter().filter_map(adder).collect();
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
             && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
         {
@@ -201,6 +205,10 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(String, Hue)]) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
     for node in &mut frame.nodes {
+        // It stays a zombie if some of the nodes that replaced it have crashed since.
+        if shown.rivalry.is_some_and(|it| it.old == node.id && it.kind == RivalryKind::Zombie) {
+            node.role = DisplayRole::StaleLeader;
+        }
         if let items @ [_, _, ..] = &mut node.disc.items[..] {
             for item in items {
                 item.hue = siblings.iter().find(|(text, _)| *text == item.text).map_or(Hue::Neutral, |(_, hue)| *hue);

@@ -100,7 +100,7 @@ const LINEARIZABLE: &str = "the cluster has behaved like a single node. Every re
 const UNSEEN_LOSS: &str = "an acknowledged write was lost, but no read happened to miss it. The responses in this run are \
                            linearizable, although the system doesn’t guarantee that.";
 const NOT_LINEARIZABLE: &str =
-    "a single node couldn’t have given these answers. One stale read is enough, even if no write is lost.";
+    "a single node couldn’t have given these answers. One wrong answer is enough, even if no write is lost.";
 
 /// The verdict, which explains its term. A bad one also leads to the request that made it so.
 fn verdict(run_state: RunState, score: Memo<Score>, place: &'static str) -> impl IntoView {

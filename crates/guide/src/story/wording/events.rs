@@ -8,7 +8,7 @@ use netsplit_view::playback::caption::wording::capitalize;
 use netsplit_view::text::describe::{format_values, unquoted};
 use netsplit_view::trace::index::OperationSpan;
 
-use super::{Wording, Words};
+use super::{Wording, Words, number_word};
 use crate::story::panel::headline_or;
 use crate::story::statement::{DeposedLog, LossCause, Recovery};
 
@@ -59,13 +59,25 @@ impl<'a> Wording<'a> {
         }
     }
 
-    pub(super) fn lost_after_heal(&self, write: OpId, has_later_write: bool, cause: Option<LossCause>) -> Words {
+    pub(super) fn lost_after_heal(
+        &self,
+        write: OpId,
+        has_later_write: bool,
+        cause: Option<LossCause>,
+        count: usize,
+    ) -> Words {
         let named = format!("{}’s acknowledged write is lost.", self.name(self.request(write).client));
         let why = match cause {
             Some(LossCause::Overwritten) => " because the winning side never had it",
             Some(LossCause::LaterTimestamp) => ": a version without it had a later timestamp",
             None => "",
         };
+        if count > 1 {
+            return Words::new(
+                &format!("{} acknowledged writes are lost.", number_word(count)),
+                &format!("The partition has healed. The last of them, {}, is gone{why}.", self.acknowledged(write)),
+            );
+        }
         // The client's card shows its latest write, which is a different one.
         let when = if has_later_write { " from before the heal" } else { "" };
         Words::new(

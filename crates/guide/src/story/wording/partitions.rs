@@ -133,7 +133,7 @@ pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8) -> Words {
 pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
     Words::new(
         "No side has a quorum, so nothing can commit.",
-        &format!("A write needs {quorum} of the {voters} nodes, and no side can reach that many."),
+        &format!("A write needs at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }
 

@@ -12,7 +12,7 @@ use crate::trace::index::{SiblingRead, WriteBack};
 const ADDS_SEARCHED: usize = 256;
 
 /// The colour of the client whose add made a sum.
-fn hue_of_sum(now: &Now<'_>, sum: i64) -> Option<Hue> {
+pub(super) fn hue_of_sum(now: &Now<'_>, sum: i64) -> Option<Hue> {
     let all = now.index.applied_adds();
     let mut recent = all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take(ADDS_SEARCHED);
     Some(client_hue(now.index.operation(recent.find(|add| add.values[1] == sum)?.op)?.client))
