@@ -54,11 +54,14 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
     let (truth, held) = (&page.truth, page.truth.held());
     let is_calm = truth.cut_links() == 0 && truth.running() == truth.all() && page.score.writes_at_risk == 0;
-    // A write is only reported lost once no message carries it, and two versions that haven't met can have one value.
+    // A write is only reported lost once no message carries it.
     let is_fresh = |it: &Request| it.returned().is_none() && truth.world.now().time.since(it.began.1) < SPREAD;
     // A node that has just restarted has yet to apply its log.
     let is_behind = |node| truth.world.observation(node).is_some_and(|it| it.applied_index < it.last_index);
-    let is_calm = is_calm && !truth.all().iter().any(is_behind) && !truth.requests.iter().rev().take(8).any(is_fresh);
+    let is_calm = is_calm
+        && !truth.all().iter().any(is_behind)
+        && truth.has_one_version()
+        && !truth.requests.iter().rev().take(8).any(is_fresh);
     let [first, ..] = &held[..] else { return Ok(()) };
     let ([Value::Int(total)], true) = (&first[..], is_calm && held.iter().all(|values| values == first)) else {
         return Ok(());

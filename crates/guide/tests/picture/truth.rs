@@ -102,6 +102,13 @@ impl Truth<'_> {
         self.running().iter().map(|node| self.values(node)).filter(|values| !values.is_empty()).collect()
     }
 
+    /// Whether the leaderless replicas that have the key have the same version of it. Two sums can be equal by chance.
+    pub(super) fn has_one_version(&self) -> bool {
+        let Some(world) = self.world.downcast::<Leaderless>() else { return true };
+        let versions: Vec<_> = world.nodes().filter_map(|(_, slot)| slot.process()?.versions(&self.key)).collect();
+        versions.windows(2).all(|pair| pair[0] == pair[1])
+    }
+
     pub(super) fn is_linked(&self, one: NodeId, other: NodeId) -> bool {
         one == other || self.world.passes(one.into(), other.into()) && self.world.passes(other.into(), one.into())
     }

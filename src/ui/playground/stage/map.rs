@@ -95,10 +95,10 @@ pub(super) fn MapLabels(hints: Memo<Hints>) -> impl IntoView {
     view! { <div class="map-labels" aria-hidden="true">{labels}</div> }
 }
 
-/// The place of the link to the source: as near to the bottom right corner as the cards allow. A short map has no room for it.
+/// The place of the link to the source: at the middle of the bottom edge, between the cards. A short map has no room for it.
 pub(super) fn source_rect(layout: &Layout) -> Option<Rect> {
     layout.map.as_ref().filter(|_| layout.size.height >= 300.0)?;
-    layout.free_rect(Point::new(layout.size.width, layout.size.height), (160.0, 18.0), &[])
+    layout.free_rect(Point::new(layout.size.width / 2.0, layout.size.height), (160.0, 18.0), &[])
 }
 
 /// A link to the source of the map's round-trip times; empty without a map.

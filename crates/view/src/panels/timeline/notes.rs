@@ -144,6 +144,9 @@ pub(super) fn place_notes(
             |left: &f64| bundle.has_gap_for_note(within, left.min(if kind == 0 { f64::MAX } else { at }), left + width);
         let mut places: Vec<(f64, f64)> =
             inside.into_iter().filter(fits).filter_map(|left| Some((left, bundle.gap_y(within)?))).collect();
+        // Below the strands of a partition there is hardly room, so a short one is named just before them.
+        let is_start = kind == 0 && !is_heal && input.window_at.is_some() && periods[0].client_groups.len() <= 2;
+        places.extend((is_start && !bundle.is_split_at(beside[1])).then_some((beside[1], bundle.middle + ROWS[1])));
         places.extend(rows(at).flat_map(|row| beside.map(|left| (left, bundle.middle + row))));
         if at >= 0.0 {
             add(text, &places, (kind > 0).then_some(at), is_heal.then_some(*time));

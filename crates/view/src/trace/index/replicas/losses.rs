@@ -16,9 +16,14 @@ use super::{LwwWrite, ReplicaTracker, push_event};
 const UNREPORTED_ANCESTORS: usize = 32;
 
 impl ReplicaTracker {
-    /// Forgets the versions that a dropped message carried.
+    /// Forgets the versions that a dropped message carried. It may have been the last copy of a sum.
     pub(in super::super) fn on_dropped(&mut self, message: RecordId, when: TracePoint, tables: &mut Tables) {
-        self.versions_in_flight.remove(&message);
+        for (key, stamp) in self.versions_in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
+            let write = self.lww_writes.get(&(key.clone(), *stamp));
+            if write.is_some_and(|write| write.has_copy && is_read_modify_write(tables, write.op)) {
+                self.report_if_last_copy(key, *stamp, when, tables);
+            }
+        }
         self.states.on_dropped(message);
         let gone = self.holders.on_dropped(message);
         self.report_gone(gone, when, tables);
