@@ -75,7 +75,7 @@ test("a lost write on the scoreboard leads to its moment, and the remedies preve
 test("the verdict explains its term, and the read that it leads to says what is wrong", async ({ page }) => {
   await at(page, "show-crdt-merge", 3.7);
   await score(page).getByRole("button", { name: "Not linearizable" }).click();
-  await expect(score(page).getByText(/One stale read is enough/)).toBeVisible();
+  await expect(score(page).getByText(/One wrong answer is enough/)).toBeVisible();
   await expect(page.getByRole("tabpanel")).toContainText("This read is stale");
 });
 
