@@ -14,7 +14,7 @@ use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
 use super::{heals, partitions};
 
-/// The kinds of statement that the playground's visitors can't come across. The scripted runs or `setup.rs` have them.
+/// The kinds of statement that the playground's visitors can't come across.
 const NOT_IN_FREE_PLAY: [&str; 10] = [
     "Title",
     "Overloaded",
