@@ -8,6 +8,7 @@ use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
 use netsplit_sim::protocol::{Class, Refusal};
 use netsplit_sim::sim::Outcome;
 use netsplit_view::playback::Playback;
+use netsplit_view::text::describe::count;
 
 use super::load::{can_take_load, load_of};
 use super::members::CLIENT_NAMES;
@@ -169,7 +170,10 @@ impl Setup {
     pub fn describe_database(scenario: &Scenario, known: &KnownSystem) -> String {
         match scenario.world.nodes {
             nodes if nodes == known.nodes => known.setup.clone(),
-            nodes => format!("{} That describes {} nodes, and this cluster has {nodes}.", known.setup, known.nodes),
+            nodes => {
+                let usual = count(known.nodes.into(), "node", "nodes");
+                format!("{} That describes {usual}, and this cluster has {nodes}.", known.setup)
+            }
         }
     }
 }

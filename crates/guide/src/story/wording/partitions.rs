@@ -146,7 +146,7 @@ pub(super) fn majority_commits(minority_waits: bool) -> Words {
 
 pub(super) fn healed(replicas_differ: bool) -> Words {
     let detail =
-        if replicas_differ { "The replicas that were cut off are catching up." } else { "All links work again." };
+        if replicas_differ { "The replicas don’t all hold the same value yet." } else { "All links work again." };
     Words::new("The partition has healed.", detail)
 }
 
