@@ -16,11 +16,16 @@ mod visitor;
 
 use std::ops::Range;
 
+use netsplit_guide::setup::{Change, LOADS, Mode};
+use netsplit_guide::story::{Audience, HOME_SCENARIO};
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::Walk;
-use netsplit_sim::base::SimTime;
-use netsplit_test_assets::{lessons, scenarios};
+use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::protocol::AdminCommand;
+use netsplit_sim::sim::Command;
+use netsplit_test_assets::{lessons, scenario, scenarios};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 
@@ -38,6 +43,15 @@ fn visit(actions: &[Action], checks: &mut Checks) -> Option<(Contradiction, Stri
     let mut visitor = Visitor::new();
     let found = actions.iter().find_map(|action| visitor.act(action, checks).err())?;
     Some((found, visitor.link()))
+}
+
+/// Makes a visit that must show no contradiction.
+fn expect_no_contradiction(actions: &[Action]) -> Checks {
+    let mut checks = Checks::default();
+    if let Some((Contradiction { rule, evidence }, link)) = visit(actions, &mut checks) {
+        panic!("{rule}\n  {evidence}\n  #{link}");
+    }
+    checks
 }
 
 /// Leaves out every action that isn't needed to break a rule.
@@ -67,10 +81,10 @@ fn swarm(seeds: Range<u32>) -> Checks {
 }
 
 /// Checks runs without a visitor, each at its key events from a time on, and at its end.
-fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime)>) {
+fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime, Audience<'static>)>) -> Checks {
     let (mut checks, mut failures) = (Checks::default(), Vec::new());
-    for (name, session, from) in runs {
-        let (end, mut observer) = (session.now().time, Observer::of_script());
+    for (name, session, from, audience) in runs {
+        let (end, mut observer) = (session.now().time, Observer::of_script(audience));
         let mut playback = Playback::without_invariants(session, Speed::Requests);
         let events = playback.trace_index().key_events().iter().map(|event| event.when.at);
         let mut times: Vec<SimTime> = events.filter(|at| (from..end).contains(at)).collect();
@@ -83,8 +97,7 @@ fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime)>) {
         }));
     }
     assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
-    assert!(checks.total() > 1_000, "{checks}");
-    println!("{checks}");
+    checks
 }
 
 #[test]
@@ -105,7 +118,32 @@ fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
 }
 
 #[test]
-fn slow_no_lesson_step_contradicts_its_run() {
+fn visits_that_readers_have_reported_show_no_contradiction() {
+    use Action::{Auto, CutForMe, HealAll, Send, Watch};
+    let set_up = [Action::Change(Change::Mode(Mode::Ap)), Auto(0, false), Auto(1, false), Watch(10)];
+    let siblings = [Action::Change(Change::Conflicts(Conflicts::Siblings))];
+    let equal_adds = [CutForMe, Send(1, 5), Watch(5), Send(0, 5), Watch(5), HealAll, Watch(20)];
+    let earlier_loss = [Send(0, 1), Send(1, 5), Watch(20), CutForMe, Send(1, 5), Watch(5), Send(1, 7), Watch(5)];
+    let heal = [Send(0, 3), Watch(5), HealAll, Watch(20), Watch(20)];
+    for (actions, rule) in [
+        ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
+        ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
+    ] {
+        assert!(expect_no_contradiction(&actions).has_seen(rule), "{rule}");
+    }
+}
+
+#[test]
+fn slow_a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
+    let load = Action::Change(Change::Load(LOADS.last().copied()));
+    let actions = [load, Action::Watch(40), Action::CutForMe, Action::Watch(20), Action::HealAll, Action::Watch(20)];
+    let checks = expect_no_contradiction(&actions);
+    println!("{checks}");
+    assert!(checks.has_seen("Overloaded"));
+}
+
+/// Every lesson step, solved, with the time at which it begins.
+fn lesson_steps() -> Vec<(String, Session, SimTime, Audience<'static>)> {
     let mut steps = Vec::new();
     for lesson in lessons() {
         let mut place = Walk::start(&lesson).and_then(Walk::finish).expect("the lesson starts");
@@ -115,18 +153,35 @@ fn slow_no_lesson_step_contradicts_its_run() {
             }
             let from = place.shown().now().time;
             place = Walk::solve(&lesson, place).and_then(Walk::finish).expect("the step can be solved");
-            steps.push((format!("{}, step {}", lesson.id, step.id), place.shown().clone(), from));
+            steps.push((format!("{}, step {}", lesson.id, step.id), place.shown().clone(), from, Audience::Learner));
         }
     }
-    check_scripted(steps.into_iter());
+    steps
+}
+
+/// The playground, just after a node has been removed from the cluster. Visitors leave the members as they are.
+fn removal() -> (String, Session, SimTime, Audience<'static>) {
+    let home = scenario(HOME_SCENARIO);
+    let mut session = Session::new(&home, home.seed).expect("it can run");
+    session.advance(SimTime::from_secs(3));
+    let order = Command::Order { node: None, order: AdminCommand::RemoveServer(NodeId(5)) };
+    session.apply(&order).expect("it is valid");
+    session.advance(SimTime::from_millis(3_200));
+    ("removal".to_owned(), session, SimTime::from_secs(3), Audience::Driver)
 }
 
 #[test]
-fn slow_no_listed_scenario_contradicts_its_run() {
+fn slow_no_lesson_or_listed_scenario_contradicts_its_run() {
     let listed = scenarios().into_iter().filter(|scenario| !is_superseded(&scenario.id));
-    check_scripted(listed.flat_map(|scenario| scenario.per_store()).map(|scenario| {
+    let listed = listed.flat_map(|scenario| scenario.per_store()).flat_map(|scenario| {
         let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
         session.advance(scenario.until.min(SimTime::from_secs(60)));
-        (scenario.id, session, SimTime::ZERO)
-    }));
+        // Whoever intervenes in a scenario gets the playground's narration.
+        [Audience::Learner, Audience::Driver]
+            .map(|it| (format!("{} ({it:?})", scenario.id), session.clone(), SimTime::ZERO, it))
+    });
+    let checks = check_scripted(lesson_steps().into_iter().chain(listed).chain([removal()]));
+    println!("{checks}");
+    let unseen: Vec<&str> = narration::SCRIPTED_KINDS.into_iter().filter(|kind| !checks.has_seen(kind)).collect();
+    assert!(unseen.is_empty(), "no script led to {unseen:?}");
 }

@@ -250,6 +250,14 @@ fn newcomers_join_a_side_of_the_partition() {
 }
 
 #[test]
+fn a_partition_goes_with_the_last_node_of_a_side() {
+    let mut run = Run::quiet();
+    run.partition();
+    run.change(Change::Nodes(2)).wait(100);
+    assert!(run.session.cluster().passes(BOB.into(), NodeId(1).into()));
+}
+
+#[test]
 fn removing_a_client_drops_its_commands_and_renumbers_the_rest() {
     let mut run = Run::quiet();
     run.change(Change::Mode(Mode::Pacelc));

@@ -296,3 +296,27 @@ fn a_write_that_is_in_flight_at_the_heal_colours_its_side() {
         }
     }
 }
+
+/// The notes on the playground's timeline, some seconds after these commands.
+fn notes_after(commands: &[Command], seconds: u64) -> Vec<String> {
+    let mut playback = playback(&scenario("playground-2"), SimTime::from_secs(3));
+    for command in commands {
+        playback.apply(command).expect("it is valid");
+    }
+    playback.seek(SimTime::from_secs(3 + seconds));
+    let input = TimelineInput::from_playback(&playback, SeenBy::Observer, true);
+    Timeline::lay_out(&input, SIZES[0], &measure).0.notes.into_iter().map(|note| note.text).collect()
+}
+
+#[test]
+fn nodes_that_crash_at_once_share_a_note() {
+    let crashes = [2, 3, 4].map(|node| Command::Crash { node: NodeId(node), keep_some: false });
+    assert_eq!(notes_after(&crashes[..1], 1), ["n2 crashes"]);
+    assert_eq!(notes_after(&crashes[..2], 1), ["n2 and n3 crash"]);
+    assert_eq!(notes_after(&crashes, 1), ["3 nodes crash"]);
+}
+
+#[test]
+fn a_partition_keeps_its_name_once_its_start_is_out_of_view() {
+    assert_eq!(notes_after(&[Command::Isolate(NodeId(3).into())], 20), ["Partition"]);
+}

@@ -54,12 +54,6 @@ pub(crate) fn toggle_freeze(run_state: RunState, node: NodeId) {
     run_state.apply(&if is_paused { Command::Resume(node) } else { Command::Pause(node) });
 }
 
-/// Makes a node slow, with 30 ms for each input, or removes that delay.
-pub(crate) fn set_slow(run_state: RunState, node: NodeId, is_slow: bool) {
-    let service = SimDuration::from_millis(if is_slow { 30 } else { 0 });
-    run_state.apply(&Command::SetService { node, service: Distribution::Constant(service) });
-}
-
 /// Makes a link flap: it stays up for 650 ms and down for 450 ms on average, and never less than 50 ms.
 pub(crate) fn flap(run_state: RunState, from: Endpoint, to: Endpoint) {
     // `mean` is added to `min`.

@@ -123,18 +123,23 @@ impl Draft<'_> {
             }
             all
         };
+        let has_node = |ends: &[Endpoint]| ends.iter().any(|end| end.node().is_some());
+        let joins_nodes = |links: &[LinkSpec]| links.iter().any(|it| it.from.node().and(it.to.node()).is_some());
         self.edit_commands(&mut |_, command| {
             match command {
                 Command::Partition { groups } => {
-                    for group in groups.iter_mut() {
+                    // The clients of a side that has lost all its nodes are no longer cut off.
+                    groups.retain_mut(|group| {
+                        let had_nodes = has_node(group);
                         *group = group.iter().flat_map(|end| replace(*end)).collect();
-                    }
-                    groups.retain(|group| !group.is_empty());
+                        !group.is_empty() && has_node(group) == had_nodes
+                    });
                     return groups.len() > 1;
                 }
                 Command::Heal(link) if replace_links(&[*link]) != [*link] => {
                     *command = Command::HealMany(replace_links(&[*link]));
                 }
+                Command::CutMany(links) if joins_nodes(links) && !joins_nodes(&replace_links(links)) => return false,
                 Command::CutMany(links) | Command::HealMany(links) => *links = replace_links(links),
                 _ => {}
             }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::SimDuration;
+use netsplit_sim::base::{OpId, SimDuration};
 use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
 use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 
@@ -41,13 +41,15 @@ impl Situation<'_> {
                 .then_some(StoryAction::ReplayWithFencing);
             // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
             let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
-            let statement =
-                Statement::LostAfterHeal { write: write.op, has_later_write, cause: self.cause_of_loss(write), count };
+            let is_gone = |op: &OpId| index.operation(*op).is_some_and(|it| !is_still_served(self.playback, it));
+            let earlier: BTreeSet<OpId> =
+                lost_writes(self.playback).into_iter().filter(|op| !lost.contains(op) && is_gone(op)).collect();
+            let (cause, earlier) = (self.cause_of_loss(write), earlier.len());
+            let statement = Statement::LostAfterHeal { write: write.op, has_later_write, cause, count, earlier };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
-        if self.frame.nodes.iter().any(|node| self.frame.has_counter && node.is_running() && node.disc.items.len() > 1)
-        {
-            return Some(StoryPanel::of(vec![Statement::SiblingsHeld]));
+        if let (true, versions @ 2..) = (self.frame.has_counter, self.most_siblings().len()) {
+            return Some(StoryPanel::of(vec![Statement::SiblingsHeld(versions)]));
         }
         if since < CATCH_UP || !lost.is_empty() {
             let running = self.frame.nodes.iter().filter(|node| node.is_running());

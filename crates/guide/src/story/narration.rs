@@ -16,7 +16,7 @@ use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::rejection::rejection_panel;
 use super::schedule::StorySchedule;
 use super::situation::Situation;
-use super::state::ClusterState;
+use super::state::{ClusterState, name_cut_off};
 use super::statement::Statement;
 use super::verdict::{StoryConclusion, conclude};
 use super::wording::Wording;
@@ -137,7 +137,7 @@ fn scripted_panel(playback: &Playback, frame: &StageFrame, reader: &StoryProgres
         return lead_in_panel(playback, reader);
     }
     if reader.open_prediction(playback).is_some_and(|bet| now >= bet.at) {
-        return StoryPanel::new(&ClusterState::of(frame).to_string(), "The run is paused for your prediction.");
+        return StoryPanel::new(&name_cut_off(frame), "The run is paused for your prediction.");
     }
     // A prediction's text assumes its author's seed and settings, and sums up what came before it.
     let story = &playback.session().scenario().story;

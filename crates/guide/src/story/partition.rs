@@ -2,10 +2,12 @@
 
 use netsplit_session::lesson::System;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
+use netsplit_sim::sim::Outcome;
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
+use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
 
 use super::first_minute::has_clients_on_both_sides;
@@ -61,7 +63,8 @@ impl Situation<'_> {
         }
         let (writing, sides) = (self.writing_sides(), self.frame.sides.len());
         if let System::Leaderless(config) = &self.scenario().system {
-            let conflicts = config.conflicts_of(&manual_key(self.scenario()));
+            let key = displayed_key(self.playback).unwrap_or_else(|| manual_key(self.scenario()));
+            let conflicts = config.conflicts_of(&key);
             if writing >= 2 {
                 let statement = Statement::SidesDiverge { writing, sides, w: config.w, conflicts };
                 return StoryPanel::of(vec![statement]).offering(heal.map(StoryChoice::Main));
@@ -88,6 +91,15 @@ impl Situation<'_> {
         let since =
             all[all.partition_point(|it| it.invoked_at < self.cut_at)..].iter().take_while(|it| it.record.0 < seen);
         since.filter(|it| !it.operation.update.is_read()).count() > self.acknowledged_writes().count()
+    }
+
+    /// Whether a node that isn't one of these has rejected a request since the partition began.
+    fn has_rejected_outside(&self, nodes: NodeSet) -> bool {
+        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        all[all.partition_point(|it| it.invoked_at < self.cut_at)..].iter().any(|request| {
+            matches!(request.ended, Some((end, Outcome::Failed(_))) if end.record.0 < seen)
+                && request.attempts.iter().all(|attempt| !nodes.contains(attempt.to))
+        })
     }
 
     /// How many sides have acknowledged a write since they were cut off, and still have a node running.
@@ -121,13 +133,16 @@ impl Situation<'_> {
             self.scenario().system.capabilities().has_primary() && self.frame.has_counter && !has_written
                 || self.frame.mechanisms.tallies.iter().any(|it| it.node == leader && it.state == TallyState::Stuck)
         };
-        let Some(leader) = leader.filter(|leader| has_shown && !is_stuck(leader.id)) else {
+        let Some(leader) =
+            leader.filter(|leader| has_shown && !is_stuck(leader.id) && leader.lease_end != Some(SimTime::ZERO))
+        else {
             let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters };
             return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
         };
         let class = self.scenario().system.class(self.scenario().world.nodes);
-        let minority_waits =
-            class.is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait));
+        let minority_waits = class
+            .is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait))
+            && !self.has_rejected_outside(majority.nodes);
         // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
         let reason = match self.frame.has_counter {
             true => Statement::AddNeedsQuorum,

@@ -11,6 +11,7 @@ use netsplit_view::trace::index::OperationSpan;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
+use super::state::cut_link_count;
 use super::statement::{LwwMerge, Statement};
 
 /// How long playback goes on after a merge, so that the timeline shows the merged replicas.
@@ -59,7 +60,7 @@ impl Situation<'_> {
     }
 
     /// The values of the running replica that holds the most.
-    fn most_siblings(&self) -> Vec<String> {
+    pub(super) fn most_siblings(&self) -> Vec<String> {
         let (cluster, key) = (self.playback.session().cluster(), manual_key(self.scenario()));
         let held =
             self.frame.nodes.iter().filter(|node| node.is_running()).filter_map(|node| cluster.values(node.id, &key));
@@ -118,11 +119,13 @@ impl Situation<'_> {
     /// leader.
     fn rivalry(&self, rivalry: Rivalry) -> StoryPanel {
         let at_old = |write: &&OperationSpan| write.attempts.last().is_some_and(|attempt| attempt.to == rivalry.old);
-        let doomed = self.acknowledged_writes().rfind(at_old).filter(|_| rivalry.kind == RivalryKind::SplitBrain);
+        let mut acknowledged = self.acknowledged_writes().filter(at_old);
+        let doomed =
+            acknowledged.next().filter(|_| rivalry.kind == RivalryKind::SplitBrain && acknowledged.next().is_none());
         // In split brain, the main button is the side panel's offer of fencing.
         let choice = if rivalry.kind.can_acknowledge() { StoryChoice::Optional } else { StoryChoice::Main };
-        StoryPanel::of(vec![Statement::Rivals { rivalry, doomed: doomed.map(|write| write.op) }])
-            .offering(self.heal_action().map(choice))
+        let (doomed, is_healed) = (doomed.map(|write| write.op), cut_link_count(self.frame) == 0);
+        StoryPanel::of(vec![Statement::Rivals { rivalry, doomed, is_healed }]).offering(self.heal_action().map(choice))
     }
 
     /// The tally of the latest read or write on the stage.

@@ -75,6 +75,20 @@ impl fmt::Display for ClusterState {
     }
 }
 
+/// The state as a headline that names the clients of a minority too, since a prediction is about them.
+pub(super) fn name_cut_off(frame: &StageFrame) -> String {
+    let state = ClusterState::of(frame);
+    let ClusterState::CutOff { smaller, larger } = state else { return state.to_string() };
+    let is_cut_off = |reached: NodeSet| !reached.is_empty() && reached.intersection(larger).is_empty();
+    let clients = frame.clients.iter().zip(&frame.cards).filter(|(client, _)| is_cut_off(client.reachable_nodes));
+    let names: Vec<String> =
+        smaller.iter().map(|node| node.to_string()).chain(clients.map(|(_, card)| card.name.clone())).collect();
+    match names.len() > smaller.len() && smaller.len() < larger.len() {
+        true => headline_or(format!("{} are cut off.", list(names)), &state.to_string()),
+        false => state.to_string(),
+    }
+}
+
 /// The number of links between nodes that are cut in at least one direction.
 pub(super) fn cut_link_count(frame: &StageFrame) -> usize {
     frame.links.iter().filter(|link| matches!(link.state, LinkState::Cut | LinkState::OneWay)).count()

@@ -43,7 +43,7 @@ pub enum Statement {
     JustSplit { state: ClusterState, quorum: u8, voters: u8 },
     /// No node reaches a quorum.
     NoSideHasQuorum { quorum: u8, voters: u8 },
-    /// A leader reaches a quorum in a partition. Unless `minority_waits`, the other side still serves reads.
+    /// A leader reaches a quorum in a partition. Unless `minority_waits`, the other side serves reads or rejects requests.
     MajorityCommits { minority_waits: bool },
     /// The shared counter is replicated by a system that needs a majority.
     AddNeedsQuorum,
@@ -59,8 +59,9 @@ pub enum Statement {
     ClassInPartition(Class, InPartition),
     /// A side without a quorum has a follower that reads locally.
     FollowersServeReads,
-    /// Two nodes believe that they lead. In split brain, the heal will discard the acknowledged write `doomed`.
-    Rivals { rivalry: Rivalry, doomed: Option<OpId> },
+    /// Two nodes believe that they lead. In split brain, the old one will discard what it has acknowledged
+    /// when it hears of the new one; `doomed` is that write, if there is only one. `is_healed` says that no link is cut.
+    Rivals { rivalry: Rivalry, doomed: Option<OpId>, is_healed: bool },
 
     /// Two versions have just met, and the later timestamp has won.
     LwwMerge(LwwMerge),
@@ -74,8 +75,8 @@ pub enum Statement {
     HighestWins(String),
     /// These values have just met, and all are kept.
     SiblingsMerge(Vec<String>),
-    /// A replica holds several versions of the counter.
-    SiblingsHeld,
+    /// A replica holds this many versions of the counter, and none holds more.
+    SiblingsHeld(usize),
     /// This client's read has just returned several values.
     SiblingsRead { client: ClientId, values: usize },
     /// Since the heal, this client has replaced siblings by a value that lacks these acknowledged adds.
@@ -90,8 +91,8 @@ pub enum Statement {
     /// No acknowledged write has been lost since the heal.
     NothingLost { has_earlier_losses: bool, recovery: Recovery },
     /// No node has held this acknowledged write since the heal. Its client may have had another acknowledged since.
-    /// It is the latest of `count`.
-    LostAfterHeal { write: OpId, has_later_write: bool, cause: Option<LossCause>, count: usize },
+    /// It is the latest of `count`, and `earlier` more were lost before the heal.
+    LostAfterHeal { write: OpId, has_later_write: bool, cause: Option<LossCause>, count: usize, earlier: usize },
     /// These adds were committed in the last few seconds, after their clients had stopped waiting.
     CommittedAfterTimeout(Vec<OpId>),
 

@@ -98,7 +98,7 @@ impl<'a> Wording<'a> {
             Statement::UnacknowledgedAddStored => Words::detail("An add that isn’t acknowledged may still be stored."),
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
-            Statement::Rivals { rivalry, doomed } => self.rivals(rivalry, *doomed),
+            Statement::Rivals { rivalry, doomed, is_healed } => self.rivals(rivalry, *doomed, *is_healed),
 
             Statement::LwwMerge(merge) => self.lww_merge(merge),
             Statement::CounterMerge => merges::counter_merge(),
@@ -106,7 +106,7 @@ impl<'a> Wording<'a> {
             Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
             Statement::HighestWins(value) => merges::highest_wins(value),
             Statement::SiblingsMerge(values) => self.siblings_merge(values),
-            Statement::SiblingsHeld => merges::siblings_held(),
+            Statement::SiblingsHeld(versions) => merges::siblings_held(*versions),
             Statement::SiblingsRead { client, values } => self.siblings_read(*client, *values),
             Statement::ClientMerged { client, dropped } => self.client_merged(*client, dropped),
             Statement::SteppedDown { node, leader, term, log } => self.stepped_down(*node, *leader, *term, log),
@@ -116,8 +116,8 @@ impl<'a> Wording<'a> {
             Statement::NothingLost { has_earlier_losses, recovery } => {
                 self.nothing_lost(*has_earlier_losses, *recovery)
             }
-            Statement::LostAfterHeal { write, has_later_write, cause, count } => {
-                self.lost_after_heal(*write, *has_later_write, *cause, *count)
+            Statement::LostAfterHeal { write, has_later_write, cause, count, earlier } => {
+                self.lost_after_heal(*write, *has_later_write, *cause, (*count, *earlier))
             }
             Statement::CommittedAfterTimeout(adds) => self.committed_after_timeout(adds),
 

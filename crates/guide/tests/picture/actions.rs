@@ -3,7 +3,7 @@
 
 use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::{Purpose, Stream, StreamId, range};
+use netsplit_sim::base::{ClientId, Purpose, Stream, StreamId, range};
 use netsplit_sim::protocol::Class;
 
 #[derive(Clone, Debug)]
@@ -29,7 +29,13 @@ pub(super) enum Action {
     TogglePause(u8),
     /// Moves a node's clock by half a second, forward or back.
     SkewClock(u8, bool),
+    /// Makes a node slow, or fast again.
+    ToggleSlow(u8),
+    Wipe(u8),
     Isolate(u8),
+    CutOneWay(u8, u8),
+    /// Drags a node to one of the map's sites.
+    Move(u8, u8),
     Change(Change),
     /// Chooses the known database with this index.
     Database(u8),
@@ -53,10 +59,10 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         drawn += 1;
         range(stream.at(drawn), 0, u64::from(end) - 1) as u8
     };
-    let action = |at: usize| match below(43) {
+    let action = |at: usize| match below(47) {
         kind if at % 2 == 1 => match kind {
-            0..33 => Action::Watch(1 + below(40)),
-            33..39 => Action::WatchSlowly(1 + below(16)),
+            0..36 => Action::Watch(1 + below(40)),
+            36..43 => Action::WatchSlowly(1 + below(16)),
             _ => Action::Step(1 + below(20)),
         },
         0..6 => Action::PressButton,
@@ -76,6 +82,10 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         39 => Action::Undo,
         40 => Action::TogglePause(below(9)),
         41 => Action::SkewClock(below(9), below(2) == 0),
+        42 => Action::ToggleSlow(below(9)),
+        43 => Action::Wipe(below(9)),
+        44 => Action::CutOneWay(below(9), below(9)),
+        45 => Action::Move(below(9), below(9)),
         _ => Action::Isolate(below(9)),
     };
     (0..count).map(action).collect()
@@ -83,7 +93,7 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
 
 /// A change in the side panel.
 fn change(below: &mut impl FnMut(u8) -> u8) -> Change {
-    match below(20) {
+    match below(23) {
         0..5 => Change::Mode(Mode::Ap),
         5 => Change::Mode(Mode::Cp),
         6 => Change::Mode(Mode::Pacelc),
@@ -94,6 +104,9 @@ fn change(below: &mut impl FnMut(u8) -> u8) -> Change {
         13..16 => Change::Conflicts(Conflicts::Siblings),
         16..18 => Change::Nodes(1 + below(9)),
         18 => Change::AddClient,
+        19 => Change::Fencing(below(2) == 0),
+        20 => Change::Synchronous(below(2) == 0),
+        21 => Change::RemoveClient(ClientId(2)),
         _ => Change::CheckQuorum(below(2) == 0),
     }
 }

@@ -82,7 +82,7 @@ pub(super) fn lost(page: &Page<'_>, write: OpId, has_later_write: bool) -> bool 
 
 /// Whether the system can lose a write in this way, and the scoreboard counts so many.
 pub(super) fn is_possible(page: &Page<'_>, cause: Option<LossCause>, count: usize) -> bool {
-    (!page.is_free_play || page.score.is_since_move || count <= page.score.lost_writes.count)
+    (!page.is_free_play || page.score.is_since_move || count == page.score.lost_writes.count)
         && cause.is_none_or(|cause| match cause {
             LossCause::LaterTimestamp => has_rule(page, Conflicts::LastWriterWins),
             LossCause::Overwritten => page.playback.session().scenario().system.has_leaders(),

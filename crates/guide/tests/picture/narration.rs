@@ -14,10 +14,9 @@ use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
 use super::{heals, partitions};
 
-/// The kinds of statement that the playground's visitors can't come across.
-const NOT_IN_FREE_PLAY: [&str; 10] = [
+/// The kinds of statement that the playground's counter doesn't lead to, or hardly ever.
+pub(super) const SCRIPTED_KINDS: [&str; 9] = [
     "Title",
-    "Overloaded",
     "LockHeldTwice",
     "MinorityCommitsNothing",
     "SetMerge",
@@ -40,9 +39,9 @@ fn kinds() -> impl Iterator<Item = &'static str> {
     variants.map(first_word)
 }
 
-/// The kinds of statement that a long swarm must have checked.
+/// The kinds of statement that a long swarm must have checked. An overload takes a visit of its own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    kinds().filter(|kind| !NOT_IN_FREE_PLAY.contains(kind))
+    kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && *kind != "Overloaded")
 }
 
 fn first_word(text: &str) -> &str {
@@ -88,9 +87,9 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
 
         Statement::Forecast(forecast) => is_script || partitions::forecast_holds(page, forecast),
         Statement::JustSplit { state, quorum, voters } => {
-            state_holds(page, *state) && truth.is_partitioned() && truth.is_majority(*quorum, *voters)
+            state_holds(page, *state) && truth.is_partitioned() && page.is_majority(*quorum, *voters)
         }
-        Statement::NoSideHasQuorum { quorum, voters } => truth.is_majority(*quorum, *voters) && !truth.has_majority(),
+        Statement::NoSideHasQuorum { quorum, voters } => page.is_majority(*quorum, *voters) && !truth.has_majority(),
         Statement::MajorityCommits { .. } => partitions::majority_commits(page),
         Statement::AddNeedsQuorum => page.playback.session().scenario().system.has_elections(),
         Statement::MinorityCommitsNothing { leader, minority, zombie, .. } => {
@@ -107,8 +106,10 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::FollowersServeReads => {
             truth.running().iter().any(|node| !truth.reaches_majority(node) && truth.leads_in(node).is_none())
         }
-        Statement::Rivals { rivalry, doomed } => {
-            partitions::rivalry_holds(page, rivalry) && doomed.is_none_or(|op| truth.request(op).is_acknowledged())
+        Statement::Rivals { rivalry, doomed, is_healed } => {
+            partitions::rivalry_holds(page, rivalry)
+                && *is_healed == (truth.cut_links() == 0)
+                && doomed.is_none_or(|op| truth.request(op).is_acknowledged())
         }
 
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
@@ -117,7 +118,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::UnionMerge(undone) => has_rule(page, Conflicts::Union) && heals::is_back(page, undone.as_ref()),
         Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),
         Statement::SiblingsMerge(values) => heals::holds_all(page, values),
-        Statement::SiblingsHeld => truth.held().iter().any(|values| values.len() > 1),
+        Statement::SiblingsHeld(versions) => truth.held().iter().map(Vec::len).max() == Some(*versions),
         Statement::SiblingsRead { client, values } => truth.world.last_read(*client).map(<[_]>::len) == Some(*values),
         Statement::ClientMerged { dropped, .. } => has_rule(page, Conflicts::Siblings) && heals::dropped(page, dropped),
         Statement::SteppedDown { node, leader, term, log } => heals::stepped_down(page, *node, *leader, *term, log),
@@ -127,8 +128,8 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::NothingLost { has_earlier_losses, recovery } => {
             (*has_earlier_losses || page.score.lost_writes.count == 0) && heals::has_recovered(page, *recovery)
         }
-        Statement::LostAfterHeal { write, has_later_write, cause, count } => {
-            heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause, *count)
+        Statement::LostAfterHeal { write, has_later_write, cause, count, earlier } => {
+            heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause, count + earlier)
         }
         Statement::CommittedAfterTimeout(adds) => heals::committed_late(page, adds),
 
@@ -169,8 +170,9 @@ fn trade_off_holds(page: &Page<'_>, class: Class) -> bool {
 }
 
 fn minority_holds(page: &Page<'_>, leader: NodeId, minority: NodeSet, zombie: Option<NodeId>) -> bool {
+    let has_changed_members = page.playback.trace_index().memberships().len() > 1;
     page.truth.leads_in(leader).is_some()
-        && !minority.iter().any(|node| page.truth.reaches_majority(node))
+        && (has_changed_members || !minority.iter().any(|node| page.truth.reaches_majority(node)))
         && zombie.is_none_or(|node| page.truth.is_superseded(node))
 }
 

@@ -74,9 +74,18 @@ pub(super) struct Page<'a> {
     pub(super) truth: Truth<'a>,
 }
 
+impl Page<'_> {
+    /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes. In a script, some may not vote.
+    pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
+        let (voting, nodes) = (usize::from(voters), self.truth.all().len());
+        (voting == nodes || !self.is_free_play && voting < nodes) && quorum == voters / 2 + 1
+    }
+}
+
 /// Looks at one run's page, instant by instant.
 pub(super) struct Observer {
     is_free_play: bool,
+    audience: Audience<'static>,
     readings: ReadingsTracker,
     requests: Requests,
     /// The branch that `requests` were read from.
@@ -85,11 +94,12 @@ pub(super) struct Observer {
 
 impl Observer {
     pub(super) fn of_visitor() -> Self {
-        Self { is_free_play: true, ..Self::of_script() }
+        Self { is_free_play: true, ..Self::of_script(Audience::Driver) }
     }
 
-    pub(super) fn of_script() -> Self {
-        Self { is_free_play: false, readings: ReadingsTracker::default(), requests: Requests::default(), branch: None }
+    pub(super) fn of_script(audience: Audience<'static>) -> Self {
+        let (readings, requests) = (ReadingsTracker::default(), Requests::default());
+        Self { is_free_play: false, audience, readings, requests, branch: None }
     }
 
     fn look<'a>(&'a mut self, playback: &'a Playback) -> Page<'a> {
@@ -98,16 +108,20 @@ impl Observer {
             self.requests = Requests::default();
         }
         let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
-        let audience = if self.is_free_play { Audience::Driver } else { Audience::Learner };
         let key = displayed_key(playback).unwrap_or_else(|| "x".into());
         Page {
             playback,
-            told: StoryPanel::at_cursor(playback, &frame, audience),
+            told: StoryPanel::at_cursor(playback, &frame, self.audience),
             frame,
             score: Score::at_cursor(playback, &self.readings.at_cursor(playback)),
             marked: find_bad_responses(playback),
             is_free_play: self.is_free_play,
-            truth: Truth { world, requests: self.requests.catch_up(world), key },
+            truth: Truth {
+                world,
+                requests: self.requests.catch_up(world),
+                key,
+                has_counter: playback.session().scenario().counter.is_some(),
+            },
         }
     }
 

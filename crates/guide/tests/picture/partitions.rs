@@ -15,7 +15,7 @@ pub(super) fn tally_holds(page: &Page<'_>, tally: &Tally) -> bool {
     let needs_right = match page.truth.leaderless() {
         Some(config) => tally.needed == if tally.subject == TallySubject::Read { config.r } else { config.w },
         None if page.playback.session().scenario().system.as_raft().is_some() => {
-            page.truth.is_majority(tally.needed, tally.members)
+            page.is_majority(tally.needed, tally.members)
         }
         None => true,
     };
@@ -48,12 +48,13 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
 fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability) -> bool {
     let Some(config) = page.truth.leaderless() else { return false };
     let members = if able.needs_fallbacks { page.truth.all() } else { page.truth.replicas() };
-    let reach = |node: NodeId| page.truth.neighbours(node).intersection(members).len();
-    let reached = running.iter().map(reach).max().unwrap_or(0);
+    let reach = |among: NodeSet| running.iter().map(|node| page.truth.neighbours(node).intersection(among).len()).max();
+    let (reached, readable) =
+        (reach(members).unwrap_or(0), reach(members.difference(page.truth.catching_up())).unwrap_or(0));
     let has_quorum = reached >= usize::from(config.w);
     // The key's owner, or a replica of a CRDT, has to be there as well.
     let can_write = has_quorum && (able.writable_keys > 0 || !config.one_owner && !able.needs_fallbacks);
-    (able.writable_keys > 0, able.readable_keys > 0) == (can_write, reached >= usize::from(config.r))
+    (able.writable_keys > 0, able.readable_keys > 0) == (can_write, readable >= usize::from(config.r))
 }
 
 /// Whether a leader reaches a majority, and the stage doesn't show it stuck all the same, as on its in-sync replicas.
@@ -63,7 +64,9 @@ pub(super) fn majority_commits(page: &Page<'_>) -> bool {
         tally.state == TallyState::Stuck && truth.leads_in(tally.node).is_some() && truth.reaches_majority(tally.node)
     };
     truth.is_partitioned()
-        && truth.can_commit()
+        && (truth.can_commit() || !page.is_free_play && page.playback.trace_index().memberships().len() > 1)
+        && !(page.is_free_play
+            && truth.all().iter().any(|node| truth.reaches_majority(node) && truth.awaits_lease(node)))
         && !(page.is_free_play && page.frame.mechanisms.tallies.iter().any(is_stuck))
 }
 

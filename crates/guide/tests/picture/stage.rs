@@ -5,9 +5,13 @@ use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{NodeStatus, Outcome};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
-use netsplit_view::stage::{ClientFrame, DisplayRole};
+use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
+use netsplit_view::stage::partition_log::PartitionLog;
+use netsplit_view::stage::{ClientFrame, DisplayRole, SeenBy};
 
+use super::narration::is_calm;
 use super::page::{Checks, Page, Verdict};
+use super::partitions::tally_holds;
 use super::truth::Request;
 
 pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
@@ -15,6 +19,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if page.is_free_play {
         check_nodes(page, checks)?;
         check_side_tallies(page, checks)?;
+        check_request_tallies(page, checks)?;
         check_cards(page, checks)?;
         check_wires(page, checks)?;
         check_legend(page, checks)?;
@@ -23,6 +28,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 }
 
 fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    for broker in PartitionLog::from_cluster(page.truth.world, SeenBy::Observer).into_iter().flat_map(|it| it.brokers) {
+        let drawn = page.frame.node(broker.node).map(|node| node.role.class());
+        checks.expect("a broker has one role", drawn.is_some_and(|it| it.starts_with(broker.role)), || {
+            format!("{broker:?} is drawn as {drawn:?}")
+        })?;
+    }
     for node in &page.frame.nodes {
         let (values, evidence) = (page.truth.values(node.id), || format!("{node:?}"));
         let is_down = page.truth.status(node.id) == Some(NodeStatus::Down);
@@ -37,6 +48,16 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
             let has_more = page.truth.world.observation(node.id).is_some_and(|it| it.last_index > it.applied_index);
             checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
+        }
+        if let [one, other] = &node.disc.items[..]
+            && one.text == other.text
+            && let Some([first, second]) =
+                page.truth.requests.iter().filter(|it| it.amount() > 0).collect::<Vec<_>>().last_chunk()
+            && first.amount() == second.amount()
+            && first.client.0 + second.client.0 == 1
+            && [first, second].iter().all(|it| it.is_acknowledged())
+        {
+            checks.expect("equal siblings of two clients differ in colour", one.hue != other.hue, evidence)?;
         }
         if node.disc.is_committed {
             let (shown, held) =
@@ -96,12 +117,42 @@ fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
         .any(|it| it.began.1 > last.time && it.amount() > 0 && it.is_acknowledged() && is_there(it.client))
 }
 
+fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let truth = &page.truth;
+    for tally in &page.frame.mechanisms.tallies {
+        let (Some(request), evidence) = (tally.op.map(|op| truth.request(op)), || format!("{tally:?}")) else {
+            continue;
+        };
+        let is_exempt =
+            tally.subject == TallySubject::Reach || tally.words().1.ends_with("with fewer") && tally.is_short();
+        checks.expect("a tally counts up to its quorum", is_exempt || tally_holds(page, tally), evidence)?;
+        if let Some((_, ended, _)) =
+            request.ended.as_ref().filter(|_| tally.state == TallyState::Stuck && is_calm(page))
+        {
+            let is_read = request.operation.update.is_read();
+            let mut later = truth.requests_of(request.client).filter(|it| it.began.1 > *ended);
+            let has_recovered = later.any(|it| it.operation.update.is_read() == is_read && it.is_acknowledged());
+            checks.expect("a stuck tally goes once its client is served again", !has_recovered, evidence)?;
+        }
+        if tally.words().1.ends_with("is acknowledged") && request.amount() > 0 {
+            let latest = truth.requests_of(request.client).rfind(|it| !it.operation.update.is_read());
+            checks.expect(
+                "an acknowledged add is its client's latest",
+                latest.is_some_and(|it| it.op == request.op),
+                evidence,
+            )?;
+        }
+    }
+    Ok(())
+}
+
 /// Whether a card describes this request and its outcome.
 fn describes(card: &ClientCardContent, request: &Request) -> bool {
     let update = &request.operation.update;
     let is_named =
         if update.is_read() { card.request.to_lowercase().contains("read") } else { !card.request.contains("ead") };
-    let has_amount = request.amount() == 0 || card.request == format!("Add {}", request.amount());
+    let has_amount = request.amount() == 0
+        || [format!("Add {}", request.amount()), format!("Earlier +{}", request.amount())].contains(&card.request);
     let has_outcome = match (&request.ended, request.returned()) {
         (None, _) => card.is_pending,
         (_, Some(values)) => values.iter().all(|value| card.response.contains(&value.to_string())) || values.len() > 3,
@@ -121,6 +172,14 @@ fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             let write = own.find(|it| it.is_acknowledged() && !it.operation.update.is_read());
             let is_struck = write.is_some_and(|it| describes(card, it) && page.marked.contains(&it.op));
             checks.expect("a card's lost write is struck out on the timeline", is_struck, evidence)?;
+            let latest = page.truth.requests_of(card.client).rfind(|it| !it.operation.update.is_read());
+            let is_earlier =
+                write.zip(latest).is_some_and(|(write, latest)| write.amount() > 0 && write.op != latest.op);
+            checks.expect(
+                "a card says that its lost add isn't the latest",
+                card.request.starts_with("Earlier") == is_earlier,
+                evidence,
+            )?;
         } else {
             checks.expect("a card shows a recent request", own.take(2).any(|it| describes(card, it)), evidence)?;
         }

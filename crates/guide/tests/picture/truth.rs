@@ -2,7 +2,7 @@
 //! index or anything else that the page is built on.
 
 use netsplit_check::Consistency;
-use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::backup::node::{Backup, EntryContent, ReadRouting};
 use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
 use netsplit_session::session::AnyWorld;
@@ -71,6 +71,8 @@ pub(super) struct Truth<'a> {
     pub(super) requests: &'a [Request],
     /// The key on the stage.
     pub(super) key: Key,
+    /// Whether that is the shared counter.
+    pub(super) has_counter: bool,
 }
 
 impl Truth<'_> {
@@ -94,7 +96,24 @@ impl Truth<'_> {
 
     /// What a node would return for the key; empty if it is down.
     pub(super) fn values(&self, node: NodeId) -> Vec<Value> {
+        if let Some(total) = self.committed_total(node) {
+            return vec![Value::Int(total)];
+        }
         self.world.values(node, &self.key).filter(|_| self.status(node) != Some(NodeStatus::Down)).unwrap_or_default()
+    }
+
+    /// The counter by the committed part of a synchronous backup's log, where reads see nothing else.
+    fn committed_total(&self, node: NodeId) -> Option<i64> {
+        let it = self.world.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
+        let (config, start) = (it.config(), self.counter_start().filter(|_| self.has_counter)?);
+        let waits = config.wait_for_replica_count > 0 || config.has_in_sync_set();
+        (waits && config.reads == ReadRouting::Primary && !config.shows_unconfirmed && it.store().next().is_some())
+            .then_some(())?;
+        let adds = it.log().iter().take(it.commit_index() as usize).filter_map(|entry| match entry.content {
+            EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => Some(amount),
+            _ => None,
+        });
+        Some(start + adds.sum::<i64>())
     }
 
     /// The values of the running nodes that have any.
@@ -162,9 +181,20 @@ impl Truth<'_> {
         self.all().iter().any(|node| self.leads_in(node).is_some() && self.reaches_majority(node))
     }
 
-    /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes.
-    pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
-        usize::from(voters) == self.all().len() && quorum == voters / 2 + 1
+    /// Whether a node is the newest leader, and has to wait until its predecessor's lease has ended.
+    pub(super) fn awaits_lease(&self, node: NodeId) -> bool {
+        let waits = || {
+            let slot = self.world.downcast::<Clocked>()?.node(node)?;
+            let (process, clock) = (slot.process()?, slot.clock(self.world.now().time));
+            Some(process.groups().first()?.previous_lease_end()?.l > process.interval(clock)?.earliest)
+        };
+        self.leads_in(node).is_some() && !self.is_superseded(node) && waits() == Some(true)
+    }
+
+    /// The leaderless replicas that decline reads, because their disks were erased.
+    pub(super) fn catching_up(&self) -> NodeSet {
+        let replicas = self.world.downcast::<Leaderless>().into_iter().flat_map(|world| world.nodes());
+        replicas.filter(|(_, slot)| slot.process().is_some_and(Leaderless::declines_reads)).map(|(id, _)| id).collect()
     }
 
     pub(super) fn leaderless(&self) -> Option<&LeaderlessConfig> {

@@ -18,6 +18,7 @@ use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::stage::client_cards::form_key;
 use netsplit_view::stage::layout_input::LayoutInput;
 use netsplit_view::stage::network_edits::{cut_along, is_broken, join_side};
+use netsplit_view::stage::nodes::slow_command;
 use netsplit_view::stage::{DisplayRole, SeenBy, StageFrame};
 
 use super::actions::Action;
@@ -127,6 +128,17 @@ impl Visitor {
             Action::TogglePause(it) if frame.node(node(it))?.role != DisplayRole::Down => Command::Pause(node(it)),
             Action::SkewClock(it, is_forward) => {
                 Command::StepWall { node: node(it), by_us: if is_forward { 500_000 } else { -500_000 } }
+            }
+            Action::ToggleSlow(it) if frame.node(node(it))?.role != DisplayRole::Down => {
+                slow_command(node(it), !frame.node(node(it))?.is_slow)
+            }
+            Action::Wipe(it) => Command::Wipe(node(it)),
+            Action::CutOneWay(from, to) if node(from) != node(to) => {
+                Command::Cut(LinkSpec::one_way(node(from), node(to)))
+            }
+            Action::Move(moved, to) => {
+                let map = frame.map.as_ref()?;
+                map.move_command(node(moved).into(), map.site(node(to).into())?.clone())
             }
             Action::Isolate(it) if frame.nodes.len() > 1 => Command::Isolate(node(it).into()),
             Action::Send(by, number) => request(by, frame.cards[0].write_kind.parse(&number.to_string()).ok()?),

@@ -9,8 +9,9 @@ use netsplit_protocols::backup::monitors::succession;
 use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, Lease, LogPosition, ReadRouting};
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::raft::node::quorum::majority;
+use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
-use netsplit_sim::protocol::{Key, Value};
+use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{NodeSlot, World};
 
 use crate::family::protocol_view::ProtocolView;
@@ -153,6 +154,17 @@ impl ProtocolView for Backup {
         ];
         clauses.into_iter().filter(|(is_so, _)| *is_so).map(|(_, clause)| clause).collect()
     }
+}
+
+/// The sum of the adds that a backup has applied, although its primary hides them from reads until they commit.
+pub(crate) fn hidden_adds(cluster: &dyn AnyWorld, node: NodeId) -> Option<i64> {
+    let it = cluster.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
+    (it.config().reads == ReadRouting::Primary && !it.config().shows_unconfirmed).then_some(())?;
+    let amount = |entry: &Entry| match entry.content {
+        EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => amount,
+        _ => 0,
+    };
+    Some(it.log().iter_from(known_commit_index(it) as usize).map(amount).fold(0, i64::saturating_add))
 }
 
 /// The index up to which a node knows its log to be committed. An asynchronous primary sends only what it has

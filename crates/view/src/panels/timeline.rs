@@ -184,7 +184,8 @@ impl Timeline {
         }
         let colours = StrandColours::compute(input, &periods);
         let x = |time: SimTime| scale.fraction_at(time) * size.width;
-        let bundle = StrandBundle::new(&periods, &x, size);
+        let end = x(input.end_time);
+        let bundle = StrandBundle::new(&periods, &x, (end, planned::heal_x(input, end, size.width)), size);
         let cuts = periods.iter().enumerate().filter(|(_, it)| it.is_partitioned());
         let cuts = cuts.map(|(at, it)| (x(it.from), periods.get(at + 1).map_or(size.width, |next| x(next.from))));
         let lanes = bars::Lanes::new(input, periods[0].client_groups.len(), size);
@@ -207,7 +208,7 @@ impl Timeline {
             row_names,
             window: scale.window_start().map(|start| (start, x(start + SimDuration::from_millis(500)))),
         };
-        timeline.add_planned(input, &lanes, x(input.end_time), measure);
+        timeline.add_planned(input, &lanes, end, measure);
         timeline
     }
 }

@@ -274,7 +274,16 @@ impl CardBuilder<'_> {
         let is_after =
             is_by_user && latest.op != lost.op && !lost_writes_since(playback, latest.record).contains(&lost.op);
         let after_loss = is_after.then(|| Box::new(self.with_request(blank.clone(), latest)));
-        self.with_request(ClientCardContent { after_loss, ..blank }, lost)
+        let mut card = self.with_request(ClientCardContent { after_loss, ..blank }, lost);
+        // One client's adds all look alike.
+        let latest_write = requests_of(playback, client).find(|it| !it.operation.update.is_read());
+        if let Update::Add(amount) = lost.operation.update
+            && card.counter_amount.is_some()
+            && latest_write.is_some_and(|it| it.op != lost.op)
+        {
+            (card.request, card.shorter_requests) = (format!("Earlier {amount:+}"), vec![format!("{amount:+}")]);
+        }
+        card
     }
 
     /// The request on a client's card. An automatic read leaves the previous answer there until it is answered or

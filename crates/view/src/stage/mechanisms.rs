@@ -17,7 +17,7 @@ pub use logs::{LogCell, NodeLog, log_tails};
 pub(crate) use merge::is_version_held;
 pub use merge::{MergeCard, MergeColumn, MergeRule, MergedVersion, Timestamps};
 pub use merge_words::quoted;
-pub use placement::{Measure, Overlay, TallyForm};
+pub use placement::{CardForm, Measure, Overlay, TallyForm};
 pub use rivalry::{Rivalry, RivalryKind};
 pub use side_notes::SideNote;
 pub use side_tallies::SideTally;
@@ -167,7 +167,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
         let hues = siblings::sibling_hues(&now);
-        let adder = |node: &NodeFrame| Some((node.id, siblings::hue_of_sum(&now, node.number?)?));
+        let adder = |node: &NodeFrame| Some((node.id, siblings::hues_of_sums(&now, node.number.into_iter()).pop()??));
         shown.adders = now.frame.nodes.iter().filter_map(adder).collect();
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
             && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
@@ -202,17 +202,15 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 
 /// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a
 /// follower.
-fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[(String, Hue)]) {
+fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Option<Hue>>]) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
-    for node in &mut frame.nodes {
+    for (node, siblings) in frame.nodes.iter_mut().zip(siblings) {
         // It stays a zombie if some of the nodes that replaced it have crashed since.
         if shown.rivalry.is_some_and(|it| it.old == node.id && it.kind == RivalryKind::Zombie) {
             node.role = DisplayRole::StaleLeader;
         }
-        if let items @ [_, _, ..] = &mut node.disc.items[..] {
-            for item in items {
-                item.hue = siblings.iter().find(|(text, _)| *text == item.text).map_or(Hue::Neutral, |(_, hue)| *hue);
-            }
+        for (item, hue) in node.disc.items.iter_mut().zip(siblings) {
+            item.hue = hue.unwrap_or_default();
         }
         let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1);
         let hue = match &shown.step_down {

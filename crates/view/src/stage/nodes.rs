@@ -1,8 +1,8 @@
 //! The state of a node on the stage, in terms that all protocols share.
 
-use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
+use netsplit_sim::base::{Distribution, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Protocol, Update, Value};
-use netsplit_sim::sim::{LinkHealth, NodeSlot, World};
+use netsplit_sim::sim::{Command, LinkHealth, NodeSlot, World};
 
 use super::SeenBy;
 use super::clocks::ClockSkew;
@@ -17,7 +17,8 @@ pub struct NodeFrame {
     pub role: DisplayRole,
     /// Its term or epoch. `None` if the protocol has none, or the node is down or hidden.
     pub term: Option<u64>,
-    /// When its lease ends, or ended, unless it is renewed. `None` unless it is a primary that needs one.
+    /// When its lease ends, or ended, unless it is renewed. `None` unless it is a primary that needs one, or
+    /// a leader that lacks one.
     pub lease_end: Option<SimTime>,
     /// Whether it is outside the cluster's newest membership.
     pub is_removed: bool,
@@ -209,6 +210,13 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
 
 /// A node that needs this long for each input, or longer, counts as slow.
 const SLOW_SERVICE_TIME: SimDuration = SimDuration::from_millis(10);
+
+/// The command that makes a node slow, or fast again.
+#[must_use]
+pub fn slow_command(node: NodeId, is_slow: bool) -> Command {
+    let service = SimDuration::from_millis(if is_slow { 30 } else { 0 });
+    Command::SetService { node, service: Distribution::Constant(service) }
+}
 
 /// Whether a node's machine handles inputs slowly.
 pub(crate) fn is_slow<P: Protocol>(slot: &NodeSlot<P>) -> bool {

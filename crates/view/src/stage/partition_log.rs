@@ -1,12 +1,12 @@
 //! A Kafka topic partition: each broker's log by offset, and each leader's in-sync replicas and high watermark.
 
-use netsplit_protocols::backup::node::{Backup, Entry, EntryContent, Terminology};
+use netsplit_protocols::backup::node::{Backup, BackupRole, Entry, EntryContent, Terminology};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Update;
 
 use crate::stage::SeenBy;
-use crate::stage::nodes::short_value;
+use crate::stage::nodes::{short_operation, short_value};
 use crate::text::describe::list;
 
 const VISIBLE_RECORDS: usize = 4;
@@ -23,7 +23,8 @@ pub struct PartitionLog {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokerLog {
     pub node: NodeId,
-    pub is_leader: bool,
+    /// "leader", "candidate" or "follower".
+    pub role: &'static str,
     /// The records at the visible offsets, and whether the broker knows each to be below the high watermark.
     pub records: Vec<(String, bool)>,
     /// A leader's in-sync replicas and high watermark, if the model tracks them.
@@ -35,20 +36,16 @@ fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
     (1..).zip(broker.log().iter()).filter(|(_, entry)| entry.content != EntryContent::Opening)
 }
 
-/// The label of a record's cell: the value written if it fits in three characters, and otherwise "•".
+/// The label of a record's cell: the value written or added if it fits in three characters, and otherwise "•".
 fn record_text(entry: &Entry) -> String {
     let value = match &entry.content {
         EntryContent::Operation(it) => {
-            if let Update::Write(value) = &it.update {
-                Some(value)
-            } else {
-                None
-            }
+            matches!(it.update, Update::Write(_) | Update::Add(_)).then(|| short_operation(it))
         }
-        EntryContent::Data(data) => data.first().map(|(_, value)| value),
+        EntryContent::Data(data) => data.first().map(|(_, value)| short_value(value)),
         EntryContent::Opening => None,
     };
-    value.map(short_value).filter(|text| text.chars().count() <= 3).unwrap_or_else(|| "•".to_owned())
+    value.filter(|text| text.chars().count() <= 3).unwrap_or_else(|| "•".to_owned())
 }
 
 impl PartitionLog {
@@ -67,13 +64,16 @@ impl PartitionLog {
         let has_set = world.protocol().has_in_sync_set();
         let broker = |(node, it): (NodeId, &Backup)| {
             let is_committed = |index: u64| !has_set || index <= it.commit_index();
-            let (is_leader, watermark) =
-                (it.leadership().is_some(), records(it).filter(|it| is_committed(it.0)).count());
+            let watermark = records(it).filter(|it| is_committed(it.0)).count();
             // A smaller set counts only once the controllers have stored it, so this isn't the one that it has proposed.
             let awaited = it.awaited_backups().filter(|_| has_set);
             BrokerLog {
                 node,
-                is_leader,
+                role: match it.role() {
+                    BackupRole::Primary(_) => "leader",
+                    BackupRole::Candidate(_) => "candidate",
+                    BackupRole::Backup(_) => "follower",
+                },
                 records: records(it)
                     .skip(first)
                     .map(|(index, entry)| (record_text(entry), is_committed(index)))

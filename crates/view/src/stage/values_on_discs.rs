@@ -6,6 +6,7 @@ use netsplit_sim::protocol::{Element, Key, Value};
 
 use super::versions::element_text;
 use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
+use crate::family::backup::hidden_adds;
 use crate::family::run_view::view_of;
 use crate::playback::Playback;
 use crate::stage::apps::{shared_text, text_box};
@@ -31,7 +32,13 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     let values = |node: NodeId| {
         let typed = is_text.then(|| text_box(cluster, &key, node, SeenBy::Observer)).flatten();
         let typed = typed.map(|typed| typed.visible_text()).filter(|text| !text.is_empty());
-        typed.map_or_else(|| cluster.values(node, &key).unwrap_or_default(), |text| vec![Value::Text(text.into())])
+        let mut values =
+            typed.map_or_else(|| cluster.values(node, &key).unwrap_or_default(), |text| vec![Value::Text(text.into())]);
+        // As in Raft, the shared counter is drawn without uncommitted adds, or a backup would seem ahead of its primary.
+        if let ([Value::Int(total)], true) = (&mut values[..], frame.has_counter) {
+            *total = total.saturating_sub(hidden_adds(cluster, node).unwrap_or(0));
+        }
+        values
     };
     let known = frame.nodes.iter().enumerate().filter(|(_, node)| !node.is_hidden && node.role != DisplayRole::Down);
     let held: Vec<(usize, Vec<Value>)> = known.map(|(at, node)| (at, values(node.id))).collect();

@@ -38,7 +38,7 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
 
 /// A broker's table row: its role and its log's records, each marked as committed or not.
 fn broker_row(broker: &BrokerLog) -> AnyView {
-    let role = if broker.is_leader { "leader" } else { "follower" };
+    let role = broker.role;
     let records = broker.records.iter().map(|(text, is_committed)| {
         let (class, state) = if *is_committed { ("entry committed", "") } else { ("entry", ", not committed") };
         view! { <span class=class role="img" aria-label=format!("{text}{state}")>{text.clone()}</span> }

@@ -11,6 +11,7 @@ use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::network_edits::is_broken;
+use netsplit_view::stage::nodes::slow_command;
 use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
 use netsplit_view::text::terms::Terms;
 
@@ -136,7 +137,7 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: St
     }
     if !is_down {
         let label = if is_slow { "Full speed" } else { "Slow down" };
-        faults.push(entry(label, move || interventions::set_slow(run_state, node, !is_slow)));
+        faults.push(command_entry(run_state, label, slow_command(node, !is_slow)));
     }
     faults.push(command_entry(run_state, "Wipe disk", Command::Wipe(node)));
     let if_up = |entries: Vec<MenuEntry>| if is_down { Vec::new() } else { entries };

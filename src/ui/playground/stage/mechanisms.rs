@@ -10,7 +10,7 @@ use netsplit_guide::story;
 use netsplit_session::lesson::Panel;
 use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::stage::SeenBy;
-use netsplit_view::stage::mechanisms::{self, LogCell, Overlay, RivalryKind, SideTally, Tally};
+use netsplit_view::stage::mechanisms::{self, CardForm, LogCell, Overlay, RivalryKind, SideTally, Tally};
 
 use super::layout_state::LayoutState;
 use crate::ui::kit::icon::Icon;
@@ -111,8 +111,8 @@ fn pinned(rect: Rect, class: String, children: Vec<AnyView>) -> AnyView {
 /// Draws one overlay in its place.
 fn overlay_view(rect: Rect, overlay: &Overlay<'_>) -> AnyView {
     let (class, children) = match *overlay {
-        Overlay::Merge(card, true) => ("merge-card brief".to_owned(), merge_card::brief(card)),
-        Overlay::Merge(card, false) => ("merge-card".to_owned(), merge_card::full(card)),
+        Overlay::Merge(card, CardForm::Full) => ("merge-card".to_owned(), merge_card::full(card)),
+        Overlay::Merge(card, form) => ("merge-card brief".to_owned(), merge_card::brief(card, form == CardForm::Brief)),
         Overlay::Tally(tally, tip, form) => {
             (format!("quorum-tally {} {}", tally.hue.class(), form.class()), tally_parts(tally, rect, tip))
         }

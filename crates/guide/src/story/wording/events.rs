@@ -64,7 +64,7 @@ impl<'a> Wording<'a> {
         write: OpId,
         has_later_write: bool,
         cause: Option<LossCause>,
-        count: usize,
+        (count, earlier): (usize, usize),
     ) -> Words {
         let named = format!("{}’s acknowledged write is lost.", self.name(self.request(write).client));
         let why = match cause {
@@ -73,8 +73,9 @@ impl<'a> Wording<'a> {
             None => "",
         };
         if count > 1 {
+            let more = if earlier > 0 { " more" } else { "" };
             return Words::new(
-                &format!("{} acknowledged writes are lost.", number_word(count)),
+                &format!("{}{more} acknowledged writes are lost.", number_word(count)),
                 &format!("The partition has healed. The last of them, {}, is gone{why}.", self.acknowledged(write)),
             );
         }

@@ -77,6 +77,9 @@ impl Wording<'_> {
         let (which, returned, greatest) =
             if values.len() == 2 { ("both", format!("both {all}"), "greater") } else { ("all", all, "greatest") };
         let how = match self.scenario().counter {
+            Some(_) if values.iter().all(|value| *value == values[0]) => {
+                format!("A read returns {returned}: equal sums of different adds. The next add builds on one of them.")
+            }
             Some(_) => format!("A read returns {returned}. If you play on, the next add builds on the {greatest} one."),
             None => format!(
                 "Neither write had seen the other, so a read returns {returned}, and the client has to merge them."
@@ -107,9 +110,10 @@ impl Wording<'_> {
     }
 }
 
-pub(super) fn siblings_held() -> Words {
-    Words::new(
-        "Siblings: the replicas keep concurrent versions.",
-        "Neither write had seen the other. The next add builds on the greatest, and replaces both.",
-    )
+pub(super) fn siblings_held(versions: usize) -> Words {
+    let detail = match versions {
+        2 => "Neither write had seen the other. An add that reads both builds on one, and replaces both.",
+        _ => "No write had seen the others. An add that reads them all builds on one, and replaces all.",
+    };
+    Words::new("Siblings: the replicas keep concurrent versions.", detail)
 }

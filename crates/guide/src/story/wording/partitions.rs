@@ -69,7 +69,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
 }
 
 impl Wording<'_> {
-    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>) -> Words {
+    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> Words {
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
@@ -80,11 +80,10 @@ impl Wording<'_> {
                 let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
                 let doomed =
                     doomed.map_or_else(|| format!("what {old} acknowledged"), |write| self.acknowledged(write));
+                let when = if is_healed { format!("{old} hears from {new}") } else { "the partition heals".to_owned() };
                 Words::new(
                     &format!("Split brain: two {roles}, two histories."),
-                    &format!(
-                        "{cause} the old {role}. When the partition heals, {term} wins and {doomed} will be lost."
-                    ),
+                    &format!("{cause} the old {role}. When {when}, {term} wins and {doomed} will be lost."),
                 )
             }
             RivalryKind::TwoPrimaries => Words::new(

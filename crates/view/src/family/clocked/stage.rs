@@ -2,7 +2,7 @@
 
 use netsplit_protocols::clocked::node::{Clocked, GroupReplica};
 use netsplit_protocols::raft::node::Term;
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::{Protocol, Role};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
@@ -56,7 +56,8 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
         None if is_candidate => (DisplayRole::Candidate, "candidate".to_owned()),
         None => (DisplayRole::Follower, "follower".to_owned()),
     };
-    if led().any(|group| it.lease(group, slot.clock(world.now().time)).is_none()) {
+    let lacks_lease = led().any(|group| it.lease(group, slot.clock(world.now().time)).is_none());
+    if lacks_lease {
         says += ", no lease";
     }
     let is_paused = slot.status() == NodeStatus::Paused;
@@ -68,6 +69,7 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
     let (value, number) = (first.as_ref().map_or_else(String::new, short_value), first.as_ref().and_then(short_number));
     NodeFrame {
         term: it.groups().first().filter(|group| group.id().is_only()).map(|group| group.raft().term().0),
+        lease_end: lacks_lease.then_some(SimTime::ZERO),
         is_paused,
         is_slow: is_slow(slot),
         value,

@@ -48,8 +48,14 @@ pub(super) struct StrandBundle {
 }
 
 impl StrandBundle {
-    /// Lays out one line per node. `x` maps times to x coordinates.
-    pub(super) fn new(periods: &[ConnectivityPeriod], x: &dyn Fn(SimTime) -> f64, size: TimelineSize) -> Self {
+    /// Lays out one line per node. `x` maps times to x coordinates, the run is drawn up to `end`, and a
+    /// partition that lasts until then is due to end at `heal`.
+    pub(super) fn new(
+        periods: &[ConnectivityPeriod],
+        x: &dyn Fn(SimTime) -> f64,
+        (end, heal): (f64, Option<f64>),
+        size: TimelineSize,
+    ) -> Self {
         let count = periods[0].groups.iter().map(|group| group.len()).sum::<usize>();
         let (room, thickness, widest_gap, bend) = match size.shape {
             TimelineShape::Full => (36.0, 17.0, 18.0, 26.0),
@@ -75,11 +81,23 @@ impl StrandBundle {
             BundleSegment { x: x(period.from), transition_width: bend, strand_ys, gap_y, is_split: gaps > 0 }
         };
         let mut segments: Vec<BundleSegment> = periods.iter().map(segment).collect();
+        // A run often pauses just after a heal, so the last curve starts early enough to be seen whole.
+        if let [.., before, last @ BundleSegment { is_split: false, .. }] = &mut segments[..] {
+            last.x = last.x.min((end - bend).max(before.x + bend));
+        }
+        if let Some(x) = heal.filter(|_| periods.last().is_some_and(ConnectivityPeriod::is_partitioned)) {
+            segments.push(BundleSegment { x, ..segment(&periods[0]) });
+        }
         for at in 1..segments.len() {
             let next = segments.get(at + 1).map_or(size.width, |next| next.x);
             segments[at].transition_width = f64::min(bend, next - segments[at].x).max(0.1);
         }
         Self { segments, width: size.width, middle: size.strands_y(), thickness: pitch * 0.78 }
+    }
+
+    /// Where the strands begin to rejoin, if that is for a heal at `x`.
+    pub(super) fn start_of_curve(&self, x: f64) -> f64 {
+        self.segments[self.segment_at(x)].x
     }
 
     /// The index of the segment at `x`.

@@ -1,15 +1,16 @@
 //! Notes on the timeline: partitions, other faults and changes of leader. Also describes a moment for screen reader
 //! users of the slider.
 
-use super::Overlap;
-use netsplit_sim::base::SimTime;
+use std::mem::discriminant;
+
+use netsplit_sim::base::{NodeSet, SimTime};
 use netsplit_sim::sim::Command;
 
 use super::bundle::StrandBundle;
-use super::{ConnectivityPeriod, TimelineInput};
+use super::{ConnectivityPeriod, Overlap, TimelineInput};
 use crate::stage::SeenBy;
-use crate::text::describe::format_time;
-use crate::trace::index::{KeyEventKind, LeadershipRole, LeadershipSpan, LockEvent, OutageKind, TraceIndex};
+use crate::text::describe::{format_time, list};
+use crate::trace::index::{KeyEventKind, LeadershipRole, LeadershipSpan, LockEvent, Outage, OutageKind, TraceIndex};
 
 /// A few words on the timeline about something that happened to the cluster.
 #[derive(Clone, Debug, PartialEq)]
@@ -45,6 +46,19 @@ fn partition_notes(periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
     changes.map(|(_, it)| (it.from, if it.is_partitioned() { "Partition" } else { "Healed" }.to_owned())).collect()
 }
 
+/// Says what the nodes of some outages do: "n1 crashes", "n1 and n2 crash", "3 nodes crash".
+fn nodes_do<'a>(outages: impl Iterator<Item = &'a Outage>, singular: &str, plural: &str) -> String {
+    let node = |outage: &Outage| match outage.fault {
+        OutageKind::Down(node) | OutageKind::Paused(node) => Some(node),
+        OutageKind::Link { .. } | OutageKind::Partition(_) => None,
+    };
+    let nodes: NodeSet = outages.filter_map(node).collect();
+    match nodes.len() {
+        count @ 3.. => format!("{count} nodes {plural}"),
+        count => format!("{} {}", list(nodes.iter()), if count == 1 { singular } else { plural }),
+    }
+}
+
 /// The notes about stopped nodes, and about cut links that leave the sides of the network as they were.
 fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
     let (outages, mut notes) = (input.trace_index.outages(), Vec::new());
@@ -59,9 +73,17 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
     let recent = &visible[visible.len().saturating_sub(16 * MAX_NOTES)..];
     for outage in recent {
         let until = outage.until.filter(|until| input.is_visible(until)).map(|until| until.at);
+        let alike = || recent.iter().filter(|it| discriminant(&it.fault) == discriminant(&outage.fault));
+        let began_with = || alike().filter(|it| it.from.at == outage.from.at);
+        let ended_with =
+            || alike().filter(|it| it.until.filter(|end| input.is_visible(end)).map(|end| end.at) == until);
         let (began, ended) = match outage.fault {
-            OutageKind::Down(node) => (format!("{node} crashes"), format!("{node} restarts")),
-            OutageKind::Paused(node) => (format!("{node} pauses"), format!("{node} resumes")),
+            OutageKind::Down(_) => {
+                (nodes_do(began_with(), "crashes", "crash"), nodes_do(ended_with(), "restarts", "restart"))
+            }
+            OutageKind::Paused(_) => {
+                (nodes_do(began_with(), "pauses", "pause"), nodes_do(ended_with(), "resumes", "resume"))
+            }
             OutageKind::Link { from, to } if !is_partition(outage.from.at) => {
                 let back = OutageKind::Link { from: to, to: from };
                 let is_both = recent.iter().any(|other| other.from.at == outage.from.at && other.fault == back);
@@ -132,8 +154,14 @@ pub(super) fn place_notes(
     for (kind, (time, text)) in
         order.into_iter().flat_map(|at| kinds[at].iter().rev().take(MAX_NOTES).map(move |it| (at, it)))
     {
-        let (at, width) = (x(*time), measure(text));
         let is_heal = kind == 0 && periods.iter().any(|it| it.from == *time && !it.is_partitioned());
+        let at = match x(*time) {
+            at if is_heal => bundle.start_of_curve(at),
+            // A partition that began before the window keeps its name.
+            at if kind == 0 && at < 0.0 && !periods.iter().any(|it| it.from > *time && x(it.from) <= 0.0) => 0.0,
+            at => at,
+        };
+        let width = measure(text);
         let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
         let inside = match kind {
             0 if is_heal => vec![beside[1]],
@@ -144,9 +172,11 @@ pub(super) fn place_notes(
             |left: &f64| bundle.has_gap_for_note(within, left.min(if kind == 0 { f64::MAX } else { at }), left + width);
         let mut places: Vec<(f64, f64)> =
             inside.into_iter().filter(fits).filter_map(|left| Some((left, bundle.gap_y(within)?))).collect();
-        // Below the strands of a partition there is hardly room, so a short one is named just before them.
+        // A partition whose name has no room at its start is named just before it, rather than after what it led to.
         let is_start = kind == 0 && !is_heal && input.window_at.is_some() && periods[0].client_groups.len() <= 2;
-        places.extend((is_start && !bundle.is_split_at(beside[1])).then_some((beside[1], bundle.middle + ROWS[1])));
+        if is_start && !bundle.is_split_at(beside[1]) {
+            places.insert(places.len().min(1), (beside[1], bundle.middle + ROWS[1]));
+        }
         places.extend(rows(at).flat_map(|row| beside.map(|left| (left, bundle.middle + row))));
         if at >= 0.0 {
             add(text, &places, (kind > 0).then_some(at), is_heal.then_some(*time));

@@ -30,8 +30,8 @@ const MAX_SHIFT: f32 = 30.0;
 /// One thing that is drawn above the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Overlay<'a> {
-    /// A merge card, and whether it is in its brief form.
-    Merge(&'a MergeCard, bool),
+    /// A merge card and its form.
+    Merge(&'a MergeCard, CardForm),
     /// A tally, the tip of its tail, and its form.
     Tally(&'a Tally, Point, TallyForm),
     /// A side's tally and its form.
@@ -50,6 +50,16 @@ pub enum Overlay<'a> {
     Note(&'a SideNote, &'a str, &'a str),
     /// The label on the seam of a partition that has healed.
     Healed,
+}
+
+/// How much of a merge card is drawn.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CardForm {
+    Full,
+    /// The lines of [`MergeCard::brief`].
+    Brief,
+    /// The same without the title.
+    Untitled,
 }
 
 /// How much of a tally is drawn.
@@ -170,18 +180,22 @@ impl<'a> Placer<'a, '_> {
         (rect.is_within(stage) && !blocked.any(|other| other.overlaps(rect))).then_some(rect)
     }
 
-    /// Places a merge card in the middle of the stage: in full if it fits, otherwise in its brief form, or not at all.
+    /// Places a merge card in the middle of the stage: in full if it fits, otherwise in a smaller form, or not at all.
     fn add_merge(&mut self, card: &'a MergeCard) {
         let layout = self.layout;
-        if self.add(layout.middle_rect((self.card_width(card), CARD_SIZE.1)), Overlay::Merge(card, false)) {
+        if self.add(layout.middle_rect((self.card_width(card), CARD_SIZE.1)), Overlay::Merge(card, CardForm::Full)) {
             return;
         }
-        let lines = card.brief();
-        let width = lines.iter().map(|line| (self.measure)(line, 12.0, true)).fold(0.0, f32::max);
-        let height = 19.0 * lines.iter().filter(|line| !line.is_empty()).count() as f32;
-        // A brief card keeps its distance, or it would seem to belong to what it touches.
-        let room = layout.middle_rect((width + 28.0, height + 20.0)).map(|rect| rect.grown(-4.0, -4.0));
-        self.add(room, Overlay::Merge(card, true));
+        let brief = card.brief();
+        for (lines, form) in [(&brief[..], CardForm::Brief), (&brief[1..], CardForm::Untitled)] {
+            let width = lines.iter().map(|line| (self.measure)(line, 12.0, true)).fold(0.0, f32::max);
+            let height = 19.0 * lines.iter().filter(|line| !line.is_empty()).count() as f32;
+            // A brief card keeps its distance, or it would seem to belong to what it touches.
+            let room = layout.middle_rect((width + 28.0, height + 20.0)).map(|rect| rect.grown(-4.0, -4.0));
+            if self.add(room, Overlay::Merge(card, form)) {
+                return;
+            }
+        }
     }
 
     /// The width in which a merge card's full form has room for all its texts.

@@ -14,6 +14,8 @@ use crate::trace::sides::Side;
 
 /// How many of a side's values are shown.
 const VALUES: usize = 3;
+/// How many committed entries are searched for them. Some are reads or no-ops.
+const ENTRIES_SEARCHED: usize = 16;
 
 /// What one side of a partition can do, and has done.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -129,8 +131,10 @@ fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64
 /// The amounts of the latest adds that a node has applied and that were committed after a point, the latest first.
 /// `None` if its protocol has no log that would tell.
 fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<i64>> {
-    let (entries, committed) =
-        view_of(now.playback.session().cluster()).log_tail(node, 8).filter(|it| !it.0.is_empty())?;
+    let view = view_of(now.playback.session().cluster());
+    let (last, committed) = view.log_tail(node, 1)?;
+    let uncommitted = last.last()?.index.saturating_sub(committed) as usize;
+    let (entries, _) = view.log_tail(node, uncommitted + ENTRIES_SEARCHED)?;
     let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
     let adds = applied.filter_map(|entry| match &entry.content {
         TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {

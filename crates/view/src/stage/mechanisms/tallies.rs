@@ -4,12 +4,14 @@
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
 
-use super::{Now, Rivalry};
+use super::{Now, Rivalry, RivalryKind};
 use crate::playback::demo_start::demo_start;
 use crate::stage::nodes::{QuorumResponse, unabridged_operation};
 use crate::stage::values_on_discs::write_hue;
 use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, last_write_quorum};
-use crate::trace::index::{KeyEventKind, MemberProgress, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
+use crate::trace::index::{
+    KeyEventKind, MemberProgress, OperationSpan, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind, TracePoint,
+};
 use crate::trace::sides::Side;
 
 /// How long a finished count stays once automatic traffic or the cluster has moved on.
@@ -42,6 +44,8 @@ pub struct Tally {
     pub state: TallyState,
     /// Whether the client has been told that this attempt at its request succeeded.
     pub is_acknowledged: bool,
+    /// Whether its client has sent another write since.
+    pub is_previous: bool,
     /// Whether a leader counts. Otherwise a coordinator does, towards R or W.
     pub has_leader: bool,
     pub hue: Hue,
@@ -91,7 +95,11 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     };
     let all = now.index.rounds();
     let all = &all[..all.partition_point(|round| now.has_passed(round.from))];
-    let rounds: Vec<&QuorumRound> = all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it)).collect();
+    // What a primary acknowledged before it was fenced would read as what it still does.
+    let fenced = rivalry.filter(|it| it.kind == RivalryKind::Fenced).map(|it| it.old);
+    let is_moot = |round: &QuorumRound| Some(round.node) == fenced && round.needed == 1;
+    let rounds: Vec<&QuorumRound> =
+        all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect();
     let (mut tallies, mut tags) = (Vec::new(), Vec::new());
     for (at, group) in groups.iter().enumerate() {
         let own: Vec<&QuorumRound> = rounds.iter().copied().filter(|round| group.contains(round.node)).collect();
@@ -135,11 +143,30 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
         .take_while(|outage| outage.from > round.from)
         .any(|outage| outage.fault == OutageKind::Down(round.node));
     let is_outdated = now.seen_by == SeenBy::Observer
-        && end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)));
+        && (end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)))
+            || is_given_up(now, round));
     // The requests that set up a demonstration are no part of it.
     let opening = demo_start(now.playback.session().scenario());
     let is_prelude = opening.is_some_and(|start| round.from.at < start && start <= now.playback.session().now().time);
     leads && !has_restarted && !is_outdated && !is_prelude
+}
+
+/// Whether a round that hasn't succeeded is history: its client has stopped waiting, and a fault has ended since it
+/// began, or a later request like it has succeeded in a cluster without a partition.
+fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
+    let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end));
+    let Some(request) = now.index.operation(round.request.op).filter(has_ended) else { return false };
+    if round.end.is_some_and(|(end, is_reached)| is_reached && now.has_passed(end)) {
+        return false;
+    }
+    let mut recoveries = now.outages().iter().rev().take(64).filter_map(|outage| outage.until);
+    let is_alike = |it: &OperationSpan| {
+        it.client == request.client && it.operation.update.is_read() == request.operation.update.is_read()
+    };
+    recoveries.any(|point| point > round.from && now.has_passed(point))
+        || now.frame.has_counter
+            && now.frame.sides.is_empty()
+            && now.operations_since(round.from).iter().any(|it| is_alike(it) && now.is_acknowledged(it))
 }
 
 /// Whether the round's request was made by hand or scheduled by the scenario, rather than being automatic traffic.
@@ -221,6 +248,10 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         needed: round.needed,
         state,
         is_acknowledged: is_observed && is_answered && now.is_acknowledged(op_span),
+        is_previous: now
+            .operations_since(TracePoint { record: op_span.record, at: op_span.invoked_at })
+            .iter()
+            .any(|it| it.client == op_span.client && !it.operation.update.is_read()),
         has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
         hue: if is_observed && !is_read {
             write_hue(now.playback, &now.frame.write_colours, op_span.op)
@@ -304,6 +335,7 @@ fn plain_tally(node: NodeId, subject: TallySubject, (nodes, members): (NodeSet, 
         needed: members / 2 + 1,
         state,
         is_acknowledged: false,
+        is_previous: false,
         has_leader: true,
         hue: Hue::Neutral,
     }

@@ -104,16 +104,21 @@ impl Tally {
             return ("Needs no quorum".to_owned(), detail.to_owned(), Tone::Bad);
         }
         let is_short = self.is_short();
-        let outcome = if self.is_acknowledged { "is acknowledged" } else { "has its quorum" };
+        let outcome = match self.is_acknowledged {
+            // One client's adds all look alike.
+            true if self.is_previous && value.starts_with('+') => format!("for the previous {value}"),
+            true => format!("{value} is acknowledged"),
+            false => format!("{value} has its quorum"),
+        };
         match self.state {
             _ if self.is_acknowledged && is_short => (needs, "acknowledged with fewer".to_owned(), Tone::Bad),
             TallyState::Reached if is_short => (needs, "went ahead with fewer".to_owned(), Tone::Bad),
             TallyState::Reached if self.has_leader => {
                 let title =
                     if self.late.is_empty() { format!("{count}, committed") } else { format!("Committed at {count}") };
-                (title, format!("{value} {outcome}"), Tone::Ok)
+                (title, outcome, Tone::Ok)
             }
-            TallyState::Reached => (format!("{count} is enough"), format!("{value} {outcome}"), Tone::Ok),
+            TallyState::Reached => (format!("{count} is enough"), outcome, Tone::Ok),
             TallyState::Stuck if self.has_leader => {
                 (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
             }

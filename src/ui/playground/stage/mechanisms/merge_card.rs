@@ -21,10 +21,11 @@ pub(super) fn full(card: &MergeCard) -> Vec<AnyView> {
 }
 
 /// The card for a small stage.
-pub(super) fn brief(card: &MergeCard) -> Vec<AnyView> {
+pub(super) fn brief(card: &MergeCard, has_title: bool) -> Vec<AnyView> {
     let [title, one, other, result] = card.brief();
     let line = |side: usize, line: &str| text(&version_class(card, side), line);
-    vec![text("strong", &title), line(0, &one), line(1, &other), text("strong", &result)]
+    let title = has_title.then(|| text("strong", &title));
+    title.into_iter().chain([line(0, &one), line(1, &other), text("strong", &result)]).collect()
 }
 
 /// The CSS classes of one of a merge card's two versions: its colour, and `loser` if it is discarded.
