@@ -1,7 +1,7 @@
 //! What statements claim about quorums, rival leaders and what the sides of a partition can do.
 
 use netsplit_guide::story::statement::InPartition;
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::NodeSet;
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;

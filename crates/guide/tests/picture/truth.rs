@@ -191,10 +191,13 @@ impl Truth<'_> {
         self.leads_in(node).is_some() && !self.is_superseded(node) && waits() == Some(true)
     }
 
-    /// The leaderless replicas that decline reads, because their disks were erased.
+    /// The leaderless replicas that decline reads of the key, because their disks were erased.
     pub(super) fn catching_up(&self) -> NodeSet {
         let replicas = self.world.downcast::<Leaderless>().into_iter().flat_map(|world| world.nodes());
-        replicas.filter(|(_, slot)| slot.process().is_some_and(Leaderless::declines_reads)).map(|(id, _)| id).collect()
+        replicas
+            .filter(|(_, slot)| slot.process().is_some_and(|it| !it.can_serve_reads(&self.key)))
+            .map(|(id, _)| id)
+            .collect()
     }
 
     pub(super) fn leaderless(&self) -> Option<&LeaderlessConfig> {

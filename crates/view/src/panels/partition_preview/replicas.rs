@@ -126,16 +126,19 @@ impl QuorumSetup {
     pub(super) fn availability(&self, connectivity: &SideConnectivity<'_>) -> SideAvailability {
         let mut able = SideAvailability { writable_keys: 0, readable_keys: 0, total_keys: 0, needs_fallbacks: false };
         for ((home, writer), keys) in &self.key_counts {
-            let sloppy_count = max_reachable(connectivity, connectivity.running);
             let (writers, readers) =
                 (max_reachable(connectivity, *home), max_reachable(connectivity, home.difference(self.recovering)));
-            let can = |need: usize, strict: usize| strict >= need || (self.is_sloppy && sloppy_count >= need);
+            let can = |need: usize, strict: usize, declining: NodeSet| {
+                strict >= need
+                    || self.is_sloppy && max_reachable(connectivity, connectivity.running.difference(declining)) >= need
+            };
             let has_writer = match writer {
                 WriteCoordinator::AnyNode => true,
                 WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
                 WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
             };
-            let (writes, reads) = (has_writer && can(self.write_quorum, writers), can(self.read_quorum, readers));
+            let writes = has_writer && can(self.write_quorum, writers, NodeSet::EMPTY);
+            let reads = can(self.read_quorum, readers, home.intersection(self.recovering));
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };
