@@ -159,15 +159,15 @@ fn lesson_steps() -> Vec<(String, Session, SimTime, Audience<'static>)> {
     steps
 }
 
-/// The playground, just after a node has been removed from the cluster. Visitors leave the members as they are.
-fn removal() -> (String, Session, SimTime, Audience<'static>) {
+/// The playground, a while after a node has been removed from the cluster. Visitors leave the members as they are.
+fn removal(millis: u64) -> (String, Session, SimTime, Audience<'static>) {
     let home = scenario(HOME_SCENARIO);
     let mut session = Session::new(&home, home.seed).expect("it can run");
     session.advance(SimTime::from_secs(3));
     let order = Command::Order { node: None, order: AdminCommand::RemoveServer(NodeId(5)) };
     session.apply(&order).expect("it is valid");
-    session.advance(SimTime::from_millis(3_200));
-    ("removal".to_owned(), session, SimTime::from_secs(3), Audience::Driver)
+    session.advance(SimTime::from_millis(3_000 + millis));
+    ("removal".to_owned(), session, SimTime::from_millis(3_100), Audience::Driver)
 }
 
 #[test]
@@ -180,7 +180,7 @@ fn slow_no_lesson_or_listed_scenario_contradicts_its_run() {
         [Audience::Learner, Audience::Driver]
             .map(|it| (format!("{} ({it:?})", scenario.id), session.clone(), SimTime::ZERO, it))
     });
-    let checks = check_scripted(lesson_steps().into_iter().chain(listed).chain([removal()]));
+    let checks = check_scripted(lesson_steps().into_iter().chain(listed).chain([200, 6_000].map(removal)));
     println!("{checks}");
     let unseen: Vec<&str> = narration::SCRIPTED_KINDS.into_iter().filter(|kind| !checks.has_seen(kind)).collect();
     assert!(unseen.is_empty(), "no script led to {unseen:?}");

@@ -185,7 +185,7 @@ pub fn describe_counter(scenario: &Scenario) -> Option<(String, &'static str)> {
     let who: Vec<String> = adders.map(|(client, amount)| format!("{} adds {amount}", client.name)).collect();
     let how = match scenario.system.capabilities().conflict_rule(&manual_key(scenario)) {
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
-        Some(_) => "Each add reads the number and writes the sum.",
+        Some(_) => "Each add reads one replica and writes the sum.",
         None => "Each add is one entry in the replicated log.",
     };
     Some((if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))

@@ -39,6 +39,11 @@ pub(super) fn latest_news(
     Some(specific.unwrap_or_else(|| Statement::Event(news.clone())))
 }
 
+/// Whether an event's caption counts the nodes that can reach each other, which any further fault may change.
+fn is_quorum_count(kind: &KeyEventKind) -> bool {
+    matches!(kind, KeyEventKind::QuorumLost { .. } | KeyEventKind::QuorumRegained { .. })
+}
+
 /// Reads the events between the start of a narrated run and the playback position.
 struct StoryNarrator<'a> {
     playback: &'a Playback,
@@ -93,6 +98,9 @@ impl<'a> StoryNarrator<'a> {
         if self.events_of(news).find_map(reported).is_some_and(|(op, _)| !lost_writes(self.playback).contains(&op)) {
             return false;
         }
+        if self.events_of(news).any(is_quorum_count) && self.has_intervention_after(news) {
+            return false;
+        }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
         let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
         // What was said of an attempt is over with the request's own answer.
@@ -100,6 +108,15 @@ impl<'a> StoryNarrator<'a> {
         let is_later = |other: &OperationSpan| other.record > bar.record || is_attempt && other.op == bar.op;
         let later = self.completed_operations().rfind(|other| other.client == bar.client && is_later(other));
         later.is_none_or(|later| !later.is_acknowledged())
+    }
+
+    /// Whether the user or the script has done more than send requests since a caption's event.
+    fn has_intervention_after(&self, news: &Caption) -> bool {
+        let (events, seen) = (self.playback.trace_index().key_events(), self.playback.records_at_cursor());
+        let since = events[events.partition_point(|event| Some(event.when.record) <= news.record)..].iter();
+        let is_fault =
+            |kind: &KeyEventKind| matches!(kind, KeyEventKind::Command(it) if !matches!(it, Command::Invoke { .. }));
+        since.take_while(|event| event.when.record.0 < seen).any(|event| is_fault(&event.kind))
     }
 
     /// Whether a caption reports that all links were healed, in a system that counts no votes.

@@ -2,13 +2,14 @@
 
 use netsplit_session::lesson::System;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
+use netsplit_view::trace::index::OperationSpan;
 
 use super::first_minute::has_clients_on_both_sides;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -77,12 +78,31 @@ impl Situation<'_> {
         let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
         statements.extend(Forecast::of(self.frame, &rules).map(Statement::Forecast));
         let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
-        if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1)
+        if let Some(client) = self.reader_without_answer(&statements) {
+            statements.push(Statement::ReadAskedCutOffReplica(client));
+        } else if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1)
             && self.has_unacknowledged_write()
         {
             statements.push(Statement::UnacknowledgedAddStored);
         }
         StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional))
+    }
+
+    /// A client whose latest read has timed out on a side that the forecast says can read. Some databases ask only R of
+    /// the replicas, and so wait for one that they don't yet suspect.
+    fn reader_without_answer(&self, statements: &[Statement]) -> Option<ClientId> {
+        let Some(Statement::Forecast(Forecast::Quorums(sides))) = statements.last() else { return None };
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let since = &index.operations()[index.operations().partition_point(|it| it.invoked_at < self.cut_at)..];
+        let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
+        self.frame.clients.iter().map(|client| client.id).find(|client| {
+            let mut reads = since.iter().filter(|it| it.client == *client && it.operation.update.is_read());
+            let Some(read) = reads.rfind(has_ended).filter(|it| !it.is_acknowledged()) else { return false };
+            index.asked_replicas(read.op).is_some_and(|(coordinator, asked)| {
+                let side = sides.iter().find(|(running, able)| running.contains(coordinator) && able.readable_keys > 0);
+                side.is_some_and(|(running, _)| !asked.difference(*running).is_empty())
+            })
+        })
     }
 
     /// Whether a write that was sent since the partition began has not been acknowledged.
@@ -113,8 +133,13 @@ impl Situation<'_> {
     fn partitioned_by_majority(&self, next: Option<StoryChoice>) -> StoryPanel {
         let (quorum, voters) =
             self.frame.sides.first().map_or((0, 0), |side| (side.majority_size(), side.total_voters));
+        let has_primary = self.scenario().system.capabilities().has_primary();
         let Some(majority) = self.frame.sides.iter().find(|side| side.has_quorum()) else {
-            return StoryPanel::of(vec![Statement::NoSideHasQuorum { quorum, voters }]).offering(next);
+            let statement = match has_primary {
+                true => Statement::NoSideCanElect { quorum, voters },
+                false => Statement::NoSideHasQuorum { quorum, voters },
+            };
+            return StoryPanel::of(vec![statement]).offering(next);
         };
         let reaches_quorum = |leader: NodeId| {
             let is_linked = |it: &NodeId| {
@@ -130,7 +155,7 @@ impl Situation<'_> {
         // A primary that waits for its in-sync replicas can be stuck although it reaches a majority.
         let is_stuck = |leader: NodeId| {
             let has_written = self.acknowledged_writes().next().is_some() || self.is_idle();
-            self.scenario().system.capabilities().has_primary() && self.frame.has_counter && !has_written
+            has_primary && self.frame.has_counter && !has_written
                 || self.frame.mechanisms.tallies.iter().any(|it| it.node == leader && it.state == TallyState::Stuck)
         };
         let Some(leader) =
@@ -145,6 +170,7 @@ impl Situation<'_> {
             && !self.has_rejected_outside(majority.nodes);
         // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
         let reason = match self.frame.has_counter {
+            true if has_primary => Statement::AddNeedsBackups,
             true => Statement::AddNeedsQuorum,
             false => Statement::MinorityCommitsNothing {
                 leader: leader.id,

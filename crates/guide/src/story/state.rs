@@ -109,7 +109,7 @@ pub(super) fn introduce_cluster(playback: &Playback, frame: &StageFrame) -> Stat
     let scenario = playback.session().scenario();
     let replicas = match scenario.system.capabilities().replication_factor() {
         Some(replicas) => usize::from(replicas),
-        None => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter).count(),
+        None => frame.nodes.iter().filter(|node| node.role != DisplayRole::Arbiter && !node.is_removed).count(),
     };
     let running = playback.session().cluster().clients().into_iter().filter(|(_, client)| client.is_running);
     let clients = running.map(|(id, client)| {

@@ -41,12 +41,16 @@ pub enum Statement {
     Forecast(Forecast),
     /// A system that needs a majority is partitioned, and no leader with a quorum has answered since.
     JustSplit { state: ClusterState, quorum: u8, voters: u8 },
-    /// No node reaches a quorum.
+    /// No node reaches a quorum, which every write needs.
     NoSideHasQuorum { quorum: u8, voters: u8 },
+    /// No node reaches the majority that elects a primary. Writes may need fewer nodes.
+    NoSideCanElect { quorum: u8, voters: u8 },
     /// A leader reaches a quorum in a partition. Unless `minority_waits`, the other side serves reads or rejects requests.
     MajorityCommits { minority_waits: bool },
-    /// The shared counter is replicated by a system that needs a majority.
+    /// An add to the shared counter commits once a majority has stored it.
     AddNeedsQuorum,
+    /// A primary commits an add to the shared counter once enough backups have stored it, which need not be a majority.
+    AddNeedsBackups,
     /// `leader` reaches a quorum, and `minority` doesn't. One of its nodes may be a zombie leader.
     MinorityCommitsNothing { leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8 },
     /// Every side has a running replica, and one replica is enough to read or write.
@@ -55,6 +59,8 @@ pub enum Statement {
     SidesDiverge { writing: usize, sides: usize, w: u8, conflicts: Conflicts },
     /// The counter has gone up on a side that can't acknowledge an add.
     UnacknowledgedAddStored,
+    /// This client's latest read has failed on a side with enough replicas, because it asked one that can't answer.
+    ReadAskedCutOffReplica(ClientId),
     /// What the cluster's PACELC class does in this partition.
     ClassInPartition(Class, InPartition),
     /// A side without a quorum has a follower that reads locally.

@@ -86,8 +86,10 @@ impl<'a> Wording<'a> {
             Statement::Forecast(forecast) => Words::detail(&forecast.to_string()),
             Statement::JustSplit { state, quorum, voters } => partitions::just_split(*state, *quorum, *voters),
             Statement::NoSideHasQuorum { quorum, voters } => partitions::no_quorum(*quorum, *voters),
+            Statement::NoSideCanElect { quorum, voters } => partitions::no_election(*quorum, *voters),
             Statement::MajorityCommits { minority_waits } => partitions::majority_commits(*minority_waits),
             Statement::AddNeedsQuorum => Words::detail("An add commits only after a quorum of nodes has stored it."),
+            Statement::AddNeedsBackups => Words::detail("An add commits only after enough backups have stored it."),
             Statement::MinorityCommitsNothing { leader, minority, zombie, quorum } => {
                 partitions::minority(*leader, *minority, *zombie, *quorum)
             }
@@ -96,6 +98,7 @@ impl<'a> Wording<'a> {
                 partitions::sides_diverge(*writing, *sides, *w, *conflicts)
             }
             Statement::UnacknowledgedAddStored => Words::detail("An add that isn’t acknowledged may still be stored."),
+            Statement::ReadAskedCutOffReplica(client) => self.read_asked_cut_off_replica(*client),
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
             Statement::Rivals { rivalry, doomed, is_healed } => self.rivals(rivalry, *doomed, *is_healed),

@@ -5,8 +5,8 @@ use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::{Activity, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
-use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::{NodeStatus, Outcome};
+use netsplit_sim::protocol::{AdminCommand, Class};
+use netsplit_sim::sim::{Command, NodeStatus, Outcome};
 use netsplit_view::playback::caption::Caption;
 use netsplit_view::stage::mechanisms::Tally;
 
@@ -89,9 +89,15 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::JustSplit { state, quorum, voters } => {
             state_holds(page, *state) && truth.is_partitioned() && page.is_majority(*quorum, *voters)
         }
-        Statement::NoSideHasQuorum { quorum, voters } => page.is_majority(*quorum, *voters) && !truth.has_majority(),
+        Statement::NoSideHasQuorum { quorum, voters } | Statement::NoSideCanElect { quorum, voters } => {
+            let is_about_writes = matches!(statement, Statement::NoSideHasQuorum { .. });
+            page.is_majority(*quorum, *voters)
+                && !truth.has_majority()
+                && is_about_writes == truth.commits_by_majority()
+        }
         Statement::MajorityCommits { .. } => partitions::majority_commits(page),
-        Statement::AddNeedsQuorum => page.playback.session().scenario().system.has_elections(),
+        Statement::AddNeedsQuorum => truth.commits_by_majority(),
+        Statement::AddNeedsBackups => truth.waits_for_backups(),
         Statement::MinorityCommitsNothing { leader, minority, zombie, .. } => {
             minority_holds(page, *leader, *minority, *zombie)
         }
@@ -100,6 +106,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             sides_diverge(page, *writing, *sides, *w) && has_rule(page, *conflicts)
         }
         Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.amount() > 0 && !it.is_acknowledged()),
+        Statement::ReadAskedCutOffReplica(client) => partitions::has_failed_read(page, *client),
         Statement::ClassInPartition(class, does) => {
             partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
         }
@@ -152,9 +159,12 @@ pub(super) fn is_calm(page: &Page<'_>) -> bool {
 fn cluster_holds(page: &Page<'_>, nodes_and_replicas: (usize, usize), clients: &[(ClientId, Activity)]) -> bool {
     let truth = &page.truth;
     let running = truth.world.clients().into_iter().filter(|(_, it)| it.is_running).map(|(id, _)| id);
+    let orders = page.playback.session().active_branch().commands().iter();
+    let removed =
+        orders.filter(|(_, it)| matches!(it, Command::Order { order: AdminCommand::RemoveServer(_), .. })).count();
     let amounts = page.playback.session().scenario().counter.clone().unwrap_or_default();
     let does = |slot: usize| amounts.get(slot).filter(|it| **it > 0).map_or(Activity::Reads, |it| Activity::Adds(*it));
-    nodes_and_replicas == (truth.all().len(), truth.replicas().len())
+    nodes_and_replicas == (truth.all().len(), truth.replicas().len() - removed)
         && running.map(|id| (id, does(id.slot()))).eq(clients.iter().copied())
 }
 
@@ -180,7 +190,7 @@ fn sides_diverge(page: &Page<'_>, writing: usize, sides: usize, w: u8) -> bool {
     let truth = &page.truth;
     let groups = truth.groups(truth.running()).len();
     (2..=groups).contains(&writing)
-        && (sides == 2) == (groups == 2 && truth.groups(truth.all()).len() <= 2)
+        && (sides > 2 || groups == 2 && truth.groups(truth.all()).len() <= 2)
         && truth.leaderless().is_some_and(|config| config.w == w)
 }
 
@@ -232,7 +242,9 @@ fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
     let is_present = |word: &str| PRESENT_TENSE.contains(&word.trim_end_matches([',', '.', ':']));
     // The reason after a colon may quote a node's response.
     let event = caption.text.split(": ").next().unwrap_or_default();
-    caption.record.is_some_and(|record| record.0 < page.truth.world.record_count())
+    let most = page.truth.running().iter().map(|node| page.truth.neighbours(node).len()).max().unwrap_or(0);
+    (!event.ends_with("majority") || caption.text.contains(&format!(": {most} of ")))
+        && caption.record.is_some_and(|record| record.0 < page.truth.world.record_count())
         && caption.at <= now
         && now.since(caption.at) <= SimDuration::from_secs(4)
         && !event.split(' ').any(is_present)

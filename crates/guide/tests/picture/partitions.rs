@@ -1,7 +1,7 @@
 //! What statements claim about quorums, rival leaders and what the sides of a partition can do.
 
 use netsplit_guide::story::statement::InPartition;
-use netsplit_sim::base::NodeSet;
+use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;
@@ -29,7 +29,9 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
     let leaders: NodeSet = truth.all().iter().filter(|node| truth.leads_in(*node).is_some()).collect();
     match forecast {
         Forecast::TwoPrimaries => leaders.len() > 1,
-        Forecast::LonePrimary { node, .. } => leaders.contains(*node) && !truth.reaches_majority(*node),
+        Forecast::LonePrimary { node, can_fail_over, .. } => {
+            leaders.contains(*node) && !truth.reaches_majority(*node) && *can_fail_over == truth.has_majority()
+        }
         // In free play the members never change.
         Forecast::RivalMajorities => false,
         Forecast::Majority(side) => {
@@ -68,6 +70,12 @@ pub(super) fn majority_commits(page: &Page<'_>) -> bool {
         && !(page.is_free_play
             && truth.all().iter().any(|node| truth.reaches_majority(node) && truth.awaits_lease(node)))
         && !(page.is_free_play && page.frame.mechanisms.tallies.iter().any(is_stuck))
+}
+
+/// Whether a client's latest read has failed, while some replica is out of another's reach.
+pub(super) fn has_failed_read(page: &Page<'_>, client: ClientId) -> bool {
+    let read = page.truth.requests_of(client).rfind(|it| it.operation.update.is_read() && it.ended.is_some());
+    read.is_some_and(|it| !it.is_acknowledged()) && page.truth.is_partitioned()
 }
 
 pub(super) fn every_side_answers(page: &Page<'_>) -> bool {

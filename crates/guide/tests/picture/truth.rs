@@ -106,9 +106,11 @@ impl Truth<'_> {
     fn committed_total(&self, node: NodeId) -> Option<i64> {
         let it = self.world.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
         let (config, start) = (it.config(), self.counter_start().filter(|_| self.has_counter)?);
-        let waits = config.wait_for_replica_count > 0 || config.has_in_sync_set();
-        (waits && config.reads == ReadRouting::Primary && !config.shows_unconfirmed && it.store().next().is_some())
-            .then_some(())?;
+        (self.waits_for_backups()
+            && config.reads == ReadRouting::Primary
+            && !config.shows_unconfirmed
+            && it.store().next().is_some())
+        .then_some(())?;
         let adds = it.log().iter().take(it.commit_index() as usize).filter_map(|entry| match entry.content {
             EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => Some(amount),
             _ => None,
@@ -179,6 +181,17 @@ impl Truth<'_> {
     /// Whether a leader reaches a majority.
     pub(super) fn can_commit(&self) -> bool {
         self.all().iter().any(|node| self.leads_in(node).is_some() && self.reaches_majority(node))
+    }
+
+    /// Whether every write needs a majority, as in Raft.
+    pub(super) fn commits_by_majority(&self) -> bool {
+        self.world.downcast::<Backup>().is_none() && self.leaderless().is_none()
+    }
+
+    /// Whether a primary waits for a backup before it acknowledges a write.
+    pub(super) fn waits_for_backups(&self) -> bool {
+        let config = self.world.downcast::<Backup>().map(|world| world.protocol());
+        config.is_some_and(|it| it.wait_for_replica_count > 0 || it.has_in_sync_set())
     }
 
     /// Whether a node is the newest leader, and has to wait until its predecessor's lease has ended.

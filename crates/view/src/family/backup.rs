@@ -46,7 +46,9 @@ impl ProtocolView for Backup {
         let primaries = || world.nodes().filter_map(|(_, slot)| slot.process()).filter(|it| it.leadership().is_some());
         let Some(newest) = primaries().max_by_key(|node| node.epoch()) else { return Vec::new() };
         let mut writes = Vec::new();
-        for old in primaries().filter(|node| node.epoch() < newest.epoch()) {
+        let ends_earlier =
+            |node: &&Backup| node.log().iter_back().next().is_some_and(|last| last.epoch < newest.epoch());
+        for old in world.nodes().filter_map(|(_, slot)| slot.process()).filter(ends_earlier) {
             let pairs = old.log().iter().zip(newest.log().iter());
             let common = pairs.take_while(|(one, other)| one.epoch == other.epoch).count();
             writes.extend(old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)));

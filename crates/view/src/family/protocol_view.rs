@@ -87,7 +87,7 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         false
     }
 
-    /// The writes that a superseded leader has applied and the newest leader lacks. They are lost when the old one rejoins.
+    /// The writes that some node has applied and the newest leader lacks. They are lost when that node rejoins.
     fn diverged_writes(_: &World<Self>) -> Vec<OpId> {
         Vec::new()
     }

@@ -6,6 +6,8 @@ mod stale_share;
 
 pub use stale_share::expected_stale_percent;
 
+use std::collections::BTreeSet;
+
 use netsplit_sim::base::{OpId, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 
@@ -127,7 +129,7 @@ impl Score {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            Self { waiting: waiting @ 1.., .. } => format!("{waiting} waiting"),
+            Self { waiting: waiting @ 1.., .. } => format!("{waiting} overdue"),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),
@@ -173,11 +175,14 @@ fn is_write_still_readable(playback: &Playback, op: OpId) -> bool {
     playback.trace_index().operation(op).is_some_and(|write| is_still_served(playback, write))
 }
 
-/// Counts the acknowledged writes that an older primary holds and the newest one doesn't.
+/// Counts the acknowledged writes that some node holds and the newest primary doesn't, unless they count as lost already.
 fn writes_at_risk(playback: &Playback) -> usize {
     let is_acknowledged = |op: &OpId| {
         let end = playback.trace_index().operation(*op).and_then(|write| write.ended.as_ref());
         matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
     };
-    view_of(playback.session().cluster()).diverged_writes().into_iter().filter(is_acknowledged).count()
+    let diverged: BTreeSet<OpId> =
+        view_of(playback.session().cluster()).diverged_writes().into_iter().filter(is_acknowledged).collect();
+    let lost = if diverged.is_empty() { Vec::new() } else { lost_writes(playback) };
+    diverged.iter().filter(|op| !lost.contains(op)).count()
 }

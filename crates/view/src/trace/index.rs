@@ -148,6 +148,17 @@ impl TraceIndex {
         }
     }
 
+    /// The node that coordinated a request's last quorum round, and the replicas that it asked.
+    #[must_use]
+    pub fn asked_replicas(&self, op: OpId) -> Option<(NodeId, NodeSet)> {
+        let began = self.operation(op)?.record;
+        let since = &self.rounds()[self.rounds().partition_point(|round| round.from.record < began)..];
+        since[..since.len().min(ROUNDS_FOLLOWED)]
+            .iter()
+            .rfind(|round| round.request.op == op)
+            .map(|round| (round.node, round.members))
+    }
+
     /// The acknowledged writes that a failover had left behind before a record, each with that failover.
     pub(crate) fn stranded_writes(&self, before: u64) -> impl Iterator<Item = (OpId, TracePoint)> {
         let begun = self.tables.stranded.iter().take_while(move |write| write.from.record.0 < before);

@@ -2,7 +2,7 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{NodeId, NodeSet, OpId};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::Class;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind};
 use netsplit_view::text::describe::list;
@@ -69,6 +69,10 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
 }
 
 impl Wording<'_> {
+    pub(super) fn read_asked_cut_off_replica(&self, client: ClientId) -> Words {
+        Words::detail(&format!("{}’s last read waited for an unreachable replica.", self.name(client)))
+    }
+
     pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> Words {
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
@@ -103,7 +107,7 @@ impl Wording<'_> {
                     )
                 } else {
                     format!(
-                        "The majority has elected {new}. Unlike in split brain, {old} can’t acknowledge a write, so no \
+                        "A majority elected {new}. Unlike in split brain, {old} can’t acknowledge a write, so no \
                          acknowledged write is lost."
                     )
                 };
@@ -133,6 +137,13 @@ pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
     Words::new(
         "No side has a quorum, so nothing can commit.",
         &format!("A write needs at least {quorum} of the {voters} nodes, and no side can reach that many."),
+    )
+}
+
+pub(super) fn no_election(quorum: u8, voters: u8) -> Words {
+    Words::new(
+        "No side has a majority, so writes stop.",
+        &format!("An election takes at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }
 

@@ -68,6 +68,10 @@ impl Wording<'_> {
         let [strict, fast_reads, available, _] = Class::ALL;
         let headline = match class {
             _ if class == strict => "PC/EC: every read is fresh, but pays latency.",
+            // Raft's leader may still confirm its own reads with a quorum.
+            _ if class == fast_reads && self.scenario().system.as_raft().is_some() => {
+                "PC/EL: followers read fast, but can be stale."
+            }
             _ if class == fast_reads => "PC/EL: nearby reads are fast, but can be stale.",
             _ if class == available => "PA/EC: consistent until the network splits.",
             _ => "PA/EL: everything is fast, but can be stale.",

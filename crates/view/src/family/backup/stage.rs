@@ -30,7 +30,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     let is_paused = slot.status() == NodeStatus::Paused;
     let says = status_label(world, (it, slot), look, seen_by);
     let says = if is_paused { format!("frozen {says}") } else { says };
-    let (clock, waits) = (visible_skew(world, id, seen_by), pending_quorum(it));
+    let (clock, waits) = (visible_skew(world, id, seen_by), pending_quorum(it, id));
     let mut name = format!("{id}, {says}");
     if let Some(tally) = waits {
         name += &format!(", {}", tally.label());
@@ -47,7 +47,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     };
     NodeFrame {
         lease_end,
-        term: Some(it.epoch().max(1)),
+        term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch().max(1) }),
         is_removed: !it.is_member(),
         is_paused,
         is_slow: is_slow(slot),
@@ -160,12 +160,14 @@ fn viewer_knowledge(world: &World<Backup>, other: NodeId, seen_by: SeenBy) -> Op
 
 /// The quorum that a node is collecting: grants of an epoch, or replicas of its first unacknowledged write. If all
 /// writes are acknowledged, it counts replicas of the latest one until every backup has it.
-fn pending_quorum(it: &Backup) -> Option<QuorumProgress> {
+fn pending_quorum(it: &Backup, own: NodeId) -> Option<QuorumProgress> {
     let granters = it.granters().len();
     let leadership = match it.role() {
         BackupRole::Backup(_) => return None,
         BackupRole::Candidate(Candidacy { by, .. }) => {
-            return Some(QuorumProgress::of_election(QuorumResponse::Votes, *by, granters as u8));
+            // It casts its own vote last, once that makes a majority.
+            let votes = by.with(own).intersection(it.granters());
+            return Some(QuorumProgress::of_election(QuorumResponse::Votes, votes, granters as u8));
         }
         BackupRole::Primary(leadership) => leadership,
     };

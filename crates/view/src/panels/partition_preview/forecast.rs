@@ -15,10 +15,12 @@ use crate::trace::sides::Side;
 pub enum Forecast {
     /// An old and a new primary both acknowledge writes.
     TwoPrimaries,
-    /// A primary without a majority acknowledges writes, until its lease expires if it has one.
+    /// A primary without a majority acknowledges writes, until its lease expires if it has one. `can_fail_over` says
+    /// that another side has the majority to replace it.
     LonePrimary {
         node: NodeId,
         has_lease: bool,
+        can_fail_over: bool,
     },
     /// Several sides count a majority, because they disagree on who the voters are.
     RivalMajorities,
@@ -49,7 +51,7 @@ impl Forecast {
             AvailabilityRule::LonePrimary { primaries, has_lease }
                 if let Some(node) = minority.find(|node| primaries.contains(*node)) =>
             {
-                Self::LonePrimary { node, has_lease: *has_lease }
+                Self::LonePrimary { node, has_lease: *has_lease, can_fail_over: majorities.next().is_some() }
             }
             AvailabilityRule::Majority if majorities.clone().count() > 1 => Self::RivalMajorities,
             AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
@@ -79,11 +81,15 @@ impl fmt::Display for Forecast {
             Self::TwoPrimaries => {
                 f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
             }
-            Self::LonePrimary { node, has_lease: true } => write!(
+            Self::LonePrimary { node, has_lease, can_fail_over: false } => {
+                let until = if *has_lease { " until its lease expires" } else { "" };
+                write!(f, "{node} acknowledges writes alone{until}. No side has the majority to replace it.")
+            }
+            Self::LonePrimary { node, has_lease: true, .. } => write!(
                 f,
                 "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
             ),
-            Self::LonePrimary { node, has_lease: false } => {
+            Self::LonePrimary { node, has_lease: false, .. } => {
                 write!(f, "{node} goes on alone. Once the others have a new primary, both acknowledge writes.")
             }
             Self::RivalMajorities => {

@@ -154,6 +154,7 @@ impl Indexer {
             Kind::Ended { op, outcome } => {
                 on_operation_ended(op, outcome.clone(), when, tables);
                 self.replicas.record_sibling_read(op, when, tables);
+                self.find_late_stranded_write(op, when, tables);
                 if let Some(more) =
                     tables.operation(op).and_then(|op_span| self.replicas.on_operation_ended(op_span, &outcome))
                 {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::base::OpId;
+use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::sim::Outcome;
 
 use super::indexer::{IndexedNode, Indexer};
@@ -20,6 +20,16 @@ pub(crate) struct StrandedWrite {
 }
 
 impl Indexer {
+    /// Updates the stranded writes when an acknowledgement arrives from a primary that has stopped leading since.
+    pub(super) fn find_late_stranded_write(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
+        let leads = |node: NodeId| self.nodes[node.slot()].leadership_span.is_some();
+        let write = tables.operation(op).filter(|it| it.is_acknowledged() && !it.operation.update.is_read());
+        let sender = write.and_then(|it| it.attempts.last()).map(|attempt| attempt.to);
+        if sender.is_some_and(|node| !leads(node)) && self.latest_leader.is_some_and(leads) {
+            self.find_stranded_writes(when, tables);
+        }
+    }
+
     /// Updates the stranded writes after an election or a crash.
     pub(super) fn find_stranded_writes(&self, when: TracePoint, tables: &mut Tables) {
         let Some(leader) = self.latest_leader.map(|node| &self.nodes[node.slot()].log) else { return };
