@@ -55,7 +55,7 @@ test("a database's question is in the panel, and nothing on the page gives its a
   await expect(page.locator(".quorum-tally .strong")).toHaveText(["2 of 3 nodes", "1 of 3 nodes"]);
   await expect(page.locator(".mode-switch, .scoreboard, .quorum-pips .last")).toHaveCount(0);
   await expect(page.locator("#client-c1")).toHaveAccessibleName("Alice, Next, Write 7");
-  await panel.getByRole("button", { name: "One is acknowledged, then lost" }).click();
+  await panel.getByRole("button", { name: "It’s acknowledged, then lost" }).click();
   await expect(panel.getByRole("heading", { name: /^Cassandra at ONE/ })).toBeVisible();
   await fastForward(page, () => expect(page.locator("#story")).toContainText("You were right", { timeout: 60_000 }));
 });

@@ -1,9 +1,5 @@
 //! The playground's first minute: what it says, and how long it takes in screen time with the page's playback.
 
-use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::Update;
-use netsplit_sim::protocol::{Operation, Value};
-use netsplit_view::stage::client_cards::lost_writes;
 use std::sync::Arc;
 
 use netsplit_guide::settings::Rerun;
@@ -12,13 +8,16 @@ use netsplit_guide::story::first_minute::{FIRST_LESSON, START_TIME, partition_co
 use netsplit_guide::story::{Audience, HEADLINE_MAX, HOME_SCENARIO, StoryAction, StoryPanel};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::{Replay, Session};
-use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimTime};
-use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::Command;
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, SimDuration, SimTime};
+use netsplit_sim::protocol::{Class, Operation, Update, Value};
+use netsplit_sim::sim::{Command, LinkSpec};
 use netsplit_test_assets::scenario;
 use netsplit_view::panels::partition_preview::suggested_sides;
+use netsplit_view::panels::readings::ReadingsTracker;
+use netsplit_view::panels::scoreboard::Score;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::trace::index::OperationSpan;
@@ -423,4 +422,31 @@ fn the_lesson_takes_as_long_as_the_button_says() {
     let file = format!("{}/../../assets/lessons/{lesson}.md", env!("CARGO_MANIFEST_DIR"));
     let source = std::fs::read_to_string(file).expect("the lesson is there");
     assert!(source.lines().any(|line| line == format!("minutes = {minutes}")));
+}
+
+#[test]
+fn after_a_partial_heal_a_conflicting_version_keeps_its_colour_and_its_adds() {
+    let mut playback = changed(&[Change::Mode(Mode::Ap)]);
+    let [n1, n2, n3, n4, n5] = [1, 2, 3, 4, 5].map(|id| Endpoint::from(NodeId(id)));
+    let groups = vec![vec![n1, n2, ClientId(0).into()], vec![n3, n4, ClientId(1).into()], vec![n5]];
+    playback.apply(&Command::Partition { groups }).expect("it can be cut");
+    playback.seek(playback.session().now().time + SimDuration::from_secs(3));
+    playback.apply(&Command::Heal(LinkSpec::both(n2, n3))).expect("it can be healed");
+    let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+    assert_ne!(frame.nodes[0].number, frame.nodes[2].number);
+    assert_ne!(frame.nodes[0].disc.hue, frame.nodes[2].disc.hue);
+
+    // Until n1 takes the other version, its sum includes every add that Alice has made since the cut.
+    let (mut readings, mut was_at_risk) = (ReadingsTracker::default(), false);
+    for _ in 0..200 {
+        playback.seek(playback.session().now().time + SimDuration::from_millis(50));
+        let held = StageFrame::at_cursor(&playback, SeenBy::Observer).nodes[0].number;
+        if held >= frame.nodes[2].number {
+            break;
+        }
+        let score = Score::at_cursor(&playback, &readings.at_cursor(&playback));
+        assert_eq!(score.lost_writes.count, 0, "n1 holds {held:?}");
+        was_at_risk |= score.writes_at_risk > 0;
+    }
+    assert!(was_at_risk);
 }

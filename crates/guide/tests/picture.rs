@@ -25,7 +25,7 @@ use netsplit_session::session::walk::Walk;
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
-use netsplit_test_assets::{lessons, scenario, scenarios};
+use netsplit_test_assets::{known_systems, lessons, scenario, scenarios};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 
@@ -125,7 +125,12 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
     let equal_adds = [CutForMe, Send(1, 5), Watch(5), Send(0, 5), Watch(5), HealAll, Watch(20)];
     let earlier_loss = [Send(0, 1), Send(1, 5), Watch(20), CutForMe, Send(1, 5), Watch(5), Send(1, 7), Watch(5)];
     let heal = [Send(0, 3), Watch(5), HealAll, Watch(20), Watch(20)];
+    let database =
+        |id: &str| Action::Database(known_systems().iter().position(|it| it.id == id).expect("it is bundled") as u8);
+    let (failover, crash) = ([CutForMe, Watch(40), Watch(20)], [Action::ToggleCrash(0), Watch(10)]);
     for (actions, rule) in [
+        ([&[database("cassandra-quorum")][..], &failover].concat(), "ReadAskedCutOffReplica"),
+        ([&[database("redis")][..], &failover, &crash].concat(), "no backup serves a lost write"),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {

@@ -9,7 +9,7 @@ use netsplit_guide::story::{
     Audience, ComparedRun, HEADLINE_MAX, MainEventSearch, StoryAction, StoryChoice, StoryPanel, StoryProgress,
     StorySchedule, commands_after_answer, correct_answer,
 };
-use netsplit_session::lesson::{LinkTarget, Scenario};
+use netsplit_session::lesson::{LinkTarget, MinorityWrite, Scenario};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, OpId, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Class};
@@ -426,4 +426,20 @@ fn a_comparison_makes_a_sentence_of_any_labels() {
     assert_eq!(headline(["CP", "AP"], true), "Comparing CP with AP.");
     assert_eq!(headline(["Original run", "Without the last intervention"], true), "Comparing two runs side by side.");
     assert_eq!(headline(["Keep both", "At n3"], false), "Only “At n3” lost an acknowledged write.");
+}
+
+#[test]
+fn slow_the_right_answer_about_a_database_is_the_outcome_in_its_table() {
+    for known in known_systems() {
+        let scenario = known.partition_scenario();
+        let bet = scenario.story.bet.as_ref().expect("it asks");
+        let mut session = Session::new(&scenario, scenario.seed).expect("it can run");
+        session.advance(bet.decided);
+        let wanted = match known.cut.write {
+            MinorityWrite::Refused | MinorityWrite::NoAnswer => 0,
+            MinorityWrite::Kept | MinorityWrite::Both => 1,
+            MinorityWrite::Yields | MinorityWrite::Lost => 2,
+        };
+        assert_eq!(correct_answer(&session, bet), Some(wanted), "{}: {}", known.id, bet.ask);
+    }
 }

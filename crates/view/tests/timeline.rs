@@ -317,6 +317,13 @@ fn nodes_that_crash_at_once_share_a_note() {
 }
 
 #[test]
+fn of_the_faults_at_one_instant_the_last_is_noted() {
+    let (crash, restart) = (Command::Crash { node: NodeId(3), keep_some: false }, Command::Restart(NodeId(3)));
+    assert_eq!(notes_after(&[crash.clone(), restart.clone()], 1), ["n3 restarts"]);
+    assert_eq!(notes_after(&[crash.clone(), restart, crash], 1), ["n3 crashes"]);
+}
+
+#[test]
 fn a_partition_keeps_its_name_once_its_start_is_out_of_view() {
     assert_eq!(notes_after(&[Command::Isolate(NodeId(3).into())], 20), ["Partition"]);
 }

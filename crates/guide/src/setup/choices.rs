@@ -172,7 +172,7 @@ impl Setup {
             nodes if nodes == known.nodes => known.setup.clone(),
             nodes => {
                 let usual = count(known.nodes.into(), "node", "nodes");
-                format!("{} That describes {usual}, and this cluster has {nodes}.", known.setup)
+                format!("{} That is the usual setup of {usual}; this cluster has {nodes}.", known.setup)
             }
         }
     }

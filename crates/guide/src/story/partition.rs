@@ -6,6 +6,7 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
+use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
@@ -88,16 +89,20 @@ impl Situation<'_> {
         StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional))
     }
 
-    /// A client whose latest read has timed out on a side that the forecast says can read. Some databases ask only R of
+    /// A client whose latest read is overdue or has failed on a side that the forecast says can read. Some databases ask only R of
     /// the replicas, and so wait for one that they don't yet suspect.
     fn reader_without_answer(&self, statements: &[Statement]) -> Option<ClientId> {
         let Some(Statement::Forecast(Forecast::Quorums(sides))) = statements.last() else { return None };
         let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
-        let since = &index.operations()[index.operations().partition_point(|it| it.invoked_at < self.cut_at)..];
-        let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
+        let (all, now) = (index.operations(), self.playback.session().now().time);
+        let end = |it: &OperationSpan| it.ended.as_ref().map(|(end, _)| *end).filter(|end| end.record.0 < seen);
+        let has_shown = |it: &&OperationSpan| end(it).is_some() || now.since(it.invoked_at) > OVERDUE_AFTER;
         self.frame.clients.iter().map(|client| client.id).find(|client| {
-            let mut reads = since.iter().filter(|it| it.client == *client && it.operation.update.is_read());
-            let Some(read) = reads.rfind(has_ended).filter(|it| !it.is_acknowledged()) else { return false };
+            let own = all[..all.partition_point(|it| it.record.0 < seen)].iter().filter(|it| it.client == *client);
+            let read = own.filter(|it| it.operation.update.is_read()).rfind(has_shown);
+            let is_unanswered =
+                |it: &&OperationSpan| end(it).is_none_or(|end| end.at >= self.cut_at && !it.is_acknowledged());
+            let Some(read) = read.filter(is_unanswered) else { return false };
             index.asked_replicas(read.op).is_some_and(|(coordinator, asked)| {
                 let side = sides.iter().find(|(running, able)| running.contains(coordinator) && able.readable_keys > 0);
                 side.is_some_and(|(running, _)| !asked.difference(*running).is_empty())

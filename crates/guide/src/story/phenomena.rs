@@ -131,7 +131,9 @@ impl Situation<'_> {
     /// The tally of the latest read or write on the stage.
     pub(super) fn request_tally(&self) -> Option<(&Tally, &OperationSpan)> {
         let is_request = |tally: &&Tally| {
+            // With enough replies and no result, it waits for something other than a quorum.
             matches!(tally.subject, TallySubject::Write | TallySubject::Read | TallySubject::WriteBack)
+                && (tally.state == TallyState::Reached || tally.is_short())
         };
         let tallies = self.frame.mechanisms.tallies.iter().filter(is_request).filter(|tally| tally.members > 1);
         let tallies = tallies.filter(|tally| tally.state != TallyState::Reached || !tally.is_short());

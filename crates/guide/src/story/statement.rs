@@ -59,7 +59,7 @@ pub enum Statement {
     SidesDiverge { writing: usize, sides: usize, w: u8, conflicts: Conflicts },
     /// The counter has gone up on a side that can't acknowledge an add.
     UnacknowledgedAddStored,
-    /// This client's latest read has failed on a side with enough replicas, because it asked one that can't answer.
+    /// This client's latest read has no answer on a side with enough replicas, and it asked one that can't reply.
     ReadAskedCutOffReplica(ClientId),
     /// What the cluster's PACELC class does in this partition.
     ClassInPartition(Class, InPartition),
@@ -207,6 +207,6 @@ impl Statement {
 
     /// Whether it takes the line under the headline for itself, because the picture would be puzzling without it.
     pub(super) fn is_urgent(&self) -> bool {
-        matches!(self, Self::LastLink(..) | Self::CommittedAfterTimeout(_))
+        matches!(self, Self::LastLink(..) | Self::CommittedAfterTimeout(_) | Self::ReadAskedCutOffReplica(_))
     }
 }

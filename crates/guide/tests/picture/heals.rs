@@ -50,6 +50,10 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
         DeposedLog::Agrees => last(node) <= last(leader),
         DeposedLog::Conflicts => truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index),
     };
+    let logs = page.frame.mechanisms.step_down.as_ref().and_then(|step| step.logs.as_ref());
+    let is_drawn =
+        logs.is_none_or(|it| it.requests.len() <= it.own.len() || it.own.iter().any(|cell| cell.text == "…"));
+    let is_reported = is_reported && (is_drawn || page.truth.leads_in(node).is_none());
     let is_follower = next.cluster().observation(node).is_some_and(|it| it.role == Role::Follower);
     is_follower && truth.leads_in(leader) == Some(term) && is_reported
 }

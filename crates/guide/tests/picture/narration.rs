@@ -39,9 +39,9 @@ fn kinds() -> impl Iterator<Item = &'static str> {
     variants.map(first_word)
 }
 
-/// The kinds of statement that a long swarm must have checked. An overload takes a visit of its own.
+/// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && *kind != "Overloaded")
+    kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !["Overloaded", "ReadAskedCutOffReplica"].contains(kind))
 }
 
 fn first_word(text: &str) -> &str {

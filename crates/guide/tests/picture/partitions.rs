@@ -72,10 +72,10 @@ pub(super) fn majority_commits(page: &Page<'_>) -> bool {
         && !(page.is_free_play && page.frame.mechanisms.tallies.iter().any(is_stuck))
 }
 
-/// Whether a client's latest read has failed, while some replica is out of another's reach.
+/// Whether one of a client's last two reads has no answer, in a partition.
 pub(super) fn has_failed_read(page: &Page<'_>, client: ClientId) -> bool {
-    let read = page.truth.requests_of(client).rfind(|it| it.operation.update.is_read() && it.ended.is_some());
-    read.is_some_and(|it| !it.is_acknowledged()) && page.truth.is_partitioned()
+    let mut reads = page.truth.requests_of(client).rev().filter(|it| it.operation.update.is_read()).take(2);
+    reads.any(|it| !it.is_acknowledged()) && page.truth.is_partitioned()
 }
 
 pub(super) fn every_side_answers(page: &Page<'_>) -> bool {

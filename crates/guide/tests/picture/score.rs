@@ -30,6 +30,9 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     );
     checks.expect("the timeline shows the lost writes", count(&lost) == score.lost_writes.count, evidence)?;
     checks.expect("the timeline shows the stale reads", count(&stale) == score.stale_reads.count, evidence)?;
+    for write in requests.iter().filter(|it| lost(it)) {
+        checks.expect("no backup serves a lost write", !page.truth.is_in_readable_log(write.op), evidence)?;
+    }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
     for read in requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };

@@ -123,8 +123,10 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let (Some(request), evidence) = (tally.op.map(|op| truth.request(op)), || format!("{tally:?}")) else {
             continue;
         };
-        let is_exempt =
-            tally.subject == TallySubject::Reach || tally.words().1.ends_with("with fewer") && tally.is_short();
+        let (title, detail, _) = tally.words();
+        let is_exempt = tally.subject == TallySubject::Reach
+            || detail.ends_with("with fewer") && tally.is_short()
+            || tally.state != TallyState::Reached && !tally.is_short() && !title.starts_with("Stuck");
         checks.expect("a tally counts up to its quorum", is_exempt || tally_holds(page, tally), evidence)?;
         if let Some((_, ended, _)) =
             request.ended.as_ref().filter(|_| tally.state == TallyState::Stuck && is_calm(page))
@@ -134,7 +136,7 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             let has_recovered = later.any(|it| it.operation.update.is_read() == is_read && it.is_acknowledged());
             checks.expect("a stuck tally goes once its client is served again", !has_recovered, evidence)?;
         }
-        if tally.words().1.ends_with("is acknowledged") && request.amount() > 0 {
+        if detail.ends_with("is acknowledged") && request.amount() > 0 {
             let latest = truth.requests_of(request.client).rfind(|it| !it.operation.update.is_read());
             checks.expect(
                 "an acknowledged add is its client's latest",

@@ -183,6 +183,13 @@ impl Truth<'_> {
         self.all().iter().any(|node| self.leads_in(node).is_some() && self.reaches_majority(node))
     }
 
+    /// Whether a write is in the log of a running node, in a cluster whose backups serve reads.
+    pub(super) fn is_in_readable_log(&self, write: OpId) -> bool {
+        let world = self.world.downcast::<Backup>().filter(|world| world.protocol().reads != ReadRouting::Primary);
+        let mut nodes = world.into_iter().flat_map(|world| world.nodes()).filter_map(|(_, slot)| slot.process());
+        nodes.any(|node| node.log().iter().any(|entry| entry.request.is_some_and(|it| it.op == write)))
+    }
+
     /// Whether every write needs a majority, as in Raft.
     pub(super) fn commits_by_majority(&self) -> bool {
         self.world.downcast::<Backup>().is_none() && self.leaderless().is_none()

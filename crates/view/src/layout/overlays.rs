@@ -193,7 +193,11 @@ impl Layout {
 
     /// Puts the heal handle at the top of the tear, in its middle on an upright stage, or at the top of the sheet if it is whole.
     pub(super) fn place_heal_handle(&mut self) {
-        let radius = if self.is_small() || self.size.height < 220.0 { 12.0 } else { 18.0 };
+        let radius = match self.is_upright {
+            _ if self.is_small() || self.size.height < 220.0 => 12.0,
+            true => 22.0,
+            false => 18.0,
+        };
         let middle = self.tears.first().filter(|_| self.is_upright).map(|tear| tear.middle);
         let wish = middle.or_else(|| self.tear_top()).unwrap_or(Point::new(self.size.width / 2.0, radius + 8.0));
         let size = (2.0 * radius, 2.0 * radius);

@@ -104,9 +104,9 @@ impl Score {
             score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
         }
         let discarded = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
-        let (doomed, merged_away): (Vec<_>, Vec<_>) =
-            discarded.partition(|write| is_write_still_readable(playback, write.op));
-        for write in readings.violations.lost_writes.iter().chain(merged_away) {
+        let (doomed, gone): (Vec<_>, Vec<_>) = (readings.violations.lost_writes.iter().chain(discarded))
+            .partition(|write| is_write_still_readable(playback, write.op));
+        for write in gone {
             score.lost_writes.add(write.at, write.op, since);
         }
         score.writes_at_risk = writes_at_risk(playback) + doomed.len();

@@ -3,6 +3,7 @@
 mod causes;
 mod fit;
 mod form;
+mod held_adds;
 mod stale_and_lost;
 #[cfg(test)]
 mod tests;

@@ -204,6 +204,7 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 /// follower.
 fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Option<Hue>>]) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
+    let conflicting = conflicting_sides(frame);
     for (node, siblings) in frame.nodes.iter_mut().zip(siblings) {
         // It stays a zombie if some of the nodes that replaced it have crashed since.
         if shown.rivalry.is_some_and(|it| it.old == node.id && it.kind == RivalryKind::Zombie) {
@@ -215,7 +216,7 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Op
         let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1);
         let hue = match &shown.step_down {
             Some(step) => (node.number == newest).then_some(step.hue),
-            None if frame.sides.is_empty() => continue,
+            None if frame.sides.is_empty() || conflicting.contains(node.id) => continue,
             None => side,
         };
         if let [item] = &mut node.disc.items[..] {
@@ -230,6 +231,17 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Op
             }
         }
     }
+}
+
+/// The nodes of the sides on which leaderless replicas hold conflicting versions, as after a partial heal. One colour
+/// would hide that.
+fn conflicting_sides(frame: &StageFrame) -> NodeSet {
+    let has_conflict = |side: &NodeSet| {
+        let own = frame.nodes.iter().filter(|node| side.contains(node.id) && node.role == DisplayRole::Replica);
+        let mut hues = own.map(|node| node.disc.hue).filter(|hue| !matches!(hue, Hue::Neutral | Hue::Stale));
+        hues.next().is_some_and(|first| hues.any(|hue| hue != first))
+    };
+    frame.sides.iter().map(|side| side.nodes).filter(has_conflict).fold(NodeSet::EMPTY, NodeSet::union)
 }
 
 /// The run as far as the cursor. The trace index goes further, so everything is read through this.

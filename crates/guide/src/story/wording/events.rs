@@ -99,6 +99,7 @@ impl<'a> Wording<'a> {
         Words::headline(&match &write.operation.update {
             Update::Write(value) if is_still_served => format!("{who}’s {thing} {value} lost to a later timestamp."),
             Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
+            Update::Add(amount) if is_still_served => format!("{who}’s acknowledged {amount:+} is at risk."),
             Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
             Update::Exclude(what) if how == LossKind::Undone => {
                 format!("{who} removed the {}, but it is back.", unquoted(what))

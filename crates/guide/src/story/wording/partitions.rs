@@ -70,7 +70,10 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
 
 impl Wording<'_> {
     pub(super) fn read_asked_cut_off_replica(&self, client: ClientId) -> Words {
-        Words::detail(&format!("{}’s last read waited for an unreachable replica.", self.name(client)))
+        let name = self.name(client);
+        Words::detail(&format!(
+            "{name}’s side has enough nodes for a read, but the last one waited for a replica outside it."
+        ))
     }
 
     pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> Words {
@@ -93,7 +96,7 @@ impl Wording<'_> {
             RivalryKind::TwoPrimaries => Words::new(
                 &format!("Two {roles}: {old} doesn’t know it was replaced."),
                 &format!(
-                    "{new} has taken over in {term}, but {old} still takes writes. If both acknowledge one, that is split brain."
+                    "{new} has taken over in {term}, but nothing stops {old}. If both acknowledge a write, that is split brain."
                 ),
             ),
             RivalryKind::Fenced => Words::new(

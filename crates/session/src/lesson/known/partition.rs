@@ -192,11 +192,10 @@ impl KnownSystem {
     /// The narration of the partition scenario, which asks the user to predict the fate of Alice's write. The partition
     /// starts at `at`, the answer is known by `decided`, and `why` explains it.
     fn story(&self, at: SimTime, decided: SimTime, why: &str) -> Story {
-        let told_ok = |holds| {
-            (1..=ALICE_WRITES.len() as u32)
-                .map(|nth| Literal { holds, fact: Fact::Outcome { client: ALICE, nth, is: ClaimedOutcome::Ok } })
-                .collect::<Vec<_>>()
-        };
+        // The question is about her last write, unless only the first ones are acknowledged.
+        let nth = if self.cut.refuses_after.is_some() { 1 } else { ALICE_WRITES.len() };
+        let told_ok =
+            |holds| Literal { holds, fact: Fact::Outcome { client: ALICE, nth: nth as u32, is: ClaimedOutcome::Ok } };
         let is_not = |price| Literal {
             holds: false,
             fact: Fact::Value { node: NodeId(self.nodes), key: Key::from(PRICE), is: vec![Value::Int(price)] },
@@ -211,22 +210,22 @@ impl KnownSystem {
         let bet = StoryPrediction {
             at: at + PREDICTION_AFTER,
             say: format!("Cut off, Alice {}.", if is_log { "produces a record" } else { "sets the price" }),
-            ask: "What happens to Alice’s writes?".to_owned(),
+            ask: format!("What happens to Alice’s {}?", ALICE_WRITES[nth - 1].0),
             // The first that holds is right.
             answers: vec![
                 answer(
-                    "They’re rejected or time out",
-                    Predicate::All(told_ok(false)),
+                    "It’s rejected or times out",
+                    Predicate::All(vec![told_ok(false)]),
                     "Alice's write was never acknowledged.",
                 ),
                 answer(
-                    "They’re acknowledged, and survive",
+                    "It’s acknowledged, and survives",
                     Predicate::All(vec![is_not(INITIAL_PRICE), is_not(BOB_WRITES.0)]),
                     "Alice's write was acknowledged, and it's still there.",
                 ),
                 answer(
-                    "One is acknowledged, then lost",
-                    Predicate::Any(told_ok(true)),
+                    "It’s acknowledged, then lost",
+                    Predicate::All(vec![told_ok(true)]),
                     "Alice's write was acknowledged, but it was lost.",
                 ),
             ],

@@ -108,7 +108,7 @@ impl fmt::Display for Forecast {
             ),
             Self::SingleWriter { node, waits } => {
                 let but = if *waits { ", and they wait for replicas on the other side" } else { "" };
-                write!(f, "Only {node} accepts writes{but}. The other side serves reads, which may be stale.")
+                write!(f, "Only {node} accepts writes{but}. Any read on another side may be stale.")
             }
             Self::Quorums(sides) => f.write_str(&describe_sides(sides)),
         }

@@ -91,8 +91,14 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
             }
             OutageKind::Link { .. } | OutageKind::Partition(_) => continue,
         };
-        add((outage.from.at, began));
-        if let Some(until) = until.filter(|until| !is_partition(*until)) {
+        // Of what happens to a node or link at one instant, only the last counts.
+        let is_renewed = |time: SimTime| {
+            recent.iter().any(|it| it.from > outage.from && it.fault == outage.fault && it.from.at == time)
+        };
+        if until != Some(outage.from.at) {
+            add((outage.from.at, began));
+        }
+        if let Some(until) = until.filter(|until| !is_partition(*until) && !is_renewed(*until)) {
             add((until, ended));
         }
     }

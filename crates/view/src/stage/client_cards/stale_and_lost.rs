@@ -7,6 +7,7 @@ use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
 
+use super::held_adds::is_add_still_counted;
 use crate::panels::readings::reported_loss;
 use crate::playback::Playback;
 use crate::trace::index::{KeyEventKind, LockEvent, OperationSpan, ReplicaEvent};
@@ -139,7 +140,7 @@ pub fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
 /// the winning write yet.
 pub fn is_still_served(playback: &Playback, write: &OperationSpan) -> bool {
     let (cluster, Update::Write(value)) = (playback.session().cluster(), &write.operation.update) else {
-        return crate::stage::mechanisms::is_version_held(playback, write);
+        return crate::stage::mechanisms::is_version_held(playback, write) || is_add_still_counted(playback, write);
     };
     let serves = |node| cluster.values(node, &write.operation.key).is_some_and(|all| all.contains(value));
     if !playback.session().scenario().system.capabilities().merges_writes() || !cluster.nodes().into_iter().any(serves)

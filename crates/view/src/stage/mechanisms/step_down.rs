@@ -44,6 +44,15 @@ pub struct ComparedLogs {
     pub is_with_term: bool,
 }
 
+/// The first of some entries. If there are more, the last cell stands for the rest.
+fn abridged(entries: &[LogCell]) -> Vec<LogCell> {
+    let mut cells: Vec<LogCell> = entries.iter().take(SHOWN_ENTRIES).cloned().collect();
+    if let Some(last) = cells.last_mut().filter(|_| entries.len() > SHOWN_ENTRIES) {
+        (last.text, last.is_noop) = ("…".to_owned(), false);
+    }
+    cells
+}
+
 /// The step-down that is under way at the cursor, if any.
 pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
     let Pause::StepDown(deposed, beat) = now.playback.pause_at_cursor()? else { return None };
@@ -61,8 +70,7 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
     let differs = last.index > newest.index || newer.iter().any(|it| it.index == last.index && it.term != last.term);
     let logs = deposed.loss.filter(|_| beat != Beat::StepsDown).and_then(|loss| {
         let first = loss.entries.first()?.entry.index;
-        let tail =
-            |log: &[LogCell]| log.iter().skip_while(|it| it.index < first).take(SHOWN_ENTRIES).cloned().collect();
+        let tail = |log: &[LogCell]| abridged(&log[log.partition_point(|it| it.index < first)..]);
         Some(ComparedLogs {
             common: own.iter().find(|cell| cell.index + 1 == first && !cell.is_noop).cloned(),
             own: tail(own),

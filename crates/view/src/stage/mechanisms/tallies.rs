@@ -227,7 +227,9 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     let state = match end {
         Some((_, true)) => TallyState::Reached,
         Some((_, false)) => TallyState::Stuck,
-        None if is_stuck(now, round.node, members, &counted) => TallyState::Stuck,
+        None if counted.len() < usize::from(round.needed) && is_stuck(now, round.node, members, &counted) => {
+            TallyState::Stuck
+        }
         None => TallyState::Counting,
     };
     let is_observed = now.seen_by == SeenBy::Observer;

@@ -119,6 +119,10 @@ impl Tally {
                 (title, outcome, Tone::Ok)
             }
             TallyState::Reached => (format!("{count} is enough"), outcome, Tone::Ok),
+            // It may lack a lease, or have been replaced.
+            TallyState::Stuck if !is_short => {
+                (format!("{count} have it"), "but it was given up".to_owned(), Tone::Wait)
+            }
             TallyState::Stuck if self.has_leader => {
                 (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
             }

@@ -10,6 +10,7 @@ use super::{group, text};
 pub(super) fn logs(step: &StepDown, logs: &ComparedLogs) -> (String, Vec<AnyView>) {
     let cell = |cell: &LogCell, state: &str| {
         let (kind, words) = if cell.is_noop { ("no-op", "no-op") } else { ("", cell.text.as_str()) };
+        let state = if state.is_empty() && !cell.is_committed { "uncommitted" } else { state };
         text(&format!("cell {state} {kind} {}", cell.hue.class()), words)
     };
     let row = |name: String, term: u64, common: Option<AnyView>, cells: &[LogCell], state: &str| {
