@@ -8,7 +8,7 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::{Command, NodeStatus, Outcome};
 use netsplit_view::playback::caption::Caption;
-use netsplit_view::stage::mechanisms::Tally;
+use netsplit_view::stage::mechanisms::{Rivalry, Tally};
 
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
@@ -89,12 +89,8 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::JustSplit { state, quorum, voters } => {
             state_holds(page, *state) && truth.is_partitioned() && page.is_majority(*quorum, *voters)
         }
-        Statement::NoSideHasQuorum { quorum, voters } | Statement::NoSideCanElect { quorum, voters } => {
-            let is_about_writes = matches!(statement, Statement::NoSideHasQuorum { .. });
-            page.is_majority(*quorum, *voters)
-                && !truth.has_majority()
-                && is_about_writes == truth.commits_by_majority()
-        }
+        Statement::NoSideHasQuorum { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, true),
+        Statement::NoSideCanElect { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, false),
         Statement::MajorityCommits { .. } => partitions::majority_commits(page),
         Statement::AddNeedsQuorum => truth.commits_by_majority(),
         Statement::AddNeedsBackups => truth.waits_for_backups(),
@@ -110,14 +106,8 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::ClassInPartition(class, does) => {
             partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
         }
-        Statement::FollowersServeReads => {
-            truth.running().iter().any(|node| !truth.reaches_majority(node) && truth.leads_in(node).is_none())
-        }
-        Statement::Rivals { rivalry, doomed, is_healed } => {
-            partitions::rivalry_holds(page, rivalry)
-                && *is_healed == (truth.cut_links() == 0)
-                && doomed.is_none_or(|op| truth.request(op).is_acknowledged())
-        }
+        Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
+        Statement::Rivals { rivalry, doomed, is_healed } => rivals_hold(page, rivalry, *doomed, *is_healed),
 
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
         Statement::CounterMerge => is_script || has_rule(page, Conflicts::Counter) && page.score.lost_writes.count == 0,
@@ -172,6 +162,12 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
     tally.op.is_some_and(|op| page.truth.request(op).client == client)
         && (!is_at_leader || page.truth.leads_in(tally.node).is_some())
         && partitions::tally_holds(page, tally)
+}
+
+fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> bool {
+    partitions::rivalry_holds(page, rivalry)
+        && is_healed == (page.truth.cut_links() == 0)
+        && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged())
 }
 
 fn trade_off_holds(page: &Page<'_>, class: Class) -> bool {

@@ -78,6 +78,15 @@ pub(super) fn has_failed_read(page: &Page<'_>, client: ClientId) -> bool {
     reads.any(|it| !it.is_acknowledged()) && page.truth.is_partitioned()
 }
 
+/// Whether no node reaches a majority, which writes need as well as elections if `is_for_writes`.
+pub(super) fn lacks_majority(page: &Page<'_>, quorum: u8, voters: u8, is_for_writes: bool) -> bool {
+    page.is_majority(quorum, voters) && !page.truth.has_majority() && is_for_writes == page.truth.commits_by_majority()
+}
+
+pub(super) fn has_cut_off_follower(page: &Page<'_>) -> bool {
+    page.truth.running().iter().any(|node| !page.truth.reaches_majority(node) && page.truth.leads_in(node).is_none())
+}
+
 pub(super) fn every_side_answers(page: &Page<'_>) -> bool {
     let (truth, replicas) = (&page.truth, page.truth.replicas().intersection(page.truth.running()));
     truth.is_partitioned()
