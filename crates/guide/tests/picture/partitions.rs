@@ -3,6 +3,7 @@
 use netsplit_guide::story::statement::InPartition;
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
+use netsplit_sim::sim::Command;
 use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
@@ -119,7 +120,10 @@ pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
         .all(|(node, term)| truth.leads_in(node) == Some(term));
     // Only a broken rule lets two nodes lead the same term.
     let is_replaced = truth.is_superseded(rivalry.old) || !page.is_free_play && rivalry.kind != RivalryKind::Zombie;
-    let is_raft = page.is_free_play && page.playback.session().scenario().system.as_raft().is_some();
+    // A node that has lost its disk has forgotten its term, and may follow the old leader again.
+    let session = page.playback.session();
+    let has_wipe = session.active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)));
+    let is_raft = page.is_free_play && session.scenario().system.as_raft().is_some() && !has_wipe;
     let is_crowned = page.frame.node(rivalry.old).is_some_and(|node| node.role == DisplayRole::Leader);
     let has_badge = !page.is_free_play || rivalry.kind != RivalryKind::Zombie || !is_crowned;
     both_lead && is_replaced && has_badge && (!is_raft || rivalry.kind == RivalryKind::Zombie)

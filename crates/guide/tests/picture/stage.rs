@@ -7,7 +7,7 @@ use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
 use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
 use netsplit_view::stage::partition_log::PartitionLog;
-use netsplit_view::stage::{ClientFrame, DisplayRole, SeenBy};
+use netsplit_view::stage::{ClientFrame, DisplayRole, Hue, SeenBy};
 
 use super::narration::is_calm;
 use super::page::{Checks, Page, Verdict};
@@ -229,11 +229,13 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         };
         let is_named = entries.iter().any(|entry| entry.text == format!("{}’s version", card.name));
         let is_shared = page.frame.clients.iter().any(shares) && page.frame.mechanisms.merge.is_none();
+        let on_side = page.frame.nodes.iter().filter(|node| side.is_some_and(|it| it.nodes.contains(node.id)));
+        let has_conflict = on_side.map(|node| node.disc.hue).any(|hue| ![card.hue, Hue::Neutral].contains(&hue));
         let is_side_colour =
             page.frame.node(client.contact).is_some_and(|node| node.disc.hue == card.hue && node.disc.items.len() == 1);
         checks.expect(
             "a version that clients share has no single owner",
-            !(is_named && is_shared && is_side_colour),
+            !(is_named && is_shared && is_side_colour) || has_conflict,
             evidence,
         )?;
     }

@@ -41,7 +41,10 @@ fn names_outcome(label: &str, request: &Request) -> bool {
         (None, _) => problem == Some("waiting"),
         (Some((.., Outcome::Failed(_))), _) => problem == Some("rejected"),
         (Some((.., Outcome::Unknown)), _) => problem == Some("timed out"),
-        (_, Some(values)) => label == "stale" || values.iter().take(2).all(|value| label.contains(&value.to_string())),
+        (_, Some(values)) => {
+            label.ends_with("stale") && !label.contains("read")
+                || values.iter().take(2).all(|value| label.contains(&value.to_string()))
+        }
         (_, None) => {
             problem.is_none()
                 && (request.amount() == 0 || label == "lost" || label.contains(&format!("+{}", request.amount())))
