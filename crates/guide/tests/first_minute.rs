@@ -436,7 +436,7 @@ fn after_a_partial_heal_a_conflicting_version_keeps_its_colour_and_its_adds() {
     assert_ne!(frame.nodes[0].number, frame.nodes[2].number);
     assert_ne!(frame.nodes[0].disc.hue, frame.nodes[2].disc.hue);
 
-    // Until n1 takes the other version, its sum includes every add that Alice has made since the cut.
+    // Until n1 receives Bob's version, its sum includes every add that Alice has made during the partition.
     let (mut readings, mut was_at_risk) = (ReadingsTracker::default(), false);
     for _ in 0..200 {
         playback.seek(playback.session().now().time + SimDuration::from_millis(50));

@@ -16,7 +16,7 @@ mod visitor;
 
 use std::ops::Range;
 
-use netsplit_guide::setup::{Change, LOADS, Mode};
+use netsplit_guide::setup::{Change, LOADS, Mode, Protocol};
 use netsplit_guide::story::{Audience, HOME_SCENARIO};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::editions::is_superseded;
@@ -127,10 +127,14 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
     let heal = [Send(0, 3), Watch(5), HealAll, Watch(20), Watch(20)];
     let database =
         |id: &str| Action::Database(known_systems().iter().position(|it| it.id == id).expect("it is bundled") as u8);
-    let (failover, crash) = ([CutForMe, Watch(40), Watch(20)], [Action::ToggleCrash(0), Watch(10)]);
+    let (failover, crash) =
+        ([CutForMe, Watch(40), Watch(20)], [Action::ToggleCrash(0), Watch(10), Action::ToggleCrash(1), Watch(10)]);
     for (actions, rule) in [
         ([&[database("cassandra-quorum")][..], &failover].concat(), "ReadAskedCutOffReplica"),
-        ([&[database("redis")][..], &failover, &crash].concat(), "no backup serves a lost write"),
+        (
+            [&[Action::Change(Change::Protocol(Protocol::Backup))][..], &failover, &crash].concat(),
+            "no backup serves a lost write",
+        ),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {

@@ -48,7 +48,9 @@ impl Situation<'_> {
             let statement = Statement::LostAfterHeal { write: write.op, has_later_write, cause, count, earlier };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
-        if let (true, versions @ 2..) = (self.frame.has_counter, self.most_siblings().len()) {
+        if self.frame.has_counter
+            && let versions @ 2.. = self.most_siblings().len()
+        {
             return Some(StoryPanel::of(vec![Statement::SiblingsHeld(versions)]));
         }
         if since < CATCH_UP || !lost.is_empty() {

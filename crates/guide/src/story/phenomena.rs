@@ -30,7 +30,7 @@ impl Situation<'_> {
     fn merge(&self, merge: &MergeCard) -> Option<StoryPanel> {
         let statement = match &merge.rule {
             MergeRule::Lww { timestamps: [one, other] } => Statement::LwwMerge(self.lww_merge(merge, one.0 == other.0)),
-            MergeRule::Counter { .. } => Statement::CounterMerge,
+            MergeRule::Counter { .. } => Statement::CounterMerge { has_losses: !lost_writes(self.playback).is_empty() },
             MergeRule::Set { .. } if merge.conflicts == Conflicts::Union => self.union_merge(merge),
             MergeRule::Set { .. } => Statement::SetMerge,
             MergeRule::Siblings if merge.conflicts == Conflicts::Highest => {

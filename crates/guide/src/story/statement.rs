@@ -71,8 +71,8 @@ pub enum Statement {
 
     /// Two versions have just met, and the later timestamp has won.
     LwwMerge(LwwMerge),
-    /// Two versions of a CRDT counter have just met.
-    CounterMerge,
+    /// Two versions of a CRDT counter have just met. A wiped disk may have lost other adds before that.
+    CounterMerge { has_losses: bool },
     /// Two versions of a CRDT set have just met.
     SetMerge,
     /// Two lists have just become their union, which may have brought back a removed item.

@@ -104,7 +104,7 @@ impl<'a> Wording<'a> {
             Statement::Rivals { rivalry, doomed, is_healed } => self.rivals(rivalry, *doomed, *is_healed),
 
             Statement::LwwMerge(merge) => self.lww_merge(merge),
-            Statement::CounterMerge => merges::counter_merge(),
+            Statement::CounterMerge { has_losses } => merges::counter_merge(*has_losses),
             Statement::SetMerge => merges::set_merge(),
             Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
             Statement::HighestWins(value) => merges::highest_wins(value),

@@ -21,6 +21,10 @@ pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
         && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
 }
 
+pub(super) fn counter_merge(page: &Page<'_>, has_losses: bool) -> bool {
+    has_rule(page, Conflicts::Counter) && (has_losses || page.score.lost_writes.count == 0)
+}
+
 /// Whether a replica holds the item whose removal a union has undone.
 pub(super) fn is_back(page: &Page<'_>, undone: Option<&Element>) -> bool {
     undone.is_none_or(|item| page.truth.held().concat().iter().any(|list| list.to_string().contains(&item.to_string())))

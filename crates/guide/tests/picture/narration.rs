@@ -110,7 +110,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Rivals { rivalry, doomed, is_healed } => rivals_hold(page, rivalry, *doomed, *is_healed),
 
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
-        Statement::CounterMerge => is_script || has_rule(page, Conflicts::Counter) && page.score.lost_writes.count == 0,
+        Statement::CounterMerge { has_losses } => is_script || heals::counter_merge(page, *has_losses),
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
         Statement::UnionMerge(undone) => has_rule(page, Conflicts::Union) && heals::is_back(page, undone.as_ref()),
         Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),

@@ -11,7 +11,11 @@ use crate::story::demo::is_home;
 use crate::story::panel::headline_or;
 use crate::story::statement::LwwMerge;
 
-pub(super) fn counter_merge() -> Words {
+pub(super) fn counter_merge(has_losses: bool) -> Words {
+    if has_losses {
+        let how = "The merge keeps each node’s larger count. It can’t bring back adds that no replica has any more.";
+        return Words::new("CRDT merge: two counters become one.", how);
+    }
     let how = "A conflict-free replicated data type: every node counts its own adds, and its larger count is the \
                newer one.";
     Words::new("CRDT merge: both writes survive.", how)

@@ -15,7 +15,7 @@ pub(super) fn is_add_still_counted(playback: &Playback, add: &OperationSpan) -> 
     playback.session().scenario().counter.is_some() && (is_in_a_log(playback, add) || is_in_a_later_sum(playback, add))
 }
 
-/// Whether a backup that serves reads, or a primary, has the add in its log.
+/// Whether a running node has the add in its log, in a cluster whose backups serve reads.
 fn is_in_a_log(playback: &Playback, add: &OperationSpan) -> bool {
     let Some(world) = playback.session().cluster().downcast::<Backup>() else { return false };
     let has_add = |node: &Backup| {
