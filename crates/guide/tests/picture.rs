@@ -4,6 +4,7 @@
 //! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
 
 mod actions;
+mod future;
 mod heals;
 mod narration;
 mod page;
@@ -135,10 +136,23 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             [&[Action::Change(Change::Protocol(Protocol::Backup))][..], &failover, &crash].concat(),
             "no backup serves a lost write",
         ),
+        (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {
         assert!(expect_no_contradiction(&actions).has_seen(rule), "{rule}");
+    }
+}
+
+#[test]
+fn an_add_that_is_acknowledged_as_its_deposed_primary_crashes_is_counted() {
+    use Action::{Auto, CutForMe, Send, Step, ToggleCrash, Watch};
+    let failover =
+        [Auto(0, false), Auto(1, false), Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(40)];
+    // One of these crashes comes while the acknowledgement is in flight.
+    for events in 0..12 {
+        let actions = [&failover[..], &[Send(0, 1), Step(events), ToggleCrash(0), Watch(3)]].concat();
+        assert!(expect_no_contradiction(&actions).has_seen("an add that the primary lacks is lost or at risk"));
     }
 }
 

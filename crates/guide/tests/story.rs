@@ -236,7 +236,7 @@ fn repeated_events_are_counted_instead_of_repeated() {
             lines.push(line);
         }
     }
-    assert!(lines.contains(&"Alice’s requests have timed out 3 times.".to_owned()), "{lines:?}");
+    assert!(lines.contains(&"Alice’s last 3 requests timed out.".to_owned()), "{lines:?}");
     let twice = lines.iter().enumerate().find(|(at, line)| !line.is_empty() && lines[..*at].contains(line));
     assert_eq!(twice, None, "{lines:?}");
 }

@@ -8,6 +8,7 @@ use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
 use netsplit_sim::protocol::{Class, Refusal};
 use netsplit_sim::sim::Outcome;
 use netsplit_view::playback::Playback;
+use netsplit_view::stage::client_cards::ClientCardContent;
 use netsplit_view::text::describe::count;
 
 use super::load::{can_take_load, load_of};
@@ -178,17 +179,19 @@ impl Setup {
     }
 }
 
-/// Who adds what to a scenario's counter, and what an add is under its settings. `None` without a counter.
+/// Who adds what to a scenario's counter, and what an add is under its settings. `None` without a counter. It leaves out
+/// the clients whose Auto is off, since they add whatever the user types.
 #[must_use]
-pub fn describe_counter(scenario: &Scenario) -> Option<(String, &'static str)> {
-    let adders = scenario.world.clients.iter().zip(scenario.counter.as_ref()?).filter(|(_, amount)| **amount > 0);
-    let who: Vec<String> = adders.map(|(client, amount)| format!("{} adds {amount}", client.name)).collect();
+pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Option<(String, &'static str)> {
+    let amounts = cards.iter().filter_map(|card| Some((card, scenario.counter.as_ref()?.get(card.client.slot())?)));
+    let adders = amounts.filter(|(card, amount)| card.is_automatic != Some(false) && **amount > 0);
+    let who: Vec<String> = adders.map(|(card, amount)| format!("{} adds {amount}", card.name)).collect();
     let how = match scenario.system.capabilities().conflict_rule(&manual_key(scenario)) {
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
         Some(_) => "Each add reads one replica and writes the sum.",
         None => "Each add is one entry in the replicated log.",
     };
-    Some((if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))
+    scenario.counter.is_some().then(|| (if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))
 }
 
 /// Whether a follower has rejected a request that the user sent through it, among the latest requests.

@@ -169,8 +169,8 @@ impl<'a> StoryNarrator<'a> {
 
     /// A client's run of timeouts or rejections, if there has been more than one in a row.
     fn repeated_failure(&self, client: ClientId) -> Option<Statement> {
-        let mut own =
-            self.completed_operations().rev().filter(|bar| bar.client == client).filter_map(|bar| bar.ended.as_ref());
+        let own = self.completed_operations().rev().filter(|bar| bar.client == client);
+        let mut own = own.map_while(|bar| bar.ended.as_ref().filter(|_| !bar.is_interrupted));
         let (_, last) = own.next()?;
         let is_same =
             |(_, other): &&(TracePoint, Outcome)| std::mem::discriminant(other) == std::mem::discriminant(last);

@@ -3,8 +3,9 @@
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_sim::base::Endpoint;
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::panels::timeline::find_bad_responses;
-use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::{DisplayRole, NodeFrame};
 use netsplit_view::trace::sides::Side;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -38,11 +39,16 @@ impl Situation<'_> {
             scenario.system.class(scenario.world.nodes).filter(|_| switch_position(scenario) == Some(Mode::Pacelc));
         let Some(class) = class else { return panel };
         let raft = scenario.system.as_raft();
+        let is_at_a_standstill = panel.statements.iter().any(|statement| match statement {
+            Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(_, able)| able.writable_keys == 0),
+            _ => scenario.system.has_leaders() && !self.frame.sides.iter().any(Side::has_quorum),
+        }) || !self.frame.nodes.iter().any(NodeFrame::is_running);
         let does = match (class.when_cut, class.otherwise) {
             (OnPartition::Answer, _) if is_available && self.frame.sides.len() == 2 && self.writing_sides() == 2 => {
                 InPartition::BothDiverge
             }
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
+            (OnPartition::Answer, _) if is_at_a_standstill => return panel,
             (OnPartition::Answer, _) => InPartition::MayLoseWrites,
             _ if raft.is_none() => InPartition::OneSideWrites,
             _ if !self.frame.sides.iter().any(Side::has_quorum) => InPartition::NoQuorum,
@@ -68,13 +74,11 @@ impl Situation<'_> {
     fn replication_lag(&self) -> Option<ReplicationLag> {
         let map = self.frame.map.as_ref()?;
         let leader = Endpoint::Node(self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id);
-        let trips = self
-            .frame
-            .clients
-            .iter()
-            .filter_map(|client| Some((map.round_trips.between(leader, client.contact.into())?, client.id)));
-        let (mut lag, client) = trips.max()?;
+        let trips = self.frame.clients.iter().filter_map(|client| {
+            Some((map.round_trips.between(leader, client.contact.into())?, client.id, client.contact))
+        });
+        let (mut lag, client, replica) = trips.max()?;
         lag.0 /= 2;
-        Some(ReplicationLag { client, lag, site: map.site(leader)?.name.to_string() })
+        Some(ReplicationLag { client, lag, replica, site: map.site(leader)?.name.to_string() })
     }
 }

@@ -166,7 +166,7 @@ impl Situation<'_> {
         let Some(leader) =
             leader.filter(|leader| has_shown && !is_stuck(leader.id) && leader.lease_end != Some(SimTime::ZERO))
         else {
-            let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters };
+            let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters, has_primary };
             return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
         };
         let class = self.scenario().system.class(self.scenario().world.nodes);

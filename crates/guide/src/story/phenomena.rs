@@ -4,6 +4,7 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, OpId, SimDuration};
 use netsplit_sim::protocol::Update;
+use netsplit_view::panels::scoreboard::writes_at_risk;
 use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
 use netsplit_view::stage::mechanisms::{MergeCard, MergeRule, Rivalry, RivalryKind, Tally, TallyState, TallySubject};
 use netsplit_view::stage::{DisplayRole, NodeFrame};
@@ -96,6 +97,7 @@ impl Situation<'_> {
             winner: winner.client.filter(|_| winner.client != loser.client),
             is_tie,
             is_everywhere: self.frame.nodes.iter().all(is_kept),
+            has_earlier_losses: lost_writes(self.playback).iter().any(|op| !lost.contains(op) && is_gone(op)),
             correct_total: self.correct_total(&lost, merge).filter(|_| !lost.is_empty()),
             lost,
         }
@@ -120,8 +122,12 @@ impl Situation<'_> {
     fn rivalry(&self, rivalry: Rivalry) -> StoryPanel {
         let at_old = |write: &&OperationSpan| write.attempts.last().is_some_and(|attempt| attempt.to == rivalry.old);
         let mut acknowledged = self.acknowledged_writes().filter(at_old);
-        let doomed =
-            acknowledged.next().filter(|_| rivalry.kind == RivalryKind::SplitBrain && acknowledged.next().is_none());
+        // A write from just before the partition may be at risk as well.
+        let doomed = acknowledged.next().filter(|_| {
+            rivalry.kind == RivalryKind::SplitBrain
+                && acknowledged.next().is_none()
+                && writes_at_risk(self.playback) < 2
+        });
         // In split brain, the main button is the side panel's offer of fencing.
         let choice = if rivalry.kind.can_acknowledge() { StoryChoice::Optional } else { StoryChoice::Main };
         let (doomed, is_healed) = (doomed.map(|write| write.op), cut_link_count(self.frame) == 0);

@@ -2,10 +2,11 @@
 
 use std::fmt;
 
-use netsplit_sim::base::NodeSet;
+use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 use netsplit_view::text::describe::{count, list};
+use netsplit_view::trace::sides::Side;
 
 use super::panel::headline_or;
 use super::situation::Situation;
@@ -35,8 +36,21 @@ impl ClusterState {
             Some(frame.nodes.iter().filter(|node| is_so(node)).map(|node| node.id).collect::<NodeSet>())
                 .filter(|nodes| !nodes.is_empty())
         };
+        // A stopped node that has links to both sides is cut off from neither.
+        let without_bridges = |side: &Side, other: &Side| {
+            let is_linked = |one: NodeId, to: NodeId| {
+                frame.link(one.into(), to.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
+            };
+            let is_running = |node: NodeId| frame.node(node).is_some_and(NodeFrame::is_running);
+            let is_apart = |node: &NodeId| is_running(*node) || !other.nodes.iter().any(|to| is_linked(*node, to));
+            Some(side.nodes.iter().filter(is_apart).collect::<NodeSet>())
+                .filter(|it| !it.is_empty())
+                .unwrap_or(side.nodes)
+        };
         match (&frame.sides[..], cut_link_count(frame)) {
-            ([larger, smaller], _) => Self::CutOff { smaller: smaller.nodes, larger: larger.nodes },
+            ([larger, smaller], _) => {
+                Self::CutOff { smaller: without_bridges(smaller, larger), larger: without_bridges(larger, smaller) }
+            }
             ([_, ..], _) => Self::Partitions(frame.sides.len()),
             _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => Self::Down(down),
             _ if let Some(paused) = nodes(|node| node.is_paused) => Self::Paused(paused),

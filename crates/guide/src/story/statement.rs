@@ -39,8 +39,9 @@ pub enum Statement {
 
     /// What the sides of the partition can do.
     Forecast(Forecast),
-    /// A system that needs a majority is partitioned, and no leader with a quorum has answered since.
-    JustSplit { state: ClusterState, quorum: u8, voters: u8 },
+    /// A system that needs a majority is partitioned, and no leader with a quorum has answered since. With a
+    /// primary, it is only a failover that needs the majority.
+    JustSplit { state: ClusterState, quorum: u8, voters: u8, has_primary: bool },
     /// No node reaches a quorum, which every write needs.
     NoSideHasQuorum { quorum: u8, voters: u8 },
     /// No node reaches the majority that elects a primary. Writes may need fewer nodes.
@@ -129,6 +130,8 @@ pub enum Activity {
 pub struct ReplicationLag {
     pub client: ClientId,
     pub lag: SimDuration,
+    /// The replica, which is the nearest one unless that has failed the client.
+    pub replica: NodeId,
     /// The leader's location.
     pub site: String,
 }
@@ -159,6 +162,8 @@ pub struct LwwMerge {
     pub is_everywhere: bool,
     /// The acknowledged writes that the merge has lost, the losing version's own last.
     pub lost: Vec<OpId>,
+    /// Whether other writes were lost before.
+    pub has_earlier_losses: bool,
     /// What the counter would be with them, if they are all that the run has lost.
     pub correct_total: Option<i64>,
 }

@@ -84,7 +84,9 @@ impl<'a> Wording<'a> {
             Statement::TradeOff { class, lag } => self.trade_off(*class, lag.as_ref()),
 
             Statement::Forecast(forecast) => Words::detail(&forecast.to_string()),
-            Statement::JustSplit { state, quorum, voters } => partitions::just_split(*state, *quorum, *voters),
+            Statement::JustSplit { state, quorum, voters, has_primary } => {
+                partitions::just_split(*state, *quorum, *voters, *has_primary)
+            }
             Statement::NoSideHasQuorum { quorum, voters } => partitions::no_quorum(*quorum, *voters),
             Statement::NoSideCanElect { quorum, voters } => partitions::no_election(*quorum, *voters),
             Statement::MajorityCommits { minority_waits } => partitions::majority_commits(*minority_waits),
@@ -145,8 +147,8 @@ impl<'a> Wording<'a> {
     }
 
     fn requests_failed(&self, client: ClientId, count: usize, timed_out: bool) -> Words {
-        let how = if timed_out { "have timed out" } else { "were rejected" };
-        Words::headline(&format!("{}’s requests {how} {count} times.", self.name(client)))
+        let how = if timed_out { "timed out" } else { "were rejected" };
+        Words::headline(&format!("{}’s last {count} requests {how}.", self.name(client)))
     }
 
     fn cluster(&self, replicas: usize, nodes: usize, clients: &[(ClientId, Activity)]) -> Words {

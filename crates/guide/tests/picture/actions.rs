@@ -88,7 +88,12 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         45 => Action::Move(below(9), below(9)),
         _ => Action::Isolate(below(9)),
     };
-    (0..count).map(action).collect()
+    let mut actions: Vec<Action> = (0..count).map(action).collect();
+    // Each of the many databases has rules of its own, so every third visitor begins by choosing one.
+    if seed % 3 == 2 {
+        actions[0] = Action::Database((seed / 3 % 256) as u8);
+    }
+    actions
 }
 
 /// A change in the side panel.

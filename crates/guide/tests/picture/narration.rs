@@ -2,7 +2,7 @@
 //! doesn't compile until it has a rule.
 
 use netsplit_guide::story::ClusterState;
-use netsplit_guide::story::statement::{Activity, Statement};
+use netsplit_guide::story::statement::{Activity, ReplicationLag, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
@@ -83,11 +83,11 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
         Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
         Statement::Quorum { tally, client, is_at_leader } => quorum_holds(page, tally, *client, *is_at_leader),
-        Statement::TradeOff { class, .. } => trade_off_holds(page, *class),
+        Statement::TradeOff { class, lag } => trade_off_holds(page, *class, lag.as_ref()),
 
         Statement::Forecast(forecast) => is_script || partitions::forecast_holds(page, forecast),
-        Statement::JustSplit { state, quorum, voters } => {
-            state_holds(page, *state) && truth.is_partitioned() && page.is_majority(*quorum, *voters)
+        Statement::JustSplit { state, quorum, voters, has_primary } => {
+            state_holds(page, *state) && partitions::needs_majority(page, *quorum, *voters, !has_primary)
         }
         Statement::NoSideHasQuorum { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, true),
         Statement::NoSideCanElect { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, false),
@@ -167,12 +167,13 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
 fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> bool {
     partitions::rivalry_holds(page, rivalry)
         && is_healed == (page.truth.cut_links() == 0)
-        && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged())
+        && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged() && page.score.writes_at_risk < 2)
 }
 
-fn trade_off_holds(page: &Page<'_>, class: Class) -> bool {
+fn trade_off_holds(page: &Page<'_>, class: Class, lag: Option<&ReplicationLag>) -> bool {
+    let is_wired = lag.is_none_or(|lag| page.frame.clients[lag.client.slot()].contact == lag.replica);
     let is_fresh = class.to_string() != "PC/EC" || page.score.stale_reads.count == 0;
-    is_calm(page) && partitions::has_class(page, class) && is_fresh
+    is_calm(page) && partitions::has_class(page, class) && is_fresh && is_wired
 }
 
 fn minority_holds(page: &Page<'_>, leader: NodeId, minority: NodeSet, zombie: Option<NodeId>) -> bool {
@@ -193,7 +194,7 @@ fn sides_diverge(page: &Page<'_>, writing: usize, sides: usize, w: u8) -> bool {
 /// How many of a client's latest requests have all timed out, or all been rejected.
 fn failures(page: &Page<'_>, client: ClientId, timed_out: bool) -> usize {
     let has_failed_so = |it: &&Request| match it.ended {
-        Some((.., Outcome::Unknown)) => timed_out,
+        Some((.., Outcome::Unknown)) => timed_out && !page.truth.is_interrupted(it),
         Some((.., Outcome::Failed(_))) => !timed_out,
         _ => false,
     };
@@ -211,9 +212,8 @@ fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
     match state {
         ClusterState::Partitions(sides) => (of_all.min(of_running)..=of_all + of_running).contains(&sides) && sides > 2,
         ClusterState::CutOff { smaller, larger } => {
-            let mut running = smaller.intersection(truth.running()).iter();
-            smaller.union(larger) == truth.all()
-                && running.all(|node| truth.neighbours(node).intersection(larger).is_empty())
+            truth.running().difference(smaller.union(larger)).is_empty()
+                && smaller.iter().all(|one| larger.iter().all(|other| !truth.is_linked(one, other)))
         }
         ClusterState::Down(nodes) => nodes == truth.with_status(NodeStatus::Down),
         ClusterState::Paused(nodes) => nodes == truth.with_status(NodeStatus::Paused),

@@ -14,7 +14,7 @@ use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::truth::{Requests, Truth};
-use super::{narration, score, stage, timeline};
+use super::{future, narration, score, stage, timeline};
 
 /// A statement that is false, or that disagrees with another.
 pub(super) struct Contradiction {
@@ -133,10 +133,13 @@ impl Observer {
         score::check(&page, checks)
     }
 
-    /// Checks the verdict and the timeline, which take a pass over the whole history.
+    /// Checks the verdict and the timeline, which take a pass over the whole history, and what is said of the future.
     pub(super) fn check_history(&mut self, playback: &Playback, checks: &mut Checks) -> Verdict {
         let page = self.look(playback);
         timeline::check(&page, checks)?;
+        if page.is_free_play {
+            future::check(&page, checks)?;
+        }
         score::check_verdict(&page, checks)
     }
 }

@@ -79,6 +79,11 @@ pub(super) fn has_failed_read(page: &Page<'_>, client: ClientId) -> bool {
     reads.any(|it| !it.is_acknowledged()) && page.truth.is_partitioned()
 }
 
+/// Whether a partitioned cluster needs this majority for elections, and for writes too if `is_for_writes`.
+pub(super) fn needs_majority(page: &Page<'_>, quorum: u8, voters: u8, is_for_writes: bool) -> bool {
+    page.truth.is_partitioned() && page.is_majority(quorum, voters) && is_for_writes == page.truth.commits_by_majority()
+}
+
 /// Whether no node reaches a majority, which writes need as well as elections if `is_for_writes`.
 pub(super) fn lacks_majority(page: &Page<'_>, quorum: u8, voters: u8, is_for_writes: bool) -> bool {
     page.is_majority(quorum, voters) && !page.truth.has_majority() && is_for_writes == page.truth.commits_by_majority()

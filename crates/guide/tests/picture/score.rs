@@ -33,16 +33,23 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for write in requests.iter().filter(|it| lost(it)) {
         checks.expect("no backup serves a lost write", !page.truth.is_in_readable_log(write.op), evidence)?;
     }
+    if let Some(missing) = page.truth.adds_missing_at_primary() {
+        let is_counted = missing <= score.lost_writes.count + score.writes_at_risk;
+        checks.expect("an add that the primary lacks is lost or at risk", is_counted, evidence)?;
+    }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
     for read in requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };
-        let misses_an_add = *value < start + page.truth.acknowledged_before(read.began.0);
-        if stale(read)
-            || score.lost_writes.count + score.writes_at_risk == 0 && read.op == requests[requests.len() - 1].op
-        {
-            checks.expect("a read is stale if it misses an add", stale(read) == misses_an_add, || {
-                format!("{read:?} {}", evidence())
-            })?;
+        let is_latest =
+            score.lost_writes.count + score.writes_at_risk == 0 && read.op == requests[requests.len() - 1].op;
+        if stale(read) || is_latest {
+            // The history doesn't always say which of the adds with an unknown outcome a value includes.
+            let least = start + page.truth.acknowledged_before(read.began.0);
+            let is_right = match stale(read) {
+                true => *value < least + page.truth.unsettled_before(read),
+                false => *value >= least.max(page.truth.least_after_earlier_reads(read)),
+            };
+            checks.expect("a read is stale if it misses an add", is_right, || format!("{read:?} {}", evidence()))?;
         }
     }
     check_total(

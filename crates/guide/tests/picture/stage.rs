@@ -1,7 +1,7 @@
 //! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
 
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
-use netsplit_sim::protocol::Value;
+use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
@@ -23,6 +23,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         check_cards(page, checks)?;
         check_wires(page, checks)?;
         check_legend(page, checks)?;
+        check_side_colours(page, checks)?;
     }
     Ok(())
 }
@@ -149,7 +150,7 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 }
 
 /// Whether a card describes this request and its outcome.
-fn describes(card: &ClientCardContent, request: &Request) -> bool {
+fn describes(page: &Page<'_>, card: &ClientCardContent, request: &Request) -> bool {
     let update = &request.operation.update;
     let is_named =
         if update.is_read() { card.request.to_lowercase().contains("read") } else { !card.request.contains("ead") };
@@ -159,10 +160,16 @@ fn describes(card: &ClientCardContent, request: &Request) -> bool {
         (None, _) => card.is_pending,
         (_, Some(values)) => values.iter().all(|value| card.response.contains(&value.to_string())) || values.len() > 3,
         (Some((.., Outcome::Ok { .. })), _) => card.response == "acknowledged" || card.response.starts_with("ok"),
+        (Some((.., Outcome::Failed(Refusal::Down))), _) => card.response == "rejected, node down",
         (Some((.., Outcome::Failed(_))), _) => card.response == "rejected",
-        (Some((.., Outcome::Unknown)), _) => card.response == "timed out",
+        (Some((.., Outcome::Unknown)), _) => names_unknown(page, &card.response, request),
     };
     is_named && has_amount && has_outcome
+}
+
+/// Whether a text names an unknown outcome, and calls it a timeout only if it was one.
+pub(super) fn names_unknown(page: &Page<'_>, text: &str, request: &Request) -> bool {
+    text.ends_with("no result") || text.ends_with("timed out") && !page.truth.is_interrupted(request)
 }
 
 fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
@@ -172,7 +179,7 @@ fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("an empty card has had no request", own.next().is_none(), evidence)?;
         } else if card.status == ResponseStatus::Lost {
             let write = own.find(|it| it.is_acknowledged() && !it.operation.update.is_read());
-            let is_struck = write.is_some_and(|it| describes(card, it) && page.marked.contains(&it.op));
+            let is_struck = write.is_some_and(|it| describes(page, card, it) && page.marked.contains(&it.op));
             checks.expect("a card's lost write is struck out on the timeline", is_struck, evidence)?;
             let latest = page.truth.requests_of(card.client).rfind(|it| !it.operation.update.is_read());
             let is_earlier =
@@ -183,7 +190,11 @@ fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         } else {
-            checks.expect("a card shows a recent request", own.take(2).any(|it| describes(card, it)), evidence)?;
+            checks.expect(
+                "a card shows a recent request",
+                own.take(2).any(|it| describes(page, card, it)),
+                evidence,
+            )?;
         }
     }
     Ok(())
@@ -196,6 +207,28 @@ fn check_wires(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("a client's wire ends at a node", reaches(client.contact) || is_explained, || {
             format!("{client:?} {card:?}")
         })?;
+    }
+    Ok(())
+}
+
+fn check_side_colours(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let ([one, other], [alice, bob]) = (&page.frame.sides[..], &page.frame.cards[..]) else { return Ok(()) };
+    let commands = page.playback.session().active_branch().commands();
+    let reaches =
+        |client: ClientId, side: NodeSet| side.iter().any(|it| page.truth.world.passes(client.into(), it.into()));
+    // After several partitions, a side keeps the colour of the version that it has built on.
+    if commands.iter().filter(|(_, it)| it.cuts_links()).count() > 1 {
+        return Ok(());
+    }
+    for side in [one.nodes, other.nodes] {
+        for (own, far) in [(alice, bob), (bob, alice)] {
+            if reaches(own.client, side) && !reaches(far.client, side) {
+                let hue = page.frame.side_hue(side);
+                checks.expect("a side hasn't the colour of the other side's client", hue != far.hue, || {
+                    format!("{side} is {hue:?}")
+                })?;
+            }
+        }
     }
     Ok(())
 }

@@ -5,6 +5,7 @@ use netsplit_view::panels::timeline::{RequestBar, Timeline, TimelineInput, Timel
 use netsplit_view::stage::SeenBy;
 
 use super::page::{Checks, Page, Verdict};
+use super::stage::names_unknown;
 use super::truth::Request;
 
 /// The timeline in a window of 1280 by 720 pixels.
@@ -27,7 +28,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         });
         checks.expect("bars overlap if their requests do", is_right, || format!("{bar:?} in {:?}", timeline.bars))?;
         if let Some(label) = bar.label.as_ref().filter(|_| page.is_free_play) {
-            checks.expect("a bar's label gives its outcome", names_outcome(&label.text, request(bar)), || {
+            checks.expect("a bar's label gives its outcome", names_outcome(page, &label.text, request(bar)), || {
                 format!("{bar:?}")
             })?;
         }
@@ -35,12 +36,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     Ok(())
 }
 
-fn names_outcome(label: &str, request: &Request) -> bool {
-    let problem = ["waiting", "rejected", "timed out"].into_iter().find(|it| label.ends_with(it));
+fn names_outcome(page: &Page<'_>, label: &str, request: &Request) -> bool {
+    let problem = ["waiting", "rejected", "timed out", "no result"].into_iter().find(|it| label.ends_with(it));
     match (&request.ended, request.returned()) {
         (None, _) => problem == Some("waiting"),
         (Some((.., Outcome::Failed(_))), _) => problem == Some("rejected"),
-        (Some((.., Outcome::Unknown)), _) => problem == Some("timed out"),
+        (Some((.., Outcome::Unknown)), _) => names_unknown(page, label, request),
         (_, Some(values)) => {
             label.ends_with("stale") && !label.contains("read")
                 || values.iter().take(2).all(|value| label.contains(&value.to_string()))

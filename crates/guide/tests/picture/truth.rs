@@ -1,10 +1,13 @@
 //! What is true at the displayed instant. It is read from the simulated world and its trace, never from the trace
 //! index or anything else that the page is built on.
 
+use std::collections::BTreeSet;
+
 use netsplit_check::Consistency;
 use netsplit_protocols::backup::node::{Backup, EntryContent, ReadRouting};
 use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
+use netsplit_protocols::raft::node::Raft;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
@@ -190,6 +193,17 @@ impl Truth<'_> {
         nodes.any(|node| node.log().iter().any(|entry| entry.request.is_some_and(|it| it.op == write)))
     }
 
+    /// How many acknowledged adds the newest primary lacks. `None` unless there is one that reaches a majority.
+    pub(super) fn adds_missing_at_primary(&self) -> Option<usize> {
+        let term = self.all().iter().filter_map(|node| self.world.observation(node)).map(|it| it.epoch).max()?;
+        let primary =
+            self.running().iter().find(|node| self.leads_in(*node) == Some(term) && self.reaches_majority(*node))?;
+        let log = self.world.downcast::<Backup>()?.node(primary)?.process()?.log();
+        let held: BTreeSet<OpId> = log.iter().filter_map(|entry| entry.request).map(|it| it.op).collect();
+        let adds = self.requests.iter().filter(|it| it.amount() > 0 && it.is_acknowledged());
+        Some(adds.filter(|it| !held.contains(&it.op)).count())
+    }
+
     /// Whether every write needs a majority, as in Raft.
     pub(super) fn commits_by_majority(&self) -> bool {
         self.world.downcast::<Backup>().is_none() && self.leaderless().is_none()
@@ -254,6 +268,41 @@ impl Truth<'_> {
     pub(super) fn acknowledged_before(&self, record: RecordId) -> i64 {
         let is_before = |it: &&Request| it.is_acknowledged() && it.ended.as_ref().is_some_and(|end| end.0 < record);
         self.requests.iter().filter(is_before).map(Request::amount).sum()
+    }
+
+    /// The sum of the adds that began before a read ended, and were neither acknowledged before it began nor rejected.
+    pub(super) fn unsettled_before(&self, read: &Request) -> i64 {
+        let begun = self.requests.iter().filter(|it| read.ended.as_ref().is_some_and(|end| it.began.0 < end.0));
+        let is_settled = |it: &&Request| match it.ended {
+            Some((end, _, Outcome::Ok { .. })) => end < read.began.0,
+            Some((.., Outcome::Failed(_))) => true,
+            _ => false,
+        };
+        begun.filter(|it| !is_settled(it)).map(Request::amount).sum()
+    }
+
+    /// Under Raft, what the counter was at least after the last add that was acknowledged before a read: the value of a read
+    /// that ended before that add began, and the add itself.
+    pub(super) fn least_after_earlier_reads(&self, read: &Request) -> i64 {
+        let before = |record: RecordId| {
+            self.requests
+                .iter()
+                .filter(move |it| it.is_acknowledged() && it.ended.as_ref().is_some_and(|end| end.0 < record))
+        };
+        let add = before(read.began.0).rfind(|it| it.amount() > 0).filter(|_| self.world.downcast::<Raft>().is_some());
+        let after = |add: &Request| {
+            let values = before(add.began.0)
+                .filter_map(|it| if let [Value::Int(value)] = it.returned()? { Some(*value) } else { None });
+            Some(values.max()? + add.amount())
+        };
+        add.and_then(after).unwrap_or(0)
+    }
+
+    /// Whether a request ended with an unknown outcome before any timeout could have expired.
+    pub(super) fn is_interrupted(&self, request: &Request) -> bool {
+        let timeout = self.world.config().clients[request.client.slot()].timeout;
+        matches!(request.ended, Some((_, end, Outcome::Unknown)) if end.since(request.began.1) < timeout)
+            && self.leaderless().is_none()
     }
 
     /// The least and the most that the adds so far should have added.

@@ -76,7 +76,12 @@ impl ProtocolView for Backup {
             };
             let is_alone = copies == 1 && !waits && !primaries.is_empty();
             return if is_alone {
-                AvailabilityRule::LonePrimary { primaries, has_lease: config.fencing }
+                AvailabilityRule::LonePrimary {
+                    primaries,
+                    has_lease: config.fencing,
+                    backups_in_touch: config.least_in_touch,
+                    semi_sync: config.semi_sync_timeout.map(|wait| (config.wait_for_replica_count, wait)),
+                }
             } else {
                 AvailabilityRule::Majority
             };

@@ -4,7 +4,7 @@
 mod forecast;
 mod replicas;
 
-pub use forecast::Forecast;
+pub use forecast::{Forecast, PrimaryLimit};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
 use netsplit_sim::base::{NodeId, NodeSet, sort_by_key};
@@ -46,10 +46,8 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
         return vec!["Everyone is on one side, so every link works.".to_owned()];
     }
     match rules {
-        AvailabilityRule::Majority => preview_by_majority(frame, sides, NodeSet::EMPTY, false),
-        AvailabilityRule::LonePrimary { primaries, has_lease } => {
-            preview_by_majority(frame, sides, *primaries, *has_lease)
-        }
+        AvailabilityRule::Majority => preview_by_majority(frame, sides, NodeSet::EMPTY, rules),
+        AvailabilityRule::LonePrimary { primaries, .. } => preview_by_majority(frame, sides, *primaries, rules),
         AvailabilityRule::SingleWriter { node, required_replicas: copies } => {
             let words = |nodes: NodeSet| {
                 if nodes.is_empty() {
@@ -96,12 +94,12 @@ fn side_line(nodes: NodeSet, clients: &[String], words: &str) -> Option<String> 
 const NO_NODE_TEXT: &str = "no node, so no responses";
 
 /// Describes each side of a majority-based system. `lone_primaries` acknowledge writes without the other nodes,
-/// indefinitely or until their lease expires.
+/// unless the `rules` limit that.
 fn preview_by_majority(
     frame: &StageFrame,
     sides: &[(NodeSet, Vec<String>)],
     lone_primaries: NodeSet,
-    has_lease: bool,
+    rules: &AvailabilityRule,
 ) -> Vec<String> {
     let of = frame.nodes.iter().filter(|node| votes(frame, node)).count();
     let need = of / 2 + 1;
@@ -116,7 +114,7 @@ fn preview_by_majority(
             () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
             () if run >= need => format!("{count} of {of}, a majority, so this side stays available"),
             () if let Some(node) = primary => {
-                let until = if has_lease { " until its lease expires" } else { "" };
+                let until = PrimaryLimit::clause(PrimaryLimit::of(rules, run.saturating_sub(1)));
                 format!("{count} of {of}, no majority, but {node} still acknowledges writes{until}")
             }
             () if count >= need => format!("{count} of {of}, but {idle} not running, so no write can be acknowledged"),
@@ -134,8 +132,11 @@ fn preview_by_majority(
 /// Describes each side of a leaderless system by the keys for which it has a quorum.
 fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet, Vec<String>)]) -> Vec<String> {
     let all_run: NodeSet = frame.nodes.iter().filter(|node| node.is_running()).map(|node| node.id).collect();
-    let side_nodes =
-        |nodes: NodeSet| SideConnectivity { running: nodes.intersection(all_run), are_linked: &|_, _| true };
+    let side_nodes = |nodes: NodeSet| SideConnectivity {
+        only_adds: frame.has_counter,
+        running: nodes.intersection(all_run),
+        are_linked: &|_, _| true,
+    };
     let words = |nodes: NodeSet| {
         if nodes.is_empty() { NO_NODE_TEXT.to_owned() } else { rules.availability(&side_nodes(nodes)).describe() }
     };
@@ -218,8 +219,12 @@ mod tests {
 
     #[test]
     fn mentions_a_primary_that_acknowledges_alone() {
-        let rules =
-            |primaries: &[u8], has_lease| AvailabilityRule::LonePrimary { primaries: set(primaries), has_lease };
+        let rules = |primaries: &[u8], has_lease| AvailabilityRule::LonePrimary {
+            primaries: set(primaries),
+            has_lease,
+            backups_in_touch: 0,
+            semi_sync: None,
+        };
         let three = frame(&[DisplayRole::Leader, F, F]);
         let told = preview(&three, &rules(&[1], true), &[side(&[1]), side(&[2, 3])]);
         assert_eq!(told[0], "n1: 1 of 3, no majority, but n1 still acknowledges writes until its lease expires.");

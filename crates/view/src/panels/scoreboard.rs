@@ -129,7 +129,7 @@ impl Score {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            Self { waiting: waiting @ 1.., .. } => format!("{waiting} overdue"),
+            Self { waiting: waiting @ 1.., .. } => format!("{waiting} more waiting"),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),
@@ -176,7 +176,8 @@ fn is_write_still_readable(playback: &Playback, op: OpId) -> bool {
 }
 
 /// Counts the acknowledged writes that some node holds and the newest primary doesn't, unless they count as lost already.
-fn writes_at_risk(playback: &Playback) -> usize {
+#[must_use]
+pub fn writes_at_risk(playback: &Playback) -> usize {
     let is_acknowledged = |op: &OpId| {
         let end = playback.trace_index().operation(*op).and_then(|write| write.ended.as_ref());
         matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())

@@ -350,7 +350,8 @@ impl CardBuilder<'_> {
             None => vec!["waiting".to_owned()],
             Some((end, outcome)) => {
                 let is_on_map = !playback.trace_index().sites_at(op_span.record).is_empty();
-                wording::card_outcomes(update, outcome, status, is_on_map.then(|| end.at.since(op_span.invoked_at)))
+                let latency = is_on_map.then(|| end.at.since(op_span.invoked_at));
+                wording::card_outcomes(update, (outcome, op_span.is_interrupted), status, latency)
             }
         };
         let is_followed = card.counter_amount.is_some() || playback.session().scenario().story.is_of_database();

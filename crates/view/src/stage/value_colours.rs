@@ -180,7 +180,9 @@ impl WriteColours {
             {
                 let open = |other: &usize| *other != at && self.writes[*other].is_live;
                 let others: Vec<usize> = (0..self.writes.len()).filter(open).collect();
-                self.writes[at].hue = self.unused_hue(&others, write.client);
+                // Later adds on its side inherit its colour, so it must not be that of a client on the other side.
+                let heir = write.is_increment.then(|| network.client_beside(write, when)).flatten();
+                self.writes[at].hue = self.unused_hue(&others, heir.or(write.client));
             }
         }
     }
@@ -291,6 +293,13 @@ impl Connectivity<'_> {
     /// Whether the nodes are split into more than one group.
     fn is_partitioned(&self) -> bool {
         self.groups.len() > 1
+    }
+
+    /// A client that reaches the node that accepted a write, preferably the write's own.
+    fn client_beside(&self, write: &ColouredWrite, when: TracePoint) -> Option<ClientId> {
+        let cut = self.trace_index.cut_links_at(when.record);
+        let all = (0..self.trace_index.participants().1.len() as u8).map(ClientId);
+        write.client.into_iter().chain(all).find(|client| !cut.contains(&((*client).into(), write.node.into())))
     }
 
     /// Whether every group contains one of the nodes that a write has reached.

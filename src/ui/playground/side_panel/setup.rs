@@ -107,10 +107,10 @@ pub(crate) fn SetupTab() -> impl IntoView {
             run_state.with_playback(|it| (was_rejected_by_follower(it), only_adds(it.session()))).unwrap_or_default();
         Offers { forwarding, crdt }
     });
+    let counter = Memo::new(move |_| describe_counter(&*run_state.scenario()?, &run_state.frame.read().cards));
     let content = move || {
         let setup = current_setup(run_state)?;
-        let counter =
-            run_state.scenario().and_then(|it| describe_counter(&it)).filter(|_| setup.mode != Some(Mode::Pacelc));
+        let counter = counter.get().filter(|_| setup.mode != Some(Mode::Pacelc));
         Some(view! {
             <div class="setup-row nodes">
                 "Nodes" {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}

@@ -89,6 +89,9 @@ impl<'a> Wording<'a> {
 
     pub(super) fn committed_after_timeout(&self, adds: &[OpId]) -> Words {
         let (whose, was) = (capitalize(&self.whose_adds(adds)), if adds.len() == 1 { "was" } else { "were" });
+        if adds.iter().any(|add| self.request(*add).is_interrupted) {
+            return Words::detail(&format!("{whose} got no result, but {was} committed later."));
+        }
         Words::detail(&format!("{whose} timed out, but {was} committed later. A timeout leaves the outcome unknown."))
             .with_gist(&format!("{whose} committed after timing out."))
     }

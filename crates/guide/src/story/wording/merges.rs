@@ -55,10 +55,11 @@ impl Wording<'_> {
             None => format!("The {value} has the later timestamp, so it wins."),
         };
         let Some(last) = merge.lost.last().map(|op| self.request(*op)) else { return Words::new(HEADLINE, &won) };
+        let which = if merge.has_earlier_losses { "more" } else { "acknowledged" };
         let (what, named) = match merge.lost.len() {
             count @ 2.. if matches!(last.operation.update, Update::Add(_)) => (
                 format!("{} are gone", self.whose_adds(&merge.lost)),
-                format!("LWW merge: {} acknowledged adds are lost.", number_word(count).to_lowercase()),
+                format!("LWW merge: {} {which} adds are lost.", number_word(count).to_lowercase()),
             ),
             _ => (
                 format!("{} is gone", self.acknowledged(last.op)),

@@ -129,10 +129,11 @@ pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
 }
 
 /// A small embed shows only the headline, and its nodes have no names.
-pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8) -> Words {
+pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8, has_primary: bool) -> Words {
+    let rule = if has_primary { "An election takes" } else { "A quorum is" };
     Words::new(
         "The network splits. Who still gets an answer?",
-        &format!("{state} A quorum is {quorum} of the {voters} nodes."),
+        &format!("{state} {rule} {quorum} of the {voters} nodes."),
     )
 }
 

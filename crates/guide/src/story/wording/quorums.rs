@@ -80,13 +80,13 @@ impl Wording<'_> {
             _ if class == strict => {
                 "No read is answered from a replica that may be behind, so distance costs time. Drag a node to see how much."
             }
-            Some(ReplicationLag { client, lag, site }) => &format!(
-                "{} reads from the nearest replica, which hears of each commit at least {} after the leader in {site}.",
+            Some(ReplicationLag { client, lag, replica, site }) => &format!(
+                "{} reads from {replica}, which hears of each commit at least {} after the leader in {site}.",
                 self.name(*client),
                 format_whole_ms(*lag),
             ),
             None if class == fast_reads => {
-                "Clients read from the replica next to them, which hears of each write some time later."
+                "Any replica serves reads from its own state, and it hears of each write some time later."
             }
             None if class != available => {
                 "Requests don’t wait for overlapping quorums, so distant replicas hear of each write later."

@@ -2,12 +2,12 @@
 
 use std::fmt;
 
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
 use super::AvailabilityRule;
 use super::replicas::{SideAvailability, SideConnectivity, describe_sides};
 use crate::stage::StageFrame;
-use crate::text::describe::list;
+use crate::text::describe::{format_duration, list};
 use crate::trace::sides::Side;
 
 /// What a partitioned cluster can still do. It displays as one or two short sentences.
@@ -15,11 +15,11 @@ use crate::trace::sides::Side;
 pub enum Forecast {
     /// An old and a new primary both acknowledge writes.
     TwoPrimaries,
-    /// A primary without a majority acknowledges writes, until its lease expires if it has one. `can_fail_over` says
-    /// that another side has the majority to replace it.
+    /// A primary without a majority acknowledges writes, for good unless it has a `limit`. `can_fail_over` says that
+    /// another side has the majority to replace it.
     LonePrimary {
         node: NodeId,
-        has_lease: bool,
+        limit: Option<PrimaryLimit>,
         can_fail_over: bool,
     },
     /// Several sides count a majority, because they disagree on who the voters are.
@@ -38,6 +38,44 @@ pub enum Forecast {
     Quorums(Vec<(NodeSet, SideAvailability)>),
 }
 
+/// What stops or delays a primary that is cut off.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum PrimaryLimit {
+    Lease,
+    /// It has to have heard from more backups than it reaches.
+    SilentBackups,
+    /// It reaches too few backups, and waits this long for them before it goes on alone.
+    SemiSyncWait(SimDuration),
+}
+
+impl PrimaryLimit {
+    /// The limit of a primary that reaches so many running backups, and no majority.
+    pub(super) fn of(rules: &AvailabilityRule, backups: usize) -> Option<Self> {
+        match *rules {
+            AvailabilityRule::LonePrimary { has_lease: true, .. } => Some(Self::Lease),
+            AvailabilityRule::LonePrimary { backups_in_touch, .. } if backups < usize::from(backups_in_touch) => {
+                Some(Self::SilentBackups)
+            }
+            AvailabilityRule::LonePrimary { semi_sync: Some((awaited, wait)), .. }
+                if backups < usize::from(awaited) =>
+            {
+                Some(Self::SemiSyncWait(wait))
+            }
+            _ => None,
+        }
+    }
+
+    /// The clause that follows "acknowledges writes".
+    pub(super) fn clause(limit: Option<Self>) -> String {
+        match limit {
+            Some(Self::Lease) => " until its lease expires".to_owned(),
+            Some(Self::SilentBackups) => " until its backups have been silent too long".to_owned(),
+            Some(Self::SemiSyncWait(wait)) => format!(" once it has waited {} for a backup", format_duration(wait)),
+            None => String::new(),
+        }
+    }
+}
+
 impl Forecast {
     /// The forecast for the partition in a frame. `None` if there is none.
     #[must_use]
@@ -46,12 +84,22 @@ impl Forecast {
         let running: NodeSet = frame.nodes.iter().filter(|node| node.is_running()).map(|node| node.id).collect();
         let mut majorities = sides.iter().filter(|side| side.has_quorum());
         let mut minority = sides.iter().filter(|side| !side.has_quorum()).flat_map(|side| side.nodes.iter());
+        let are_linked = |one: NodeId, other: NodeId| {
+            frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
+        };
         Some(match rules {
-            AvailabilityRule::LonePrimary { primaries, .. } if primaries.len() > 1 => Self::TwoPrimaries,
-            AvailabilityRule::LonePrimary { primaries, has_lease }
-                if let Some(node) = minority.find(|node| primaries.contains(*node)) =>
+            AvailabilityRule::LonePrimary { primaries, .. } if primaries.intersection(running).len() > 1 => {
+                Self::TwoPrimaries
+            }
+            AvailabilityRule::LonePrimary { primaries, .. }
+                if let Some(node) = minority.find(|node| primaries.intersection(running).contains(*node)) =>
             {
-                Self::LonePrimary { node, has_lease: *has_lease, can_fail_over: majorities.next().is_some() }
+                let backups = running.without(node).iter().filter(|other| are_linked(node, *other)).count();
+                Self::LonePrimary {
+                    node,
+                    limit: PrimaryLimit::of(rules, backups),
+                    can_fail_over: majorities.next().is_some(),
+                }
             }
             AvailabilityRule::Majority if majorities.clone().count() > 1 => Self::RivalMajorities,
             AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
@@ -62,12 +110,16 @@ impl Forecast {
                 Self::SingleWriter { node: *node, waits: side.nodes.intersection(running).len() < *required_replicas }
             }
             AvailabilityRule::Quorums(setup) => {
-                let are_linked = |one: NodeId, other: NodeId| {
-                    frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
-                };
                 let of_side = |side: &Side| {
                     let running = side.nodes.intersection(running);
-                    (running, setup.availability(&SideConnectivity { running, are_linked: &are_linked }))
+                    (
+                        running,
+                        setup.availability(&SideConnectivity {
+                            running,
+                            only_adds: frame.has_counter,
+                            are_linked: &are_linked,
+                        }),
+                    )
                 };
                 Self::Quorums(sides.iter().map(of_side).collect())
             }
@@ -81,16 +133,16 @@ impl fmt::Display for Forecast {
             Self::TwoPrimaries => {
                 f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
             }
-            Self::LonePrimary { node, has_lease, can_fail_over: false } => {
-                let until = if *has_lease { " until its lease expires" } else { "" };
-                write!(f, "{node} acknowledges writes alone{until}. No side has the majority to replace it.")
-            }
-            Self::LonePrimary { node, has_lease: true, .. } => write!(
-                f,
-                "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
-            ),
-            Self::LonePrimary { node, has_lease: false, .. } => {
+            Self::LonePrimary { node, limit: None, can_fail_over: true } => {
                 write!(f, "{node} goes on alone. Once the others have a new primary, both acknowledge writes.")
+            }
+            Self::LonePrimary { node, limit, can_fail_over } => {
+                let others = match (can_fail_over, limit) {
+                    (false, _) => "No side has the majority to elect a primary",
+                    (true, Some(PrimaryLimit::Lease)) => "Then the others promote a new primary",
+                    (true, _) => "The others can promote a new primary",
+                };
+                write!(f, "{node} acknowledges writes alone{}. {others}.", PrimaryLimit::clause(*limit))
             }
             Self::RivalMajorities => {
                 f.write_str("The sides disagree on who the voters are, so each counts a majority and can go on.")

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig};
 use netsplit_session::session::AnyWorld;
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{NodeSlot, World};
 
@@ -16,8 +16,15 @@ use crate::text::describe::{count, list};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum AvailabilityRule {
     /// A majority elects the primary, which then acknowledges writes on its own, either until its lease expires or
-    /// indefinitely. There can then be two primaries, because the old one doesn't know about the new one.
-    LonePrimary { primaries: NodeSet, has_lease: bool },
+    /// indefinitely. There can then be two primaries, because the old one doesn't know about the new one. It may also need
+    /// to have heard from some backups lately.
+    LonePrimary {
+        primaries: NodeSet,
+        has_lease: bool,
+        backups_in_touch: u8,
+        /// How many backups it waits for, and for how long, before it falls back to asynchronous replication.
+        semi_sync: Option<(u8, SimDuration)>,
+    },
     /// A majority of all voters.
     Majority,
     /// One node takes all writes, and every node serves reads.
@@ -49,6 +56,8 @@ pub struct QuorumSetup {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum WriteCoordinator {
     AnyNode,
+    /// Any node for a plain write, but only a replica for an add, which needs the current value.
+    ReplicaForAdds,
     /// Only one of the key's own replicas.
     Replica,
     /// Only the key's owner.
@@ -66,6 +75,8 @@ impl AvailabilityRule {
 /// The running nodes of a side, and which of them reach each other directly.
 pub(super) struct SideConnectivity<'a> {
     pub(super) running: NodeSet,
+    /// Whether its clients' writes are all adds.
+    pub(super) only_adds: bool,
     /// Whether two nodes can reach each other directly.
     pub(super) are_linked: &'a dyn Fn(NodeId, NodeId) -> bool,
 }
@@ -98,7 +109,8 @@ impl QuorumSetup {
                 let writer = match replica.owner(key) {
                     Some(owner) => WriteCoordinator::Owner(owner),
                     None if needs_replica => WriteCoordinator::Replica,
-                    None => WriteCoordinator::AnyNode,
+                    None if conflicts.is_crdt() => WriteCoordinator::AnyNode,
+                    None => WriteCoordinator::ReplicaForAdds,
                 };
                 *replica_sets.entry((home, writer)).or_insert(0) += 1;
             }
@@ -134,7 +146,10 @@ impl QuorumSetup {
             };
             let has_writer = match writer {
                 WriteCoordinator::AnyNode => true,
-                WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
+                WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => true,
+                WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => {
+                    !home.intersection(connectivity.running).is_empty()
+                }
                 WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
             };
             let writes = has_writer && can(self.write_quorum, writers, NodeSet::EMPTY);
@@ -249,7 +264,9 @@ mod tests {
     }
 
     fn words(rules: &QuorumSetup, runs: &[u8]) -> String {
-        rules.availability(&SideConnectivity { running: set(runs), are_linked: &|_, _| true }).describe()
+        rules
+            .availability(&SideConnectivity { running: set(runs), only_adds: false, are_linked: &|_, _| true })
+            .describe()
     }
 
     #[test]
@@ -286,15 +303,20 @@ mod tests {
     fn in_a_chain_one_node_must_reach_enough_directly() {
         let strict = rules(false, &[(&[1, 3, 5], WriteCoordinator::AnyNode)]);
         let chain = |a: NodeId, b: NodeId| a.0.abs_diff(b.0) == 1;
-        let able = |runs: &[u8]| strict.availability(&SideConnectivity { running: set(runs), are_linked: &chain });
+        let able = |runs: &[u8]| {
+            strict.availability(&SideConnectivity { running: set(runs), only_adds: false, are_linked: &chain })
+        };
         assert_eq!(able(&[1, 2, 3, 4, 5]).writable_keys, 1, "n2 reaches n1 and n3");
         assert_eq!(able(&[1, 3, 5]).writable_keys, 0);
     }
 
     #[test]
     fn detects_sides_that_can_write_the_same_key() {
-        let connectivity =
-            |runs: &[u8]| SideConnectivity { running: set(runs), are_linked: &|_: NodeId, _: NodeId| true };
+        let connectivity = |runs: &[u8]| SideConnectivity {
+            running: set(runs),
+            only_adds: false,
+            are_linked: &|_: NodeId, _: NodeId| true,
+        };
         let sides = [connectivity(&[1, 2]), connectivity(&[3, 4, 5])];
         assert!(
             !rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode), (&[3, 4, 5], WriteCoordinator::AnyNode)])

@@ -1,16 +1,19 @@
-//! Stale reads of a number that clients add to, which the register checker doesn't judge. Such a read is stale if no
-//! choice among the concurrent adds explains its value, given those that were acknowledged before it began and haven't
-//! been lost.
+//! Stale reads of a number that clients add to, which the register checker doesn't judge. Such a read is stale if it
+//! lacks an add that was acknowledged before it began and hasn't been lost. Usually its value is too small then. But adds
+//! that were never acknowledged can make up the difference, so the order of the log and the cut links count as well.
 
 use std::collections::BTreeMap;
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::{OpId, RecordId};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId};
 use netsplit_sim::protocol::{Key, Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::reported_loss;
-use crate::trace::index::{KeyEventKind, ReplicaEvent, TraceIndex};
+use crate::trace::index::{KeyEventKind, OperationSpan, OutageKind, ReplicaEvent, TraceIndex};
+
+/// How many requests before a read are searched for an add on the other side of a partition.
+const REQUESTS_SEARCHED: usize = 16;
 
 /// The running sums of the increments and of the decrements after each of a series of trace records.
 struct RunningSums(Vec<(RecordId, i128, i128)>);
@@ -52,11 +55,76 @@ fn lost_writes(index: &TraceIndex, records: u64) -> BTreeMap<OpId, RecordId> {
     lost
 }
 
+/// The record at which a request was acknowledged, if that is among the first `records`.
+fn acknowledged_at(request: &OperationSpan, records: u64) -> Option<RecordId> {
+    request.ended.as_ref().map(|(end, _)| end.record).filter(|end| end.0 < records && request.is_acknowledged())
+}
+
+/// The requests that precede an acknowledged one in the log, each with the first such acknowledgement. A replica that has
+/// applied a request has applied all that precede it.
+fn implied_by_the_log(index: &TraceIndex, lost: &BTreeMap<OpId, RecordId>, records: u64) -> BTreeMap<OpId, RecordId> {
+    // Otherwise the commits of different terms may belong to different histories.
+    let has_one_history = !index.is_primary_backup() && lost.is_empty();
+    let commits = &index.commits()[..index.commits().partition_point(|commit| commit.when.record.0 < records)];
+    let (mut implied, mut first) = (BTreeMap::new(), None::<(RecordId, u64)>);
+    for commit in commits.iter().rev() {
+        let Some(request) = commit.request.and_then(|it| index.operation(it.op)) else { continue };
+        first.take_if(|(_, term)| *term != commit.term && !has_one_history);
+        match (acknowledged_at(request, records), first) {
+            _ if lost.contains_key(&request.op) => {}
+            (Some(own), _) if first.is_none_or(|(later, _)| own < later) => first = Some((own, commit.term)),
+            (own, Some((later, _))) if own.is_some() || !index.is_abandoned(request) => {
+                implied.insert(request.op, later);
+            }
+            _ => {}
+        }
+    }
+    implied
+}
+
+/// Whether no message could get from the nodes that an add was sent to, to those that a later read was sent to.
+fn is_cut_off_from(index: &TraceIndex, add: &OperationSpan, (read, end): (&OperationSpan, RecordId)) -> bool {
+    let begun = index.outages().iter().take_while(|outage| outage.from.record < add.record);
+    let cut: Vec<&OutageKind> =
+        begun.filter(|it| it.until.is_none_or(|until| until.record > end)).map(|it| &it.fault).collect();
+    if cut.is_empty() {
+        return false;
+    }
+    let passes = |from: NodeId, to: NodeId| !cut.contains(&&OutageKind::Link { from: from.into(), to: to.into() });
+    let (all, mut reached): (_, NodeSet) =
+        (NodeSet::first(index.participants().0), add.attempts.iter().map(|it| it.to).collect());
+    while let Some(next) = all.difference(reached).iter().find(|to| reached.iter().any(|from| passes(from, *to))) {
+        reached.insert(next);
+    }
+    read.attempts.last().is_some_and(|attempt| !reached.contains(attempt.to))
+}
+
+/// Whether a read was cut off from one of the last adds that were acknowledged before it began, and not lost since.
+fn misses_add_across_partition(
+    index: &TraceIndex,
+    lost: &BTreeMap<OpId, RecordId>,
+    (read, end): (&OperationSpan, RecordId),
+) -> bool {
+    let before = &index.operations()[..index.operations().partition_point(|it| it.record < read.record)];
+    let mut adds = before.iter().rev().take(REQUESTS_SEARCHED).filter(|it| {
+        matches!(it.operation.update, Update::Add(1..))
+            && it.operation.key == read.operation.key
+            && acknowledged_at(it, read.record.0).is_some()
+            && lost.get(&it.op).is_none_or(|loss| *loss > end)
+    });
+    adds.any(|add| is_cut_off_from(index, add, (read, end)))
+}
+
 /// The reads of a key within the first `records` records that missed an acknowledged add, while it is only added to.
 pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: &Key, records: u64) -> Vec<OpId> {
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
     let initial = number(scenario.world.data.iter().find(|(other, _)| other == key).map(|(_, value)| value));
     let (mut begun, mut acknowledged, mut reads) = (Vec::new(), Vec::new(), Vec::new());
+    let lost = lost_writes(index, records);
+    let implied = implied_by_the_log(index, &lost, records);
+    // Until when only messages carry adds between nodes. With a single log, its order says it all.
+    let has_one_log = !index.commits().is_empty() && !index.is_primary_backup();
+    let mut first_write = RecordId(if has_one_log { 0 } else { u64::MAX });
     let requests = index.operations().iter().take_while(|request| request.record.0 < records);
     for request in requests.filter(|request| request.operation.key == *key) {
         let answer = match &request.ended {
@@ -66,10 +134,11 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         match (&request.operation.update, answer) {
             (Update::Add(amount), _) => {
                 begun.push((request.record, *amount));
-                acknowledged.extend(answer.map(|(end, _)| (end.record, *amount)));
+                let known = implied.get(&request.op).copied().or(answer.map(|(end, _)| end.record));
+                acknowledged.extend(known.map(|record| (record, *amount)));
             }
             // A write to a shared counter merges its siblings, and what that drops is reported as lost.
-            (Update::Write(_), _) if scenario.counter.is_some() => {}
+            (Update::Write(_), _) if scenario.counter.is_some() => first_write = first_write.min(request.record),
             (update, _) if !update.is_read() => {
                 // Reads that ended later may have seen this write.
                 reads.retain(|(_, end, _)| *end < request.record);
@@ -93,13 +162,15 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         }
         _ => None,
     };
-    let lost = RunningSums::new(lost_writes(index, records).into_iter().filter_map(amount).collect());
+    let lost_sums = RunningSums::new(lost.iter().filter_map(|(op, record)| amount((*op, *record))).collect());
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
     reads.retain(|(read, end, added)| {
-        let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost.before(*end));
+        let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost_sums.before(*end));
         let ((must_up, must_down), (may_up, may_down)) = ((up - lost_up, down - lost_down), begun.before(*end));
         // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
-        must_up > 0 && *added < must_up + may_down || must_down < 0 && *added > must_down + may_up
+        must_up > 0 && *added < must_up + may_down
+            || must_down < 0 && *added > must_down + may_up
+            || *end < first_write && up.max(*added) < may_up && misses_add_across_partition(index, &lost, (read, *end))
     });
     reads.into_iter().map(|(read, ..)| read.op).collect()
 }

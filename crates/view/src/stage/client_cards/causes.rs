@@ -45,6 +45,7 @@ pub fn explain_bad_response(playback: &Playback) -> Vec<ExplanationStep> {
             Outcome::Failed(Refusal::Down | Refusal::Unavailable | Refusal::NotLeader { hint: None }) => {
                 "was rejected".to_owned()
             }
+            Outcome::Unknown if op_span.is_interrupted => "got no result".to_owned(),
             Outcome::Unknown => "timed out".to_owned(),
             Outcome::Ok { .. } | Outcome::Failed(_) => return None,
         };

@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::locks::token_in;
-use netsplit_sim::protocol::{Level, LockOp, Update, Value};
+use netsplit_sim::protocol::{Level, LockOp, Refusal, Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::ResponseStatus;
@@ -85,14 +85,19 @@ fn returned(update: &Update, values: &[Value], show: ShowValue) -> Option<String
 }
 
 /// Why a request didn't succeed, in a word or two. `None` if it did.
-fn failure(update: &Update, outcome: &Outcome) -> Option<String> {
+fn failure(update: &Update, outcome: &Outcome, is_interrupted: bool) -> Option<String> {
     Some(match (outcome, update) {
         (Outcome::Ok { swapped: true, .. }, _) => return None,
         (Outcome::Ok { .. }, Update::Lock(LockOp::Acquire)) => "lock is held".to_owned(),
         (Outcome::Failed(_), _) | (Outcome::Ok { .. }, Update::Lock(_)) => "rejected".to_owned(),
         (Outcome::Ok { values, .. }, _) => format!("failed, found {}", shortened(&format_values(values))),
-        (Outcome::Unknown, _) => "timed out".to_owned(),
+        (Outcome::Unknown, _) => unknown_words(is_interrupted).to_owned(),
     })
+}
+
+/// Names an unknown outcome.
+fn unknown_words(is_interrupted: bool) -> &'static str {
+    if is_interrupted { "no result" } else { "timed out" }
 }
 
 /// What a read returned, where there is no room to quote it. `None` if quoting it is as short.
@@ -109,17 +114,22 @@ fn summary(values: &[Value]) -> Option<String> {
 /// includes the `latency`.
 pub(super) fn card_outcomes(
     update: &Update,
-    outcome: &Outcome,
+    (outcome, is_interrupted): (&Outcome, bool),
     status: ResponseStatus,
     latency: Option<SimDuration>,
 ) -> Vec<String> {
     let values = if let Outcome::Ok { values, .. } = outcome { values.as_slice() } else { &[] };
-    if let Some(words) = failure(update, outcome) {
+    if let Some(words) = failure(update, outcome, is_interrupted) {
         let shorter: &[&str] = if *outcome == Outcome::Unknown { &["?"] } else { &["failed", "no"] };
         let is_whole =
             whole(&format_values(values)).chars().count() <= MAX_VALUE_CHARS || matches!(update, Update::Lock(_));
-        let full = is_whole.then_some(words);
-        return full.into_iter().chain(shorter.iter().map(|&words| words.to_owned())).collect();
+        // A node that is down rejects nothing itself: the connection is refused.
+        let cause = (*outcome == Outcome::Failed(Refusal::Down)).then(|| format!("{words}, node down"));
+        return cause
+            .into_iter()
+            .chain(is_whole.then_some(words))
+            .chain(shorter.iter().map(|&words| words.to_owned()))
+            .collect();
     }
     let (suffix, last) = if status == ResponseStatus::Stale { (", stale", "stale") } else { ("", "ok") };
     let found = returned(update, values, whole);
@@ -143,7 +153,7 @@ pub(crate) fn chip_words(op_span: &OperationSpan, status: ResponseStatus, is_on_
     let Some((end, outcome)) = op_span.ended.as_ref().filter(|_| status != ResponseStatus::Overdue) else {
         return format!("{request} waiting");
     };
-    if let Some(words) = failure(update, outcome) {
+    if let Some(words) = failure(update, outcome, op_span.is_interrupted) {
         return format!("{request} {words}");
     }
     let values = if let Outcome::Ok { values, .. } = outcome { values.as_slice() } else { &[] };
@@ -172,7 +182,7 @@ pub(crate) fn bar_words(op_span: &OperationSpan, status: ResponseStatus, has_lat
         ResponseStatus::Ok => "",
         ResponseStatus::Overdue => "waiting",
         ResponseStatus::Rejected => "rejected",
-        ResponseStatus::Unknown => "timed out",
+        ResponseStatus::Unknown => unknown_words(op_span.is_interrupted),
         ResponseStatus::Stale => "stale",
         ResponseStatus::Lost => "lost",
     };
@@ -211,16 +221,15 @@ mod tests {
     fn outcomes_have_their_standard_names() {
         let (write, done) = (Update::Write(Value::Int(9)), Outcome::Ok { values: vec![Value::Int(4)], swapped: true });
         let far = Some(SimDuration::from_millis(96));
-        assert_eq!(card_outcomes(&write, &done, ResponseStatus::Ok, None), ["acknowledged", "ok"]);
-        assert_eq!(card_outcomes(&write, &done, ResponseStatus::Ok, far), ["ok in 96 ms", "ok"]);
+        assert_eq!(card_outcomes(&write, (&done, false), ResponseStatus::Ok, None), ["acknowledged", "ok"]);
+        assert_eq!(card_outcomes(&write, (&done, false), ResponseStatus::Ok, far), ["ok in 96 ms", "ok"]);
         assert_eq!(card_requests(&write, Some("price")), ["Write price = 9", "Write 9", "Write price", "Write"]);
-        assert_eq!(card_outcomes(&write, &done, ResponseStatus::Lost, far), ["acknowledged", "ok"]);
-        assert_eq!(card_outcomes(&Update::Read, &done, ResponseStatus::Ok, None)[0], "got 4");
-        assert_eq!(card_outcomes(&Update::Read, &done, ResponseStatus::Stale, far)[0], "got 4, stale");
-        assert_eq!(
-            card_outcomes(&write, &Outcome::Failed(Refusal::Down), ResponseStatus::Rejected, far)[0],
-            "rejected"
-        );
-        assert_eq!(card_outcomes(&write, &Outcome::Unknown, ResponseStatus::Unknown, far)[0], "timed out");
+        assert_eq!(card_outcomes(&write, (&done, false), ResponseStatus::Lost, far), ["acknowledged", "ok"]);
+        assert_eq!(card_outcomes(&Update::Read, (&done, false), ResponseStatus::Ok, None)[0], "got 4");
+        assert_eq!(card_outcomes(&Update::Read, (&done, false), ResponseStatus::Stale, far)[0], "got 4, stale");
+        let refused = card_outcomes(&write, (&Outcome::Failed(Refusal::Down), false), ResponseStatus::Rejected, far);
+        assert_eq!(refused[..2], ["rejected, node down", "rejected"]);
+        assert_eq!(card_outcomes(&write, (&Outcome::Unknown, false), ResponseStatus::Unknown, far)[0], "timed out");
+        assert_eq!(card_outcomes(&write, (&Outcome::Unknown, true), ResponseStatus::Unknown, far)[0], "no result");
     }
 }

@@ -95,9 +95,9 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     };
     let all = now.index.rounds();
     let all = &all[..all.partition_point(|round| now.has_passed(round.from))];
-    // What a primary acknowledged before it was fenced would read as what it still does.
-    let fenced = rivalry.filter(|it| it.kind == RivalryKind::Fenced).map(|it| it.old);
-    let is_moot = |round: &QuorumRound| Some(round.node) == fenced && round.needed == 1;
+    // What a primary acknowledged before it had to stop would read as what it still does.
+    let stopped = rivalry.filter(|it| !it.kind.can_acknowledge()).map(|it| it.old);
+    let is_moot = |round: &QuorumRound| Some(round.node) == stopped && round.needed == 1;
     let rounds: Vec<&QuorumRound> =
         all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect();
     let (mut tallies, mut tags) = (Vec::new(), Vec::new());

@@ -200,8 +200,18 @@ impl Indexer {
         let event = cause.and_then(|cause| events.get(events.partition_point(|event| event.when.record < cause)));
         let is_scheduled = event.is_some_and(|event| matches!(event.kind, KeyEventKind::Command(_)));
         let (attempts, ended, committed) = (Vec::new(), None, None);
-        let span =
-            OperationSpan { op, client, operation, record, invoked_at, is_scheduled, attempts, ended, committed };
+        let span = OperationSpan {
+            op,
+            client,
+            operation,
+            record,
+            invoked_at,
+            is_scheduled,
+            attempts,
+            ended,
+            committed,
+            is_interrupted: false,
+        };
         tables.operations.push(span);
     }
 
@@ -354,8 +364,13 @@ fn on_attempt_ended(request: RequestId, end: AttemptEnd, when: TracePoint, table
 
 /// Records a client operation's outcome in the index, and adds a key event for it.
 fn on_operation_ended(op: OpId, outcome: Outcome, when: TracePoint, tables: &mut Tables) {
+    // A leaderless coordinator only gives up at a timeout of its own.
+    let has_leaders = !tables.leadership_spans.is_empty();
+    let is_timeout = |end: AttemptEnd| end == AttemptEnd::TimedOut || end == AttemptEnd::GaveUp && !has_leaders;
     let Some(op_span) = tables.operation_mut(op) else { return };
     op_span.ended = Some((when, outcome.clone()));
+    op_span.is_interrupted = outcome == Outcome::Unknown
+        && !op_span.attempts.iter().filter_map(|it| it.ended).any(|(_, end)| is_timeout(end));
     let last = op_span.attempts.last().and_then(|attempt| attempt.ended);
     let timed_out = matches!(last, Some((_, AttemptEnd::TimedOut)));
     let client = op_span.client;

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 
+use super::OutageKind;
 use super::indexer::Indexer;
 use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
@@ -205,6 +206,13 @@ impl Indexer {
         let entries = dropped.into_iter().map(|entry| self.classify_lost_entry(entry, tables)).collect();
         tables.losses.push(LogLoss { by_crash: false, when, node, entries });
         tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));
+        // A copy on a node that is down would keep a write from counting as lost for as long as that lasts.
+        let has_leader = self.latest_leader.is_some_and(|leader| self.nodes[leader.slot()].leadership_span.is_some());
+        if has_leader
+            && tables.outages.iter().rev().any(|it| it.until.is_none() && matches!(it.fault, OutageKind::Down(_)))
+        {
+            self.find_stranded_writes(when, tables);
+        }
     }
 
     /// Records the log entries `taken` from a node by a crash or disk wipe. Such losses are normal, so they are

@@ -92,6 +92,8 @@ pub struct OperationSpan {
     pub ended: Option<(TracePoint, Outcome)>,
     /// When its log entry was first known to be committed.
     pub committed: Option<TracePoint>,
+    /// Whether its outcome is unknown without a timeout: its node crashed, or the leader changed.
+    pub is_interrupted: bool,
 }
 
 impl OperationSpan {

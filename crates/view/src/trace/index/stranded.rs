@@ -30,7 +30,7 @@ impl Indexer {
         }
     }
 
-    /// Updates the stranded writes after an election or a crash.
+    /// Updates the stranded writes after an election, a crash or a truncation.
     pub(super) fn find_stranded_writes(&self, when: TracePoint, tables: &mut Tables) {
         let Some(leader) = self.latest_leader.map(|node| &self.nodes[node.slot()].log) else { return };
         let is_leading = |state: &IndexedNode| {

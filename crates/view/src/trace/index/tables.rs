@@ -91,6 +91,7 @@ impl Tables {
                 attempt.ended = attempt.ended.filter(|(point, _)| !is_new(point));
             }
             op_span.ended = op_span.ended.take().filter(|(point, _)| !is_new(point));
+            op_span.is_interrupted &= op_span.ended.is_some();
             op_span.committed = op_span.committed.filter(|point| !is_new(point));
         }
         self.leadership_spans.truncate(self.leadership_spans.partition_point(|role_span| !is_new(&role_span.from)));

@@ -20,7 +20,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
 
 /// Renders the share of recent requests that succeeded, overall and for each side of a partition.
 fn render(run_state: RunState, it: &AvailabilityReport) -> AnyView {
-    let window = format!("asked from {} to {}", short_time(it.from), short_time(it.to));
+    let window = format!("sent from {} to {}", short_time(it.from), short_time(it.to));
     let Some(per_cent) = it.overall.success_percent() else {
         let waits = match it.overall.pending {
             0 => String::new(),
@@ -38,8 +38,8 @@ fn render(run_state: RunState, it: &AvailabilityReport) -> AnyView {
     let sides = sides.map(|words| view! { <p class="detail">{words}</p> }).collect_view();
     view! {
         {figure("", format!("{per_cent} %"))}
+        <p>{format!("{ok} of {} {window}", it.overall.total())}</p>
         {sides}
-        <p class="detail">{format!("{ok} of {} {window}", it.overall.total())}</p>
     }
     .into_any()
 }

@@ -1,0 +1,147 @@
+//! What statements claim about who can acknowledge a write, now or later. A copy of the world runs on to find out.
+
+use netsplit_guide::story::statement::{InPartition, Statement};
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::{ClientId, NodeSet, RecordId, SimDuration};
+use netsplit_sim::protocol::{Operation, Update};
+use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
+use netsplit_view::panels::partition_preview::{Forecast, PrimaryLimit};
+
+use super::page::{Checks, Page, Verdict};
+
+/// How long an add may take.
+const PATIENCE: SimDuration = SimDuration::from_secs(2);
+/// By this time, every known database has failed over, and every lease has ended.
+const SETTLED: SimDuration = SimDuration::from_secs(40);
+/// The client that sends the adds.
+const CLIENT: ClientId = ClientId(0);
+
+/// A copy of the world, in which the only requests are the adds that are tried.
+struct Trial<'a> {
+    page: &'a Page<'a>,
+    world: Box<dyn AnyWorld>,
+}
+
+impl<'a> Trial<'a> {
+    fn new(page: &'a Page<'a>) -> Self {
+        let mut trial = Self { page, world: page.truth.world.clone_world() };
+        for (client, _) in page.truth.world.clients() {
+            trial.apply(&Command::SetWorkload { client, on: false });
+        }
+        trial
+    }
+
+    fn apply(&mut self, command: &Command) {
+        self.world.apply(command).expect("it names what exists");
+    }
+
+    /// Whether any of these nodes acknowledges an add from a client that reaches no others.
+    fn acknowledges(&mut self, nodes: NodeSet) -> bool {
+        self.apply(&Command::Isolate(CLIENT.into()));
+        let first = RecordId(self.world.record_count());
+        for node in nodes.intersection(self.page.truth.running()).iter() {
+            let operation = Operation { key: self.page.truth.key.clone(), update: Update::Add(1) };
+            self.apply(&Command::Heal(LinkSpec::both(CLIENT, node)));
+            self.apply(&Command::Invoke { client: CLIENT, operation, contact: Some(node) });
+        }
+        self.world.advance(self.world.now().time + PATIENCE);
+        let mut sent = Vec::new();
+        self.world.records_from(first).any(|record| match record.kind {
+            Kind::Invoked { op, .. } => {
+                sent.push(op);
+                false
+            }
+            Kind::Ended { op, outcome: Outcome::Ok { .. } } => sent.contains(&op),
+            _ => false,
+        })
+    }
+
+    /// Whether they ever do so. A failover can take many rounds if the backups' logs differ.
+    fn will_acknowledge(mut self, nodes: NodeSet) -> bool {
+        (0..200).any(|_| self.acknowledges(nodes))
+    }
+
+    fn settled(mut self) -> Self {
+        self.world.advance(self.world.now().time + SETTLED);
+        self
+    }
+}
+
+pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    // A slow node may be too slow for any client, and a clock that is far off stops its node.
+    let commands = page.playback.session().active_branch().commands();
+    if commands.iter().any(|(_, it)| matches!(it, Command::SetService { .. } | Command::StepWall { .. })) {
+        return Ok(());
+    }
+    for statement in &page.told.statements {
+        let Some(is_true) = comes_true(page, statement) else { continue };
+        let evidence = || format!("“{} {}” from {statement:?}", page.told.headline, page.told.detail);
+        checks.expect(rule_of(statement), is_true, evidence)?;
+    }
+    Ok(())
+}
+
+fn rule_of(statement: &Statement) -> &'static str {
+    match statement {
+        Statement::Forecast(Forecast::LonePrimary { .. }) => "a lone primary does as forecast",
+        Statement::Forecast(Forecast::Quorums(_)) => "a side's replicas do as forecast",
+        Statement::Forecast(_) => "the sides do as forecast",
+        Statement::Rivals { .. } => "an old leader acknowledges if it is said to",
+        Statement::ClassInPartition(..) => "a class does what it is said to",
+        _ => "only a side with a quorum acknowledges",
+    }
+}
+
+/// Whether writes fare as a statement says. `None` if it says nothing about that.
+fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
+    let (truth, all) = (&page.truth, page.truth.all());
+    let (now, later) = (|nodes| Trial::new(page).acknowledges(nodes), |nodes| Trial::new(page).will_acknowledge(nodes));
+    let sides = truth.groups(truth.running());
+    let majority = sides.iter().copied().find(|side| side.iter().any(|node| truth.reaches_majority(node)));
+    let only = |side: NodeSet| later(side) && !now(all.difference(side));
+    Some(match statement {
+        Statement::Forecast(Forecast::LonePrimary { node, limit, .. }) => {
+            let (primary, mut settled) = (NodeSet::EMPTY.with(*node), Trial::new(page).settled());
+            let is_right = match limit {
+                None => settled.acknowledges(primary),
+                Some(PrimaryLimit::SemiSyncWait(_)) => later(primary),
+                Some(PrimaryLimit::Lease | PrimaryLimit::SilentBackups) => !settled.acknowledges(primary),
+            };
+            is_right && majority.is_none_or(later)
+        }
+        Statement::Forecast(Forecast::Majority(side)) => only(side.nodes),
+        Statement::Forecast(Forecast::SingleWriter { node, waits }) => {
+            let writer = NodeSet::EMPTY.with(*node);
+            now(writer) != *waits && !now(all.difference(writer))
+        }
+        Statement::Forecast(Forecast::Quorums(sides)) => {
+            sides.iter().all(|(side, able)| if able.writable_keys > 0 { later(*side) } else { !now(*side) })
+        }
+        Statement::Forecast(Forecast::NoMajority { .. })
+        | Statement::NoMajorityRunning
+        | Statement::NoSideHasQuorum { .. }
+        | Statement::ClassInPartition(_, InPartition::NoQuorum) => !now(all),
+        Statement::NoSideCanElect { .. } => !Trial::new(page).settled().acknowledges(all),
+        Statement::MajorityCommits { .. }
+        | Statement::ClassInPartition(_, InPartition::MinorityWaits | InPartition::OnlyMajorityCommits) => {
+            majority.is_some_and(only)
+        }
+        Statement::EverySideAnswers(_)
+        | Statement::ClassInPartition(_, InPartition::EverySideAnswers | InPartition::BothDiverge) => {
+            sides.iter().copied().all(now)
+        }
+        Statement::ClassInPartition(_, InPartition::MayLoseWrites) => later(all),
+        Statement::ClassInPartition(_, InPartition::OneSideWrites) => {
+            sides.iter().filter(|side| now(**side)).count() < 2
+        }
+        // An old leader that hears of the new one steps down, and may pass the add on.
+        Statement::Rivals { rivalry, .. }
+            if truth.running().contains(rivalry.old)
+                && !sides.iter().any(|it| it.contains(rivalry.old) && it.contains(rivalry.new)) =>
+        {
+            let old = NodeSet::EMPTY.with(rivalry.old);
+            if rivalry.kind.can_acknowledge() { later(old) } else { !now(old) }
+        }
+        _ => return None,
+    })
+}
