@@ -13,6 +13,7 @@ mod score;
 mod stage;
 mod timeline;
 mod truth;
+mod versions;
 mod visitor;
 
 use std::ops::Range;
@@ -126,6 +127,13 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
     let equal_adds = [CutForMe, Send(1, 5), Watch(5), Send(0, 5), Watch(5), HealAll, Watch(20)];
     let earlier_loss = [Send(0, 1), Send(1, 5), Watch(20), CutForMe, Send(1, 5), Watch(5), Send(1, 7), Watch(5)];
     let heal = [Send(0, 3), Watch(5), HealAll, Watch(20), Watch(20)];
+    let adds =
+        [(1, 5), (0, 1), (1, 5), (0, 1), (0, 1)].into_iter().flat_map(|(by, amount)| [Send(by, amount), Watch(3)]);
+    let partial_heal: Vec<Action> = [CutForMe]
+        .into_iter()
+        .chain(adds)
+        .chain([Action::ToggleLink(0, 4), Watch(20), Action::Read(1), Watch(2)])
+        .collect();
     let database =
         |id: &str| Action::Database(known_systems().iter().position(|it| it.id == id).expect("it is bundled") as u8);
     let (failover, crash) =
@@ -137,6 +145,18 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             "no backup serves a lost write",
         ),
         (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
+        ([&[database("dynamo"), Watch(6)][..], &failover].concat(), "a request that is stuck hasn't succeeded"),
+        (
+            [
+                &[Action::Change(Change::Mode(Mode::Ap))][..],
+                &vec![Action::SkewClock(0, true); 3],
+                &[Watch(22)],
+                &failover,
+            ]
+            .concat(),
+            "a side's values have all existed",
+        ),
+        ([&set_up[..], &partial_heal].concat(), "a read that isn't stale misses only lost adds"),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {
@@ -153,6 +173,15 @@ fn an_add_that_is_acknowledged_as_its_deposed_primary_crashes_is_counted() {
     for events in 0..12 {
         let actions = [&failover[..], &[Send(0, 1), Step(events), ToggleCrash(0), Watch(3)]].concat();
         assert!(expect_no_contradiction(&actions).has_seen("an add that the primary lacks is lost or at risk"));
+    }
+}
+
+#[test]
+fn an_add_that_is_acknowledged_as_every_disk_is_wiped_is_counted() {
+    for events in (0..60).step_by(3) {
+        let actions: Vec<Action> =
+            [Action::Step(events)].into_iter().chain((0..5).map(Action::Wipe)).chain([Action::Watch(2)]).collect();
+        assert!(expect_no_contradiction(&actions).has_seen("an add that no log has is lost"));
     }
 }
 

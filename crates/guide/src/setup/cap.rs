@@ -37,6 +37,16 @@ impl Cap {
         Self { mode: Some(Mode::Cp), qualifier: "", explanation }
     }
 
+    /// The explanation in a run that has wiped a disk, which consensus doesn't allow for.
+    #[must_use]
+    pub fn explanation_after_wipe(self) -> &'static str {
+        if self == Self::MAJORITY {
+            "No read is stale as long as nodes keep their disks, but one was wiped."
+        } else {
+            self.explanation
+        }
+    }
+
     /// A CP classification that is qualified as holding only for writes.
     const fn cp_for_writes(explanation: &'static str) -> Self {
         Self { mode: Some(Mode::Cp), qualifier: "CP for writes.", explanation }

@@ -44,14 +44,16 @@ impl Situation<'_> {
         let nodes = self.scenario().world.nodes;
         let is_available = matches!(&self.scenario().system, System::Leaderless(config)
             if config.w == 1 && config.r == 1 && !config.one_owner && config.n == nodes);
-        let is_running = |node: NodeId| self.frame.node(node).is_some_and(NodeFrame::is_running);
-        let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(is_running));
-        self.pacelc_in_partition(self.describe_sides(is_available), is_available)
+        let rules = AvailabilityRule::from_cluster(self.playback.session().cluster());
+        let recovering = if let AvailabilityRule::Quorums(setup) = &rules { setup.recovering } else { NodeSet::EMPTY };
+        let answers =
+            |node: NodeId| !recovering.contains(node) && self.frame.node(node).is_some_and(NodeFrame::is_running);
+        let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(answers));
+        self.pacelc_in_partition(self.describe_sides(&rules, is_available), is_available)
     }
 
     /// What the sides of a partition can do. `is_available` says whether every node answers on its own.
-    fn describe_sides(&self, is_available: bool) -> StoryPanel {
-        let rules = AvailabilityRule::from_cluster(self.playback.session().cluster());
+    fn describe_sides(&self, rules: &AvailabilityRule, is_available: bool) -> StoryPanel {
         let heal = self.heal_action();
         let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
             .then_some(StoryAction::ReplayAsAvailable);
@@ -60,7 +62,7 @@ impl Situation<'_> {
             let state = Statement::State(ClusterState::of(self.frame));
             return StoryPanel::of(vec![state]).offering(heal.map(StoryChoice::Optional));
         }
-        if rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
+        if *rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
         }
         let (writing, sides) = (self.writing_sides(), self.frame.sides.len());
@@ -77,7 +79,7 @@ impl Situation<'_> {
             }
         }
         let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
-        statements.extend(Forecast::of(self.frame, &rules).map(Statement::Forecast));
+        statements.extend(Forecast::of(self.frame, rules).map(Statement::Forecast));
         let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
         if let Some(client) = self.reader_without_answer(&statements) {
             statements.push(Statement::ReadAskedCutOffReplica(client));

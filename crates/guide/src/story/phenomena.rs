@@ -82,7 +82,8 @@ impl Situation<'_> {
     fn lww_merge(&self, merge: &MergeCard, is_tie: bool) -> LwwMerge {
         let [first, second] = &merge.versions;
         let (loser, winner) = if first.is_discarded { (first, second) } else { (second, first) };
-        let is_kept = |node: &NodeFrame| node.disc.items.is_empty() || merge.merged_at.contains(node.id);
+        let is_kept =
+            |node: &NodeFrame| node.is_running() && node.disc.items.is_empty() || merge.merged_at.contains(node.id);
         let index = self.playback.trace_index();
         let is_gone = |op: &OpId| index.operation(*op).is_some_and(|write| !is_still_served(self.playback, write));
         let mut lost = lost_writes_since(self.playback, merge.when.record);

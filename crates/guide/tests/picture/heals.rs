@@ -4,7 +4,7 @@ use netsplit_guide::story::statement::{DeposedLog, LossCause, LwwMerge, Recovery
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::sim::{NodeStatus, Outcome};
 
 use super::narration::{has_rule, is_calm};
 use super::page::Page;
@@ -13,7 +13,9 @@ use super::truth::Request;
 pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
     let truth = &page.truth;
     let is_kept = |values: &Vec<Value>| matches!(values[..], [Value::Int(held)] if held.to_string() == merge.value);
-    let is_spread = !merge.is_everywhere || merge.value.parse::<i64>().is_err() || truth.held().iter().all(is_kept);
+    let is_spread = !merge.is_everywhere
+        || merge.value.parse::<i64>().is_err()
+        || truth.held().iter().all(is_kept) && truth.with_status(NodeStatus::Down).is_empty();
     let (least, most) = truth.added();
     let added = merge.correct_total.zip(truth.counter_start()).map(|(total, start)| total - start);
     merge.lost.iter().all(|op| lost(page, *op, false))

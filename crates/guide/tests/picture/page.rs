@@ -14,7 +14,7 @@ use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::truth::{Requests, Truth};
-use super::{future, narration, score, stage, timeline};
+use super::{future, narration, score, stage, timeline, versions};
 
 /// A statement that is false, or that disagrees with another.
 pub(super) struct Contradiction {
@@ -139,6 +139,7 @@ impl Observer {
         timeline::check(&page, checks)?;
         if page.is_free_play {
             future::check(&page, checks)?;
+            versions::check(&page, checks)?;
         }
         score::check_verdict(&page, checks)
     }

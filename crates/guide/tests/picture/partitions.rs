@@ -55,8 +55,9 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     let (reached, readable) =
         (reach(members).unwrap_or(0), reach(members.difference(page.truth.catching_up())).unwrap_or(0));
     let has_quorum = reached >= usize::from(config.w);
-    // The key's owner, or a replica of a CRDT, has to be there as well.
-    let can_write = has_quorum && (able.writable_keys > 0 || !config.one_owner && !able.needs_fallbacks);
+    // The key's owner, or a replica that can apply an add, has to be there as well.
+    let is_plain = !config.one_owner && !able.needs_fallbacks && page.truth.catching_up().is_empty();
+    let can_write = has_quorum && (able.writable_keys > 0 || is_plain);
     (able.writable_keys > 0, able.readable_keys > 0) == (can_write, readable >= usize::from(config.r))
 }
 

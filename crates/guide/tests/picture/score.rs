@@ -37,6 +37,10 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_counted = missing <= score.lost_writes.count + score.writes_at_risk;
         checks.expect("an add that the primary lacks is lost or at risk", is_counted, evidence)?;
     }
+    if page.truth.has_only_empty_logs() {
+        let adds = count(&|it| it.is_acknowledged() && it.amount() > 0);
+        checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;
+    }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
     for read in requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };

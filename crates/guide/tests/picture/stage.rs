@@ -129,6 +129,9 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             || detail.ends_with("with fewer") && tally.is_short()
             || tally.state != TallyState::Reached && !tally.is_short() && !title.starts_with("Stuck");
         checks.expect("a tally counts up to its quorum", is_exempt || tally_holds(page, tally), evidence)?;
+        if tally.state == TallyState::Stuck {
+            checks.expect("a request that is stuck hasn't succeeded", !request.is_acknowledged(), evidence)?;
+        }
         if let Some((_, ended, _)) =
             request.ended.as_ref().filter(|_| tally.state == TallyState::Stuck && is_calm(page))
         {

@@ -204,6 +204,13 @@ impl Truth<'_> {
         Some(adds.filter(|it| !held.contains(&it.op)).count())
     }
 
+    /// Whether no Raft node has an entry on its disk.
+    pub(super) fn has_only_empty_logs(&self) -> bool {
+        self.world
+            .downcast::<Raft>()
+            .is_some_and(|world| world.nodes().all(|(_, it)| it.disk().durable().log.last_index().0 == 0))
+    }
+
     /// Whether every write needs a majority, as in Raft.
     pub(super) fn commits_by_majority(&self) -> bool {
         self.world.downcast::<Backup>().is_none() && self.leaderless().is_none()

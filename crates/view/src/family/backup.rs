@@ -70,8 +70,12 @@ impl ProtocolView for Backup {
                 // A replaced primary may have stopped acknowledging, for lack of replicas.
                 false => {
                     let all = world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node);
-                    all.filter(|it| stage::superseded_primary(world, *it).is_none_or(RivalryKind::can_acknowledge))
-                        .collect()
+                    let newest = stage::newest_primary(world).and_then(Backup::primary);
+                    all.filter(|it| {
+                        Some(*it) == newest
+                            || stage::superseded_primary(world, *it).is_none_or(RivalryKind::can_acknowledge)
+                    })
+                    .collect()
                 }
             };
             let is_alone = copies == 1 && !waits && !primaries.is_empty();

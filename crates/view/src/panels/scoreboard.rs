@@ -129,7 +129,7 @@ impl Score {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            Self { waiting: waiting @ 1.., .. } => format!("{waiting} more waiting"),
+            Self { waiting: 1.., .. } => "more are pending".to_owned(),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),

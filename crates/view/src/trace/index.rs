@@ -292,7 +292,7 @@ impl TraceIndex {
         &self.tables.conflicts
     }
 
-    /// The adds that leaderless coordinators have applied and sent on.
+    /// The adds that leaderless coordinators have applied.
     pub(crate) fn applied_adds(&self) -> &[AppliedAdd] {
         &self.tables.applied_adds
     }

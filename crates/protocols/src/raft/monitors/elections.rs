@@ -44,7 +44,7 @@ impl ElectionMonitor {
             if is.became_leader(was) {
                 let first = *self.leaders.entry(is.term).or_insert(node);
                 report.require(first == node, ELECTION_SAFETY, || {
-                    format!("{first} and {node} both lead term {}", is.term)
+                    format!("{first} and {node} were both elected in term {}", is.term)
                 });
             }
             if is.is_same_process(was) {

@@ -37,7 +37,7 @@ switches! {
     ServeReadsLocally = "serve_reads_locally",
     /// A new leader serves read-index reads before it has committed an entry of its own term (section 8).
     ReadIndexBeforeOwnTerm = "read_index_before_own_term",
-    /// A write is confirmed as soon as the leader has it (section 5.3).
+    /// A write that is sent to the leader is confirmed as soon as the leader has it (section 5.3).
     AcknowledgeBeforeReplicating = "acknowledge_before_replicating",
     /// A repeated request is applied again (section 8, thesis 6.3).
     NoSessions = "no_sessions",

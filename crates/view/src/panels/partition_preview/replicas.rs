@@ -147,9 +147,10 @@ impl QuorumSetup {
             let has_writer = match writer {
                 WriteCoordinator::AnyNode => true,
                 WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => true,
-                WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => {
-                    !home.intersection(connectivity.running).is_empty()
+                WriteCoordinator::ReplicaForAdds => {
+                    !home.difference(self.recovering).intersection(connectivity.running).is_empty()
                 }
+                WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
                 WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
             };
             let writes = has_writer && can(self.write_quorum, writers, NodeSet::EMPTY);

@@ -1,6 +1,7 @@
 //! Stale reads of a number that clients add to, which the register checker doesn't judge. Such a read is stale if it
 //! lacks an add that was acknowledged before it began and hasn't been lost. Usually its value is too small then. But adds
-//! that were never acknowledged can make up the difference, so the order of the log and the cut links count as well.
+//! that were lost or never acknowledged can make up the difference. So the order of the log counts as well, or else the sums
+//! that led to the value, or the cut links.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +13,7 @@ use netsplit_sim::sim::Outcome;
 use super::reported_loss;
 use crate::trace::index::{KeyEventKind, OperationSpan, OutageKind, ReplicaEvent, TraceIndex};
 
-/// How many requests before a read are searched for an add on the other side of a partition.
+/// How many requests before a read are searched for an add that it lacks.
 const REQUESTS_SEARCHED: usize = 16;
 
 /// The running sums of the increments and of the decrements after each of a series of trace records.
@@ -99,20 +100,39 @@ fn is_cut_off_from(index: &TraceIndex, add: &OperationSpan, (read, end): (&Opera
     read.attempts.last().is_some_and(|attempt| !reached.contains(attempt.to))
 }
 
-/// Whether a read was cut off from one of the last adds that were acknowledged before it began, and not lost since.
-fn misses_add_across_partition(
-    index: &TraceIndex,
-    lost: &BTreeMap<OpId, RecordId>,
-    (read, end): (&OperationSpan, RecordId),
-) -> bool {
+/// Whether the leaderless replicas arrived at the number `sum` without this add. Each add builds on one earlier sum.
+fn is_built_without(index: &TraceIndex, add: &OperationSpan, (sum, end): (i64, RecordId)) -> bool {
+    let all = index.applied_adds();
+    let all = &all[..all.partition_point(|it| it.when.record < end)];
+    let (earlier, later) = all.split_at(all.partition_point(|it| it.when.record < add.record));
+    // Two versions can have the same sum, so every add that could have led to it is followed.
+    let mut bases = vec![sum];
+    for applied in later.iter().rev() {
+        if bases.contains(&applied.values[1]) {
+            if applied.op == add.op {
+                return false;
+            }
+            bases.push(applied.values[0]);
+        }
+    }
+    let mut known =
+        earlier.iter().rev().take(REQUESTS_SEARCHED).map(|it| it.values[1]).chain(later.first().map(|it| it.values[0]));
+    later.iter().any(|it| it.op == add.op) && known.any(|sum| bases.contains(&sum))
+}
+
+/// The last adds that were acknowledged before a read began, and weren't lost before its `end`.
+fn adds_before<'a>(
+    index: &'a TraceIndex,
+    lost: &'a BTreeMap<OpId, RecordId>,
+    (read, end): (&'a OperationSpan, RecordId),
+) -> impl Iterator<Item = &'a OperationSpan> {
     let before = &index.operations()[..index.operations().partition_point(|it| it.record < read.record)];
-    let mut adds = before.iter().rev().take(REQUESTS_SEARCHED).filter(|it| {
+    before.iter().rev().take(REQUESTS_SEARCHED).filter(move |it| {
         matches!(it.operation.update, Update::Add(1..))
             && it.operation.key == read.operation.key
             && acknowledged_at(it, read.record.0).is_some()
             && lost.get(&it.op).is_none_or(|loss| *loss > end)
-    });
-    adds.any(|add| is_cut_off_from(index, add, (read, end)))
+    })
 }
 
 /// The reads of a key within the first `records` records that missed an acknowledged add, while it is only added to.
@@ -164,13 +184,18 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
     };
     let lost_sums = RunningSums::new(lost.iter().filter_map(|(op, record)| amount((*op, *record))).collect());
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
+    let builds_on_sums = scenario.system.capabilities().conflict_rule(key).is_some_and(|rule| !rule.is_crdt());
     reads.retain(|(read, end, added)| {
         let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost_sums.before(*end));
         let ((must_up, must_down), (may_up, may_down)) = ((up - lost_up, down - lost_down), begun.before(*end));
         // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
+        let lacks = |add: &OperationSpan| match i64::try_from(added + initial) {
+            Ok(sum) if builds_on_sums => is_built_without(index, add, (sum, *end)),
+            _ => is_cut_off_from(index, add, (read, *end)),
+        };
         must_up > 0 && *added < must_up + may_down
             || must_down < 0 && *added > must_down + may_up
-            || *end < first_write && up.max(*added) < may_up && misses_add_across_partition(index, &lost, (read, *end))
+            || *end < first_write && must_up.max(*added) < may_up && adds_before(index, &lost, (read, *end)).any(lacks)
     });
     reads.into_iter().map(|(read, ..)| read.op).collect()
 }

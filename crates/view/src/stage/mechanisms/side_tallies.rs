@@ -66,10 +66,12 @@ impl SideTally {
     }
 }
 
-/// The tally of each side. Empty where counting nodes doesn't decide whether an add succeeds, as with a primary.
+/// The tally of each side. Empty where counting nodes doesn't decide whether an add succeeds, as with a primary, or
+/// without one of the safety rules.
 pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTally> {
     let config = now.playback.session().cluster().downcast::<Leaderless>().map(|world| world.protocol());
     if now.index.is_primary_backup()
+        || !now.playback.session().scenario().system.switched_off().is_empty()
         || config.is_some_and(|it| it.one_owner || it.sloppy && usize::from(it.n) < now.frame.nodes.len())
     {
         return Vec::new();

@@ -4,7 +4,7 @@
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
 
-use super::{Now, Rivalry, RivalryKind};
+use super::{Now, Rivalry};
 use crate::playback::demo_start::demo_start;
 use crate::stage::nodes::{QuorumResponse, unabridged_operation};
 use crate::stage::values_on_discs::write_hue;
@@ -151,8 +151,8 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
     leads && !has_restarted && !is_outdated && !is_prelude
 }
 
-/// Whether a round that hasn't succeeded is history: its client has stopped waiting, and a fault has ended since it
-/// began, or a later request like it has succeeded in a cluster without a partition.
+/// Whether a round that hasn't succeeded is history: a retry has succeeded, or else its client has stopped waiting, and a
+/// fault has ended since it began, or a later request like it has succeeded in a cluster without a partition.
 fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end));
     let Some(request) = now.index.operation(round.request.op).filter(has_ended) else { return false };
@@ -163,7 +163,8 @@ fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     let is_alike = |it: &OperationSpan| {
         it.client == request.client && it.operation.update.is_read() == request.operation.update.is_read()
     };
-    recoveries.any(|point| point > round.from && now.has_passed(point))
+    now.is_acknowledged(request) && request.attempts.len() > usize::from(round.request.attempt)
+        || recoveries.any(|point| point > round.from && now.has_passed(point))
         || now.frame.has_counter
             && now.frame.sides.is_empty()
             && now.operations_since(round.from).iter().any(|it| is_alike(it) && now.is_acknowledged(it))

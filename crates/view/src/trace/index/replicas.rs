@@ -341,6 +341,9 @@ impl ReplicaTracker {
         if let Some((stamp, over)) = stamps {
             let overwrites = over.filter(|earlier| *earlier < stamp);
             self.lww_writes.insert((key.clone(), stamp), LwwWrite { op, stamp, overwrites, has_copy });
+            if overwrites == over {
+                adds::record_sum(op, (node, when), std::slice::from_ref(content), tables);
+            }
             let earliest = self.earliest_stamps.get_or_insert_with(op, || stamp);
             *earliest = stamp.min(*earliest);
             if has_copy {

@@ -20,14 +20,27 @@ pub(crate) struct StrandedWrite {
 }
 
 impl Indexer {
-    /// Updates the stranded writes when an acknowledgement arrives from a primary that has stopped leading since.
+    /// Updates the stranded writes when an acknowledgement arrives from a node that has stopped leading since.
     pub(super) fn find_late_stranded_write(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
         let leads = |node: NodeId| self.nodes[node.slot()].leadership_span.is_some();
         let write = tables.operation(op).filter(|it| it.is_acknowledged() && !it.operation.update.is_read());
         let sender = write.and_then(|it| it.attempts.last()).map(|attempt| attempt.to);
-        if sender.is_some_and(|node| !leads(node)) && self.latest_leader.is_some_and(leads) {
+        if sender.is_none_or(leads) {
+            return;
+        }
+        if write.is_some_and(|write| self.is_in_no_log(write, tables)) {
+            tables.stranded.push(StrandedWrite { op, from: when, until: None });
+        } else if self.latest_leader.is_some_and(leads) {
             self.find_stranded_writes(when, tables);
         }
+    }
+
+    /// Whether a write was committed, and crashes or wipes have taken it from every log since.
+    fn is_in_no_log(&self, write: &OperationSpan, tables: &Tables) -> bool {
+        let Some(committed) = write.committed else { return false };
+        let since = &tables.commits[tables.commits.partition_point(|commit| commit.when < committed)..];
+        let mut own = since.iter().filter(|commit| commit.request.is_some_and(|request| request.op == write.op));
+        own.all(|commit| !self.nodes.iter().any(|state| state.log.covers(commit.index, commit.term)))
     }
 
     /// Updates the stranded writes after an election, a crash or a truncation.

@@ -1,7 +1,7 @@
 //! Follows the adds to a number at leaderless replicas: the sums that they lead to, and which of them a client drops when
 //! it replaces siblings by one value.
 
-use netsplit_protocols::leaderless::node::Versions;
+use netsplit_protocols::leaderless::node::VersionContent;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
@@ -10,7 +10,7 @@ use super::ReplicaTracker;
 use crate::trace::index::tables::Tables;
 use crate::trace::index::{OperationSpan, TracePoint};
 
-/// A coordinator has applied an add.
+/// A coordinator has applied an add, and its replica holds the sum.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct AppliedAdd {
     pub(crate) when: TracePoint,
@@ -52,11 +52,16 @@ fn amount(tables: &Tables, op: OpId) -> Option<i64> {
     if let Update::Add(amount) = tables.operation(op)?.operation.update { Some(amount) } else { None }
 }
 
-/// Records the sum that a coordinator sends to the other replicas, if the write `op` is an add.
-pub(super) fn record_sum(op: OpId, (node, when): (NodeId, TracePoint), versions: &Versions, tables: &mut Tables) {
+/// Records the sum that a coordinator has arrived at, if the write `op` is an add.
+pub(super) fn record_sum(
+    op: OpId,
+    (node, when): (NodeId, TracePoint),
+    contents: &[VersionContent],
+    tables: &mut Tables,
+) {
     let is_known = tables.applied_adds.last().is_some_and(|last| (last.op, last.node) == (op, node));
     if let Some(amount) = amount(tables, op).filter(|_| !is_known)
-        && let [content] = &versions.contents()[..]
+        && let [content] = contents
         && let Some(Value::Int(sum)) = content.value()
     {
         tables.applied_adds.push(AppliedAdd { when, op, node, values: [sum.saturating_sub(amount), *sum] });

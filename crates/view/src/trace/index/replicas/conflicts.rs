@@ -136,7 +136,10 @@ impl ReplicaTracker {
                 add(key, versions, Some(request.op), true);
                 self.states.writes_in_flight.insert(record, ());
                 self.sets.on_sent(request.op, key, versions);
-                super::adds::record_sum(request.op, (from, when), plain_versions(versions), tables);
+                // Under LWW, the coordinator sends the version that it holds, which may have beaten the write.
+                if !matches!(plain_versions(versions), Versions::Lww(_)) {
+                    super::adds::record_sum(request.op, (from, when), &plain_versions(versions).contents(), tables);
+                }
                 self.lineage.on_sent(request.op, key, plain_versions(versions));
             }
             LeaderlessMessage::Put { key, versions, .. } | LeaderlessMessage::Repair { key, versions } => {
