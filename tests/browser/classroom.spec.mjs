@@ -89,8 +89,8 @@ test("exploring from a step keeps its board, and the way back fits on one line",
 test("the manual's slide shows whole requests, and keeps a margin", { tag: "@rare" }, async ({ page }) => {
   await page.setViewportSize({ width: 960, height: 600 });
   await page.goto("./?embed=1&mode=present");
-  await expect(page.locator(".stage").getByText("Write 5")).toBeVisible();
-  await pressUntil(page, page.locator(".stage").getByText("Add 5"));
+  await expect(page.locator(".stage").getByText("Add 5")).toBeVisible();
+  await pressUntil(page, page.locator(".stage").getByText("no quorum").first());
   expect(await faults(page)).toEqual([]);
   const edges = await page.locator(".scene :is(.stage, .story, button):visible").evaluateAll((all) => all.map((it) => it.getBoundingClientRect().left));
   expect(Math.min(...edges)).toBeGreaterThanOrEqual(12);

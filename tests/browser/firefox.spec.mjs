@@ -60,10 +60,11 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
   for (const name of ["inspect", "log", "settings", "setup"]) {
     await click(page, `#tab-${name}`);
     await waitUntilShown(page, `#panel[aria-labelledby="tab-${name}"]`);
+    // Some parts arrive with the second module.
+    await expect.poll(() => text(page, "#panel")).not.toMatch(/^(Loading…)?$/);
     seen.add(await text(page, "#panel"));
   }
   expect(seen.size, "each part says something of its own").toBe(4);
-  expect(seen).not.toContain("");
 });
 
 test("Firefox: back and forward give the same hash, and so do a link and the native command line", { tag: "@rare" }, async ({ visit }) => {

@@ -28,6 +28,7 @@ test("every scenario is listed below the featured ones", { tag: "@rare" }, async
   await page.goto("./?page=explore");
   const { scenarios } = await (await page.request.get("./scenarios/index.json")).json();
   const superseded = ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"];
+  superseded.push("playground", "show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge");
   const current = scenarios.filter(({ id }) => !superseded.includes(id));
   await expect(page.locator("#all a")).toHaveCount(current.length);
   await page.getByRole("button", { name: "All scenarios" }).click();

@@ -19,7 +19,7 @@ use netsplit_view::trace::index::OperationSpan;
 use super::runs::{build_index, run_to_end, scenario, scenarios};
 
 /// The width of a text, using the average character width of the widest common font.
-fn measure(text: &str) -> f64 {
+fn measure(text: &str, _is_bold: bool) -> f64 {
     text.chars().count() as f64 * 7.4
 }
 

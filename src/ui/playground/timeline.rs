@@ -44,8 +44,8 @@ pub(crate) fn PlaybackBar() -> impl IntoView {
 }
 
 /// The width of a label's text in pixels.
-fn measure(text: &str) -> f64 {
-    f64::from(Ruler(12.0).plain_width(text))
+fn measure(text: &str, is_bold: bool) -> f64 {
+    f64::from(if is_bold { Ruler(12.0).bold_width(text) } else { Ruler(12.0).plain_width(text) })
 }
 
 /// The timeline of the run beside the main one, on the main run's scale.

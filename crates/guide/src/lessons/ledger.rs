@@ -184,6 +184,7 @@ fn describe_fate(playback: &Playback, request: &OperationSpan, fate: Fate) -> St
         Fate::Answered => response,
         Fate::Waiting => "waiting".to_owned(),
         Fate::Rejected => "rejected".to_owned(),
+        Fate::TimedOut if request.is_interrupted => "no result".to_owned(),
         Fate::TimedOut => "timed out".to_owned(),
         Fate::Inconsistent => match expected_total(playback, request) {
             Some(total) if total.start() == total.end() => format!("{response}, should be {}", total.start()),

@@ -17,7 +17,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         bad_responses: &page.marked,
         ..TimelineInput::from_playback(page.playback, SeenBy::Observer, true)
     };
-    let (timeline, _) = Timeline::lay_out(&input, SIZE, &|text| 7.0 * text.chars().count() as f64);
+    let (timeline, _) = Timeline::lay_out(&input, SIZE, &|text, _| 7.0 * text.chars().count() as f64);
     let request = |bar: &RequestBar| page.truth.request(bar.op);
     for (at, bar) in timeline.bars.iter().enumerate() {
         let ended = request(bar).ended.as_ref().map(|end| end.1);

@@ -156,9 +156,13 @@ impl TimelineSize {
 
 impl Timeline {
     /// Lays out the timeline and returns it with its time scale, which also positions the cursor. `measure` returns the
-    /// width of a text in the label font.
+    /// width of a text in the label font, bold or not.
     #[must_use]
-    pub fn lay_out(input: &TimelineInput<'_>, size: TimelineSize, measure: &dyn Fn(&str) -> f64) -> (Self, TimeScale) {
+    pub fn lay_out(
+        input: &TimelineInput<'_>,
+        size: TimelineSize,
+        measure: &dyn Fn(&str, bool) -> f64,
+    ) -> (Self, TimeScale) {
         let scale = TimeScale::of_timeline(input, size.width);
         (Self::on_scale(input, size, &scale, measure), scale)
     }
@@ -176,7 +180,7 @@ impl Timeline {
         input: &TimelineInput<'_>,
         size: TimelineSize,
         scale: &TimeScale,
-        measure: &dyn Fn(&str) -> f64,
+        measure: &dyn Fn(&str, bool) -> f64,
     ) -> Self {
         let periods = connectivity_periods(input);
         if periods[0].groups.is_empty() {
@@ -189,11 +193,12 @@ impl Timeline {
         let cuts = periods.iter().enumerate().filter(|(_, it)| it.is_partitioned());
         let cuts = cuts.map(|(at, it)| (x(it.from), periods.get(at + 1).map_or(size.width, |next| x(next.from))));
         let lanes = bars::Lanes::new(input, periods[0].client_groups.len(), size);
+        let plain = |text: &str| measure(text, false);
         let bars = bars::lay_out(input, &colours, &lanes, &x, measure);
         let overlaps = bars::overlaps(input, &bars);
         let is_full = size.shape == TimelineShape::Full;
         let notes =
-            if is_full { notes::place_notes(input, &periods, (&bundle, &overlaps), &x, measure) } else { Vec::new() };
+            if is_full { notes::place_notes(input, &periods, (&bundle, &overlaps), &x, &plain) } else { Vec::new() };
         let mut row_names = lanes.names(input);
         row_names.extend(is_full.then(|| (size.strands_y(), "Nodes".to_owned())));
         let mut timeline = Self {
@@ -208,7 +213,7 @@ impl Timeline {
             row_names,
             window: scale.window_start().map(|start| (start, x(start + SimDuration::from_millis(500)))),
         };
-        timeline.add_planned(input, &lanes, end, measure);
+        timeline.add_planned(input, &lanes, end, &plain);
         timeline
     }
 }

@@ -118,7 +118,7 @@ pub(super) fn lay_out(
     colours: &StrandColours,
     lanes: &Lanes,
     x: &dyn Fn(SimTime) -> f64,
-    measure: &dyn Fn(&str) -> f64,
+    measure: &dyn Fn(&str, bool) -> f64,
 ) -> Vec<RequestBar> {
     let all = input.trace_index.operations();
     let known = all[..all.partition_point(|it| it.record.0 < input.record_count)].iter().rev();
@@ -173,7 +173,7 @@ fn split_lanes(bars: &mut [RequestBar], requests: &[Request<'_>]) {
 }
 
 /// Labels the bars: lost writes first, then other failures, then requests that were made on purpose, each the latest first.
-fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes, measure: &dyn Fn(&str) -> f64) {
+fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes, measure: &dyn Fn(&str, bool) -> f64) {
     let request = |bar: &RequestBar| input.trace_index.operation(bar.op);
     let mut order: Vec<usize> = (0..bars.len()).collect();
     netsplit_sim::base::sort_by_key(&mut order, |at| {
@@ -211,9 +211,11 @@ fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes,
         }
         let who = if lanes.is_shared(bar.lane) { input.names.client(request.client) + ": " } else { String::new() };
         let has_latency = input.window_at.is_none() && !input.trace_index.sites_at(request.record).is_empty();
+        let is_bold = bar.status == ResponseStatus::Ok && matches!(bar.hue, Hue::First | Hue::Second | Hue::Third);
         let label = bar_words(request, bar.status, has_latency).into_iter().find_map(|(struck, rest)| {
             let text = format!("{who}{struck}{rest}");
-            let (width, struck_len) = (measure(&text), if struck.is_empty() { 0 } else { who.len() + struck.len() });
+            let (width, struck_len) =
+                (measure(&text, is_bold), if struck.is_empty() { 0 } else { who.len() + struck.len() });
             Some(BarLabel { left: place(width)?, width, y: lanes.ys[bar.lane], text, struck_len })
         });
         taken.extend(label.as_ref().map(|it| (bar.lane, it.left, it.left + it.width)));

@@ -35,7 +35,7 @@ fn timeline(id: &str, ms: u64) -> Timeline {
     let (wrong, input) =
         (find_bad_responses(&playback), TimelineInput::from_playback(&playback, SeenBy::Observer, false));
     let size = TimelineSize { width: 1_000.0, ..TimelineSize::default() };
-    Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..input }, size, &|text| 7.0 * text.len() as f64).0
+    Timeline::lay_out(&TimelineInput { bad_responses: &wrong, ..input }, size, &|text, _| 7.0 * text.len() as f64).0
 }
 
 fn notes(id: &str, ms: u64) -> Vec<String> {

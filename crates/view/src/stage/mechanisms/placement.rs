@@ -243,8 +243,12 @@ impl<'a> Placer<'a, '_> {
         };
         let form = if self.layout.is_upright { TallyForm::Compact } else { TallyForm::Full };
         let is_cramped = self.layout.size.width < NARROW_WIDTH && !self.layout.is_upright;
+        // A full disc has its node's name on its lower edge.
+        let names =
+            self.layout.nodes.iter().map(|it| Rect::around(it.centre.plus(Point::new(0.0, it.radius)), 24.0, 18.0));
+        let taken: Vec<Rect> = names.chain(self.taken.iter().copied()).collect();
         for (size, form) in [(larger, form), (small, TallyForm::Small)].into_iter().skip(usize::from(is_cramped)) {
-            if self.add(self.layout.docked_rect(tally.nodes, size, &self.taken), Overlay::SideTally(tally, form)) {
+            if self.add(self.layout.docked_rect(tally.nodes, size, &taken), Overlay::SideTally(tally, form)) {
                 return;
             }
         }

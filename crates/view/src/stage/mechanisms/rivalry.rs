@@ -68,7 +68,9 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     // A fenced primary also acknowledges writes after the cut, but it has stopped by the time that it is replaced.
     let since = if kind.can_acknowledge() { apart_since } else { elected };
     let has_old_acknowledged = now.acknowledged_write(old_only, since).is_some();
-    let kind = if has_old_acknowledged && now.acknowledged_write(new_only, elected).is_some() {
+    // A follower may forward a write to the new leader.
+    let new_side = now.frame.sides.iter().map(|side| side.nodes).find(|side| side.contains(new) && !side.contains(old));
+    let kind = if has_old_acknowledged && now.acknowledged_write(new_side.unwrap_or(new_only), elected).is_some() {
         RivalryKind::SplitBrain
     } else if kind != RivalryKind::Fenced && (has_old_acknowledged || old_term == new_term) {
         RivalryKind::TwoPrimaries
