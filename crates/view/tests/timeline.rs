@@ -147,7 +147,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
         let mut window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 60.0, scroll_left: 0.0 };
         let mut seen = 0;
         while window.scroll_left < window.width * (window.zoom - 1.0) {
-            let (lanes, _) = Lanes::lay_out(&sight, window, &measure);
+            let (lanes, _) = Lanes::lay_out(&sight, window, &|text| measure(text, false));
             assert_no_overlap(&lanes.responses, id);
             for line in &lanes.messages {
                 let crossing = told.message(line.message).expect("it was sent");
@@ -192,7 +192,7 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 selected: None,
                 planned: &[],
             };
-            Lanes::lay_out(&sight, window, &measure).0.messages
+            Lanes::lay_out(&sight, window, &|text| measure(text, false)).0.messages
         };
         for line in lines(SeenBy::Node(eyes)) {
             let crossing = told.message(line.message).expect("a line is of a message");
