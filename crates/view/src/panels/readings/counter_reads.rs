@@ -188,11 +188,11 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
     reads.retain(|(read, end, added)| {
         let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost_sums.before(*end));
         let ((must_up, must_down), (may_up, may_down)) = ((up - lost_up, down - lost_down), begun.before(*end));
-        // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
         let lacks = |add: &OperationSpan| match i64::try_from(added + initial) {
             Ok(sum) if builds_on_sums => is_built_without(index, add, (sum, *end)),
             _ => is_cut_off_from(index, add, (read, *end)),
         };
+        // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
         must_up > 0 && *added < must_up + may_down
             || must_down < 0 && *added > must_down + may_up
             || *end < first_write && must_up.max(*added) < may_up && adds_before(index, &lost, (read, *end)).any(lacks)
