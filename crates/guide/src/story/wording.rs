@@ -118,9 +118,7 @@ impl<'a> Wording<'a> {
 
             Statement::Healed { replicas_differ } => partitions::healed(*replicas_differ),
             Statement::HealedWithFault(fault) => partitions::healed_with_fault(*fault),
-            Statement::NothingLost { has_earlier_losses, recovery } => {
-                self.nothing_lost(*has_earlier_losses, *recovery)
-            }
+            Statement::NothingLost { has_earlier_losses: earlier, recovery } => self.nothing_lost(*earlier, *recovery),
             Statement::LostAfterHeal { write, has_later_write, cause, count, earlier } => {
                 self.lost_after_heal(*write, *has_later_write, *cause, (*count, *earlier))
             }
