@@ -98,5 +98,8 @@ pub(super) fn check_verdict(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         page.truth.is_linearizable().is_none_or(|it| it == shown),
         evidence,
     )?;
-    checks.expect("a run with a stale read isn't linearizable", !shown || page.score.stale_reads.count == 0, evidence)
+    let has_unknown = page.truth.requests.iter().any(|it| it.amount() > 0 && !it.is_acknowledged());
+    let is_explained = has_unknown && page.score.note().is_some_and(|note| note == "only by chance");
+    let is_right = !shown || page.score.stale_reads.count == 0 || is_explained;
+    checks.expect("a run with a stale read is linearizable only by chance", is_right, evidence)
 }

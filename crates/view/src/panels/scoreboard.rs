@@ -128,6 +128,8 @@ impl Score {
         Some(match *self {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
+            // An add with an unknown outcome has made up for the one that the read lacks.
+            Self { verdict: Verdict::Linearizable, .. } if self.stale_reads.count > 0 => "only by chance".to_owned(),
             Self { is_since_move: true, .. } => return None,
             Self { waiting: 1.., .. } => "more are pending".to_owned(),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
