@@ -3,7 +3,7 @@
 //! that were lost or never acknowledged can make up the difference. So the order of the log counts as well, or else the sums
 //! that led to the value, or the cut links.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId};
@@ -108,7 +108,7 @@ fn is_built_without(index: &TraceIndex, add: &OperationSpan, (sum, end): (i64, R
     // Two versions can have the same sum, so every add that could have led to it is followed.
     let mut bases = vec![sum];
     for applied in later.iter().rev() {
-        if bases.contains(&applied.values[1]) {
+        if bases.iter().rev().any(|base| *base == applied.values[1]) {
             if applied.op == add.op {
                 return false;
             }
@@ -120,19 +120,42 @@ fn is_built_without(index: &TraceIndex, add: &OperationSpan, (sum, end): (i64, R
     later.iter().any(|it| it.op == add.op) && known.any(|sum| bases.contains(&sum))
 }
 
-/// The last adds that were acknowledged before a read began, and weren't lost before its `end`.
-fn adds_before<'a>(
+/// The adds that a read may lack without its value showing it: the latest, and older ones that no add has built on
+/// because a stopped or cut-off replica holds them.
+struct Suspects<'a> {
     index: &'a TraceIndex,
     lost: &'a BTreeMap<OpId, RecordId>,
-    (read, end): (&'a OperationSpan, RecordId),
-) -> impl Iterator<Item = &'a OperationSpan> {
-    let before = &index.operations()[..index.operations().partition_point(|it| it.record < read.record)];
-    before.iter().rev().take(REQUESTS_SEARCHED).filter(move |it| {
-        matches!(it.operation.update, Update::Add(1..))
-            && it.operation.key == read.operation.key
-            && acknowledged_at(it, read.record.0).is_some()
-            && lost.get(&it.op).is_none_or(|loss| *loss > end)
-    })
+    /// The adds that nothing has built on and that began after the last read, the latest first.
+    upcoming: Vec<&'a OperationSpan>,
+    /// Those that began before it, and weren't lost by then.
+    unmerged: Vec<&'a OperationSpan>,
+}
+
+impl<'a> Suspects<'a> {
+    fn new(index: &'a TraceIndex, lost: &'a BTreeMap<OpId, RecordId>, records: u64) -> Self {
+        let mut bases = BTreeSet::new();
+        let applied = index.applied_adds().iter().rev().filter(|it| it.when.record.0 < records);
+        let last = applied.filter(|it| {
+            bases.insert(it.values[0]);
+            !bases.contains(&it.values[1])
+        });
+        Self { index, lost, upcoming: last.filter_map(|it| index.operation(it.op)).collect(), unmerged: Vec::new() }
+    }
+
+    /// Those that were acknowledged before a read began, and weren't lost before its `end`. Reads must come in order.
+    fn of(&mut self, read: &'a OperationSpan, end: RecordId) -> impl Iterator<Item = &'a OperationSpan> {
+        let (all, lost) = (self.index.operations(), self.lost);
+        let outlives = move |add: &OperationSpan, record: RecordId| lost.get(&add.op).is_none_or(|loss| *loss > record);
+        self.unmerged.extend(std::iter::from_fn(|| self.upcoming.pop_if(|add| add.record < read.record)));
+        self.unmerged.retain(|add| outlives(add, read.record));
+        let latest = all[..all.partition_point(|it| it.record < read.record)].iter().rev().take(REQUESTS_SEARCHED);
+        latest.chain(self.unmerged.iter().copied()).filter(move |it| {
+            matches!(it.operation.update, Update::Add(1..))
+                && it.operation.key == read.operation.key
+                && acknowledged_at(it, read.record.0).is_some()
+                && outlives(it, end)
+        })
+    }
 }
 
 /// The reads of a key within the first `records` records that missed an acknowledged add, while it is only added to.
@@ -185,6 +208,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
     let lost_sums = RunningSums::new(lost.iter().filter_map(|(op, record)| amount((*op, *record))).collect());
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
     let builds_on_sums = scenario.system.capabilities().conflict_rule(key).is_some_and(|rule| !rule.is_crdt());
+    let mut suspects = Suspects::new(index, &lost, records);
     reads.retain(|(read, end, added)| {
         let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost_sums.before(*end));
         let ((must_up, must_down), (may_up, may_down)) = ((up - lost_up, down - lost_down), begun.before(*end));
@@ -195,7 +219,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
         must_up > 0 && *added < must_up + may_down
             || must_down < 0 && *added > must_down + may_up
-            || *end < first_write && must_up.max(*added) < may_up && adds_before(index, &lost, (read, *end)).any(lacks)
+            || *end < first_write && must_up.max(*added) < may_up && suspects.of(read, *end).any(lacks)
     });
     reads.into_iter().map(|(read, ..)| read.op).collect()
 }
