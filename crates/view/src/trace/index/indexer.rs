@@ -290,7 +290,7 @@ impl Indexer {
             self.record_crash_loss(node, taken, when, tables);
         }
         // Once the newest leader is gone, the next election decides what survives.
-        if self.latest_leader.is_some_and(|leader| self.nodes[leader.slot()].leadership_span.is_some()) {
+        if self.has_leader() {
             self.find_stranded_writes(when, tables);
         }
         self.check_quorum(when, tables);

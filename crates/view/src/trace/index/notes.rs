@@ -207,7 +207,7 @@ impl Indexer {
         tables.losses.push(LogLoss { by_crash: false, when, node, entries });
         tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));
         // A copy on a node that is down would keep a write from counting as lost for as long as that lasts.
-        let has_leader = self.latest_leader.is_some_and(|leader| self.nodes[leader.slot()].leadership_span.is_some());
+        let has_leader = self.has_leader();
         if has_leader
             && tables.outages.iter().rev().any(|it| it.until.is_none() && matches!(it.fault, OutageKind::Down(_)))
         {

@@ -20,6 +20,11 @@ pub(crate) struct StrandedWrite {
 }
 
 impl Indexer {
+    /// Whether the leader of the latest term still leads.
+    pub(super) fn has_leader(&self) -> bool {
+        self.latest_leader.is_some_and(|leader| self.nodes[leader.slot()].leadership_span.is_some())
+    }
+
     /// Updates the stranded writes when an acknowledgement arrives from a node that has stopped leading since.
     pub(super) fn find_late_stranded_write(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
         let leads = |node: NodeId| self.nodes[node.slot()].leadership_span.is_some();
@@ -30,7 +35,7 @@ impl Indexer {
         }
         if write.is_some_and(|write| self.is_in_no_log(write, tables)) {
             tables.stranded.push(StrandedWrite { op, from: when, until: None });
-        } else if self.latest_leader.is_some_and(leads) {
+        } else if self.has_leader() {
             self.find_stranded_writes(when, tables);
         }
     }
