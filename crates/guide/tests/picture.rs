@@ -25,7 +25,7 @@ use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::Walk;
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_sim::protocol::AdminCommand;
+use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::Command;
 use netsplit_test_assets::{known_systems, lessons, scenario, scenarios};
 use netsplit_view::playback::Playback;
@@ -161,6 +161,25 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {
         assert!(expect_no_contradiction(&actions).has_seen(rule), "{rule}");
+    }
+}
+
+#[test]
+fn a_majority_that_may_never_elect_a_leader_is_not_said_to_go_on() {
+    use Action::{CutForMe, CutOneWay, ToggleCrash, ToggleLink, Watch, Wipe};
+    let class = |at: usize| Action::Change(Change::Class(Class::ALL[at]));
+    let one_way = (2..5).flat_map(|node| [CutOneWay(node, 0), ToggleLink(node, 1)]).collect();
+    for (actions, rule) in [
+        (vec![class(0), Action::Stroke(73, 48), Watch(32), ToggleLink(0, 1)], "OnlyAmong"),
+        (vec![class(2), Wipe(2), CutForMe, Action::Isolate(0), ToggleCrash(2)], "LacksVotesOf"),
+        (one_way, "StillHears"),
+    ] {
+        let mut visitor = Visitor::new();
+        for action in &actions {
+            visitor.act(action, &mut Checks::default()).unwrap_or_else(|it| panic!("{}: {}", it.rule, it.evidence));
+        }
+        let said = format!("{:?}", visitor.statements());
+        assert!(said.contains(rule), "{rule} in {said}");
     }
 }
 

@@ -52,7 +52,7 @@ pub(crate) use versions::{format_version_vector, key_in_view, notation_legends};
 
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_session::session::AnyWorld;
-use netsplit_sim::base::{ClientId, Endpoint, NodeId};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::World;
 
 use self::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
@@ -212,6 +212,24 @@ impl StageFrame {
     #[must_use]
     pub fn link(&self, one: Endpoint, other: Endpoint) -> Option<&LinkFrame> {
         self.links.iter().find(|link| (link.from, link.to) == (one, other) || (link.to, link.from) == (one, other))
+    }
+
+    /// Whether messages pass both ways between two nodes. A node always reaches itself.
+    #[must_use]
+    pub fn are_linked(&self, one: NodeId, other: NodeId) -> bool {
+        self.link(one.into(), other.into()).is_none_or(|link| link.passes_forward && link.passes_backward)
+    }
+
+    /// The nodes that have a property.
+    #[must_use]
+    pub fn nodes_where(&self, is_so: fn(&NodeFrame) -> bool) -> NodeSet {
+        self.nodes.iter().filter(|node| is_so(node)).map(|node| node.id).collect()
+    }
+
+    /// Those of some nodes that a node reaches directly.
+    #[must_use]
+    pub fn reached_by(&self, node: NodeId, among: NodeSet) -> NodeSet {
+        among.iter().filter(|other| self.are_linked(node, *other)).collect()
     }
 
     /// Whether there is anything to heal: a link of a node or client that is cut in any direction, or flaps.

@@ -3,9 +3,9 @@
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_sim::base::Endpoint;
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
-use netsplit_view::panels::partition_preview::Forecast;
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::panels::timeline::find_bad_responses;
-use netsplit_view::stage::{DisplayRole, NodeFrame};
+use netsplit_view::stage::DisplayRole;
 use netsplit_view::trace::sides::Side;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -39,19 +39,19 @@ impl Situation<'_> {
             scenario.system.class(scenario.world.nodes).filter(|_| switch_position(scenario) == Some(Mode::Pacelc));
         let Some(class) = class else { return panel };
         let raft = scenario.system.as_raft();
-        let is_at_a_standstill = panel.statements.iter().any(|statement| match statement {
-            Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(_, able)| able.writable_keys == 0),
-            _ => scenario.system.has_leaders() && !self.frame.sides.iter().any(Side::has_quorum),
-        }) || !self.frame.nodes.iter().any(NodeFrame::is_running);
+        let forecast = Forecast::of(self.frame, &AvailabilityRule::from_cluster(self.playback.session().cluster()));
+        let has_quorum = self.frame.sides.iter().any(Side::has_quorum);
+        let may_stall =
+            forecast.as_ref().is_none_or(Forecast::may_stall) || scenario.system.has_leaders() && !has_quorum;
+        let both_write = self.frame.sides.len() == 2 && self.writing_sides(forecast.as_ref()) == 2;
         let does = match (class.when_cut, class.otherwise) {
-            (OnPartition::Answer, _) if is_available && self.frame.sides.len() == 2 && self.writing_sides() == 2 => {
-                InPartition::BothDiverge
-            }
+            (OnPartition::Answer, _) if is_available && both_write => InPartition::BothDiverge,
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
-            (OnPartition::Answer, _) if is_at_a_standstill => return panel,
+            (OnPartition::Answer, _) if may_stall => return panel,
             (OnPartition::Answer, _) => InPartition::MayLoseWrites,
             _ if raft.is_none() => InPartition::OneSideWrites,
-            _ if !self.frame.sides.iter().any(Side::has_quorum) => InPartition::NoQuorum,
+            _ if !has_quorum => InPartition::NoQuorum,
+            _ if may_stall => return panel,
             (_, Otherwise::Wait) => InPartition::MinorityWaits,
             (_, Otherwise::BeFast) => InPartition::OnlyMajorityCommits,
         };

@@ -5,7 +5,7 @@ use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, reaches_majority};
 use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
@@ -65,7 +65,8 @@ impl Situation<'_> {
         if *rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));
         }
-        let (writing, sides) = (self.writing_sides(), self.frame.sides.len());
+        let forecast = Forecast::of(self.frame, rules);
+        let (writing, sides) = (self.writing_sides(forecast.as_ref()), self.frame.sides.len());
         if let System::Leaderless(config) = &self.scenario().system {
             let key = displayed_key(self.playback).unwrap_or_else(|| manual_key(self.scenario()));
             let conflicts = config.conflicts_of(&key);
@@ -79,7 +80,7 @@ impl Situation<'_> {
             }
         }
         let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
-        statements.extend(Forecast::of(self.frame, rules).map(Statement::Forecast));
+        statements.extend(forecast.map(Statement::Forecast));
         let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
         if let Some(client) = self.reader_without_answer(&statements) {
             statements.push(Statement::ReadAskedCutOffReplica(client));
@@ -129,11 +130,11 @@ impl Situation<'_> {
         })
     }
 
-    /// How many sides have acknowledged a write since they were cut off, and still have a node running.
-    pub(super) fn writing_sides(&self) -> usize {
-        let is_running = |node: NodeId| self.frame.node(node).is_some_and(NodeFrame::is_running);
-        let sides = self.frame.sides.iter().filter(|side| side.nodes.iter().any(is_running));
-        sides.filter(|side| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
+    /// How many sides of a leaderless cluster have acknowledged a write since they were cut off, and still can.
+    pub(super) fn writing_sides(&self, forecast: Option<&Forecast>) -> usize {
+        let Some(Forecast::Quorums(able)) = forecast else { return 0 };
+        let sides = self.frame.sides.iter().zip(able).filter(|(_, (_, able))| able.writable_keys > 0);
+        sides.filter(|(side, _)| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
     }
 
     /// The narration of a partition in a system that needs a majority. `next` is offered once its effect has shown.
@@ -148,14 +149,12 @@ impl Situation<'_> {
             };
             return StoryPanel::of(vec![statement]).offering(next);
         };
-        let reaches_quorum = |leader: NodeId| {
-            let is_linked = |it: &NodeId| {
-                self.frame.link(leader.into(), (*it).into()).is_none_or(|it| it.passes_forward && it.passes_backward)
-            };
-            majority.running_voters.contains(leader)
-                && majority.running_voters.iter().filter(is_linked).count() >= usize::from(quorum)
-        };
-        let leader = self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader && reaches_quorum(node.id));
+        if let Some(forecast @ Forecast::NoLeader(_)) = Forecast::of(self.frame, &AvailabilityRule::Majority) {
+            let statements = vec![Statement::State(ClusterState::of(self.frame)), Statement::Forecast(forecast)];
+            return StoryPanel::of(statements).offering(self.heal_action().map(StoryChoice::Optional));
+        }
+        let leader =
+            self.frame.nodes.iter().find(|it| it.role == DisplayRole::Leader && reaches_majority(self.frame, it.id));
         let has_shown = self.acknowledged().next().is_some()
             || self.is_idle()
             || self.playback.session().now().time.since(self.cut_at) > ANSWER_WAIT;

@@ -32,17 +32,11 @@ pub enum ClusterState {
 
 impl ClusterState {
     pub(super) fn of(frame: &StageFrame) -> Self {
-        let nodes = |is_so: fn(&NodeFrame) -> bool| {
-            Some(frame.nodes.iter().filter(|node| is_so(node)).map(|node| node.id).collect::<NodeSet>())
-                .filter(|nodes| !nodes.is_empty())
-        };
+        let nodes = |is_so: fn(&NodeFrame) -> bool| Some(frame.nodes_where(is_so)).filter(|nodes| !nodes.is_empty());
         // A stopped node that has links to both sides is cut off from neither.
         let without_bridges = |side: &Side, other: &Side| {
-            let is_linked = |one: NodeId, to: NodeId| {
-                frame.link(one.into(), to.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
-            };
             let is_running = |node: NodeId| frame.node(node).is_some_and(NodeFrame::is_running);
-            let is_apart = |node: &NodeId| is_running(*node) || !other.nodes.iter().any(|to| is_linked(*node, to));
+            let is_apart = |node: &NodeId| is_running(*node) || frame.reached_by(*node, other.nodes).is_empty();
             Some(side.nodes.iter().filter(is_apart).collect::<NodeSet>())
                 .filter(|it| !it.is_empty())
                 .unwrap_or(side.nodes)

@@ -5,7 +5,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
-use netsplit_view::panels::partition_preview::{Forecast, PrimaryLimit};
+use netsplit_view::panels::partition_preview::{Election, Forecast, PrimaryLimit};
 
 use super::page::{Checks, Page, Verdict};
 
@@ -100,14 +100,18 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
     let majority = sides.iter().copied().find(|side| side.iter().any(|node| truth.reaches_majority(node)));
     let only = |side: NodeSet| later(side) && !now(all.difference(side));
     Some(match statement {
-        Statement::Forecast(Forecast::LonePrimary { node, limit, .. }) => {
+        Statement::Forecast(Forecast::LonePrimary { node, limit, election }) => {
             let (primary, mut settled) = (NodeSet::EMPTY.with(*node), Trial::new(page).settled());
             let is_right = match limit {
                 None => settled.acknowledges(primary),
                 Some(PrimaryLimit::SemiSyncWait(_)) => later(primary),
+                Some(PrimaryLimit::LeaseExpired) => !now(primary),
                 Some(PrimaryLimit::Lease | PrimaryLimit::SilentBackups) => !settled.acknowledges(primary),
             };
-            is_right && majority.is_none_or(later)
+            is_right && (*election != Election::Certain || majority.is_some_and(later))
+        }
+        Statement::Forecast(Forecast::NoLeader(Election::LacksVotesOf(_))) => {
+            !Trial::new(page).settled().acknowledges(all)
         }
         Statement::Forecast(Forecast::Majority(side)) => only(side.nodes),
         Statement::Forecast(Forecast::SingleWriter { node, waits }) => {
@@ -130,6 +134,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         | Statement::ClassInPartition(_, InPartition::EverySideAnswers | InPartition::BothDiverge) => {
             sides.iter().copied().all(now)
         }
+        Statement::SidesDiverge { writing, .. } => sides.iter().filter(|side| later(**side)).count() >= *writing,
         Statement::ClassInPartition(_, InPartition::MayLoseWrites) => later(all),
         Statement::ClassInPartition(_, InPartition::OneSideWrites) => {
             sides.iter().filter(|side| now(**side)).count() < 2

@@ -4,7 +4,7 @@ use netsplit_guide::story::statement::InPartition;
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_sim::sim::Command;
-use netsplit_view::panels::partition_preview::{Forecast, SideAvailability};
+use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
 
@@ -30,8 +30,12 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
     let leaders: NodeSet = truth.all().iter().filter(|node| truth.leads_in(*node).is_some()).collect();
     match forecast {
         Forecast::TwoPrimaries => leaders.len() > 1,
-        Forecast::LonePrimary { node, can_fail_over, .. } => {
-            leaders.contains(*node) && !truth.reaches_majority(*node) && *can_fail_over == truth.has_majority()
+        Forecast::LonePrimary { node, election, .. } => {
+            leaders.contains(*node) && !truth.reaches_majority(*node) && election_holds(page, *election)
+        }
+        Forecast::NoLeader(election) => {
+            leaders.iter().all(|node| !truth.reaches_majority(node) || truth.has_been_replaced(node))
+                && election_holds(page, *election)
         }
         // In free play the members never change.
         Forecast::RivalMajorities => false,
@@ -44,6 +48,18 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
             truth.running().contains(*node) && leaders.without(*node).iter().all(|other| truth.is_superseded(other))
         }
         Forecast::Quorums(sides) => sides.iter().all(|(running, able)| availability_holds(page, *running, able)),
+    }
+}
+
+fn election_holds(page: &Page<'_>, election: Election) -> bool {
+    let truth = &page.truth;
+    let able: NodeSet = truth.all().iter().filter(|node| truth.reaches_majority(*node)).collect();
+    match election {
+        Election::Certain => 2 * able.len() > truth.all().len(),
+        Election::OnlyAmong(nodes) => nodes == able,
+        Election::StillHears(leader) => able.iter().any(|node| truth.world.passes(leader.into(), node.into())),
+        Election::LacksVotesOf(nodes) => !nodes.is_empty() && nodes.iter().all(|node| truth.is_erased(node)),
+        Election::NoMajority => able.is_empty(),
     }
 }
 

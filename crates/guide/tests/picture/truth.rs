@@ -172,6 +172,16 @@ impl Truth<'_> {
         self.leads_in(node).is_some_and(|term| self.all().iter().any(|other| self.leads_in(other) > Some(term)))
     }
 
+    /// Whether any node knows of a later term than this leader's.
+    pub(super) fn has_been_replaced(&self, node: NodeId) -> bool {
+        self.all().iter().any(|other| self.world.observation(other).map(|it| it.epoch) > self.leads_in(node))
+    }
+
+    /// Whether a backup has lost its disk, and hasn't followed a primary since.
+    pub(super) fn is_erased(&self, node: NodeId) -> bool {
+        self.world.downcast::<Backup>().and_then(|world| world.node(node)?.process()).is_some_and(Backup::is_erased)
+    }
+
     pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
         self.running().contains(node) && 2 * self.neighbours(node).len() > self.all().len()
     }

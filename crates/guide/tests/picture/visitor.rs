@@ -4,6 +4,7 @@ use std::sync::{Arc, LazyLock};
 
 use netsplit_guide::setup::{Change, Controls, Setup, prepare_change};
 use netsplit_guide::story::first_minute::{START_TIME, partition_command, replay_as_available};
+use netsplit_guide::story::statement::Statement;
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryChoice, StoryPanel};
 use netsplit_session::lesson::{KnownSystem, Scenario};
 use netsplit_session::session::{ScenarioRef, Session, link};
@@ -94,6 +95,12 @@ impl Visitor {
         }
         self.observer.check(&self.playback, checks)?;
         self.observer.check_history(&self.playback, checks)
+    }
+
+    /// What the narration says now.
+    pub(super) fn statements(&self) -> Vec<Statement> {
+        let frame = StageFrame::at_cursor(&self.playback, SeenBy::Observer);
+        StoryPanel::at_cursor(&self.playback, &frame, Audience::Driver).statements
     }
 
     /// The command that a gesture or a button on the stage stands for.

@@ -1,9 +1,11 @@
 //! The preview of a partition: which sides to suggest, and a description of what each side could still do.
 //! Majorities are counted here, and replica quorums in `replicas`. The dialog is elsewhere.
 
+mod election;
 mod forecast;
 mod replicas;
 
+pub use election::{Election, reaches_majority};
 pub use forecast::{Forecast, PrimaryLimit};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 

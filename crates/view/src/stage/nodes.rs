@@ -22,6 +22,8 @@ pub struct NodeFrame {
     pub lease_end: Option<SimTime>,
     /// Whether it is outside the cluster's newest membership.
     pub is_removed: bool,
+    /// Whether it has lost its disk, and may not vote until it has followed a primary.
+    pub is_erased: bool,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
@@ -191,6 +193,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         term: None,
         lease_end: None,
         is_removed: false,
+        is_erased: false,
         is_paused,
         is_slow: false,
         queued: 0,

@@ -49,6 +49,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
         lease_end,
         term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch().max(1) }),
         is_removed: !it.is_member(),
+        is_erased: it.is_erased(),
         is_paused,
         is_slow: is_slow(slot),
         value,

@@ -2,11 +2,12 @@
 
 use std::fmt;
 
-use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 
 use super::AvailabilityRule;
+use super::election::{Election, leaders, reaches_majority};
 use super::replicas::{SideAvailability, SideConnectivity, describe_sides};
-use crate::stage::StageFrame;
+use crate::stage::{NodeFrame, StageFrame};
 use crate::text::describe::{format_duration, list};
 use crate::trace::sides::Side;
 
@@ -15,17 +16,18 @@ use crate::trace::sides::Side;
 pub enum Forecast {
     /// An old and a new primary both acknowledge writes.
     TwoPrimaries,
-    /// A primary without a majority acknowledges writes, for good unless it has a `limit`. `can_fail_over` says that
-    /// another side has the majority to replace it.
+    /// A primary without a majority acknowledges writes, for good unless it has a `limit`.
     LonePrimary {
         node: NodeId,
         limit: Option<PrimaryLimit>,
-        can_fail_over: bool,
+        election: Election,
     },
     /// Several sides count a majority, because they disagree on who the voters are.
     RivalMajorities,
     /// Only this side can go on.
     Majority(Side),
+    /// No leader reaches a majority, and none may ever be elected.
+    NoLeader(Election),
     NoMajority {
         voters: u8,
     },
@@ -42,6 +44,7 @@ pub enum Forecast {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PrimaryLimit {
     Lease,
+    LeaseExpired,
     /// It has to have heard from more backups than it reaches.
     SilentBackups,
     /// It reaches too few backups, and waits this long for them before it goes on alone.
@@ -68,7 +71,7 @@ impl PrimaryLimit {
     /// The clause that follows "acknowledges writes".
     pub(super) fn clause(limit: Option<Self>) -> String {
         match limit {
-            Some(Self::Lease) => " until its lease expires".to_owned(),
+            Some(Self::Lease | Self::LeaseExpired) => " until its lease expires".to_owned(),
             Some(Self::SilentBackups) => " until its backups have been silent too long".to_owned(),
             Some(Self::SemiSyncWait(wait)) => format!(" once it has waited {} for a backup", format_duration(wait)),
             None => String::new(),
@@ -81,30 +84,28 @@ impl Forecast {
     #[must_use]
     pub fn of(frame: &StageFrame, rules: &AvailabilityRule) -> Option<Self> {
         let (sides, voters) = (&frame.sides, frame.sides.first()?.total_voters);
-        let running: NodeSet = frame.nodes.iter().filter(|node| node.is_running()).map(|node| node.id).collect();
+        let running = frame.nodes_where(NodeFrame::is_running);
         let mut majorities = sides.iter().filter(|side| side.has_quorum());
-        let mut minority = sides.iter().filter(|side| !side.has_quorum()).flat_map(|side| side.nodes.iter());
-        let are_linked = |one: NodeId, other: NodeId| {
-            frame.link(one.into(), other.into()).is_some_and(|link| link.passes_forward && link.passes_backward)
-        };
+        let (election, is_led) = (Election::of(frame), leaders(frame).iter().any(|it| reaches_majority(frame, it)));
         Some(match rules {
             AvailabilityRule::LonePrimary { primaries, .. } if primaries.intersection(running).len() > 1 => {
                 Self::TwoPrimaries
             }
             AvailabilityRule::LonePrimary { primaries, .. }
-                if let Some(node) = minority.find(|node| primaries.intersection(running).contains(*node)) =>
+                if let Some(node) = primaries.intersection(running).iter().find(|it| !reaches_majority(frame, *it)) =>
             {
-                let backups = running.without(node).iter().filter(|other| are_linked(node, *other)).count();
-                Self::LonePrimary {
-                    node,
-                    limit: PrimaryLimit::of(rules, backups),
-                    can_fail_over: majorities.next().is_some(),
-                }
+                let limit = match frame.node(node)?.lease_end {
+                    Some(SimTime::ZERO) => Some(PrimaryLimit::LeaseExpired),
+                    _ => PrimaryLimit::of(rules, frame.reached_by(node, running.without(node)).len()),
+                };
+                Self::LonePrimary { node, limit, election }
             }
             AvailabilityRule::Majority if majorities.clone().count() > 1 => Self::RivalMajorities,
-            AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => {
-                majorities.next().map_or(Self::NoMajority { voters }, |side| Self::Majority(*side))
-            }
+            AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => match majorities.next() {
+                Some(side) if is_led || election == Election::Certain => Self::Majority(*side),
+                Some(_) => Self::NoLeader(election),
+                None => Self::NoMajority { voters },
+            },
             AvailabilityRule::SingleWriter { node, required_replicas } => {
                 let side = sides.iter().find(|side| side.nodes.intersection(running).contains(*node))?;
                 Self::SingleWriter { node: *node, waits: side.nodes.intersection(running).len() < *required_replicas }
@@ -117,13 +118,26 @@ impl Forecast {
                         setup.availability(&SideConnectivity {
                             running,
                             only_adds: frame.has_counter,
-                            are_linked: &are_linked,
+                            are_linked: &|one, other| frame.are_linked(one, other),
                         }),
                     )
                 };
                 Self::Quorums(sides.iter().map(of_side).collect())
             }
         })
+    }
+
+    /// Whether all writes may stop for as long as the partition lasts.
+    #[must_use]
+    pub fn may_stall(&self) -> bool {
+        match self {
+            Self::LonePrimary { limit: None | Some(PrimaryLimit::SemiSyncWait(_)), .. } => false,
+            Self::LonePrimary { election, .. } => *election != Election::Certain,
+            Self::NoLeader(_) | Self::NoMajority { .. } => true,
+            Self::Quorums(sides) => sides.iter().all(|(_, able)| able.writable_keys == 0),
+            Self::SingleWriter { waits, .. } => *waits,
+            Self::TwoPrimaries | Self::RivalMajorities | Self::Majority(_) => false,
+        }
     }
 }
 
@@ -133,17 +147,22 @@ impl fmt::Display for Forecast {
             Self::TwoPrimaries => {
                 f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
             }
-            Self::LonePrimary { node, limit: None, can_fail_over: true } => {
+            Self::LonePrimary { node, limit: None, election: Election::Certain } => {
                 write!(f, "{node} goes on alone. Once the others have a new primary, both acknowledge writes.")
             }
-            Self::LonePrimary { node, limit, can_fail_over } => {
-                let others = match (can_fail_over, limit) {
-                    (false, _) => "No side has the majority to elect a primary",
-                    (true, Some(PrimaryLimit::Lease)) => "Then the others promote a new primary",
-                    (true, _) => "The others can promote a new primary",
-                };
-                write!(f, "{node} acknowledges writes alone{}. {others}.", PrimaryLimit::clause(*limit))
+            Self::LonePrimary { node, limit: Some(PrimaryLimit::Lease), election: Election::Certain } => {
+                write!(
+                    f,
+                    "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
+                )
             }
+            Self::LonePrimary { node, limit: Some(PrimaryLimit::LeaseExpired), election } => {
+                write!(f, "{node}’s lease has expired, so it rejects writes. {election}")
+            }
+            Self::LonePrimary { node, limit, election } => {
+                write!(f, "{node} acknowledges writes alone{}. {election}", PrimaryLimit::clause(*limit))
+            }
+            Self::NoLeader(election) => write!(f, "Writes wait for an election. {election}"),
             Self::RivalMajorities => {
                 f.write_str("The sides disagree on who the voters are, so each counts a majority and can go on.")
             }

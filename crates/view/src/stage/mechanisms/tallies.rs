@@ -283,12 +283,8 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
 
 /// Whether every member that `node` can reach has been counted. Only the observer knows that.
 fn is_stuck(now: &Now<'_>, node: NodeId, members: NodeSet, counted: &[NodeId]) -> bool {
-    let is_reachable = |member: NodeId| {
-        let is_running = now.frame.node(member).is_some_and(|it| it.role != DisplayRole::Down && !it.is_paused);
-        let link = now.frame.link(node.into(), member.into());
-        is_running && link.is_none_or(|link| link.passes_forward && link.passes_backward)
-    };
-    now.seen_by == SeenBy::Observer && members.iter().all(|member| counted.contains(&member) || !is_reachable(member))
+    let reachable = now.frame.reached_by(node, members.intersection(now.frame.nodes_where(NodeFrame::is_running)));
+    now.seen_by == SeenBy::Observer && reachable.iter().all(|member| counted.contains(&member))
 }
 
 /// How far each member of a round has got. For a leaderless read, also where its quorum overlaps the last write's.
