@@ -48,12 +48,12 @@ fn visit(actions: &[Action], checks: &mut Checks) -> Option<(Contradiction, Stri
 }
 
 /// Makes a visit that must show no contradiction.
-fn expect_no_contradiction(actions: &[Action]) -> Checks {
-    let mut checks = Checks::default();
-    if let Some((Contradiction { rule, evidence }, link)) = visit(actions, &mut checks) {
-        panic!("{rule}\n  {evidence}\n  #{link}");
+fn expect_no_contradiction(actions: &[Action]) -> (Visitor, Checks) {
+    let (mut visitor, mut checks) = (Visitor::new(), Checks::default());
+    if let Some(Contradiction { rule, evidence }) = actions.iter().find_map(|it| visitor.act(it, &mut checks).err()) {
+        panic!("{rule}\n  {evidence}\n  #{}", visitor.link());
     }
-    checks
+    (visitor, checks)
 }
 
 /// Leaves out every action that isn't needed to break a rule.
@@ -160,7 +160,7 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
     ] {
-        assert!(expect_no_contradiction(&actions).has_seen(rule), "{rule}");
+        assert!(expect_no_contradiction(&actions).1.has_seen(rule), "{rule}");
     }
 }
 
@@ -174,11 +174,7 @@ fn a_majority_that_may_never_elect_a_leader_is_not_said_to_go_on() {
         (vec![class(2), Wipe(2), CutForMe, Action::Isolate(0), ToggleCrash(2)], "LacksVotesOf"),
         (one_way, "StillHears"),
     ] {
-        let mut visitor = Visitor::new();
-        for action in &actions {
-            visitor.act(action, &mut Checks::default()).unwrap_or_else(|it| panic!("{}: {}", it.rule, it.evidence));
-        }
-        let said = format!("{:?}", visitor.statements());
+        let said = format!("{:?}", expect_no_contradiction(&actions).0.statements());
         assert!(said.contains(rule), "{rule} in {said}");
     }
 }
@@ -188,27 +184,33 @@ fn an_add_that_is_acknowledged_as_its_deposed_primary_crashes_is_counted() {
     use Action::{Auto, CutForMe, Send, Step, ToggleCrash, Watch};
     let failover =
         [Auto(0, false), Auto(1, false), Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(40)];
-    // One of these crashes comes while the acknowledgement is in flight.
-    for events in 0..12 {
-        let actions = [&failover[..], &[Send(0, 1), Step(events), ToggleCrash(0), Watch(3)]].concat();
-        assert!(expect_no_contradiction(&actions).has_seen("an add that the primary lacks is lost or at risk"));
-    }
+    let late = (0..12).filter(|events| {
+        let actions = [&failover[..], &[Send(0, 1), Step(*events), ToggleCrash(0), Watch(3)]].concat();
+        let (visitor, checks) = expect_no_contradiction(&actions);
+        assert!(checks.has_seen("an add that the primary lacks is lost or at risk"));
+        visitor.has_late_acknowledgement()
+    });
+    assert!(late.count() > 0, "no crash came while the acknowledgement was in flight");
 }
 
 #[test]
 fn an_add_that_is_acknowledged_as_every_disk_is_wiped_is_counted() {
-    for events in (0..60).step_by(3) {
-        let actions: Vec<Action> =
-            [Action::Step(events)].into_iter().chain((0..5).map(Action::Wipe)).chain([Action::Watch(2)]).collect();
-        assert!(expect_no_contradiction(&actions).has_seen("an add that no log has is lost"));
-    }
+    let late = (0..60).step_by(3).filter(|events| {
+        let wipes = (0..5).map(Action::Wipe);
+        let set_up = [Action::Auto(0, false), Action::Auto(1, false), Action::Send(0, 1), Action::Step(*events)];
+        let actions: Vec<Action> = set_up.into_iter().chain(wipes).chain([Action::Watch(2)]).collect();
+        let (visitor, checks) = expect_no_contradiction(&actions);
+        assert!(checks.has_seen("an add that no log has is lost"));
+        visitor.has_late_acknowledgement()
+    });
+    assert!(late.count() > 0, "no wipe came while the acknowledgement was in flight");
 }
 
 #[test]
 fn slow_a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
     let load = Action::Change(Change::Load(LOADS.last().copied()));
     let actions = [load, Action::Watch(40), Action::CutForMe, Action::Watch(20), Action::HealAll, Action::Watch(20)];
-    let checks = expect_no_contradiction(&actions);
+    let (_, checks) = expect_no_contradiction(&actions);
     println!("{checks}");
     assert!(checks.has_seen("Overloaded"));
 }

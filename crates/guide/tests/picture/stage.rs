@@ -170,9 +170,10 @@ fn describes(page: &Page<'_>, card: &ClientCardContent, request: &Request) -> bo
     is_named && has_amount && has_outcome
 }
 
-/// Whether a text names an unknown outcome, and calls it a timeout only if it was one.
+/// Whether a text names an unknown outcome, and calls it a timeout exactly if it was one.
 pub(super) fn names_unknown(page: &Page<'_>, text: &str, request: &Request) -> bool {
-    text.ends_with("no result") || text.ends_with("timed out") && !page.truth.is_interrupted(request)
+    text.ends_with("no result") && page.truth.has_ended_early(request)
+        || text.ends_with("timed out") && !page.truth.is_interrupted(request)
 }
 
 fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {

@@ -315,11 +315,15 @@ impl Truth<'_> {
         add.and_then(after).unwrap_or(0)
     }
 
-    /// Whether a request ended with an unknown outcome before any timeout could have expired.
-    pub(super) fn is_interrupted(&self, request: &Request) -> bool {
+    /// Whether a request ended with an unknown outcome before its client's timeout.
+    pub(super) fn has_ended_early(&self, request: &Request) -> bool {
         let timeout = self.world.config().clients[request.client.slot()].timeout;
         matches!(request.ended, Some((_, end, Outcome::Unknown)) if end.since(request.began.1) < timeout)
-            && self.leaderless().is_none()
+    }
+
+    /// Whether no timeout can have ended such a request. A leaderless coordinator has a shorter one of its own.
+    pub(super) fn is_interrupted(&self, request: &Request) -> bool {
+        self.has_ended_early(request) && self.leaderless().is_none()
     }
 
     /// The least and the most that the adds so far should have added.

@@ -103,6 +103,15 @@ impl Visitor {
         StoryPanel::at_cursor(&self.playback, &frame, Audience::Driver).statements
     }
 
+    /// Whether a client has had an add acknowledged since the visitor's last command.
+    pub(super) fn has_late_acknowledgement(&self) -> bool {
+        let session = self.playback.session();
+        let last = session.active_branch().commands().last().map(|(moment, _)| moment.time);
+        let mut requests = Requests::default();
+        let mut adds = requests.catch_up(session.cluster()).iter().filter(|it| it.amount() > 0 && it.is_acknowledged());
+        adds.any(|it| it.ended.as_ref().map(|end| end.1) > last)
+    }
+
     /// The command that a gesture or a button on the stage stands for.
     fn command_for(&self, action: &Action, frame: &StageFrame) -> Option<Command> {
         let node = |number: u8| NodeId::from_slot(usize::from(number) % frame.nodes.len());
