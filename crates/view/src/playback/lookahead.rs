@@ -122,7 +122,8 @@ impl Lookahead {
             self.trace_index.catch_up(self.session.cluster());
             return true;
         };
-        while self.session.now() < end && self.session.step_until(end.time) {
+        // A command at `end` can be followed by more events at the same time, as when a paused node resumes.
+        while self.session.step_until(end.time) {
             monitor.check(self.session.cluster());
             if self.session.now().events >= last && self.session.now() < end {
                 return false;
