@@ -159,9 +159,32 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
         ([&set_up[..], &partial_heal].concat(), "a read that isn't stale misses only lost adds"),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
+        (
+            [&set_up[..], &siblings, &equal_adds, &[Send(0, 1), Watch(5), Send(1, 5), Watch(5)]].concat(),
+            "an add that a client's merge has dropped everywhere is lost",
+        ),
     ] {
         assert!(expect_no_contradiction(&actions).1.has_seen(rule), "{rule}");
     }
+}
+
+#[test]
+fn a_read_is_stale_if_it_lacks_an_old_add_on_a_crashed_replica() {
+    use Action::{HealAll, Send, Stroke, ToggleCrash, Watch};
+    let partition = [Stroke(26, 59), Watch(12), ToggleCrash(3), Watch(71), HealAll, Watch(26)];
+    // A concurrent add makes up for the amount that the read lacks.
+    let read = [Action::Change(Change::Class(Class::ALL[3])), Watch(13), Send(1, 66), Watch(11)];
+    let (_, checks) = expect_no_contradiction(&[&partition[..], &read].concat());
+    assert!(checks.has_seen("a read that isn't stale misses only lost adds"));
+}
+
+#[test]
+fn a_paused_leader_that_resumes_breaks_no_rule() {
+    use Action::{OpenLog, TogglePause, Watch};
+    let etcd = known_systems().iter().position(|it| it.id == "etcd").expect("it is bundled") as u8;
+    let actions = [Action::Database(etcd), OpenLog, Watch(20), TogglePause(0), Watch(40), TogglePause(0), Watch(10)];
+    // The rule is checked whenever the page reports a violation.
+    assert!(!expect_no_contradiction(&actions).1.has_seen("a broken rule is broken in a replay"));
 }
 
 #[test]

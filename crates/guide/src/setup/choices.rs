@@ -187,8 +187,14 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
     let amounts = cards.iter().filter_map(|card| Some((card, scenario.counter.as_ref()?.get(card.client.slot())?)));
     let adders = amounts.filter(|(card, amount)| card.is_automatic != Some(false) && **amount > 0);
     let who: Vec<String> = adders.map(|(card, amount)| format!("{} adds {amount}", card.name)).collect();
-    let how = match scenario.system.capabilities().conflict_rule(&manual_key(scenario)) {
+    let key = manual_key(scenario);
+    let leaderless = if let System::Leaderless(config) = &scenario.system { Some(config) } else { None };
+    let how = match scenario.system.capabilities().conflict_rule(&key) {
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
+        Some(_) if leaderless.is_some_and(|it| it.queries_timestamp(&key)) => {
+            "Each add queries R replicas, then writes the sum."
+        }
+        Some(_) if leaderless.is_some_and(|it| it.r > 1) => "An add reads one replica, not R, and writes the sum.",
         Some(_) => "Each add reads one replica and writes the sum.",
         None => "Each add is one entry in the replicated log.",
     };

@@ -1,5 +1,7 @@
 //! The narration of a leader that steps down, and of siblings: a client reads them, or merges them and drops adds.
 
+use std::collections::BTreeSet;
+
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::OpId;
@@ -33,7 +35,8 @@ impl Situation<'_> {
         let is_acknowledged = |op: &OpId| index.operation(*op).is_some_and(|it| it.is_acknowledged());
         let log = match &step.logs {
             Some(logs) => DeposedLog::Replaced {
-                requests: logs.requests.clone(),
+                // A retry puts the same request into the log again.
+                requests: logs.requests.iter().copied().collect::<BTreeSet<OpId>>().into_iter().collect(),
                 has_acknowledged: logs.requests.iter().any(is_acknowledged),
             },
             None if step.has_conflict => DeposedLog::Conflicts,

@@ -50,6 +50,8 @@ pub(super) enum Action {
     /// Seeks back by this many tenths of a second.
     SeekBack(u8),
     Undo,
+    /// Opens the Log tab. The page checks the protocol's invariants from then on.
+    OpenLog,
 }
 
 /// The actions of one visit. Every other one lets time pass.
@@ -92,6 +94,9 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
     // Each of the many databases has rules of its own, so every third visitor begins by choosing one.
     if seed % 3 == 2 {
         actions[0] = Action::Database((seed / 3 % 256) as u8);
+    }
+    if seed % 4 == 1 {
+        actions[2] = Action::OpenLog;
     }
     actions
 }

@@ -6,6 +6,7 @@ use netsplit_sim::base::{ClientId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
 use netsplit_view::panels::partition_preview::{Election, Forecast, PrimaryLimit};
+use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::page::{Checks, Page, Verdict};
 
@@ -145,7 +146,11 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
                 && !sides.iter().any(|it| it.contains(rivalry.old) && it.contains(rivalry.new)) =>
         {
             let old = NodeSet::EMPTY.with(rivalry.old);
-            if rivalry.kind.can_acknowledge() { later(old) } else { !now(old) }
+            match rivalry.kind {
+                RivalryKind::SplitBrain if !rivalry.is_ongoing => return None,
+                kind if kind.can_acknowledge() => later(old),
+                _ => !now(old),
+            }
         }
         _ => return None,
     })

@@ -6,6 +6,7 @@ use std::fmt;
 use netsplit_guide::story::{Audience, StoryPanel};
 use netsplit_session::session::BranchId;
 use netsplit_sim::base::OpId;
+use netsplit_sim::sim::Command;
 use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::panels::scoreboard::Score;
 use netsplit_view::panels::timeline::find_bad_responses;
@@ -75,6 +76,11 @@ pub(super) struct Page<'a> {
 }
 
 impl Page<'_> {
+    /// Whether a node has lost its disk. It has then forgotten its term, and Raft's guarantees don't hold.
+    pub(super) fn has_wiped_disk(&self) -> bool {
+        self.playback.session().active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+    }
+
     /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes. In a script, some may not vote.
     pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
         let (voting, nodes) = (usize::from(voters), self.truth.all().len());
@@ -140,6 +146,7 @@ impl Observer {
         if page.is_free_play {
             future::check(&page, checks)?;
             versions::check(&page, checks)?;
+            score::check_invariants(&page, checks)?;
         }
         score::check_verdict(&page, checks)
     }

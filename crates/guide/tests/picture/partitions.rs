@@ -3,7 +3,6 @@
 use netsplit_guide::story::statement::InPartition;
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
-use netsplit_sim::sim::Command;
 use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
@@ -70,7 +69,8 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     let reach = |among: NodeSet| running.iter().map(|node| page.truth.neighbours(node).intersection(among).len()).max();
     let (reached, readable) =
         (reach(members).unwrap_or(0), reach(members.difference(page.truth.catching_up())).unwrap_or(0));
-    let has_quorum = reached >= usize::from(config.w);
+    let reads_first = config.queries_timestamp(&page.truth.key);
+    let has_quorum = reached >= usize::from(config.w) && (!reads_first || readable >= usize::from(config.r));
     // The key's owner, or a replica that can apply an add, has to be there as well.
     let is_plain = !config.one_owner && !able.needs_fallbacks && page.truth.catching_up().is_empty();
     let can_write = has_quorum && (able.writable_keys > 0 || is_plain);
@@ -142,10 +142,8 @@ pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
         .all(|(node, term)| truth.leads_in(node) == Some(term));
     // Only a broken rule lets two nodes lead the same term.
     let is_replaced = truth.is_superseded(rivalry.old) || !page.is_free_play && rivalry.kind != RivalryKind::Zombie;
-    // A node that has lost its disk has forgotten its term, and may follow the old leader again.
-    let session = page.playback.session();
-    let has_wipe = session.active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)));
-    let is_raft = page.is_free_play && session.scenario().system.as_raft().is_some() && !has_wipe;
+    let is_raft =
+        page.is_free_play && page.playback.session().scenario().system.as_raft().is_some() && !page.has_wiped_disk();
     let is_crowned = page.frame.node(rivalry.old).is_some_and(|node| node.role == DisplayRole::Leader);
     let has_badge = !page.is_free_play || rivalry.kind != RivalryKind::Zombie || !is_crowned;
     both_lead && is_replaced && has_badge && (!is_raft || rivalry.kind == RivalryKind::Zombie)

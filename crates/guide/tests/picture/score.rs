@@ -1,6 +1,9 @@
 //! What the scoreboard claims, and whether the timeline agrees with it.
 
-use netsplit_sim::base::SimDuration;
+use netsplit_guide::story::statement::Statement;
+use netsplit_protocols::Invariants;
+use netsplit_session::session::start_world;
+use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::Value;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
 
@@ -36,6 +39,15 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if let Some(missing) = page.truth.adds_missing_at_primary() {
         let is_counted = missing <= score.lost_writes.count + score.writes_at_risk;
         checks.expect("an add that the primary lacks is lost or at risk", is_counted, evidence)?;
+    }
+    for statement in &page.told.statements {
+        if let Statement::ClientMerged { dropped, .. } = statement
+            && page.truth.has_one_version()
+            && page.truth.running() == page.truth.all()
+        {
+            let is_lost = dropped.iter().all(|add| page.marked.contains(add));
+            checks.expect("an add that a client's merge has dropped everywhere is lost", is_lost, evidence)?;
+        }
     }
     if page.truth.has_only_empty_logs() {
         let adds = count(&|it| it.is_acknowledged() && it.amount() > 0);
@@ -102,4 +114,19 @@ pub(super) fn check_verdict(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let is_explained = has_unknown && page.score.note().is_some_and(|note| note == "only by chance");
     let is_right = !shown || page.score.stale_reads.count == 0 || is_explained;
     checks.expect("a run with a stale read is linearizable only by chance", is_right, evidence)
+}
+
+/// The page checks the invariants while the visitor intervenes and seeks. A plain replay must find the same violations.
+pub(super) fn check_invariants(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let shown: Vec<_> = page.playback.violations().collect();
+    let Some(first) = shown.first() else { return Ok(()) };
+    let (mut replay, mut invariants) = (page.playback.session().clone(), Invariants::default());
+    start_world(replay.scenario(), replay.seed()).check_invariants(&mut invariants);
+    replay.seek_moment(Moment::default());
+    while invariants.broken().is_empty() && replay.step_until(first.at.time) {
+        replay.cluster().check_invariants(&mut invariants);
+    }
+    checks.expect("a broken rule is broken in a replay", invariants.broken().first() == Some(first), || {
+        format!("{shown:?}")
+    })
 }

@@ -1,5 +1,6 @@
 //! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
 
+use netsplit_guide::story::statement::Statement;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
@@ -24,6 +25,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         check_wires(page, checks)?;
         check_legend(page, checks)?;
         check_side_colours(page, checks)?;
+        check_rivals(page, checks)?;
     }
     Ok(())
 }
@@ -49,6 +51,11 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
             let has_more = page.truth.world.observation(node.id).is_some_and(|it| it.last_index > it.applied_index);
             checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
+        }
+        if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
+            let mut adds = page.truth.requests.iter().filter(|it| it.amount() > 0);
+            let is_right = page.has_wiped_disk() || adds.any(|it| !it.is_acknowledged());
+            checks.expect("a ring means an add that isn't acknowledged", is_right, evidence)?;
         }
         if let [one, other] = &node.disc.items[..]
             && one.text == other.text
@@ -129,6 +136,21 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             || detail.ends_with("with fewer") && tally.is_short()
             || tally.state != TallyState::Reached && !tally.is_short() && !title.starts_with("Stuck");
         checks.expect("a tally counts up to its quorum", is_exempt || tally_holds(page, tally), evidence)?;
+        if tally.state != TallyState::Reached && tally.subject == TallySubject::Write {
+            let says_so =
+                |it: &Statement| matches!(it, Statement::CommittedAfterTimeout(adds) if adds.contains(&request.op));
+            let is_committed = page.told.statements.iter().any(says_so);
+            checks.expect("no tally waits for an add that is said to be committed", !is_committed, evidence)?;
+        }
+        if tally.state == TallyState::Stuck && !tally.has_leader && tally.subject == TallySubject::Read {
+            let latest = truth.requests_of(request.client).rfind(|it| it.operation.update.is_read());
+            let is_latest = latest.is_some_and(|it| it.op == request.op);
+            checks.expect(
+                "a stuck read says if it isn't its client's latest",
+                is_latest != detail.contains("earlier"),
+                evidence,
+            )?;
+        }
         if tally.state == TallyState::Stuck {
             checks.expect("a request that is stuck hasn't succeeded", !request.is_acknowledged(), evidence)?;
         }
@@ -233,6 +255,27 @@ fn check_side_colours(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 })?;
             }
         }
+    }
+    Ok(())
+}
+
+fn check_rivals(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let truth = &page.truth;
+    if let Some(rivalry) = page.frame.mechanisms.rivalry
+        && let Some((_, reason @ "both sides acknowledge writes")) = rivalry.stamp()
+    {
+        let sides = truth.groups(truth.running());
+        let side_of = |node: NodeId| sides.iter().position(|side| side.contains(node));
+        let are_apart = side_of(rivalry.old).zip(side_of(rivalry.new)).is_some_and(|(old, new)| old != new);
+        checks.expect("two sides that acknowledge each have a running leader", are_apart, || reason.to_owned())?;
+    }
+    if page.playback.session().scenario().system.as_raft().is_none() || page.has_wiped_disk() {
+        return Ok(());
+    }
+    // An entry of a later term proves that there has been a later leader.
+    let newest = truth.all().iter().filter_map(|node| truth.last_entry_term(node)).max();
+    for node in page.frame.nodes.iter().filter(|node| node.role == DisplayRole::Leader) {
+        checks.expect("a replaced leader has no crown", truth.leads_in(node.id) >= newest, || format!("{node:?}"))?;
     }
     Ok(())
 }

@@ -172,6 +172,12 @@ impl Truth<'_> {
         self.leads_in(node).is_some_and(|term| self.all().iter().any(|other| self.leads_in(other) > Some(term)))
     }
 
+    /// The term of the last entry in a Raft node's log.
+    pub(super) fn last_entry_term(&self, node: NodeId) -> Option<u64> {
+        let log = self.world.downcast::<Raft>()?.node(node)?.process()?.log();
+        Some(log.get(log.last_index())?.term.0)
+    }
+
     /// Whether any node knows of a later term than this leader's.
     pub(super) fn has_been_replaced(&self, node: NodeId) -> bool {
         self.all().iter().any(|other| self.world.observation(other).map(|it| it.epoch) > self.leads_in(node))

@@ -38,6 +38,7 @@ pub(super) struct Visitor {
     /// The scenarios that changes of settings have replaced.
     earlier: Vec<Arc<Scenario>>,
     observer: Observer,
+    has_opened_log: bool,
 }
 
 impl Visitor {
@@ -46,7 +47,7 @@ impl Visitor {
         let mut session = Session::new(&HOME, HOME.seed).expect("it can run");
         session.seek(START_TIME);
         let playback = Playback::without_invariants(session, Speed::Requests);
-        Self { playback, earlier: Vec::new(), observer: Observer::of_visitor() }
+        Self { playback, earlier: Vec::new(), observer: Observer::of_visitor(), has_opened_log: false }
     }
 
     /// The fragment of a link to this moment.
@@ -84,6 +85,10 @@ impl Visitor {
             Action::SeekBack(tenths) => {
                 let now = self.playback.session().now().time;
                 self.playback.seek(SimTime(now.0.saturating_sub(u64::from(*tenths) * 100_000)));
+            }
+            Action::OpenLog => {
+                self.has_opened_log = true;
+                self.playback.enable_invariants();
             }
             // There may be nothing to undo.
             Action::Undo => drop(self.playback.undo()),
@@ -212,6 +217,9 @@ impl Visitor {
         let before = std::mem::replace(&mut self.playback, next);
         self.earlier.push(before.session().scenario_shared());
         self.observer = Observer::of_visitor();
+        if self.has_opened_log {
+            self.playback.enable_invariants();
+        }
         let (before, after) = (requests(before.session()), requests(self.playback.session()));
         let is_kept = before.iter().zip(&after).all(|(before, after)| before.iter().zip(after).all(|(a, b)| a == b));
         checks.expect("a change of settings keeps the requests", is_kept, || format!("{before:?} became {after:?}"))

@@ -126,7 +126,7 @@ fn preview_by_majority(
         lines.extend(side_line(*nodes, clients, &words));
     }
     if !can_acknowledge {
-        lines.push("No side has a majority, so no write can be acknowledged until you heal the partition.".to_owned());
+        lines.push("No side has a majority, so no write can be acknowledged.".to_owned());
     }
     lines
 }
@@ -197,7 +197,7 @@ mod tests {
                 "n1, n2 and Alice: 2 of 5, no majority, so no write can be acknowledged.",
             ]
         );
-        let last = "No side has a majority, so no write can be acknowledged until you heal the partition.";
+        let last = "No side has a majority, so no write can be acknowledged.";
         assert_eq!(
             preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2]), side(&[3, 4]), side(&[5])])
                 .last()
@@ -265,6 +265,7 @@ mod tests {
         let rules = AvailabilityRule::Quorums(QuorumSetup {
             read_quorum: 2,
             write_quorum: 2,
+            writes_read_first: false,
             is_sloppy: false,
             key_counts: homes,
             recovering: NodeSet::EMPTY,

@@ -205,7 +205,13 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
 /// colour of its first add.
 fn is_shared(frame: &StageFrame, card: &ClientCardContent) -> bool {
     let has_hue = |node: NodeId| frame.node(node).is_some_and(|it| it.disc.hue == card.hue && it.disc.items.len() == 1);
-    let is_served = |it: &ClientFrame| it.id != card.client && has_hue(it.contact) && !frame.sides.is_empty();
+    // The first add of a side may still be on its way to the other client's node.
+    let gets_hue = |node: NodeId| {
+        let is_grey = frame.node(node).is_some_and(|it| it.disc.hue == Hue::Neutral);
+        let side = frame.sides.iter().find(|side| side.nodes.contains(node));
+        side.is_some_and(|side| has_hue(node) || is_grey && side.nodes.iter().any(has_hue))
+    };
+    let is_served = |it: &ClientFrame| it.id != card.client && gets_hue(it.contact);
     frame.mechanisms.merge.is_none()
         && (frame.clients.iter().any(is_served)
             || frame.mechanisms.adders.iter().any(|(node, adder)| has_hue(*node) && *adder != card.hue))

@@ -215,7 +215,8 @@ mod tests {
         let mut frame = cluster(&[(DisplayRole::StaleLeader, 1), (DisplayRole::Follower, 1), (DisplayRole::Leader, 2)]);
         assert_eq!(pills(&frame, false), ["n1 Zombie leader term 1", "n3 Leader term 2"]);
         let (old, new, kind) = (NodeId(1), NodeId(3), RivalryKind::TwoPrimaries);
-        frame.mechanisms.rivalry = Some(Rivalry { old, old_term: 1, new, new_term: 2, kind, has_primary: true });
+        frame.mechanisms.rivalry =
+            Some(Rivalry { old, old_term: 1, new, new_term: 2, kind, has_primary: true, is_ongoing: true });
         assert_eq!(pills(&frame, true), ["n1 Primary epoch 1", "n3 Primary epoch 2"]);
     }
 

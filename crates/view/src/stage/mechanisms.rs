@@ -166,7 +166,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
-        let hues = siblings::sibling_hues(&now);
+        let (hues, zombies) = (siblings::sibling_hues(&now), rivalry::zombies(&now, shown.rivalry));
         let adder = |node: &NodeFrame| Some((node.id, siblings::hues_of_sums(&now, node.number.into_iter()).pop()??));
         shown.adders = now.frame.nodes.iter().filter_map(adder).collect();
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
@@ -174,7 +174,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
         {
             card.siblings = read;
         }
-        colour_counter(frame, &shown, &hues);
+        colour_counter(frame, &shown, &hues, zombies);
     }
     if let Some(card) = &shown.merge {
         card.colour_discs(frame);
@@ -202,12 +202,11 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 
 /// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a
 /// follower.
-fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Option<Hue>>]) {
+fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Option<Hue>>], zombies: NodeSet) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
     let conflicting = conflicting_sides(frame);
     for (node, siblings) in frame.nodes.iter_mut().zip(siblings) {
-        // It stays a zombie if some of the nodes that replaced it have crashed since.
-        if shown.rivalry.is_some_and(|it| it.old == node.id && it.kind == RivalryKind::Zombie) {
+        if zombies.contains(node.id) {
             node.role = DisplayRole::StaleLeader;
         }
         for (item, hue) in node.disc.items.iter_mut().zip(siblings) {
@@ -217,7 +216,8 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Op
         let hue = match &shown.step_down {
             Some(step) => (node.number == newest).then_some(step.hue),
             None if frame.sides.is_empty() || conflicting.contains(node.id) => continue,
-            None => side,
+            // A replica can hold an add that its side hasn't acknowledged, or did before the last cut.
+            None => side.or(Some(node.disc.hue).filter(|hue| node.role == DisplayRole::Replica && *hue != Hue::Stale)),
         };
         if let [item] = &mut node.disc.items[..] {
             (item.hue, node.disc.hue) = (hue.unwrap_or_default(), hue.unwrap_or_default());

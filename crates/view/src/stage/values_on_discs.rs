@@ -61,9 +61,12 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
         node.disc = match (uncommitted_value(cluster, node.id, &key).or_else(applied_early), values.as_slice()) {
             // An add has no value of its own until it is applied.
             (Some((_, op)), [value]) if frame.has_counter => {
-                let client =
-                    playback.trace_index().operation(op).filter(|_| seen_by == SeenBy::Observer).map(|it| it.client);
-                let pending_hue = Some(client.map_or(Hue::Neutral, client_hue));
+                let pending_hue = match playback.trace_index().operation(op).filter(|_| seen_by == SeenBy::Observer) {
+                    // This node hasn't heard of the commit yet, so it is merely behind.
+                    Some(add) if add.committed.is_some_and(|when| when.record.0 < playback.records_at_cursor()) => None,
+                    Some(add) => Some(client_hue(add.client)),
+                    None => Some(Hue::Neutral),
+                };
                 DiscContent { hue: hue(value), pending_hue, ..disc_layout.content(values, &hue) }
             }
             (Some((value, op)), _) => {

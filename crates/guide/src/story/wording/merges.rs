@@ -110,7 +110,7 @@ impl Wording<'_> {
         let (client, whose) = (self.name(client), self.whose_adds(dropped));
         Words::new(
             &headline_or(format!("{client}’s merge dropped {adds}."), "A client’s merge dropped acknowledged adds."),
-            &format!("The database kept the siblings, but {client} built on only one of them, without {whose}."),
+            &format!("The database kept the siblings, but {client} built on only one, which lacked {whose}."),
         )
     }
 }

@@ -1,5 +1,6 @@
 //! Raft nodes on the stage: role and term, and the count of votes or acknowledgements.
 
+use netsplit_check::Facts;
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_protocols::raft::node::{Configuration, Leadership, Raft, RaftRole};
 use netsplit_sim::base::{Monotonic, NodeId, NodeSet};
@@ -162,12 +163,15 @@ fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
     has_successor && leader.configuration().quorum().is_reached_by(newer)
 }
 
-/// Whether a quorum of a leader's own voters has heard of no later term. Beside a newer leader, that takes a lost disk
+/// Whether a leader reaches a quorum of its own voters that has heard of no later term. Beside a newer leader, that takes a lost disk
 /// or a rule that is switched off.
 pub(super) fn keeps_quorum(world: &World<Raft>, node: NodeId) -> bool {
     let process = |node: NodeId| world.node(node).and_then(NodeSlot::process);
     let Some(leader) = process(node) else { return false };
-    let is_loyal = |node: &NodeId| process(*node).is_some_and(|other| other.term() <= leader.term());
+    let passes = |from: NodeId, to: NodeId| from == to || world.passes(from.into(), to.into());
+    let is_loyal = |other: &NodeId| {
+        passes(node, *other) && passes(*other, node) && process(*other).is_some_and(|it| it.term() <= leader.term())
+    };
     leader.configuration().quorum().is_reached_by(leader.configuration().voters.iter().filter(is_loyal).collect())
 }
 

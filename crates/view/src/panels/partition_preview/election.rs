@@ -23,7 +23,7 @@ pub enum Election {
 }
 
 impl Election {
-    pub(super) fn of(frame: &StageFrame) -> Self {
+    pub(crate) fn of(frame: &StageFrame) -> Self {
         let Some(side) = frame.sides.iter().find(|side| side.has_quorum()) else { return Self::NoMajority };
         let (voters, erased) = (side.running_voters, frame.nodes_where(|node| node.is_erased));
         let is_heard = |leader: &NodeId| {

@@ -173,10 +173,9 @@ impl fmt::Display for Forecast {
                 side.total_voters,
                 list(side.running_voters.iter())
             ),
-            Self::NoMajority { voters } => write!(
-                f,
-                "No side has a majority of the {voters}, so no write can be acknowledged until you heal the partition."
-            ),
+            Self::NoMajority { voters } => {
+                write!(f, "No side has a majority of the {voters}, so no write can be acknowledged.")
+            }
             Self::SingleWriter { node, waits } => {
                 let but = if *waits { ", and they wait for replicas on the other side" } else { "" };
                 write!(f, "Only {node} accepts writes{but}. Any read on another side may be stale.")

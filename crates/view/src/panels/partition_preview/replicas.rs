@@ -44,6 +44,8 @@ pub struct QuorumSetup {
     pub read_quorum: usize,
     /// How many replicas a write waits for.
     pub write_quorum: usize,
+    /// Whether a write has to read first, to find the latest timestamp.
+    pub writes_read_first: bool,
     /// Whether fallback nodes replace replicas that are suspected of being down.
     pub is_sloppy: bool,
     /// The number of keys for each combination of replica set and permitted write coordinator.
@@ -117,7 +119,8 @@ impl QuorumSetup {
         }
         let is_silent = |slot: &NodeSlot<Leaderless>| slot.process().is_some_and(Leaderless::declines_reads);
         let silent = world.nodes().filter(|(_, slot)| is_silent(slot)).map(|(node, _)| node).collect();
-        Self { recovering: silent, ..Self::new(config, replica_sets) }
+        let writes_read_first = keys.iter().any(|key| config.queries_timestamp(key));
+        Self { recovering: silent, writes_read_first, ..Self::new(config, replica_sets) }
     }
 
     /// The quorum setup for these settings and replica sets.
@@ -127,6 +130,7 @@ impl QuorumSetup {
         Self {
             read_quorum: usize::from(config.r),
             write_quorum: usize::from(config.w.saturating_sub(early).max(1)),
+            writes_read_first: false,
             // Without a failure detector no node is ever suspected, so fallbacks are never used.
             is_sloppy: config.sloppy && config.detector != Detector::Off,
             key_counts: replica_sets,
@@ -153,8 +157,9 @@ impl QuorumSetup {
                 WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
                 WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
             };
-            let writes = has_writer && can(self.write_quorum, writers, NodeSet::EMPTY);
             let reads = can(self.read_quorum, readers, home.intersection(self.recovering));
+            let writes =
+                has_writer && can(self.write_quorum, writers, NodeSet::EMPTY) && (reads || !self.writes_read_first);
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };

@@ -106,22 +106,22 @@ fn is_built_without(index: &TraceIndex, add: &OperationSpan, (sum, end): (i64, R
     let all = &all[..all.partition_point(|it| it.when.record < end)];
     let (earlier, later) = all.split_at(all.partition_point(|it| it.when.record < add.record));
     // Two versions can have the same sum, so every add that could have led to it is followed.
-    let mut bases = vec![sum];
+    let mut bases = Vec::new();
     for applied in later.iter().rev() {
-        if bases.iter().rev().any(|base| *base == applied.values[1]) {
+        if applied.values[1] == sum || bases.iter().rev().any(|base| *base == applied.result()) {
             if applied.op == add.op {
                 return false;
             }
-            bases.push(applied.values[0]);
+            bases.push(applied.base());
         }
     }
     let mut known =
         earlier.iter().rev().take(REQUESTS_SEARCHED).map(|it| it.values[1]).chain(later.first().map(|it| it.values[0]));
-    later.iter().any(|it| it.op == add.op) && known.any(|sum| bases.contains(&sum))
+    later.iter().any(|it| it.op == add.op) && known.any(|it| it == sum || bases.iter().any(|base| base.0 == it))
 }
 
-/// The adds that a read may lack without its value showing it: the latest, and older ones that no add has built on
-/// because a stopped or cut-off replica holds them.
+/// The adds that a read may lack without its value showing it: the latest, and older ones that no surviving add has
+/// built on, because only a stopped or cut-off replica holds them.
 struct Suspects<'a> {
     index: &'a TraceIndex,
     lost: &'a BTreeMap<OpId, RecordId>,
@@ -136,8 +136,13 @@ impl<'a> Suspects<'a> {
         let mut bases = BTreeSet::new();
         let applied = index.applied_adds().iter().rev().filter(|it| it.when.record.0 < records);
         let last = applied.filter(|it| {
-            bases.insert(it.values[0]);
-            !bases.contains(&it.values[1])
+            let is_built_on = bases.contains(&it.result());
+            let counts = !lost.contains_key(&it.op)
+                && index.operation(it.op).is_some_and(|add| acknowledged_at(add, records).is_some());
+            if is_built_on || counts {
+                bases.insert(it.base());
+            }
+            !is_built_on
         });
         Self { index, lost, upcoming: last.filter_map(|it| index.operation(it.op)).collect(), unmerged: Vec::new() }
     }

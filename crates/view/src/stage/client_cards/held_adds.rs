@@ -2,6 +2,7 @@
 //! lost.
 
 use netsplit_protocols::backup::node::{Backup, ReadRouting};
+use netsplit_sim::base::OpId;
 use netsplit_sim::protocol::Value;
 
 use crate::playback::Playback;
@@ -31,9 +32,12 @@ fn is_in_a_later_sum(playback: &Playback, add: &OperationSpan) -> bool {
     let since = all[all.partition_point(|it| it.when.record < add.record)..].iter();
     let mut since = since.take_while(|it| it.when.record.0 < seen);
     let Some(first) = since.find(|it| it.op == add.op) else { return false };
+    // Of two siblings with the same sum, the next add may have built on the other.
+    let drops_it =
+        |op: OpId| index.client_merges().iter().rfind(|it| it.op == op).is_some_and(|it| it.dropped.contains(&add.op));
     let last = since
         .filter(|it| it.node == first.node)
-        .try_fold(first, |last, next| (next.values[0] == last.values[1]).then_some(next));
+        .try_fold(first, |last, next| (next.values[0] == last.values[1] && !drops_it(next.op)).then_some(next));
     let Some(last) = last.filter(|last| last.op != add.op) else { return false };
     // The version that replaced it may have the same sum by chance.
     let merges = &index.merges()[index.merges().partition_point(|merge| merge.when < first.when)..];

@@ -4,6 +4,7 @@ use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::Now;
 use crate::family::run_view::view_of;
+use crate::stage::NodeFrame;
 use crate::trace::index::LeadershipRole;
 
 /// A leader or primary that has been superseded and doesn't know it.
@@ -16,6 +17,8 @@ pub struct Rivalry {
     pub kind: RivalryKind,
     /// Whether the two are primaries of epochs, rather than leaders of terms.
     pub has_primary: bool,
+    /// Whether both can still acknowledge writes, on different sides of a partition.
+    pub is_ongoing: bool,
 }
 
 /// What harm a superseded leader does.
@@ -48,7 +51,8 @@ impl Rivalry {
             RivalryKind::Zombie if self.has_primary => Some(("No split brain", "the old primary can’t acknowledge")),
             RivalryKind::Zombie => Some(("No split brain", "only the majority can acknowledge")),
             RivalryKind::TwoPrimaries => None,
-            RivalryKind::SplitBrain => Some(("Split brain", "both sides acknowledge writes")),
+            RivalryKind::SplitBrain if self.is_ongoing => Some(("Split brain", "both sides acknowledge writes")),
+            RivalryKind::SplitBrain => Some(("Split brain", "both have acknowledged writes")),
         }
     }
 }
@@ -70,12 +74,32 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let has_old_acknowledged = now.acknowledged_write(old_only, since).is_some();
     // A follower may forward a write to the new leader.
     let new_side = now.frame.sides.iter().map(|side| side.nodes).find(|side| side.contains(new) && !side.contains(old));
+    let is_able = kind.can_acknowledge() || old_term == new_term;
     let kind = if has_old_acknowledged && now.acknowledged_write(new_side.unwrap_or(new_only), elected).is_some() {
         RivalryKind::SplitBrain
-    } else if kind != RivalryKind::Fenced && (has_old_acknowledged || old_term == new_term) {
+    } else if kind != RivalryKind::Fenced && is_able {
         RivalryKind::TwoPrimaries
+    } else if kind == RivalryKind::Zombie && has_old_acknowledged {
+        // It has been stopped too late to say that it did no harm.
+        return None;
     } else {
         kind
     };
-    Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup() })
+    let is_running = |node: NodeId| now.frame.node(node).is_some_and(NodeFrame::is_running);
+    let is_ongoing = is_able && new_side.is_some() && is_running(old) && is_running(new);
+    Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup(), is_ongoing })
+}
+
+/// The leaders that have been replaced and can't acknowledge a write. They stay zombies if their successor, or some of the
+/// nodes that elected it, have crashed since.
+pub(super) fn zombies(now: &Now<'_>, rivalry: Option<Rivalry>) -> NodeSet {
+    let spans = now.index.leadership_spans().iter().rev();
+    let newest =
+        spans.filter(|it| it.role == LeadershipRole::Leader && now.has_passed(it.from)).map(|it| it.term).max();
+    let view = view_of(now.playback.session().cluster());
+    let is_zombie = |node: &NodeId| match rivalry {
+        Some(rivalry) if rivalry.old == *node => rivalry.kind == RivalryKind::Zombie,
+        _ => view.superseded_leader(*node) == RivalryKind::Zombie,
+    };
+    now.leaders().filter(|(term, _)| Some(*term) < newest).map(|(_, node)| node).filter(is_zombie).collect()
 }

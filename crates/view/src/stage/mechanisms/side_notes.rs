@@ -4,6 +4,7 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::NodeSet;
 
 use super::{Mechanisms, Now, Rivalry, RivalryKind, TallySubject};
+use crate::panels::partition_preview::Election;
 use crate::stage::{DisplayRole, Hue, client_hue, side_size};
 use crate::trace::sides::Side;
 
@@ -63,7 +64,10 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
             _ => {
                 let mut tallies = shown.tallies.iter();
                 let is_counted = tallies.any(|it| it.subject == TallySubject::Reach && side.nodes.contains(it.node));
-                let (strong, power, short) = majority_words(side, now.index.is_primary_backup());
+                let (strong, mut power, short) = majority_words(side, now.index.is_primary_backup());
+                if side.has_quorum() && matches!(Election::of(now.frame), Election::LacksVotesOf(_)) {
+                    power = "but too few can vote";
+                }
                 let text = if is_counted { format!(" {power}") } else { format!(" {}, {power}", side_size(side)) };
                 Some(SideNote {
                     short: Some((format!("{}:", side_size(side)), short)),

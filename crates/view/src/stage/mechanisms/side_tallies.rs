@@ -25,7 +25,7 @@ pub struct SideTally {
     pub reached: u8,
     pub members: u8,
     pub needed: u8,
-    /// Whether `needed` is a majority that a leader counts. Otherwise it is W.
+    /// Whether `needed` is a majority that a leader counts. Otherwise it is W, or R if an add reads that many first.
     pub has_leader: bool,
     /// The counter's latest values on this side since it was cut off, the present one last. Empty if it has none.
     pub values: Vec<i64>,
@@ -81,7 +81,11 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let running = || now.frame.nodes.iter().filter(is_running);
         let is_replica = |it: &&NodeFrame| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_some());
         let (reached, members, needed) = match config {
-            Some(config) => (running().filter(is_replica).count() as u8, config.n, config.w),
+            Some(config) => {
+                let reads_first = displayed_key(now.playback).is_some_and(|key| config.queries_timestamp(&key));
+                let needed = if reads_first { config.w.max(config.r) } else { config.w };
+                (running().filter(is_replica).count() as u8, config.n, needed)
+            }
             None => (side.reach, side.total_voters, side.majority_size()),
         };
         let clients = now.frame.clients.iter().filter(|it| side.nodes.contains(it.contact));
@@ -144,8 +148,10 @@ fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<
         }
         _ => None,
     });
-    let is_new =
-        |(op, _): &(_, i64)| now.index.operation(*op).and_then(|it| it.committed).is_some_and(|when| when > since);
+    // After a wipe, an old leader can commit an index for the second time, which isn't recorded as a commit.
+    let is_new = |(op, _): &(_, i64)| {
+        now.index.operation(*op).is_some_and(|it| it.committed.or(it.ended.as_ref().map(|end| end.0)) > Some(since))
+    };
     let has_counted = |(op, _): &(_, i64)| now.index.operation(*op).is_some_and(|it| !now.index.is_abandoned(it));
     Some(adds.take_while(is_new).filter(has_counted).map(|(_, amount)| amount).collect())
 }

@@ -44,7 +44,7 @@ pub struct Tally {
     pub state: TallyState,
     /// Whether the client has been told that this attempt at its request succeeded.
     pub is_acknowledged: bool,
-    /// Whether its client has sent another write since.
+    /// Whether its client has sent another request of the same kind since.
     pub is_previous: bool,
     /// Whether a leader counts. Otherwise a coordinator does, towards R or W.
     pub has_leader: bool,
@@ -144,7 +144,8 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
         .any(|outage| outage.fault == OutageKind::Down(round.node));
     let is_outdated = now.seen_by == SeenBy::Observer
         && (end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)))
-            || is_given_up(now, round));
+            || is_given_up(now, round)
+            || end.is_none() && is_committed_by_a_successor(now, round));
     // The requests that set up a demonstration are no part of it.
     let opening = demo_start(now.playback.session().scenario());
     let is_prelude = opening.is_some_and(|start| round.from.at < start && start <= now.playback.session().now().time);
@@ -168,6 +169,14 @@ fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
         || now.frame.has_counter
             && now.frame.sides.is_empty()
             && now.operations_since(round.from).iter().any(|it| is_alike(it) && now.is_acknowledged(it))
+}
+
+/// Whether a later leader has committed the entry that a round counts the replicas of.
+fn is_committed_by_a_successor(now: &Now<'_>, round: &QuorumRound) -> bool {
+    let committed = now.index.operation(round.request.op).and_then(|it| it.committed).filter(|it| now.has_passed(*it));
+    let Some(committed) = committed else { return false };
+    let commits = now.index.commits();
+    commits.get(commits.partition_point(|it| it.when < committed)).is_some_and(|it| it.node != round.node)
 }
 
 /// Whether the round's request was made by hand or scheduled by the scenario, rather than being automatic traffic.
@@ -254,7 +263,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         is_previous: now
             .operations_since(TracePoint { record: op_span.record, at: op_span.invoked_at })
             .iter()
-            .any(|it| it.client == op_span.client && !it.operation.update.is_read()),
+            .any(|it| it.client == op_span.client && it.operation.update.is_read() == is_read),
         has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
         hue: if is_observed && !is_read {
             write_hue(now.playback, &now.frame.write_colours, op_span.op)

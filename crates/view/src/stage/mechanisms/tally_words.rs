@@ -64,7 +64,8 @@ impl Tally {
             (TallySubject::Reach, _) if self.has_leader => (needs, "too few to commit", Tone::Wait),
             (TallySubject::Reach, _) => (needs, "too few seem alive", Tone::Wait),
             (TallySubject::Read, TallyState::Stuck) if !self.has_leader => {
-                return (format!("Stuck at {count}"), format!("the read needs {quorum}"), Tone::Wait);
+                let read = if self.is_previous { "an earlier read needed" } else { "the read needs" };
+                return (format!("Stuck at {count}"), format!("{read} {quorum}"), Tone::Wait);
             }
             (TallySubject::Read, TallyState::Stuck) => {
                 (format!("Stuck at {count}"), "can’t answer the read", Tone::Wait)
@@ -125,6 +126,9 @@ impl Tally {
             }
             TallyState::Stuck if self.has_leader => {
                 (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
+            }
+            TallyState::Stuck if self.is_previous => {
+                (format!("Stuck at {count}"), format!("an earlier write needed {quorum}"), Tone::Wait)
             }
             TallyState::Stuck => (format!("Stuck at {count}"), format!("the write needs {quorum}"), Tone::Wait),
             TallyState::Counting if self.has_leader => (needs, format!("{value} isn’t committed yet"), Tone::Plain),

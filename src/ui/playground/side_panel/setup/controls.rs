@@ -77,7 +77,8 @@ fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_
 /// The two remedies for split brain and lost writes.
 fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>) -> AnyView {
     let fence = |is_on: bool| {
-        let effect = "It stops when its lease expires, and only then is a replica promoted. This prevents split brain.";
+        let effect =
+            "It rejects writes once its lease expires, and only then is it replaced. This prevents split brain.";
         let replay = if is_on { "Replay without fencing" } else { "Replay with fencing" };
         view! {
             <div class="setup-card" class:advised=!is_on>

@@ -3,6 +3,7 @@
 
 use netsplit_protocols::leaderless::node::VersionContent;
 use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
 
@@ -18,6 +19,20 @@ pub(crate) struct AppliedAdd {
     pub(crate) node: NodeId,
     /// The number that it added to, and the sum.
     pub(crate) values: [i64; 2],
+    /// Their timestamps, under LWW. They tell apart two versions that have the same sum.
+    stamps: [Option<LwwTimestamp>; 2],
+}
+
+impl AppliedAdd {
+    /// The version that it added to.
+    pub(crate) fn base(&self) -> (i64, Option<LwwTimestamp>) {
+        (self.values[0], self.stamps[0])
+    }
+
+    /// The version that it led to.
+    pub(crate) fn result(&self) -> (i64, Option<LwwTimestamp>) {
+        (self.values[1], self.stamps[1])
+    }
 }
 
 /// A read has returned several siblings, each of them the sum of some adds.
@@ -56,7 +71,7 @@ fn amount(tables: &Tables, op: OpId) -> Option<i64> {
 pub(super) fn record_sum(
     op: OpId,
     (node, when): (NodeId, TracePoint),
-    contents: &[VersionContent],
+    (contents, stamps): (&[VersionContent], [Option<LwwTimestamp>; 2]),
     tables: &mut Tables,
 ) {
     let is_known = tables.applied_adds.last().is_some_and(|last| (last.op, last.node) == (op, node));
@@ -64,7 +79,7 @@ pub(super) fn record_sum(
         && let [content] = contents
         && let Some(Value::Int(sum)) = content.value()
     {
-        tables.applied_adds.push(AppliedAdd { when, op, node, values: [sum.saturating_sub(amount), *sum] });
+        tables.applied_adds.push(AppliedAdd { when, op, node, values: [sum.saturating_sub(amount), *sum], stamps });
     }
 }
 

@@ -138,7 +138,12 @@ impl ReplicaTracker {
                 self.sets.on_sent(request.op, key, versions);
                 // Under LWW, the coordinator sends the version that it holds, which may have beaten the write.
                 if !matches!(plain_versions(versions), Versions::Lww(_)) {
-                    super::adds::record_sum(request.op, (from, when), &plain_versions(versions).contents(), tables);
+                    super::adds::record_sum(
+                        request.op,
+                        (from, when),
+                        (&plain_versions(versions).contents(), [None; 2]),
+                        tables,
+                    );
                 }
                 self.lineage.on_sent(request.op, key, plain_versions(versions));
             }
