@@ -141,7 +141,8 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
     for (actions, rule) in [
         ([&[database("cassandra-quorum")][..], &failover].concat(), "ReadAskedCutOffReplica"),
         (
-            [&[Action::Change(Change::Protocol(Protocol::Backup))][..], &failover, &crash].concat(),
+            [&[Action::Change(Change::Protocol(Protocol::Backup))][..], &failover, &crash, &[HealAll, Watch(2)]]
+                .concat(),
             "no backup serves a lost write",
         ),
         (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
@@ -176,6 +177,35 @@ fn a_read_is_stale_if_it_lacks_an_old_add_on_a_crashed_replica() {
     let read = [Action::Change(Change::Class(Class::ALL[3])), Watch(13), Send(1, 66), Watch(11)];
     let (_, checks) = expect_no_contradiction(&[&partition[..], &read].concat());
     assert!(checks.has_seen("a read that isn't stale misses only lost adds"));
+}
+
+#[test]
+fn what_would_look_wrong_is_explained() {
+    use Action::{CutForMe, IsolateClient, ToggleCrash, Watch};
+    let restart = vec![CutForMe, ToggleCrash(0), ToggleCrash(1), Watch(2), ToggleCrash(1), Watch(10)];
+    for (actions, rule) in [(vec![IsolateClient(1), Watch(10)], "ClientCutOff"), (restart, "LogsNotApplied")] {
+        let (visitor, checks) = expect_no_contradiction(&actions);
+        assert!(checks.has_seen(rule), "{rule} in {:?}", visitor.statements());
+    }
+}
+
+#[test]
+fn an_add_on_a_crashed_primary_that_is_cut_off_is_only_at_risk() {
+    use Action::{CutForMe, HealAll, ToggleCrash, Watch};
+    let crashes = [
+        Action::Change(Change::Protocol(Protocol::Backup)),
+        CutForMe,
+        Watch(35),
+        ToggleCrash(0),
+        ToggleCrash(1),
+        Watch(2),
+    ];
+    let counts = |actions: &[Action]| {
+        let score = expect_no_contradiction(actions).0.score();
+        (score.writes_at_risk, score.lost_writes.count)
+    };
+    assert_eq!(counts(&crashes), (1, 0));
+    assert_eq!(counts(&[&crashes[..], &[HealAll, Watch(2)]].concat()), (0, 1));
 }
 
 #[test]

@@ -194,7 +194,7 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
         Some(_) if leaderless.is_some_and(|it| it.queries_timestamp(&key)) => {
             "Each add queries R replicas, then writes the sum."
         }
-        Some(_) if leaderless.is_some_and(|it| it.r > 1) => "An add reads one replica, not R, and writes the sum.",
+        Some(_) if leaderless.is_some_and(|it| it.r > 1) => "An add reads one replica, not R, then writes.",
         Some(_) => "Each add reads one replica and writes the sum.",
         None => "Each add is one entry in the replicated log.",
     };

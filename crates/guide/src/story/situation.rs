@@ -2,13 +2,13 @@
 //! playground's first minute is one path through it.
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::StageFrame;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::TallyState;
-use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
+use netsplit_view::stage::{NodeFrame, StageFrame};
+use netsplit_view::trace::index::{KeyEventKind, OperationSpan, OutageKind, TracePoint};
 
 use super::demo::{Demo, is_home, is_playground};
 use super::first_minute::START_TIME;
@@ -23,6 +23,8 @@ use crate::setup::only_adds;
 pub(super) const NEWS_LASTS: SimDuration = SimDuration::from_secs(4);
 /// The first election is over by this time, and is no news when the page opens.
 const START_UP: SimTime = SimTime::from_millis(1_500);
+/// A leader reaches a restarted node within this time, if it can.
+const FIRST_CONTACT: SimDuration = SimDuration::from_millis(300);
 /// How many of the latest requests are searched for adds that committed after their timeout.
 const REQUESTS_SEARCHED: usize = 256;
 
@@ -122,6 +124,7 @@ impl<'a> Situation<'a> {
         if self.frame.mechanisms.merge.is_none() && !self.frame.mechanisms.is_for_one_instant() {
             panel.statements.extend(self.frame.last_link.map(|(one, other)| Statement::LastLink(one, other)));
             panel.statements.extend(self.late_commits());
+            panel.statements.extend(self.cut_off_client().or_else(|| self.unapplied_logs()));
         }
         if !only_adds(self.playback.session()) {
             let crdt = StoryAction::ReplayWithCrdt;
@@ -155,6 +158,31 @@ impl<'a> Situation<'a> {
         let adds: Vec<_> = recent.filter(|it| !it.operation.update.is_read()).filter(is_late).map(|it| it.op).collect();
         let is_raft = self.scenario().system.as_raft().is_some();
         (self.frame.has_counter && is_raft && !adds.is_empty()).then_some(Statement::CommittedAfterTimeout(adds))
+    }
+
+    /// A client of the shared counter that reaches no node. It has no side of its own on the stage.
+    fn cut_off_client(&self) -> Option<Statement> {
+        let client = self.frame.clients.iter().find(|it| self.frame.has_counter && it.reachable_nodes.is_empty())?;
+        Some(Statement::ClientCutOff(client.id))
+    }
+
+    /// The Raft nodes that show an old value because no leader has reached them since their restart.
+    fn unapplied_logs(&self) -> Option<Statement> {
+        self.scenario().system.as_raft().filter(|_| self.frame.has_counter)?;
+        let (index, cluster) = (self.playback.trace_index(), self.playback.session().cluster());
+        let (now, seen) = (self.playback.session().now().time, self.playback.records_at_cursor());
+        let waits = |node: &NodeId| {
+            let mut crashes = index.outages().iter().filter(|it| it.fault == OutageKind::Down(*node));
+            let crash = crashes.rfind(|it| it.from.record.0 < seen);
+            let Some(restart) = crash.and_then(|it| it.until).filter(|it| it.at + FIRST_CONTACT < now) else {
+                return false;
+            };
+            let mut since = index.commit_indexes().iter().rev().take_while(|(when, ..)| *when > restart);
+            !since.any(|(when, other, _)| other == node && when.record.0 < seen)
+                && cluster.observation(*node).is_some_and(|it| it.applied_index < it.last_index)
+        };
+        let nodes: NodeSet = self.frame.nodes_where(NodeFrame::is_running).iter().filter(waits).collect();
+        (!nodes.is_empty()).then_some(Statement::LogsNotApplied(nodes))
     }
 
     /// The offer to partition a cluster that can be partitioned, unless a replay is about to.

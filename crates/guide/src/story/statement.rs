@@ -28,6 +28,10 @@ pub enum Statement {
     HowToPartition,
     /// Cutting this one link would partition the network.
     LastLink(NodeId, NodeId),
+    /// This client's links to all nodes are cut.
+    ClientCutOff(ClientId),
+    /// These Raft nodes have restarted, and have yet to learn how much of their logs is committed.
+    LogsNotApplied(NodeSet),
     /// This node has a long queue, or several nodes have. The flag says whether it is the leader.
     Overloaded(Option<(NodeId, bool)>),
     /// Several clients believe that they hold the lock. The text names them.
@@ -212,6 +216,13 @@ impl Statement {
 
     /// Whether it takes the line under the headline for itself, because the picture would be puzzling without it.
     pub(super) fn is_urgent(&self) -> bool {
-        matches!(self, Self::LastLink(..) | Self::CommittedAfterTimeout(_) | Self::ReadAskedCutOffReplica(_))
+        matches!(
+            self,
+            Self::LastLink(..)
+                | Self::CommittedAfterTimeout(_)
+                | Self::ReadAskedCutOffReplica(_)
+                | Self::ClientCutOff(_)
+                | Self::LogsNotApplied(_)
+        )
     }
 }

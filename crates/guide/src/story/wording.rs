@@ -6,7 +6,7 @@ mod partitions;
 mod quorums;
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::{ClientId, NodeId, OpId};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::Update;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::nodes::SERVICE_TIME;
@@ -78,11 +78,12 @@ impl<'a> Wording<'a> {
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
+            Statement::ClientCutOff(client) => self.client_cut_off(*client),
+            Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
             Statement::Overloaded(node) => overloaded(*node),
             Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
             Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
             Statement::TradeOff { class, lag } => self.trade_off(*class, lag.as_ref()),
-
             Statement::Forecast(forecast) => Words::detail(&forecast.to_string()),
             Statement::JustSplit { state, quorum, voters, has_primary } => {
                 partitions::just_split(*state, *quorum, *voters, *has_primary)
@@ -104,7 +105,6 @@ impl<'a> Wording<'a> {
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
             Statement::Rivals { rivalry, doomed, is_healed } => self.rivals(rivalry, *doomed, *is_healed),
-
             Statement::LwwMerge(merge) => self.lww_merge(merge),
             Statement::CounterMerge { has_losses } => merges::counter_merge(*has_losses),
             Statement::SetMerge => merges::set_merge(),
@@ -115,7 +115,6 @@ impl<'a> Wording<'a> {
             Statement::SiblingsRead { client, values } => self.siblings_read(*client, *values),
             Statement::ClientMerged { client, dropped } => self.client_merged(*client, dropped),
             Statement::SteppedDown { node, leader, term, log } => self.stepped_down(*node, *leader, *term, log),
-
             Statement::Healed { replicas_differ } => partitions::healed(*replicas_differ),
             Statement::HealedWithFault(fault) => partitions::healed_with_fault(*fault),
             Statement::NothingLost { has_earlier_losses: earlier, recovery } => self.nothing_lost(*earlier, *recovery),
@@ -123,7 +122,6 @@ impl<'a> Wording<'a> {
                 self.lost_after_heal(*write, *has_later_write, *cause, (*count, *earlier))
             }
             Statement::CommittedAfterTimeout(adds) => self.committed_after_timeout(adds),
-
             Statement::Event(caption) => {
                 Words::headline(&with_key_labels(&caption.text, &self.scenario().story.things))
             }
@@ -137,6 +135,10 @@ impl<'a> Wording<'a> {
             Statement::RequestsFailed { client, count, timed_out } => self.requests_failed(*client, *count, *timed_out),
             Statement::StaleRead { read, count } => self.stale_read(*read, *count),
         }
+    }
+
+    fn client_cut_off(&self, client: ClientId) -> Words {
+        Words::detail(&format!("{} is cut off from every node, so no request gets through.", self.name(client)))
     }
 
     fn title(&self) -> Words {
@@ -204,6 +206,12 @@ impl<'a> Wording<'a> {
             None => format!("{} adds", number_word(ops.len()).to_lowercase()),
         }
     }
+}
+
+fn logs_not_applied(nodes: NodeSet) -> Words {
+    let (who, applies) =
+        (list(nodes.iter()), if nodes.len() == 1 { "its log, but applies it" } else { "their logs, but apply them" });
+    Words::detail(&format!("After the restart, {who} kept {applies} only once a leader says what is committed."))
 }
 
 /// Names the node that has a long queue. It gives no count, which would change with every frame.

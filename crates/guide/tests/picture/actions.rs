@@ -33,6 +33,8 @@ pub(super) enum Action {
     ToggleSlow(u8),
     Wipe(u8),
     Isolate(u8),
+    /// Puts a client on a side of its own in the Partition dialog.
+    IsolateClient(u8),
     CutOneWay(u8, u8),
     /// Drags a node to one of the map's sites.
     Move(u8, u8),

@@ -70,8 +70,7 @@ impl<'a> Trial<'a> {
 
 pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     // A slow node may be too slow for any client, and a clock that is far off stops its node.
-    let commands = page.playback.session().active_branch().commands();
-    if commands.iter().any(|(_, it)| matches!(it, Command::SetService { .. } | Command::StepWall { .. })) {
+    if page.has_unusual_machine() {
         return Ok(());
     }
     for statement in &page.told.statements {
@@ -140,10 +139,12 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         Statement::ClassInPartition(_, InPartition::OneSideWrites) => {
             sides.iter().filter(|side| now(**side)).count() < 2
         }
-        // An old leader that hears of the new one steps down, and may pass the add on.
+        // An old leader that hears of a later term steps down, and may pass the add on.
         Statement::Rivals { rivalry, .. }
             if truth.running().contains(rivalry.old)
-                && !sides.iter().any(|it| it.contains(rivalry.old) && it.contains(rivalry.new)) =>
+                && !sides.iter().any(|it| {
+                    it.contains(rivalry.old) && it.iter().any(|node| truth.term(node) >= Some(rivalry.new_term))
+                }) =>
         {
             let old = NodeSet::EMPTY.with(rivalry.old);
             match rivalry.kind {

@@ -7,7 +7,7 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::{Command, NodeStatus, Outcome};
-use netsplit_view::playback::caption::Caption;
+use netsplit_view::playback::caption::{Caption, Rank};
 use netsplit_view::stage::mechanisms::{Rivalry, Tally};
 
 use super::page::{Checks, Page, Verdict};
@@ -41,7 +41,8 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !["Overloaded", "ReadAskedCutOffReplica"].contains(kind))
+    const RARE: [&str; 4] = ["Overloaded", "ReadAskedCutOffReplica", "ClientCutOff", "LogsNotApplied"];
+    kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
 fn first_word(text: &str) -> &str {
@@ -80,11 +81,12 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
+        Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
+        Statement::LogsNotApplied(nodes) => nodes.iter().all(|node| truth.has_unapplied_log(node)),
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
         Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
         Statement::Quorum { tally, client, is_at_leader } => quorum_holds(page, tally, *client, *is_at_leader),
         Statement::TradeOff { class, lag } => trade_off_holds(page, *class, lag.as_ref()),
-
         Statement::Forecast(forecast) => is_script || partitions::forecast_holds(page, forecast),
         Statement::JustSplit { state, quorum, voters, has_primary } => {
             state_holds(page, *state) && partitions::needs_majority(page, *quorum, *voters, !has_primary)
@@ -108,7 +110,6 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         }
         Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
         Statement::Rivals { rivalry, doomed, is_healed } => rivals_hold(page, rivalry, *doomed, *is_healed),
-
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
         Statement::CounterMerge { has_losses } => is_script || heals::counter_merge(page, *has_losses),
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
@@ -119,7 +120,6 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SiblingsRead { client, values } => truth.world.last_read(*client).map(<[_]>::len) == Some(*values),
         Statement::ClientMerged { dropped, .. } => has_rule(page, Conflicts::Siblings) && heals::dropped(page, dropped),
         Statement::SteppedDown { node, leader, term, log } => heals::stepped_down(page, *node, *leader, *term, log),
-
         Statement::Healed { replicas_differ } => heals::healed(page, *replicas_differ),
         Statement::HealedWithFault(fault) => truth.cut_links() == 0 && state_holds(page, *fault),
         Statement::NothingLost { has_earlier_losses, recovery } => {
@@ -129,7 +129,6 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause, count + earlier)
         }
         Statement::CommittedAfterTimeout(adds) => heals::committed_late(page, adds),
-
         Statement::Event(caption) => is_script || event_holds(page, caption),
         Statement::ValuesMeet([one, other]) => one != other && truth.held().windows(2).any(|it| it[0] != it[1]),
         Statement::Removed { node, voters } => truth.all().contains(*node) && *voters < truth.all().len(),
@@ -235,6 +234,9 @@ fn is_last_link(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
 /// Whether an event has happened in the last four seconds, and is told as a thing of the past.
 fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
     let now = page.playback.session().now().time;
+    if caption.rank == Rank::Invariant {
+        return page.playback.violations().any(|it| it.at.time == caption.at);
+    }
     let is_present = |word: &str| PRESENT_TENSE.contains(&word.trim_end_matches([',', '.', ':']));
     // The reason after a colon may quote a node's response.
     let event = caption.text.split(": ").next().unwrap_or_default();

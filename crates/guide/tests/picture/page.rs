@@ -76,6 +76,12 @@ pub(super) struct Page<'a> {
 }
 
 impl Page<'_> {
+    /// Whether a node has been made slow, or its clock has been moved.
+    pub(super) fn has_unusual_machine(&self) -> bool {
+        let commands = self.playback.session().active_branch().commands();
+        commands.iter().any(|(_, it)| matches!(it, Command::SetService { .. } | Command::StepWall { .. }))
+    }
+
     /// Whether a node has lost its disk. It has then forgotten its term, and Raft's guarantees don't hold.
     pub(super) fn has_wiped_disk(&self) -> bool {
         self.playback.session().active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)))

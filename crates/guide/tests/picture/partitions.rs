@@ -86,6 +86,7 @@ pub(super) fn majority_commits(page: &Page<'_>) -> bool {
     truth.is_partitioned()
         && (truth.can_commit() || !page.is_free_play && page.playback.trace_index().memberships().len() > 1)
         && !(page.is_free_play
+            && !page.has_unusual_machine()
             && truth.all().iter().any(|node| truth.reaches_majority(node) && truth.awaits_lease(node)))
         && !(page.is_free_play && page.frame.mechanisms.tallies.iter().any(is_stuck))
 }

@@ -45,6 +45,9 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("a leader's badge is on a leader", page.truth.leads_in(node.id).is_some(), evidence)?;
         }
         if node.role == DisplayRole::Follower {
+            let zombies = page.frame.summary.split_once("has moved on: ").and_then(|(_, rest)| rest.split('.').next());
+            let is_named = zombies.is_some_and(|names| names.contains(&node.id.to_string()));
+            checks.expect("the summary doesn't call a follower a zombie", !is_named, || page.frame.summary.clone())?;
             let leads = node.role_label.contains("leader") || node.accessible_name.contains("says: leader");
             checks.expect("a follower isn't called a leader elsewhere", !leads, evidence)?;
         }

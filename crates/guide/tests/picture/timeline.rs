@@ -1,6 +1,6 @@
 //! What the timeline's bars claim: when each request ran, which requests overlapped, and how each ended.
 
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::timeline::{RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize};
 use netsplit_view::stage::SeenBy;
 
@@ -32,6 +32,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 format!("{bar:?}")
             })?;
         }
+    }
+    let commands = page.playback.session().active_branch().commands();
+    for note in timeline.notes.iter().filter(|note| page.is_free_play && note.text.ends_with(" resumes")) {
+        let is_meant =
+            |(_, it): &(_, Command)| matches!(it, Command::Resume(node) if note.text.starts_with(&format!("{node} ")));
+        checks.expect("a node that resumes was resumed", commands.iter().any(is_meant), || format!("{note:?}"))?;
     }
     Ok(())
 }

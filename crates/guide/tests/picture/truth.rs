@@ -172,6 +172,16 @@ impl Truth<'_> {
         self.leads_in(node).is_some_and(|term| self.all().iter().any(|other| self.leads_in(other) > Some(term)))
     }
 
+    pub(super) fn exchanges_messages(&self, client: ClientId, node: NodeId) -> bool {
+        self.world.passes(client.into(), node.into()) && self.world.passes(node.into(), client.into())
+    }
+
+    /// Whether a Raft node has entries after its snapshot, and has applied none of them.
+    pub(super) fn has_unapplied_log(&self, node: NodeId) -> bool {
+        let raft = self.world.downcast::<Raft>().and_then(|world| world.node(node)?.process());
+        raft.is_some_and(|it| it.commit_index() == it.log().base().index && it.commit_index() < it.log().last_index())
+    }
+
     /// The term of the last entry in a Raft node's log.
     pub(super) fn last_entry_term(&self, node: NodeId) -> Option<u64> {
         let log = self.world.downcast::<Raft>()?.node(node)?.process()?.log();
@@ -180,7 +190,12 @@ impl Truth<'_> {
 
     /// Whether any node knows of a later term than this leader's.
     pub(super) fn has_been_replaced(&self, node: NodeId) -> bool {
-        self.all().iter().any(|other| self.world.observation(other).map(|it| it.epoch) > self.leads_in(node))
+        self.all().iter().any(|other| self.term(other) > self.leads_in(node))
+    }
+
+    /// The latest term that a node knows of, unless it is down.
+    pub(super) fn term(&self, node: NodeId) -> Option<u64> {
+        self.world.observation(node).map(|it| it.epoch)
     }
 
     /// Whether a backup has lost its disk, and hasn't followed a primary since.

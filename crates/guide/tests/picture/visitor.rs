@@ -14,6 +14,8 @@ use netsplit_sim::sim::{Command, LinkSpec};
 use netsplit_test_assets::{known_systems, scenario};
 use netsplit_view::layout::{Point, StageSize};
 use netsplit_view::panels::partition_preview::suggested_sides;
+use netsplit_view::panels::readings::ReadingsTracker;
+use netsplit_view::panels::scoreboard::Score;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::stage::client_cards::form_key;
@@ -108,6 +110,11 @@ impl Visitor {
         StoryPanel::at_cursor(&self.playback, &frame, Audience::Driver).statements
     }
 
+    /// The scoreboard as it is now.
+    pub(super) fn score(&self) -> Score {
+        Score::at_cursor(&self.playback, &ReadingsTracker::default().at_cursor(&self.playback))
+    }
+
     /// Whether a client has had an add acknowledged since the visitor's last command.
     pub(super) fn has_late_acknowledgement(&self) -> bool {
         let session = self.playback.session();
@@ -162,6 +169,7 @@ impl Visitor {
                 map.move_command(node(moved).into(), map.site(node(to).into())?.clone())
             }
             Action::Isolate(it) if frame.nodes.len() > 1 => Command::Isolate(node(it).into()),
+            Action::IsolateClient(it) => Command::Isolate(client(it).into()),
             Action::Send(by, number) => request(by, frame.cards[0].write_kind.parse(&number.to_string()).ok()?),
             Action::WriteBack(choice) => {
                 let (by, choices) = StoryPanel::sibling_question(&self.playback, frame)?;

@@ -5,6 +5,8 @@ mod inspector;
 mod stage;
 mod words;
 
+pub(crate) use stage::newest_primary;
+
 use netsplit_protocols::backup::monitors::succession;
 use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, Lease, LogPosition, ReadRouting};
 use netsplit_protocols::raft::node::Configuration;
@@ -66,11 +68,11 @@ impl ProtocolView for Backup {
         if elects_by_majority(config) && copies <= majority(usize::from(world.config().nodes)) {
             // Without a lease, a stale primary keeps serving alongside the new one.
             let primaries: NodeSet = match config.fencing {
-                true => stage::newest_primary(world).and_then(Backup::primary).into_iter().collect(),
+                true => newest_primary(world).and_then(Backup::primary).into_iter().collect(),
                 // A replaced primary may have stopped acknowledging, for lack of replicas.
                 false => {
                     let all = world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node);
-                    let newest = stage::newest_primary(world).and_then(Backup::primary);
+                    let newest = newest_primary(world).and_then(Backup::primary);
                     all.filter(|it| {
                         Some(*it) == newest
                             || stage::superseded_primary(world, *it).is_none_or(RivalryKind::can_acknowledge)
@@ -91,12 +93,12 @@ impl ProtocolView for Backup {
             };
         }
         let witness = config.witness.filter(|_| config.has_failover()).map(NodeId);
-        let node = witness.or_else(|| stage::newest_primary(world)?.primary()).unwrap_or(NodeId(1));
+        let node = witness.or_else(|| newest_primary(world)?.primary()).unwrap_or(NodeId(1));
         AvailabilityRule::SingleWriter { node, required_replicas: copies }
     }
 
     fn write_quorum(world: &World<Self>, _: NodeId) -> Option<WriteQuorum> {
-        let at = stage::newest_primary(world)?.primary()?;
+        let at = newest_primary(world)?.primary()?;
         let config = world.protocol();
         let from = config.data_nodes(NodeSet::first(world.config().nodes)).without(at);
         let in_sync = world.node(at).and_then(|slot| slot.process()?.awaited_backups());

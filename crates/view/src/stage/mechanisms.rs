@@ -28,6 +28,7 @@ pub use tally_words::Tone;
 pub use crate::playback::deposed::Beat;
 
 use crate::playback::pauses::Pause;
+use crate::stage::screen_reader_summary::summarize_stage;
 use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
@@ -174,7 +175,12 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
         {
             card.siblings = read;
         }
+        let summarize = |frame: &StageFrame| summarize_stage(&frame.nodes, &frame.links, &frame.sides);
+        let before = (shown.step_down.is_some() || !zombies.is_empty()).then(|| summarize(frame));
         colour_counter(frame, &shown, &hues, zombies);
+        if let Some(before) = before {
+            frame.summary = frame.summary.replacen(&before, &summarize(frame), 1);
+        }
     }
     if let Some(card) = &shown.merge {
         card.colour_discs(frame);

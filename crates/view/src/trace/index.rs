@@ -252,15 +252,16 @@ impl TraceIndex {
     /// is earlier in the log.
     #[must_use]
     pub fn is_abandoned(&self, request: &OperationSpan) -> bool {
-        let Some((end, _)) = &request.ended else { return false };
-        let since = &self.commits()[self.commits().partition_point(|commit| commit.when < *end)..];
-        let ops = since.iter().filter_map(|commit| self.operation(commit.request?.op));
-        request.committed > Some(*end)
-            && ops.take_while(|it| it.op != request.op).any(|it| it.client == request.client && it.record > end.record)
+        let Some(committed) = request.committed else { return false };
+        let mut since = self.commits()[self.commits().partition_point(|commit| commit.when < committed)..].iter();
+        since
+            .find(|commit| commit.request.is_some_and(|it| it.op == request.op))
+            .is_some_and(|commit| commit.is_skipped)
     }
 
     /// Every time a node advanced its commit index, with the new index.
-    pub(crate) fn commit_indexes(&self) -> &[(TracePoint, NodeId, u64)] {
+    #[must_use]
+    pub fn commit_indexes(&self) -> &[(TracePoint, NodeId, u64)] {
         &self.tables.commit_indexes
     }
 

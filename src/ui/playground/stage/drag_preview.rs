@@ -111,7 +111,9 @@ pub(super) fn move_card(run_state: RunState, placing: LayoutState, taken: &mut V
     let (left, top) = (format!("{:.0}px", rect.centre().x), format!("{:.0}px", rect.centre().y));
     let card = view! {
         {was_rect.filter(|_| from != to).map(|it| label_at("origin", it.centre(), String::new(), was))}
-        <div class="effect" style:left=left style:top=top><strong>{title}</strong>{effects.into_iter().map(row).collect_view()}</div>
+        <div class="effect" style:left=left style:top=top><strong>{title}</strong>{effects.into_iter().map(row).collect_view()}
+            {(!is_held).then(|| view! { <small class="basis">"Estimated from network delays alone"</small> })}
+        </div>
     };
     Some(card.into_any())
 }
@@ -119,7 +121,7 @@ pub(super) fn move_card(run_state: RunState, placing: LayoutState, taken: &mut V
 /// The place of a card of this width, towards the bottom right, and how many of its rows fit there. During a drag it has
 /// all rows, and may lie over the clients' cards, which can't be used then. Afterwards it must cover nothing.
 fn card_place(layout: &Layout, (width, rows): (f32, usize), is_held: bool, blocked: &[Rect]) -> Option<(Rect, usize)> {
-    let height = |rows: usize| 42.0 + 22.0 * rows as f32;
+    let height = |rows: usize| 42.0 + 22.0 * rows as f32 + if is_held { 0.0 } else { 18.0 };
     let wish = Point::new(0.64 * layout.size.width, layout.size.height);
     let free = |rows: usize| Some((layout.free_rect(wish, (width + 24.0, height(rows)), blocked)?, rows));
     if !is_held {

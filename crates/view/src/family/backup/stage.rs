@@ -92,7 +92,7 @@ pub(super) fn superseded_primary(world: &World<Backup>, node: NodeId) -> Option<
 }
 
 /// The primary with the highest epoch, among the nodes that are not down.
-pub(super) fn newest_primary(world: &World<Backup>) -> Option<&Backup> {
+pub(crate) fn newest_primary(world: &World<Backup>) -> Option<&Backup> {
     let primaries = world.nodes().filter_map(|(_, slot)| slot.process()).filter(|it| it.leadership().is_some());
     primaries.max_by_key(|it| it.epoch())
 }

@@ -68,6 +68,7 @@ impl Indexable for Raft {
             RaftNote::Truncated { first, .. } => NoteSummary::Truncated { first: first.0 },
             RaftNote::AppendRefused { .. } => NoteSummary::Rejected,
             RaftNote::Committed { index } => NoteSummary::Committed { index: index.0 },
+            RaftNote::AppliedBefore { index, .. } => NoteSummary::Skipped { index: index.0 },
             RaftNote::SnapshotTaken { last } => NoteSummary::SnapshotTaken { index: last.index.0, term: last.term.0 },
             RaftNote::SnapshotInstalled { last } => {
                 NoteSummary::SnapshotInstalled { index: last.index.0, term: last.term.0 }
@@ -78,7 +79,6 @@ impl Indexable for Raft {
                 learners: configuration.learners,
             },
             RaftNote::PreVoteGranted { .. }
-            | RaftNote::AppliedBefore { .. }
             | RaftNote::ReadServed { .. }
             | RaftNote::ReadRefused { .. }
             | RaftNote::TransferBegun { .. }

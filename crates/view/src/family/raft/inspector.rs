@@ -9,6 +9,7 @@ use netsplit_protocols::raft::node::{
 use netsplit_sim::base::{Monotonic, NodeId, NodeSet, RecordId};
 use netsplit_sim::sim::{DropReason, NodeSlot};
 
+use super::stage::has_responded;
 use super::words;
 use crate::panels::inspector::context::{InspectContext, short_duration};
 use crate::panels::inspector::{Inline, InspectorPage, InspectorSection, InspectorTable, machine};
@@ -207,7 +208,10 @@ fn followers_section(leadership: &Leadership, now: Monotonic) -> InspectorSectio
             ReplicationMode::Pipeline => "sends at once",
             ReplicationMode::Snapshot { .. } => "sent a snapshot",
         };
-        let heard = format!("{} ago", short_duration(now.since(progress.heard_at)));
+        let heard = match has_responded(progress) {
+            true => format!("{} ago", short_duration(now.since(progress.heard_at))),
+            false => "not yet".to_owned(),
+        };
         vec![node.to_string(), progress.matched.to_string(), progress.next.to_string(), heard, mode.to_owned()]
     });
     group.table = Some(InspectorTable {

@@ -2,7 +2,7 @@
 
 use netsplit_check::Facts;
 use netsplit_protocols::raft::node::quorum::majority;
-use netsplit_protocols::raft::node::{Configuration, Leadership, Raft, RaftRole};
+use netsplit_protocols::raft::node::{Configuration, FollowerProgress, Leadership, Raft, RaftRole};
 use netsplit_sim::base::{Monotonic, NodeId, NodeSet};
 use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
@@ -119,6 +119,9 @@ fn viewer_knowledge(world: &World<Raft>, other: NodeId, seen_by: SeenBy) -> Opti
     match raft.role() {
         RaftRole::Leader(leadership) => {
             let (_, progress) = leadership.followers().iter().find(|(node, _)| *node == other)?;
+            if !has_responded(progress) {
+                return Some("no response yet".to_owned());
+            }
             Some(format!("holds {}, heard {} ago", progress.matched, format_tenths(now.since(progress.heard_at))))
         }
         RaftRole::Follower { leader: Some(leader) } if *leader == other => Some(known_leader_label(raft, now)),
@@ -161,6 +164,11 @@ fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
             && matches!(other.role(), RaftRole::Leader(_) | RaftRole::Follower { leader: Some(_) })
     });
     has_successor && leader.configuration().quorum().is_reached_by(newer)
+}
+
+/// Whether a follower has responded in this term. Until then, its `heard_at` is the time of the election.
+pub(super) fn has_responded(progress: &FollowerProgress) -> bool {
+    progress.round > 0 || progress.matched.0 > 0
 }
 
 /// Whether a leader reaches a quorum of its own voters that has heard of no later term. Beside a newer leader, that takes a lost disk

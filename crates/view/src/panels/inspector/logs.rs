@@ -72,7 +72,21 @@ impl LogTable {
         };
         let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
         let rows = shown.map(row).collect();
-        let note = note(&logs, frame, selected, has_primary);
+        let mut note = note(&logs, frame, selected, has_primary);
+        let commits = playback.trace_index().commits();
+        let is_skipped = |entry: &&LogCell| {
+            let commit = commits.get(commits.partition_point(|it| it.index < entry.index));
+            entry.is_committed
+                && commit.is_some_and(|it| it.is_skipped && (it.index, it.term) == (entry.index, entry.term))
+        };
+        let shown = entries_of(&logs, selected).iter().filter(|entry| indexes.contains(&entry.index));
+        let skipped: Vec<String> = shown.filter(is_skipped).map(|entry| format!("#{}", entry.index)).collect();
+        if !skipped.is_empty() {
+            note += &format!(
+                " It skips {}: a duplicate or abandoned request has no effect.",
+                crate::text::describe::list(skipped)
+            );
+        }
         Some(Self { note, indexes, term_prefix: if has_primary { 'e' } else { 't' }, rows })
     }
 }

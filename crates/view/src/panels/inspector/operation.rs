@@ -62,7 +62,11 @@ fn attempts_section<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &Op
 /// What actually happened to a write, which the client may not know.
 fn actual_outcome<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> Vec<Inline> {
     if let Some(committed) = op_span.committed.filter(|point| context.has_happened(point.record)) {
-        return vec![Inline::Text("committed, at ".to_owned()), Inline::Moment(committed.at)];
+        let words = match context.trace_index.is_abandoned(op_span) {
+            true => "skipped, because its client had given up by the time it was committed, at ",
+            false => "committed, at ",
+        };
+        return vec![Inline::Text(words.to_owned()), Inline::Moment(committed.at)];
     }
     let is_its =
         |request: Option<netsplit_sim::base::RequestId>| request.is_some_and(|request| request.op == op_span.op);

@@ -149,12 +149,11 @@ impl QuorumSetup {
                     || self.is_sloppy && max_reachable(connectivity, connectivity.running.difference(declining)) >= need
             };
             let has_writer = match writer {
-                WriteCoordinator::AnyNode => true,
+                WriteCoordinator::AnyNode => !connectivity.running.difference(self.recovering).is_empty(),
                 WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => true,
-                WriteCoordinator::ReplicaForAdds => {
+                WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => {
                     !home.difference(self.recovering).intersection(connectivity.running).is_empty()
                 }
-                WriteCoordinator::Replica => !home.intersection(connectivity.running).is_empty(),
                 WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
             };
             let reads = can(self.read_quorum, readers, home.intersection(self.recovering));
@@ -224,7 +223,7 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
         return "No key is in use yet.".to_owned();
     }
     let fallbacks = if able.iter().any(|able| able.needs_fallbacks) {
-        " Fallback nodes fill in for unreachable replicas."
+        " Fallback nodes fill in once the cut is noticed."
     } else {
         ""
     };
@@ -336,7 +335,7 @@ mod tests {
         assert_eq!(describe(false), "n1 and n2 can read and write; n3, n4 and n5 can’t read or write.");
         assert_eq!(
             describe(true),
-            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in for unreachable replicas."
+            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in once the cut is noticed."
         );
     }
 }

@@ -6,12 +6,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId};
+use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Key, Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::reported_loss;
-use crate::trace::index::{KeyEventKind, OperationSpan, OutageKind, ReplicaEvent, TraceIndex};
+use crate::trace::index::{
+    KeyEventKind, MessageOutcome, MessageSpan, OperationSpan, OutageKind, ReplicaEvent, TraceIndex,
+};
 
 /// How many requests before a read are searched for an add that it lacks.
 const REQUESTS_SEARCHED: usize = 16;
@@ -83,21 +85,41 @@ fn implied_by_the_log(index: &TraceIndex, lost: &BTreeMap<OpId, RecordId>, recor
     implied
 }
 
-/// Whether no message could get from the nodes that an add was sent to, to those that a later read was sent to.
+/// Whether links were cut, and no chain of messages led from the nodes that an add was sent to, to the reply to a later read.
 fn is_cut_off_from(index: &TraceIndex, add: &OperationSpan, (read, end): (&OperationSpan, RecordId)) -> bool {
-    let begun = index.outages().iter().take_while(|outage| outage.from.record < add.record);
-    let cut: Vec<&OutageKind> =
-        begun.filter(|it| it.until.is_none_or(|until| until.record > end)).map(|it| &it.fault).collect();
-    if cut.is_empty() {
+    let mut begun = index.outages().iter().take_while(|outage| outage.from.record < end);
+    if !begun
+        .any(|it| matches!(it.fault, OutageKind::Link { .. }) && it.until.is_none_or(|until| until.record > add.record))
+    {
         return false;
     }
-    let passes = |from: NodeId, to: NodeId| !cut.contains(&&OutageKind::Link { from: from.into(), to: to.into() });
-    let (all, mut reached): (_, NodeSet) =
-        (NodeSet::first(index.participants().0), add.attempts.iter().map(|it| it.to).collect());
-    while let Some(next) = all.difference(reached).iter().find(|to| reached.iter().any(|from| passes(from, *to))) {
-        reached.insert(next);
+    let all = index.messages();
+    let since = &all[all.partition_point(|it| it.message < add.record)..all.partition_point(|it| it.message < end)];
+    let is_reply = |it: &MessageSpan| {
+        it.to == read.client.into()
+            && it.end.is_some_and(|it| it.record < end)
+            && it.request.is_some_and(|it| it.op == read.op)
+    };
+    let Some((reply, server)) =
+        since.iter().rfind(|it| is_reply(it)).and_then(|it| Some((it.message, it.from.node()?)))
+    else {
+        return false;
+    };
+    // From which record on each node may know of the add.
+    let mut knows = vec![reply; usize::from(index.participants().0)];
+    add.attempts.iter().for_each(|attempt| knows[attempt.to.slot()] = add.record);
+    for message in since.iter().take_while(|it| it.message < reply) {
+        if knows[server.slot()] < reply {
+            break;
+        }
+        if let (Some(from), Some(to), Some(arrival)) = (message.from.node(), message.to.node(), message.end)
+            && !matches!(arrival.how, MessageOutcome::Dropped(_))
+            && knows[from.slot()] < message.message
+        {
+            knows[to.slot()] = knows[to.slot()].min(arrival.record);
+        }
     }
-    read.attempts.last().is_some_and(|attempt| !reached.contains(attempt.to))
+    knows[server.slot()] == reply
 }
 
 /// Whether the leaderless replicas arrived at the number `sum` without this add. Each add builds on one earlier sum.

@@ -92,9 +92,12 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
             OutageKind::Link { .. } | OutageKind::Partition(_) => continue,
         };
         // Of what happens to a node or link at one instant, only the last counts.
-        let is_renewed = |time: SimTime| {
-            recent.iter().any(|it| it.from > outage.from && it.fault == outage.fault && it.from.at == time)
+        let follows = |fault: &OutageKind| match (&outage.fault, fault) {
+            (OutageKind::Paused(paused), OutageKind::Down(down)) => paused == down,
+            (earlier, later) => earlier == later,
         };
+        let is_renewed =
+            |time: SimTime| recent.iter().any(|it| it.from > outage.from && follows(&it.fault) && it.from.at == time);
         if until != Some(outage.from.at) {
             add((outage.from.at, began));
         }

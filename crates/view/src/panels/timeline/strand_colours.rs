@@ -72,8 +72,15 @@ impl StrandColours {
     /// write that each side acknowledged.
     fn colour_writes(&mut self, input: &TimelineInput<'_>, period: &ConnectivityPeriod, end: u64) -> Vec<Option<OpId>> {
         let all = input.trace_index.operations();
-        let made = all[all.partition_point(|op_span| op_span.record < period.record)..].iter();
-        let made = made.take_while(|op_span| op_span.record.0 < end);
+        let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
+        let (earlier, later) = all.split_at(all.partition_point(|op_span| op_span.record < period.record));
+        // A write that was under way at the cut may have reached only one side.
+        let is_caught = |it: &&OperationSpan| {
+            let is_open = it.ended.as_ref().is_none_or(|(point, _)| point.record > period.record);
+            period.is_partitioned() && is_open && stage.hue_of(it.op) != Hue::Neutral
+        };
+        let caught = earlier[earlier.len().saturating_sub(WRITES_FOLLOWED)..].iter().filter(is_caught);
+        let made = caught.chain(later.iter().take_while(|op_span| op_span.record.0 < end));
         let mut writes: Vec<(usize, &OperationSpan, Option<SimTime>)> = Vec::new();
         for op_span in made.filter(|it| !it.operation.update.is_read() && it.operation.update.lock().is_none()) {
             let acked_at = match op_span.ended.as_ref().filter(|(point, _)| input.is_visible(point)) {
@@ -85,7 +92,6 @@ impl StrandColours {
             let side = node.and_then(|node| period.groups.iter().position(|group| group.contains(node)));
             writes.extend(side.map(|side| (side, op_span, acked_at)));
         }
-        let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
         // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
         let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
         let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();

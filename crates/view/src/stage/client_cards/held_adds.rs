@@ -1,10 +1,13 @@
 //! Finds adds that the cluster has given up on, although a running node still counts them. They are at risk, and not yet
 //! lost.
 
-use netsplit_protocols::backup::node::{Backup, ReadRouting};
-use netsplit_sim::base::OpId;
+use netsplit_check::Facts;
+use netsplit_protocols::backup::node::{Backup, Entry, ReadRouting};
+use netsplit_sim::base::{NodeId, OpId, SharedVec};
 use netsplit_sim::protocol::Value;
+use netsplit_sim::sim::NodeSlot;
 
+use crate::family::backup::newest_primary;
 use crate::playback::Playback;
 use crate::trace::index::OperationSpan;
 
@@ -16,13 +19,19 @@ pub(super) fn is_add_still_counted(playback: &Playback, add: &OperationSpan) -> 
     playback.session().scenario().counter.is_some() && (is_in_a_log(playback, add) || is_in_a_later_sum(playback, add))
 }
 
-/// Whether a running node has the add in its log, in a cluster whose backups serve reads.
+/// Whether a node has the add in its log, in a cluster whose backups serve reads. A crashed node counts while it is cut off
+/// from the newest primary, because it would serve the add again after a restart.
 fn is_in_a_log(playback: &Playback, add: &OperationSpan) -> bool {
     let Some(world) = playback.session().cluster().downcast::<Backup>() else { return false };
-    let has_add = |node: &Backup| {
-        node.log().iter_back().take(ENTRIES_SEARCHED).any(|entry| entry.request.is_some_and(|it| it.op == add.op))
+    let has_add = |log: &SharedVec<Entry>| {
+        log.iter_back().take(ENTRIES_SEARCHED).any(|entry| entry.request.is_some_and(|it| it.op == add.op))
     };
-    world.protocol().reads != ReadRouting::Primary && world.nodes().filter_map(|(_, slot)| slot.process()).any(has_add)
+    let primary = newest_primary(world).and_then(Backup::primary);
+    let serves = |(node, slot): (NodeId, &NodeSlot<Backup>)| match slot.process() {
+        Some(process) => has_add(process.log()),
+        None => primary.is_some_and(|it| !world.passes(it.into(), node.into())) && has_add(&slot.disk().durable().log),
+    };
+    world.protocol().reads != ReadRouting::Primary && world.nodes().any(serves)
 }
 
 /// Whether the leaderless replica that applied the add has only added to that sum since.

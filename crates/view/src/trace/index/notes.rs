@@ -11,8 +11,8 @@ use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
 use super::locks::{LockEvent, index_storage_note};
 use super::spans::{
-    Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, OperationSpan,
-    TermChange, TracePoint, TracedCommand, TracedEntry,
+    Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, TermChange,
+    TracePoint, TracedCommand, TracedEntry,
 };
 use super::summary::{NoteSummary, StepDownSummary, WaitFor};
 use super::tables::Tables;
@@ -56,6 +56,11 @@ impl Indexer {
                 self.on_truncated(node, first, when, tables);
             }
             NoteSummary::Committed { index } => self.on_committed(node, index, when, tables),
+            NoteSummary::Skipped { index } => {
+                // Only the node that commits an entry first counts, and it applies the entry in the same step.
+                let first = tables.commits.iter_mut().rev().take_while(|it| it.when.at == when.at && it.node == node);
+                first.filter(|it| it.index == index).for_each(|it| it.is_skipped = true);
+            }
             NoteSummary::SnapshotTaken { index, term } => self.node(node).log.compact(index, term),
             NoteSummary::SnapshotInstalled { index, term } => {
                 self.promote_to_foreground(when, tables);
@@ -243,7 +248,7 @@ impl Indexer {
             own.any(|commit| is_held(commit.index, commit.term))
         });
         LostEntry {
-            was_acknowledged: op_span.is_some_and(OperationSpan::is_acknowledged),
+            was_acknowledged: op_span.is_some_and(|it| it.is_acknowledged() && !it.operation.update.is_read()),
             is_gone: !is_held(entry.index, entry.term) && !survives_as_retry,
             entry,
         }
@@ -264,7 +269,7 @@ impl Indexer {
         for index in first..=index {
             let Some(entry) = log.get(index) else { continue };
             let request = entry.request;
-            tables.commits.push(Commit { when, node, index, term: entry.term, request });
+            tables.commits.push(Commit { when, node, index, term: entry.term, request, is_skipped: false });
             last_request = request;
             if let Some(op_span) = request.and_then(|request| tables.operation_mut(request.op)) {
                 op_span.committed = op_span.committed.or(Some(when));

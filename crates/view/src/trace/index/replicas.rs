@@ -355,7 +355,7 @@ impl ReplicaTracker {
                     self.lineage.on_written_back(update, option.builds_on, result);
                     option.dropped.clone()
                 }
-                None => self.lineage.on_applied(update, self.states.held_by(node, key), result),
+                None => self.lineage.on_applied((node, update), self.states.held_by(node, key), result),
             };
             dropped.iter().for_each(|lost| self.report_dropped_update(*lost, when, tables));
             if !dropped.is_empty() {

@@ -275,6 +275,8 @@ pub struct Commit {
     pub term: u64,
     /// The client request that proposed the entry.
     pub request: Option<RequestId>,
+    /// Whether it has no effect, because it repeats an earlier entry or its client had given up on it.
+    pub is_skipped: bool,
 }
 
 /// Where nodes and clients are on the map from a moment on.

@@ -162,6 +162,10 @@ pub(crate) enum NoteSummary {
     Committed {
         index: u64,
     },
+    /// A committed entry isn't applied, because its client's session has moved past it.
+    Skipped {
+        index: u64,
+    },
     SnapshotTaken {
         index: u64,
         term: u64,

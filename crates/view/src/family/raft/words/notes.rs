@@ -49,7 +49,9 @@ impl Describe for RaftNote {
             }
             Self::AppliedBefore { index, request } => {
                 let whose = describe_request(request, names);
-                format!("finds that entry {index}, for {whose}, was applied before, and does not apply it again")
+                format!(
+                    "skips entry {index}, for {whose}: the request was applied before, or its client has given up on it"
+                )
             }
             Self::ReadServed { request, index, by } => {
                 let client = names.client(request.client);

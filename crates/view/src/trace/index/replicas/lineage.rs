@@ -2,7 +2,7 @@
 //! sibling and replace the others, and the conflict rule `highest` returns only the greatest.
 
 use netsplit_protocols::leaderless::node::{SiblingValue, VersionContent, Versions};
-use netsplit_sim::base::{OpId, SharedMap};
+use netsplit_sim::base::{NodeId, OpId, SharedMap};
 use netsplit_sim::protocol::{Key, Update, Value};
 
 use super::super::spans::OperationSpan;
@@ -19,6 +19,8 @@ pub(super) struct Lineage {
     by_value: SharedMap<(Key, Value), OpId>,
     /// The updates whose coordinator hasn't sent them to any replica, as when it knows that it is cut off, by their values.
     unsent: SharedMap<(Key, Value), OpId>,
+    /// The value that each coordinator's last update of a key led to.
+    last_sums: SharedMap<(NodeId, Key), Value>,
     /// The greatest value of each key, which will be chosen over all others, and its update.
     greatest: SharedMap<Key, (Value, OpId)>,
 }
@@ -44,7 +46,7 @@ impl Lineage {
     /// Records that a coordinator that held `before` has applied an update. Returns the updates that this discards.
     pub(super) fn on_applied(
         &mut self,
-        update: &OperationSpan,
+        (node, update): (NodeId, &OperationSpan),
         before: Option<&Versions>,
         result: &Value,
     ) -> Vec<OpId> {
@@ -57,6 +59,10 @@ impl Lineage {
             Some(sibling) => self.update_behind(key, sibling),
             None => self.by_value.get(&(key.clone(), base)).copied(),
         };
+        // The coordinator also replaces its own last sum, even if no message has shown it.
+        let own = self.last_sums.get(&(node, key.clone()));
+        let unsent = own.and_then(|sum| self.unsent.get(&(key.clone(), sum.clone())).copied());
+        self.last_sums.insert((node, key.clone()), result.clone());
         let depth = parent.and_then(|it| self.parents.get(&it)).map_or(0, |(depth, _)| depth + 1);
         // A retry applies the same update again, perhaps on top of itself.
         self.parents.get_or_insert_with(update.op, || (depth, parent));
@@ -65,7 +71,15 @@ impl Lineage {
         if self.greatest.get(key).is_none_or(|(greatest, _)| result >= greatest) {
             self.greatest.insert(key.clone(), (result.clone(), update.op));
         }
-        before.filter(|_| chosen.is_some()).map_or_else(Vec::new, |before| self.not_chosen(key, before))
+        match (before, unsent.zip(parent)) {
+            (Some(before), Some((unsent, parent))) => {
+                let received = siblings(before).into_iter().filter_map(|it| self.update_behind(key, it));
+                let tips: Vec<OpId> = received.chain([unsent]).collect();
+                self.missing_from([parent, self.greatest.get(key).map_or(parent, |(_, op)| *op)], &tips)
+            }
+            (Some(before), None) if chosen.is_some() => self.not_chosen(key, before),
+            _ => Vec::new(),
+        }
     }
 
     /// Records the state that an update has led to.
