@@ -247,6 +247,17 @@ fn an_add_that_is_acknowledged_as_its_deposed_primary_crashes_is_counted() {
 }
 
 #[test]
+fn an_add_that_is_acknowledged_as_its_deposed_primary_discards_it_is_counted() {
+    use Action::{CutForMe, HealAll, Send, Step, Watch};
+    let heal = [Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(62), HealAll];
+    let late = (0..40).filter(|events| {
+        let (visitor, _) = expect_no_contradiction(&[&heal[..], &[Step(*events), Send(0, 57), Watch(3)]].concat());
+        visitor.score().lost_writes.count == 4
+    });
+    assert!(late.count() > 0, "the old primary never acknowledged the add");
+}
+
+#[test]
 fn an_add_that_is_acknowledged_as_every_disk_is_wiped_is_counted() {
     let late = (0..60).step_by(3).filter(|events| {
         let wipes = (0..5).map(Action::Wipe);

@@ -72,7 +72,8 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     let reads_first = config.queries_timestamp(&page.truth.key);
     let has_quorum = reached >= usize::from(config.w) && (!reads_first || readable >= usize::from(config.r));
     // The key's owner, or a replica that can apply an add, has to be there as well.
-    let is_plain = !config.one_owner && !able.needs_fallbacks && page.truth.catching_up().is_empty();
+    let is_meshed = running.iter().all(|node| page.truth.neighbours(node) == running);
+    let is_plain = is_meshed && !config.one_owner && !able.needs_fallbacks && page.truth.catching_up().is_empty();
     let can_write = has_quorum && (able.writable_keys > 0 || is_plain);
     (able.writable_keys > 0, able.readable_keys > 0) == (can_write, readable >= usize::from(config.r))
 }

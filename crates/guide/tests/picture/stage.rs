@@ -197,7 +197,7 @@ fn describes(page: &Page<'_>, card: &ClientCardContent, request: &Request) -> bo
 
 /// Whether a text names an unknown outcome, and calls it a timeout exactly if it was one.
 pub(super) fn names_unknown(page: &Page<'_>, text: &str, request: &Request) -> bool {
-    text.ends_with("no result") && page.truth.has_ended_early(request)
+    text.ends_with("no result") && !request.has_timed_out
         || text.ends_with("timed out") && !page.truth.is_interrupted(request)
 }
 

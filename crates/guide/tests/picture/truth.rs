@@ -11,7 +11,7 @@ use netsplit_protocols::raft::node::Raft;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
-use netsplit_sim::sim::{Kind, NodeStatus, Outcome};
+use netsplit_sim::sim::{AttemptEnd, Kind, NodeStatus, Outcome};
 
 /// A request, as its client saw it.
 #[derive(Clone, Debug)]
@@ -21,6 +21,8 @@ pub(super) struct Request {
     pub(super) operation: Operation,
     pub(super) began: (RecordId, SimTime),
     pub(super) ended: Option<(RecordId, SimTime, Outcome)>,
+    /// Whether its client's timeout has ended one of its attempts.
+    pub(super) has_timed_out: bool,
 }
 
 impl Request {
@@ -58,9 +60,19 @@ impl Requests {
             let (id, time) = (record.id, record.moment.time);
             match record.kind {
                 Kind::Invoked { op, client, operation } => {
-                    self.all.push(Request { op, client, operation, began: (id, time), ended: None });
+                    self.all.push(Request {
+                        op,
+                        client,
+                        operation,
+                        began: (id, time),
+                        ended: None,
+                        has_timed_out: false,
+                    });
                 }
                 Kind::Ended { op, outcome } => self.all[op.0 as usize - 1].ended = Some((id, time, outcome)),
+                Kind::AttemptEnded { request, end: AttemptEnd::TimedOut } => {
+                    self.all[request.op.0 as usize - 1].has_timed_out = true;
+                }
                 _ => {}
             }
         }
@@ -336,15 +348,9 @@ impl Truth<'_> {
         add.and_then(after).unwrap_or(0)
     }
 
-    /// Whether a request ended with an unknown outcome before its client's timeout.
-    pub(super) fn has_ended_early(&self, request: &Request) -> bool {
-        let timeout = self.world.config().clients[request.client.slot()].timeout;
-        matches!(request.ended, Some((_, end, Outcome::Unknown)) if end.since(request.began.1) < timeout)
-    }
-
-    /// Whether no timeout can have ended such a request. A leaderless coordinator has a shorter one of its own.
+    /// Whether no timeout can have ended a request. A leaderless coordinator has a shorter one of its own.
     pub(super) fn is_interrupted(&self, request: &Request) -> bool {
-        self.has_ended_early(request) && self.leaderless().is_none()
+        !request.has_timed_out && self.leaderless().is_none()
     }
 
     /// The least and the most that the adds so far should have added.

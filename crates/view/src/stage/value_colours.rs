@@ -169,19 +169,22 @@ impl WriteColours {
     /// Updates connectivity and colours when links or nodes fail or recover.
     fn apply_network_change(&mut self, network: &mut Connectivity<'_>, when: TracePoint) {
         self.propagate(network, when);
+        let was_whole = !network.is_partitioned();
         network.groups = connected_groups(network.trace_index, when);
         // Colour any write that some side can't receive.
         for at in 0..self.writes.len() {
             let write = &self.writes[at];
-            if network.is_partitioned()
-                && write.is_live
-                && write.hue == Hue::Neutral
-                && !network.reached_every_side(write.reached_nodes)
-            {
-                let open = |other: &usize| *other != at && self.writes[*other].is_live;
+            if !network.is_partitioned() || !write.is_live || network.reached_every_side(write.reached_nodes) {
+                continue;
+            }
+            // Later adds on its side inherit its colour, so it must not be that of a client on the other side.
+            let heir = write.is_increment.then(|| network.client_beside(write, when)).flatten();
+            if write.hue == Hue::Neutral || was_whole && heir.is_some() && heir != write.client {
+                let side = network.groups.iter().find(|group| write.is_increment && group.contains(write.node));
+                let is_beside = |other: &ColouredWrite| side.is_some_and(|side| side.contains(other.node));
+                let open =
+                    |other: &usize| *other != at && self.writes[*other].is_live && !is_beside(&self.writes[*other]);
                 let others: Vec<usize> = (0..self.writes.len()).filter(open).collect();
-                // Later adds on its side inherit its colour, so it must not be that of a client on the other side.
-                let heir = write.is_increment.then(|| network.client_beside(write, when)).flatten();
                 self.writes[at].hue = self.unused_hue(&others, heir.or(write.client));
             }
         }

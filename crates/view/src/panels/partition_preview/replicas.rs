@@ -142,23 +142,22 @@ impl QuorumSetup {
     pub(super) fn availability(&self, connectivity: &SideConnectivity<'_>) -> SideAvailability {
         let mut able = SideAvailability { writable_keys: 0, readable_keys: 0, total_keys: 0, needs_fallbacks: false };
         for ((home, writer), keys) in &self.key_counts {
-            let (writers, readers) =
-                (max_reachable(connectivity, *home), max_reachable(connectivity, home.difference(self.recovering)));
-            let can = |need: usize, strict: usize, declining: NodeSet| {
+            let (running, ready) = (connectivity.running, connectivity.running.difference(self.recovering));
+            let coordinators = match writer {
+                WriteCoordinator::AnyNode => ready,
+                WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => running,
+                WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => ready.intersection(*home),
+                WriteCoordinator::Owner(owner) => running.intersection(NodeSet::EMPTY.with(*owner)),
+            };
+            let writers = max_reachable(connectivity, coordinators, *home);
+            let readers = max_reachable(connectivity, running, home.difference(self.recovering));
+            let can = |need: usize, strict: usize, from: NodeSet, declining: NodeSet| {
                 strict >= need
-                    || self.is_sloppy && max_reachable(connectivity, connectivity.running.difference(declining)) >= need
+                    || self.is_sloppy && max_reachable(connectivity, from, running.difference(declining)) >= need
             };
-            let has_writer = match writer {
-                WriteCoordinator::AnyNode => !connectivity.running.difference(self.recovering).is_empty(),
-                WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => true,
-                WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => {
-                    !home.difference(self.recovering).intersection(connectivity.running).is_empty()
-                }
-                WriteCoordinator::Owner(owner) => connectivity.running.contains(*owner),
-            };
-            let reads = can(self.read_quorum, readers, home.intersection(self.recovering));
+            let reads = can(self.read_quorum, readers, running, home.intersection(self.recovering));
             let writes =
-                has_writer && can(self.write_quorum, writers, NodeSet::EMPTY) && (reads || !self.writes_read_first);
+                can(self.write_quorum, writers, coordinators, NodeSet::EMPTY) && (reads || !self.writes_read_first);
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };
@@ -176,12 +175,12 @@ impl QuorumSetup {
     }
 }
 
-/// The most nodes of a set that a running node reaches directly, itself included if it belongs to the set.
-fn max_reachable(connectivity: &SideConnectivity<'_>, of: NodeSet) -> usize {
+/// The most nodes of a set that one of the nodes `from` reaches directly, itself included if it belongs to the set.
+fn max_reachable(connectivity: &SideConnectivity<'_>, from: NodeSet, of: NodeSet) -> usize {
     let of = of.intersection(connectivity.running);
     let reached =
         |node: NodeId| of.iter().filter(|other| *other == node || (connectivity.are_linked)(node, *other)).count();
-    connectivity.running.iter().map(reached).max().unwrap_or(0)
+    from.iter().map(reached).max().unwrap_or(0)
 }
 
 impl SideAvailability {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::base::{NodeId, OpId, RequestId};
 use netsplit_sim::sim::Outcome;
 
 use super::indexer::{IndexedNode, Indexer};
@@ -40,9 +40,15 @@ impl Indexer {
         }
     }
 
-    /// Whether a write was committed, and crashes or wipes have taken it from every log since.
+    /// Whether truncations, crashes or wipes have taken an acknowledged write from every log.
     fn is_in_no_log(&self, write: &OperationSpan, tables: &Tables) -> bool {
-        let Some(committed) = write.committed else { return false };
+        // What a deposed primary takes is never recorded as committed.
+        let Some(committed) = write.committed else {
+            let is_last_attempt = |it: RequestId| it.op == write.op && usize::from(it.attempt) == write.attempts.len();
+            let mut losses = tables.losses.iter().rev().take_while(|loss| loss.when.record > write.record);
+            return losses
+                .any(|loss| loss.entries.iter().any(|it| it.is_gone && it.entry.request.is_some_and(is_last_attempt)));
+        };
         let since = &tables.commits[tables.commits.partition_point(|commit| commit.when < committed)..];
         let mut own = since.iter().filter(|commit| commit.request.is_some_and(|request| request.op == write.op));
         own.all(|commit| !self.nodes.iter().any(|state| state.log.covers(commit.index, commit.term)))
