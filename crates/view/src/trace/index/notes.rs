@@ -56,11 +56,7 @@ impl Indexer {
                 self.on_truncated(node, first, when, tables);
             }
             NoteSummary::Committed { index } => self.on_committed(node, index, when, tables),
-            NoteSummary::Skipped { index } => {
-                // Only the node that commits an entry first counts, and it applies the entry in the same step.
-                let first = tables.commits.iter_mut().rev().take_while(|it| it.when.at == when.at && it.node == node);
-                first.filter(|it| it.index == index).for_each(|it| it.is_skipped = true);
-            }
+            NoteSummary::Skipped { index } => mark_skipped(node, index, when, tables),
             NoteSummary::SnapshotTaken { index, term } => self.node(node).log.compact(index, term),
             NoteSummary::SnapshotInstalled { index, term } => {
                 self.promote_to_foreground(when, tables);
@@ -309,4 +305,11 @@ impl Indexer {
             self.adopt_membership((voters, learners), when, tables);
         }
     }
+}
+
+/// Marks a committed entry as having no effect. Only the node that commits it first counts, and it applies the entry in the
+/// same step.
+fn mark_skipped(node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
+    let first = tables.commits.iter_mut().rev().take_while(|it| it.when.at == when.at && it.node == node);
+    first.filter(|it| it.index == index).for_each(|it| it.is_skipped = true);
 }

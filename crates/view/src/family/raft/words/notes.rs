@@ -49,9 +49,7 @@ impl Describe for RaftNote {
             }
             Self::AppliedBefore { index, request } => {
                 let whose = describe_request(request, names);
-                format!(
-                    "skips entry {index}, for {whose}: the request was applied before, or its client has given up on it"
-                )
+                format!("skips entry {index}, for {whose}: it was applied before, or its client has given up")
             }
             Self::ReadServed { request, index, by } => {
                 let client = names.client(request.client);
