@@ -56,8 +56,8 @@ test("a leader that is cut off becomes a zombie, which is no split brain", async
   await expect(page.locator(".ground").getByText("Zombie leader")).toBeVisible(SLOW);
   await expect(page.locator(".node.pending-first")).toHaveCount(2);
   await expect(drawn(page, ".rivalry-stamp, .node-log")).toHaveCount(0);
+  // The run is playing, and pauses by itself at the step-down. Pressing Play could skip that.
   await mend(page);
-  await play(page);
   await expect(drawn(page, ".step-down-logs .struck")).toHaveText(["+99"], SLOW);
   await expect(page.locator(".ground").getByText("Zombie leader")).toHaveCount(0);
 });
