@@ -222,7 +222,7 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Op
         let hue = match &shown.step_down {
             Some(step) => (node.number == newest).then_some(step.hue),
             None if frame.sides.is_empty() || conflicting.contains(node.id) => continue,
-            // A replica can hold an add that its side hasn't acknowledged, or did before the last cut.
+            // A replica can hold an add that its side hasn't acknowledged, or did in an earlier partition.
             None => side.or(Some(node.disc.hue).filter(|hue| node.role == DisplayRole::Replica && *hue != Hue::Stale)),
         };
         if let [item] = &mut node.disc.items[..] {

@@ -48,7 +48,7 @@ impl fmt::Display for Election {
                 write!(f, "Only {} reaches a majority, and it may never be elected.", list(nodes.iter()))
             }
             Self::OnlyAmong(_) => f.write_str("Links are cut within the majority, so an election may never succeed."),
-            Self::StillHears(leader) => write!(f, "The majority still hears {leader}, and may never replace it."),
+            Self::StillHears(leader) => write!(f, "The majority still hears from {leader}, and may never replace it."),
             Self::LacksVotesOf(nodes) => {
                 write!(f, "{} can’t vote with an erased disk, which leaves too few voters.", list(nodes.iter()))
             }

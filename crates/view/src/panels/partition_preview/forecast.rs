@@ -26,7 +26,7 @@ pub enum Forecast {
     RivalMajorities,
     /// Only this side can go on.
     Majority(Side),
-    /// No leader reaches a majority, and none may ever be elected.
+    /// No leader reaches a majority, and an election may never succeed.
     NoLeader(Election),
     NoMajority {
         voters: u8,

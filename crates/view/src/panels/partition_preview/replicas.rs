@@ -222,7 +222,7 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
         return "No key is in use yet.".to_owned();
     }
     let fallbacks = if able.iter().any(|able| able.needs_fallbacks) {
-        " Fallback nodes fill in once the cut is noticed."
+        " Fallback nodes fill in once the partition is detected."
     } else {
         ""
     };
@@ -334,7 +334,7 @@ mod tests {
         assert_eq!(describe(false), "n1 and n2 can read and write; n3, n4 and n5 can’t read or write.");
         assert_eq!(
             describe(true),
-            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in once the cut is noticed."
+            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in once the partition is detected."
         );
     }
 }

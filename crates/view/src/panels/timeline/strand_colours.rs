@@ -74,7 +74,7 @@ impl StrandColours {
         let all = input.trace_index.operations();
         let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
         let (earlier, later) = all.split_at(all.partition_point(|op_span| op_span.record < period.record));
-        // A write that was under way at the cut may have reached only one side.
+        // A write that was under way when the partition began may have reached only one side.
         let is_caught = |it: &&OperationSpan| {
             let is_open = it.ended.as_ref().is_none_or(|(point, _)| point.record > period.record);
             period.is_partitioned() && is_open && stage.hue_of(it.op) != Hue::Neutral
