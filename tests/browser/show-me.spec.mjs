@@ -10,7 +10,7 @@ const POINTS = {
   "Split brain": "Split brain: two primaries, two histories.",
   "Zombie leader": "Zombie leader: n1 thinks it still leads.",
   "LWW merge": "LWW merge: the last writer wins.",
-  "CRDT merge": "CRDT merge: both writes survive.",
+  "CRDT merge": "CRDT merge: no add is lost.",
 };
 
 const headline = (page) => page.getByRole("heading", { level: 1 });

@@ -293,7 +293,7 @@ fn the_first_minute_follows_the_settings() {
         assert!(told.headline.starts_with("LWW merge") && told.shows_violation, "{change:?}: {told:?}");
     }
     let with = |rule| end(&[Change::Mode(Mode::Ap), Change::Conflicts(rule)]).headline;
-    assert_eq!(with(Conflicts::Counter), "CRDT merge: both writes survive.");
+    assert_eq!(with(Conflicts::Counter), "CRDT merge: no add is lost.");
     assert_eq!(with(Conflicts::Siblings), "Siblings: both versions are kept.");
     let alone = story(&changed(&[Change::Nodes(1)]));
     assert!(alone.choices.is_empty() && alone.detail.starts_with("One node holds"), "{alone:?}");

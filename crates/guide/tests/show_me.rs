@@ -84,7 +84,7 @@ fn each_reaches_its_point_within_15_s_at_a_pace_that_can_be_followed() {
         (Phenomenon::SplitBrain, "Split brain: two primaries, two histories."),
         (Phenomenon::ZombieLeader, "Zombie leader: n1 thinks it still leads."),
         (Phenomenon::LwwMerge, "LWW merge: the last writer wins."),
-        (Phenomenon::CrdtMerge, "CRDT merge: both writes survive."),
+        (Phenomenon::CrdtMerge, "CRDT merge: no add is lost."),
     ];
     for (demo, (phenomenon, headline)) in Demo::ALL.into_iter().zip(points) {
         let mut shown = Shown::open(demo);

@@ -304,7 +304,7 @@ fn a_heal_is_told_at_once_and_an_unscripted_merge_leads_on() {
     let end = narration(&playback, &reader, None);
     assert_eq!(
         (end.headline.as_str(), end.main_action()),
-        ("CRDT merge: both writes survive.", Some(StoryAction::ReplayWithLww))
+        ("CRDT merge: no add is lost.", Some(StoryAction::ReplayWithLww))
     );
 }
 

@@ -2,10 +2,10 @@
 
 use netsplit_guide::story::statement::{InPartition, Statement};
 use netsplit_session::session::AnyWorld;
-use netsplit_sim::base::{ClientId, NodeSet, RecordId, SimDuration};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
-use netsplit_view::panels::partition_preview::{Election, Forecast, PrimaryLimit};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Election, Forecast, PrimaryLimit, preview};
 use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::page::{Checks, Page, Verdict};
@@ -77,6 +77,32 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let Some(is_true) = comes_true(page, statement) else { continue };
         let evidence = || format!("“{} {}” from {statement:?}", page.told.headline, page.told.detail);
         checks.expect(rule_of(statement), is_true, evidence)?;
+    }
+    check_dialog(page, checks)
+}
+
+/// What the Partition dialog says of the sides that exist. It assumes that all links work within a side, and none between.
+fn check_dialog(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let (truth, sides) = (&page.truth, &page.frame.sides);
+    let is_as_assumed = |side: NodeSet| {
+        let is_right = |from: NodeId, to: NodeId| truth.world.passes(from.into(), to.into()) == side.contains(to);
+        side.iter().all(|from| truth.all().without(from).iter().all(|to| is_right(from, to)))
+    };
+    if sides.len() < 2 || !sides.iter().all(|side| is_as_assumed(side.nodes)) {
+        return Ok(());
+    }
+    let sides: Vec<_> = sides.iter().map(|side| (side.nodes, Vec::new())).collect();
+    let lines = preview(&page.frame, &AvailabilityRule::from_cluster(truth.world), &sides);
+    for ((nodes, _), line) in sides.iter().zip(&lines) {
+        let says = |endings: &[&str]| endings.iter().any(|ending| line.ends_with(ending));
+        let is_true = match () {
+            () if says(&["stays available.", "still acknowledges writes."]) => {
+                Trial::new(page).will_acknowledge(*nodes)
+            }
+            () if says(&["can be acknowledged.", "can be elected."]) => !Trial::new(page).acknowledges(*nodes),
+            () => continue,
+        };
+        checks.expect("a side does what the Partition dialog says", is_true, || line.clone())?;
     }
     Ok(())
 }

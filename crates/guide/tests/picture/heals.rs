@@ -2,6 +2,7 @@
 
 use netsplit_guide::story::statement::{DeposedLog, LossCause, LwwMerge, Recovery};
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
@@ -47,8 +48,9 @@ pub(super) fn dropped(page: &Page<'_>, adds: &[OpId]) -> bool {
 pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: u64, log: &DeposedLog) -> bool {
     let truth = &page.truth;
     // The run pauses a microsecond early, while the old log can still be read.
-    let mut next = page.playback.session().clone();
-    next.advance(next.now().time + SimDuration(1));
+    let (mut next, until) = (page.playback.session().clone(), truth.world.now().time + SimDuration(1));
+    let follows = |it: &Session| it.cluster().observation(node).is_some_and(|it| it.role == Role::Follower);
+    while !follows(&next) && next.step_until(until) {}
     let last = |node: NodeId| truth.world.observation(node).map(|it| it.last_index);
     let is_reported = match log {
         DeposedLog::Replaced { requests, has_acknowledged } => {
@@ -61,8 +63,7 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
     let is_drawn =
         logs.is_none_or(|it| it.requests.len() <= it.own.len() || it.own.iter().any(|cell| cell.text == "…"));
     let is_reported = is_reported && (is_drawn || page.truth.leads_in(node).is_none());
-    let is_follower = next.cluster().observation(node).is_some_and(|it| it.role == Role::Follower);
-    is_follower && truth.leads_in(leader) == Some(term) && is_reported
+    follows(&next) && truth.leads_in(leader) == Some(term) && is_reported
 }
 
 pub(super) fn healed(page: &Page<'_>, replicas_differ: bool) -> bool {

@@ -13,6 +13,7 @@ use netsplit_sim::base::{NodeId, NodeSet, sort_by_key};
 
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
+use election::leaders;
 use replicas::SideConnectivity;
 
 /// The most instructive partition to suggest: the leader is cut off in the largest possible minority. On a map,
@@ -111,9 +112,15 @@ fn preview_by_majority(
         let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(frame, node));
         let run = here().filter(|node| node.is_running()).count();
         let (count, idle) = (here().count(), here().count() - run);
-        let primary = lone_primaries.intersection(*nodes).iter().next();
+        let primary = here().find(|node| node.is_running() && lone_primaries.contains(node.id)).map(|node| node.id);
+        let erased: NodeSet = here().filter(|node| node.is_running() && node.is_erased).map(|node| node.id).collect();
+        let lacks_votes = run >= need && run - erased.len() < need && leaders(frame).intersection(*nodes).is_empty();
         let words = match () {
             () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
+            () if lacks_votes && primary.is_none() => {
+                let erased = list(erased.iter());
+                format!("{count} of {of}, but {erased} can’t vote with an erased disk, so no primary can be elected")
+            }
             () if run >= need => format!("{count} of {of}, a majority, so this side stays available"),
             () if let Some(node) = primary => {
                 let until = PrimaryLimit::clause(PrimaryLimit::of(rules, run.saturating_sub(1)));

@@ -32,7 +32,7 @@ pub struct BrokerLog {
 }
 
 /// The entries of a log that are records, each after its index. The entry that opens an epoch takes no offset in Kafka.
-fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
+pub(crate) fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
     (1..).zip(broker.log().iter()).filter(|(_, entry)| entry.content != EntryContent::Opening)
 }
 

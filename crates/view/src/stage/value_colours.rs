@@ -179,7 +179,7 @@ impl WriteColours {
             }
             // Later adds on its side inherit its colour, so it must not be that of a client on the other side.
             let heir = write.is_increment.then(|| network.client_beside(write, when)).flatten();
-            if write.hue == Hue::Neutral || was_whole && heir.is_some() && heir != write.client {
+            if write.hue == Hue::Neutral || was_whole && heir.is_some_and(|heir| write.hue != client_hue(heir)) {
                 let side = network.groups.iter().find(|group| write.is_increment && group.contains(write.node));
                 let is_beside = |other: &ColouredWrite| side.is_some_and(|side| side.contains(other.node));
                 let open =
@@ -250,6 +250,11 @@ impl WriteColours {
                 && !network.reached_every_side(write.reached_nodes)
         };
         let client = op_span.map(|op_span| op_span.client);
+        let is_added = op_span.is_some_and(|op_span| matches!(op_span.operation.update, Update::Add(_)));
+        // The adds on one side of a partition share that side's colour, even if they are concurrent.
+        let side = network.groups.iter().find(|it| is_added && network.is_partitioned() && it.contains(node));
+        let is_apart = |at: &usize| side.is_none_or(|side| !side.contains(self.writes[*at].node));
+        let conflicting: Vec<usize> = conflicting.into_iter().filter(is_apart).collect();
         let hue = match self.writes_to(key).rfind(continues) {
             // A write that was made on purpose can be followed by its colour until its client has an answer.
             None if end.is_none() && op_span.is_some_and(|op_span| op_span.is_scheduled) => {
@@ -266,7 +271,6 @@ impl WriteColours {
         }
         let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
         let (key, is_open) = (key.clone(), !had_no_effect);
-        let is_added = op_span.is_some_and(|op_span| matches!(op_span.operation.update, Update::Add(_)));
         self.writes.push(ColouredWrite {
             issued: made,
             node,

@@ -18,7 +18,7 @@ pub(super) fn counter_merge(has_losses: bool) -> Words {
     }
     let how = "A conflict-free replicated data type: every node counts its own adds, and its larger count is the \
                newer one.";
-    Words::new("CRDT merge: both writes survive.", how)
+    Words::new("CRDT merge: no add is lost.", how)
         .with_gist("Each node adds to its own count, so neither overwrites the other.")
 }
 

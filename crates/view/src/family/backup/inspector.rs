@@ -2,10 +2,12 @@
 
 use netsplit_protocols::backup::node::{
     Backup, BackupRole, FAILOVER_TIMER, Lease, REPLICATION_TIMER, SESSION_TIMER, SWITCHOVER_TIMER, SYNC_TIMER,
+    Terminology,
 };
 use netsplit_sim::base::{Monotonic, NodeId, SimDuration};
 
 use crate::panels::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
+use crate::stage::partition_log::records;
 use crate::text::describe::count;
 
 /// Builds the inspector (details panel) page of a primary/backup node: its role, replication progress, data and timers.
@@ -26,6 +28,10 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
     group.add_text("on disk", count(slot.disk().durable().log.len() as u64, "entry", "entries"));
     if let Some(it) = slot.process() {
         group.add_text("acknowledged, as far as it knows", count(it.commit_index(), "entry", "entries"));
+        if it.config().options().terminology == Terminology::Kafka {
+            let next = records(it).count();
+            group.add_text("next offset", format!("{next}, since an entry that opens an epoch takes no offset"));
+        }
         for backup in it.leadership().map(|leadership| leadership.backups()).unwrap_or_default() {
             let words = if backup.holds {
                 format!("has {}, as far as {node} knows", backup.known)

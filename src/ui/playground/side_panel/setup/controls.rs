@@ -90,7 +90,7 @@ fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>) -> 
     let effect = match waits_for {
         Some(0) if fencing.is_some() => "With fencing, this also prevents lost writes.".to_owned(),
         Some(0) => "The primary would wait for its replicas.".to_owned(),
-        Some(count) => format!("Each write waits for {count} of the replicas."),
+        Some(count) => format!("Each write waits for the primary and {count} more."),
         None => "Each write waits for all in-sync replicas.".to_owned(),
     };
     view! {
