@@ -133,6 +133,6 @@ fn leaderless_cap(config: &LeaderlessConfig, nodes: u8, class: Class) -> Cap {
     } else if config.quorums_overlap() {
         Cap::neither("R + W > N makes quorums overlap, but that isn’t linearizability.")
     } else {
-        Cap::neither("A minority can’t reach these quorums, and reads can be stale.")
+        Cap::neither("R or W is too high for a minority, yet reads can be stale.")
     }
 }

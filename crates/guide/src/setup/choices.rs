@@ -6,6 +6,7 @@ use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
 use netsplit_session::session::Session;
+use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Class, Refusal};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::playback::Playback;
@@ -59,9 +60,9 @@ impl Protocol {
 pub enum Controls {
     /// The four PACELC classes, and the current one.
     Classes(Option<Class>),
-    /// The size of a majority. `check_quorum` is `None` where it isn't a setting.
+    /// The size of a majority. `check_quorum` is `None` where it isn't a setting. It makes a leader step down after that time.
     Quorum {
-        check_quorum: Option<bool>,
+        check_quorum: Option<(bool, SimDuration)>,
         /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
         followers_reject: [bool; 2],
     },
@@ -109,7 +110,7 @@ impl Setup {
             _ if has_locks => Controls::Locks,
             _ if mode == Some(Mode::Pacelc) => Controls::Classes(system.class(world.nodes)),
             System::Raft(raft) => Controls::Quorum {
-                check_quorum: Some(raft.check_quorum),
+                check_quorum: Some((raft.check_quorum, raft.election_timeout.min)),
                 followers_reject: [true, raft.follower_reads == FollowerReads::Refuse]
                     .map(|it| it && raft.apps.is_none()),
             },

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{OpId, SimDuration};
+use netsplit_sim::base::{OpId, RecordId, SimDuration};
 use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
 use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 
@@ -23,6 +23,10 @@ impl Situation<'_> {
     pub(super) fn aftermath(&self) -> Option<StoryPanel> {
         let healed = self.healed.filter(|_| cut_link_count(self.frame) == 0)?;
         let (index, system) = (self.playback.trace_index(), &self.scenario().system);
+        // The links that were cut may not have made a partition.
+        if index.sides_at(RecordId(healed.record.0 - 1)).len() < 2 {
+            return None;
+        }
         let since = self.playback.session().now().time.since(healed.at);
         if since > NEWS_LASTS && !self.is_idle() {
             return None;

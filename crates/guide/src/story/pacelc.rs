@@ -1,11 +1,11 @@
 //! The narration of a cluster on the map: what its PACELC class does in a partition, and what it trades without one.
 
 use netsplit_protocols::raft::node::FollowerReads;
-use netsplit_sim::base::Endpoint;
+use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
 use netsplit_view::panels::timeline::find_bad_responses;
-use netsplit_view::stage::DisplayRole;
+use netsplit_view::stage::{DisplayRole, NodeFrame};
 use netsplit_view::trace::sides::Side;
 
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -44,10 +44,14 @@ impl Situation<'_> {
         let may_stall =
             forecast.as_ref().is_none_or(Forecast::may_stall) || scenario.system.has_leaders() && !has_quorum;
         let both_write = self.frame.sides.len() == 2 && self.writing_sides(forecast.as_ref()) == 2;
+        let can_lead =
+            |it: &NodeFrame| it.role == DisplayRole::Leader && !it.is_paused && it.lease_end != Some(SimTime::ZERO);
+        let lacks_primary = scenario.system.has_leaders() && !self.frame.nodes.iter().any(can_lead);
         let does = match (class.when_cut, class.otherwise) {
             (OnPartition::Answer, _) if is_available && both_write => InPartition::BothDiverge,
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
             (OnPartition::Answer, _) if may_stall => return panel,
+            (OnPartition::Answer, _) if lacks_primary => InPartition::AwaitsPrimary,
             (OnPartition::Answer, _) => InPartition::MayLoseWrites,
             _ if raft.is_none() => InPartition::OneSideWrites,
             _ if !has_quorum => InPartition::NoQuorum,

@@ -97,7 +97,7 @@ pub enum Statement {
 
     /// All links have only just been healed, or a write that was discarded since is still held somewhere.
     Healed { replicas_differ: bool },
-    /// All links have been healed, but nodes have stopped, and they may hold a write's only copy.
+    /// All links have been healed, but nodes have stopped. They may hold a write's only copy, so no verdict is given.
     HealedWithFault(ClusterState),
     /// No acknowledged write has been lost since the heal.
     NothingLost { has_earlier_losses: bool, recovery: Recovery },
@@ -147,6 +147,8 @@ pub enum InPartition {
     BothDiverge,
     EverySideAnswers,
     MayLoseWrites,
+    /// The primary is down or has lost its lease, and the majority has yet to replace it.
+    AwaitsPrimary,
     OneSideWrites,
     NoQuorum,
     MinorityWaits,

@@ -161,7 +161,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             sides.iter().copied().all(now)
         }
         Statement::SidesDiverge { writing, .. } => sides.iter().filter(|side| later(**side)).count() >= *writing,
-        Statement::ClassInPartition(_, InPartition::MayLoseWrites) => later(all),
+        Statement::ClassInPartition(_, InPartition::MayLoseWrites | InPartition::AwaitsPrimary) => later(all),
         Statement::ClassInPartition(_, InPartition::OneSideWrites) => {
             sides.iter().filter(|side| now(**side)).count() < 2
         }

@@ -5,11 +5,11 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
-use netsplit_sim::sim::{NodeStatus, Outcome};
+use netsplit_sim::sim::{Command, NodeStatus, Outcome};
 
 use super::narration::{has_rule, is_calm};
-use super::page::Page;
-use super::truth::Request;
+use super::page::{Checks, Page, Verdict};
+use super::truth::{Request, Truth};
 
 pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
     let truth = &page.truth;
@@ -64,6 +64,20 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
         logs.is_none_or(|it| it.requests.len() <= it.own.len() || it.own.iter().any(|cell| cell.text == "…"));
     let is_reported = is_reported && (is_drawn || page.truth.leads_in(node).is_none());
     follows(&next) && truth.leads_in(leader) == Some(term) && is_reported
+}
+
+/// A partition has only healed if there was one before the visitor's last command, other than a request.
+pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    if !format!("{} {}", page.told.headline, page.told.detail).contains("partition has healed") {
+        return Ok(());
+    }
+    let mut before = page.playback.session().clone();
+    let applied = &page.playback.session().active_branch().commands()[..before.applied()];
+    let heal = applied.iter().rposition(|(_, it)| !matches!(it, Command::Invoke { .. })).expect("something has healed");
+    before.seek_moment(applied[heal].0);
+    while before.applied() < heal && before.step() {}
+    let truth = Truth { world: before.cluster(), requests: &[], key: page.truth.key.clone(), has_counter: true };
+    checks.expect("a partition that has healed existed", truth.is_partitioned(), || page.told.headline.clone())
 }
 
 pub(super) fn healed(page: &Page<'_>, replicas_differ: bool) -> bool {

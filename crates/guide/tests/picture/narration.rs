@@ -61,6 +61,10 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if page.is_free_play {
         let evidence = || format!("“{text}”");
         checks.expect("every sentence comes from a statement", !page.told.statements.is_empty(), evidence)?;
+        if text.contains("outcome was unknown") {
+            let is_right = !text.contains("replicas") || page.truth.leaderless().is_some();
+            checks.expect("only a coordinator gives up for lack of replicas", is_right, evidence)?;
+        }
         checks.expect(
             "a sentence names only nodes that exist",
             named_nodes(&text).difference(page.truth.all()).is_empty(),

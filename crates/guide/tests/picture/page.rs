@@ -15,7 +15,7 @@ use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::truth::{Requests, Truth};
-use super::{future, narration, score, stage, timeline, versions};
+use super::{future, heals, narration, score, stage, timeline, versions};
 
 /// A statement that is false, or that disagrees with another.
 pub(super) struct Contradiction {
@@ -151,6 +151,7 @@ impl Observer {
         timeline::check(&page, checks)?;
         if page.is_free_play {
             future::check(&page, checks)?;
+            heals::check_partition_existed(&page, checks)?;
             versions::check(&page, checks)?;
             score::check_invariants(&page, checks)?;
         }

@@ -130,7 +130,8 @@ pub(super) fn class_does(page: &Page<'_>, class: Class, does: InPartition) -> bo
         && match does {
             InPartition::BothDiverge => every_side_answers(page) && truth.groups(truth.running()).len() == 2,
             InPartition::EverySideAnswers => every_side_answers(page),
-            InPartition::MayLoseWrites => answers,
+            InPartition::MayLoseWrites => answers && (truth.leaderless().is_some() || truth.has_acting_primary()),
+            InPartition::AwaitsPrimary => answers && truth.has_majority(),
             InPartition::OneSideWrites => !answers,
             InPartition::NoQuorum => !answers && !truth.has_majority(),
             InPartition::MinorityWaits | InPartition::OnlyMajorityCommits => !answers && truth.has_majority(),

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use netsplit_check::Consistency;
-use netsplit_protocols::backup::node::{Backup, EntryContent, ReadRouting};
+use netsplit_protocols::backup::node::{Backup, EntryContent, Lease, ReadRouting};
 use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
 use netsplit_protocols::raft::node::Raft;
@@ -265,6 +265,16 @@ impl Truth<'_> {
         config.is_some_and(|it| it.wait_for_replica_count > 0 || it.has_in_sync_set())
     }
 
+    /// Whether a running primary has a lease that hasn't expired, or needs none.
+    pub(super) fn has_acting_primary(&self) -> bool {
+        let acts = |node: NodeId| {
+            let slot = self.world.downcast::<Backup>()?.node(node)?;
+            let lease = slot.process()?.lease(slot.clock(self.world.now().time).monotonic);
+            Some(self.leads_in(node).is_some() && lease != Lease::Expired)
+        };
+        self.running().iter().any(|node| acts(node) == Some(true))
+    }
+
     /// Whether a node is the newest leader, and has to wait until its predecessor's lease has ended.
     pub(super) fn awaits_lease(&self, node: NodeId) -> bool {
         let waits = || {
@@ -331,21 +341,19 @@ impl Truth<'_> {
         begun.filter(|it| !is_settled(it)).map(Request::amount).sum()
     }
 
-    /// Under Raft, what the counter was at least after the last add that was acknowledged before a read: the value of a read
-    /// that ended before that add began, and the add itself.
+    /// Under Raft, what the counter was at least before a read: any value that was read earlier, plus the last acknowledged
+    /// add if that began later still.
     pub(super) fn least_after_earlier_reads(&self, read: &Request) -> i64 {
         let before = |record: RecordId| {
             self.requests
                 .iter()
                 .filter(move |it| it.is_acknowledged() && it.ended.as_ref().is_some_and(|end| end.0 < record))
         };
-        let add = before(read.began.0).rfind(|it| it.amount() > 0).filter(|_| self.world.downcast::<Raft>().is_some());
-        let after = |add: &Request| {
-            let values = before(add.began.0)
-                .filter_map(|it| if let [Value::Int(value)] = it.returned()? { Some(*value) } else { None });
-            Some(values.max()? + add.amount())
-        };
-        add.and_then(after).unwrap_or(0)
+        let value = |it: &Request| if let [Value::Int(value)] = it.returned()? { Some(*value) } else { None };
+        let greatest = |record: RecordId| before(record).filter_map(value).max();
+        let add = before(read.began.0).rfind(|it| it.amount() > 0);
+        let least = add.and_then(|add| Some(greatest(add.began.0)? + add.amount())).max(greatest(read.began.0));
+        least.filter(|_| self.world.downcast::<Raft>().is_some()).unwrap_or(0)
     }
 
     /// Whether no timeout can have ended a request. A leaderless coordinator has a shorter one of its own.

@@ -82,6 +82,10 @@ impl Visitor {
                 if let Controls::Leaderless { .. } = Setup::of(self.playback.session().scenario()).controls {
                     let n = (*n).min(frame.nodes.len() as u8);
                     self.change(&Change::Quorums { n, r: n.min(*r), w: n.min(*w) }, checks)?;
+                    let text = Setup::of(self.playback.session().scenario()).cap.explanation;
+                    let is_right = !text.contains("minority") || text.contains("R or W") && 2 * r.max(w) >= n;
+                    checks
+                        .expect("a quorum that a minority can't reach is that large", is_right, || text.to_owned())?;
                 }
             }
             Action::SeekBack(tenths) => {

@@ -43,7 +43,7 @@ use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::Outcome;
 
 use crate::playback::Playback;
-use crate::text::describe::{Names, describe_operation, long_outcome, short_outcome};
+use crate::text::describe::{Names, describe_operation, describe_outcome, short_outcome};
 use crate::trace::index::{OperationSpan, TraceIndex};
 use linearizability::IncrementalChecker;
 
@@ -233,7 +233,7 @@ fn describe_with_outcome(run: &RunPrefix<'_>, op_span: &OperationSpan) -> String
         Some((_, end @ Outcome::Ok { .. })) if op_span.operation.update.is_read() => {
             format!("{whose}: {}", short_outcome(&op_span.operation, end))
         }
-        Some((_, end)) => format!("{whose}: {}", long_outcome(&op_span.operation, end)),
+        Some((_, end)) => format!("{whose}: {}", describe_outcome(&op_span.operation, end)),
         None => format!("{whose}: no response yet"),
     }
 }

@@ -9,13 +9,14 @@ pub use stale_share::expected_stale_percent;
 use std::collections::BTreeSet;
 
 use netsplit_sim::base::{OpId, SimDuration, SimTime};
+use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{Command, Outcome};
 
 use crate::family::run_view::view_of;
 use crate::panels::readings::{DurationStats, LinearizabilityResult, Readings};
 use crate::playback::Playback;
 use crate::stage::client_cards::{is_still_served, lost_writes};
-use crate::trace::index::KeyEventKind;
+use crate::trace::index::{KeyEventKind, OperationSpan};
 
 /// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
 pub(crate) const NOTICEABLE_WAIT: SimDuration = SimDuration::from_millis(200);
@@ -73,6 +74,8 @@ pub struct Score {
     pub verdict: Verdict,
     /// Whether linearizability was violated before the figures started again.
     pub is_verdict_older: bool,
+    /// Whether it was violated by a read of the shared counter that returned less than an earlier one.
+    pub has_read_gone_back: bool,
 }
 
 impl Score {
@@ -118,6 +121,7 @@ impl Score {
         };
         score.is_verdict_older = matches!(score.verdict, Verdict::NotLinearizable(at, _) if at < since)
             && score.stale_reads.count + score.lost_writes.count == 0;
+        score.has_read_gone_back = matches!(score.verdict, Verdict::NotLinearizable(_, op) if goes_back(playback, op));
         score
     }
 
@@ -136,6 +140,7 @@ impl Score {
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),
             _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
+            _ if self.has_read_gone_back => "a read went backwards".to_owned(),
             _ if is_wrong => "answers conflict".to_owned(),
             _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             _ => return None,
@@ -170,6 +175,20 @@ pub fn seek_to_incident(playback: &mut Playback, at: SimTime, op: OpId) {
         *(if is_write_still_readable(playback, op) { &mut served } else { &mut gone }) = middle;
     }
     playback.seek(gone);
+}
+
+/// Whether a request has read less of the shared counter than a read that ended before it began.
+fn goes_back(playback: &Playback, op: OpId) -> bool {
+    let read = |request: &OperationSpan| match &request.ended {
+        Some((end, Outcome::Ok { values, .. })) if let [Value::Int(value)] = values[..] => {
+            request.operation.update.is_read().then_some((end.record, value))
+        }
+        _ => None,
+    };
+    let index = playback.trace_index();
+    let Some((began, (_, own))) = index.operation(op).and_then(|it| Some((it.record, read(it)?))) else { return false };
+    let mut earlier = index.operations().iter().take_while(|it| it.record < began).filter_map(read);
+    playback.session().scenario().counter.is_some() && earlier.any(|(end, value)| end < began && value > own)
 }
 
 /// Whether some replica would still return the value that the write `op` stored.

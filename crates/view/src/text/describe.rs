@@ -18,6 +18,7 @@ pub use names_and_numbers::{
 pub use operations::{
     describe_action, describe_attempt_end, describe_operation, describe_payload, long_outcome, short_outcome,
 };
+pub(crate) use operations::{describe_outcome, describe_refusal};
 pub use operations::{format_values, unquoted, with_key_labels};
 pub(crate) use raft::admin_rejection_reason;
 

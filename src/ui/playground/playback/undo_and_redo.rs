@@ -15,7 +15,7 @@ pub(crate) fn undo(run_state: RunState) {
         .editable_comparison()
         .and_then(|comparison| comparison.run_state.with_playback(|playback| playback.session().applied()));
     if done.max(done_beside.unwrap_or_default()) <= run_state.guided.undo_floor.get_untracked() {
-        run_state.announcement.set("There is nothing to undo".to_owned());
+        run_state.notice.set(Some("There is nothing to undo before this moment.".to_owned()));
         return;
     }
     if let Err(error) = run_state.undo_intervention() {

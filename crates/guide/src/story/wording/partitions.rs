@@ -60,6 +60,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
         InPartition::BothDiverge => "both sides answer, and they diverge",
         InPartition::EverySideAnswers => "every side keeps answering",
         InPartition::MayLoseWrites => "writes go on, but some may be lost",
+        InPartition::AwaitsPrimary => "writes wait for a new primary",
         InPartition::OneSideWrites => "at most one side takes writes",
         InPartition::NoQuorum => "no side has a quorum, so nothing commits",
         InPartition::MinorityWaits => "the majority goes on, the minority waits",
@@ -71,9 +72,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
 impl Wording<'_> {
     pub(super) fn read_asked_cut_off_replica(&self, client: ClientId) -> Words {
         let name = self.name(client);
-        Words::detail(&format!(
-            "{name}’s side has enough nodes for a read, but the last one waited for a replica outside it."
-        ))
+        Words::detail(&format!("{name}’s side has enough replicas, but the last read waited for one outside it."))
     }
 
     pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> Words {
@@ -86,7 +85,7 @@ impl Wording<'_> {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
                 let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
                 let doomed =
-                    doomed.map_or_else(|| format!("what {old} acknowledged"), |write| self.acknowledged(write));
+                    doomed.map_or_else(|| format!("the writes that only {old} has"), |write| self.acknowledged(write));
                 let when = if is_healed { format!("{old} hears from {new}") } else { "the partition heals".to_owned() };
                 Words::new(
                     &format!("Split brain: two {roles}, two histories."),
@@ -125,7 +124,7 @@ pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is runnin
 pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
 
 pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
-    Words::detail(&format!("Only the link {one}–{other} still joins the two sides. Cut it to partition the network."))
+    Words::detail(&format!("Only the link {one}–{other} still holds the network together. Cut it for a partition."))
 }
 
 /// A small embed shows only the headline, and its nodes have no names.
@@ -165,5 +164,5 @@ pub(super) fn healed(replicas_differ: bool) -> Words {
 }
 
 pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
-    Words::new("The partition has healed.", &format!("{fault} A write that no running node has stored can’t be read."))
+    Words::new("The partition has healed.", &format!("All links work again. {fault}"))
 }

@@ -5,7 +5,7 @@ use netsplit_sim::sim::{ClientView, Mix, Pace, Workload};
 
 use super::context::{InspectContext, short_duration};
 use super::{Inline, InspectTarget, InspectorPage, InspectorSection};
-use crate::text::describe::{Vocabulary, format_distribution, long_outcome};
+use crate::text::describe::{Vocabulary, describe_outcome, format_distribution};
 use crate::trace::index::OperationSpan;
 
 /// The number of recent responses to list.
@@ -91,7 +91,7 @@ fn responses_section<P: Vocabulary>(context: &InspectContext<'_, P>, client: Cli
     };
     for op_span in context.operations().iter().rev().filter(is_told).take(MAX_RESPONSES) {
         if let Some((point, end)) = &op_span.ended {
-            let text = format!("{}: {}", op_span.operation, long_outcome(&op_span.operation, end));
+            let text = format!("{}: {}", op_span.operation, describe_outcome(&op_span.operation, end));
             let after = format!(", after {}", short_duration(point.at.since(op_span.invoked_at)));
             section.add_row(
                 "",

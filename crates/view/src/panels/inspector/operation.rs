@@ -5,7 +5,7 @@ use netsplit_sim::sim::{Kind, Outcome};
 
 use super::context::{InspectContext, short_duration};
 use super::{Inline, InspectTarget, InspectorPage, InspectorSection, InspectorTable};
-use crate::text::describe::{Vocabulary, describe_attempt_end, long_outcome};
+use crate::text::describe::{Vocabulary, describe_attempt_end, describe_outcome};
 use crate::trace::index::OperationSpan;
 
 /// How many trace records before an operation's end are searched for the record of its client's timeout.
@@ -16,7 +16,7 @@ pub(super) fn operation_page<P: Vocabulary>(context: &InspectContext<'_, P>, op:
     let op_span = context.trace_index.operation(op).filter(|op_span| context.has_happened(op_span.record))?;
     let client = context.names().client(op_span.client);
     let ended = op_span.ended.as_ref().filter(|(point, _)| context.has_happened(point.record));
-    let told = ended.map_or_else(|| "no response yet".to_owned(), |(_, end)| long_outcome(&op_span.operation, end));
+    let told = ended.map_or_else(|| "no response yet".to_owned(), |(_, end)| describe_outcome(&op_span.operation, end));
     let mut page = InspectorPage::new(format!("{op}, {}: {told}", op_span.operation));
     let mut section = InspectorSection::new("Operation");
     section.add_row("client", vec![Inline::Mention(client, InspectTarget::Client(op_span.client))]);

@@ -1,7 +1,7 @@
 //! Stale reads of a number that clients add to, which the register checker doesn't judge. Such a read is stale if it
-//! lacks an add that was acknowledged before it began and hasn't been lost. Usually its value is too small then. But adds
-//! that were lost or never acknowledged can make up the difference. So the order of the log counts as well, or else the sums
-//! that led to the value, or the cut links.
+//! lacks an add that was acknowledged before it began and hasn't been lost, or with consensus, one that an earlier read has
+//! returned. Usually its value is too small then. But adds that were lost or never acknowledged can make up the difference.
+//! So the order of the log counts as well, or else the sums that led to the value, or the cut links.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -56,6 +56,12 @@ fn lost_writes(index: &TraceIndex, records: u64) -> BTreeMap<OpId, RecordId> {
         }
     }
     lost
+}
+
+/// The amount that a request adds to a key, if it is such an add.
+fn amount_added(index: &TraceIndex, op: OpId, key: &Key) -> Option<i64> {
+    let operation = &index.operation(op)?.operation;
+    if let (Update::Add(amount), true) = (&operation.update, operation.key == *key) { Some(*amount) } else { None }
 }
 
 /// The record at which a request was acknowledged, if that is among the first `records`.
@@ -185,6 +191,21 @@ impl<'a> Suspects<'a> {
     }
 }
 
+/// The greatest amount that any read had returned, by the end of each read.
+struct GreatestRead(Vec<(RecordId, i128)>);
+
+impl GreatestRead {
+    fn new(mut reads: Vec<(RecordId, i128)>) -> Self {
+        netsplit_sim::base::sort_by_key(&mut reads, |(end, _)| *end);
+        (1..reads.len()).for_each(|at| reads[at].1 = reads[at].1.max(reads[at - 1].1));
+        Self(reads)
+    }
+
+    fn before(&self, record: RecordId) -> Option<i128> {
+        self.0[..self.0.partition_point(|(end, _)| *end < record)].last().map(|(_, amount)| *amount)
+    }
+}
+
 /// The reads of a key within the first `records` records that missed an acknowledged add, while it is only added to.
 pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: &Key, records: u64) -> Vec<OpId> {
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
@@ -220,22 +241,17 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
             _ => {}
         }
     }
-    if acknowledged.is_empty() {
+    if begun.is_empty() {
         return Vec::new();
     }
-    let amount = |(op, record): (OpId, RecordId)| match &index.operation(op)?.operation {
-        operation
-            if operation.key == *key
-                && let Update::Add(amount) = operation.update =>
-        {
-            Some((record, amount))
-        }
-        _ => None,
-    };
-    let lost_sums = RunningSums::new(lost.iter().filter_map(|(op, record)| amount((*op, *record))).collect());
+    let lost_sums =
+        RunningSums::new(lost.iter().filter_map(|(op, at)| Some((*at, amount_added(index, *op, key)?))).collect());
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
     let builds_on_sums = scenario.system.capabilities().conflict_rule(key).is_some_and(|rule| !rule.is_crdt());
     let mut suspects = Suspects::new(index, &lost, records);
+    // Elsewhere, a read may return an add that is rightly discarded later.
+    let reads_committed = has_one_log && scenario.system.switched_off().is_empty();
+    let greatest = GreatestRead::new(reads.iter().filter(|_| reads_committed).map(|it| (it.1, it.2)).collect());
     reads.retain(|(read, end, added)| {
         let ((up, down), (lost_up, lost_down)) = (acknowledged.before(read.record), lost_sums.before(*end));
         let ((must_up, must_down), (may_up, may_down)) = ((up - lost_up, down - lost_down), begun.before(*end));
@@ -245,6 +261,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         };
         // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
         must_up > 0 && *added < must_up + may_down
+            || lost_up == 0 && may_down == 0 && greatest.before(read.record) > Some(*added)
             || must_down < 0 && *added > must_down + may_up
             || *end < first_write && must_up.max(*added) < may_up && suspects.of(read, *end).any(lacks)
     });

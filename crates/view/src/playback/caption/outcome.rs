@@ -52,7 +52,7 @@ impl CaptionWriter<'_> {
             }
             Outcome::Ok { .. } => self.success_wordings(op_span, &name, when),
             Outcome::Failed(refusal) => {
-                let why = rejection_reason(op_span, *refusal);
+                let why = rejection_reason(op_span, *refusal, self.last_decision(op_span, when));
                 let forms = vec![
                     format!("{name} was rejected: {why}. Nothing was changed."),
                     format!("{name} was rejected: {why}."),
@@ -90,9 +90,11 @@ impl CaptionWriter<'_> {
             KeyEventKind::Committed { request, .. } | KeyEventKind::TooFewAcks { request, .. } => {
                 request.as_ref().is_some_and(is_about)
             }
-            KeyEventKind::Replica(ReplicaEvent::WriteQuorum { request, .. } | ReplicaEvent::GaveUp { request, .. }) => {
-                is_about(request)
-            }
+            KeyEventKind::Replica(
+                ReplicaEvent::WriteQuorum { request, .. }
+                | ReplicaEvent::GaveUp { request, .. }
+                | ReplicaEvent::TooFewAlive { request, .. },
+            ) => is_about(request),
             _ => false,
         })
     }
@@ -167,7 +169,7 @@ impl CaptionWriter<'_> {
                 return vec![format!("{name}'s request to {contact} timed out after {patience}.")];
             }
             (_, Some(AttemptEnd::Reset)) => "the connection broke".to_owned(),
-            (_, Some(AttemptEnd::GaveUp)) => "too few replicas answered".to_owned(),
+            (_, Some(AttemptEnd::GaveUp)) => format!("{contact} gave up waiting for other nodes"),
             _ => "an earlier attempt may have succeeded".to_owned(),
         };
         vec![format!("{name}'s outcome was unknown: {why}.")]
@@ -210,13 +212,15 @@ pub(super) fn reply_count_text(have: usize, need: u8) -> String {
     if need == 1 { "no node responded".to_owned() } else { format!("{have} of the {need} required nodes responded") }
 }
 
-/// A clause that says why a client's operation was rejected: "n2 knew no leader".
-fn rejection_reason(op_span: &OperationSpan, refusal: Refusal) -> String {
+/// A clause that says why a client's operation was rejected: "n2 knew no leader". `decision` is the last one about its
+/// quorum.
+fn rejection_reason(op_span: &OperationSpan, refusal: Refusal, decision: Option<&KeyEventKind>) -> String {
     let contact = op_span.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
     match refusal {
         Refusal::NotLeader { hint: Some(leader) } => format!("{contact} followed {leader}"),
         Refusal::NotLeader { hint: None } => format!("{contact} knew no leader"),
         Refusal::Down => format!("{contact} was down"),
+        Refusal::Unavailable if decision.is_none() => format!("{contact} couldn't serve the request"),
         Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable | Refusal::OldToken { .. } => {
             refusal.to_string()
         }

@@ -9,7 +9,7 @@ use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpe
 use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
 use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
-use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, list};
+use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
     KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
 };
@@ -342,7 +342,7 @@ impl CaptionWriter<'_> {
             // The storage's rejection has its own caption.
             Refusal::OldToken { .. } => return None,
             Refusal::Unsupported | Refusal::WrongType | Refusal::Unavailable => {
-                format!("{node} rejected {client}'s request: {refusal}.")
+                format!("{node} rejected {client}'s request: {}.", describe_refusal(refusal))
             }
         };
         Some((Rank::Minor, text))
@@ -357,7 +357,7 @@ impl CaptionWriter<'_> {
         let client = self.names.client(request.client);
         let text = match end {
             AttemptEnd::Reset => format!("{client}'s connection to {node} broke, leaving the outcome unknown."),
-            AttemptEnd::GaveUp => format!("{node} heard from too few replicas, and told {client} so."),
+            AttemptEnd::GaveUp => format!("{node} gave up waiting for other nodes, and told {client} so."),
             AttemptEnd::Answered | AttemptEnd::Refused(_) | AttemptEnd::TimedOut => format!(
                 "{client}'s request to {node} timed out after {}, so {client} retried.",
                 self.names.timeout(request.client)

@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::{ClientId, SimDuration};
 use netsplit_sim::protocol::locks::token_in;
-use netsplit_sim::protocol::{Key, Level, Operation, Reply, Request, Update, Value};
+use netsplit_sim::protocol::{Key, Level, Operation, Refusal, Reply, Request, Update, Value};
 use netsplit_sim::sim::{AttemptEnd, Outcome, Payload};
 
 use super::names_and_numbers::{Names, list};
@@ -35,9 +35,15 @@ fn describe_reply(reply: &Reply) -> String {
         Reply::Done { swapped: false, values, .. } => format!("answer: found {}, not changed", format_values(values)),
         Reply::Done { values, .. } if values.is_empty() => "answer: ok".to_owned(),
         Reply::Done { values, .. } => format!("answer: {}", format_values(values)),
-        Reply::Refused(refusal) => format!("rejection: {refusal}"),
-        Reply::GaveUp => "no result: too few replicas answered".to_owned(),
+        Reply::Refused(refusal) => format!("rejection: {}", describe_refusal(*refusal)),
+        Reply::GaveUp => "no result: gave up waiting for other nodes".to_owned(),
     }
+}
+
+/// Why a node has rejected a request, as far as its reply says. It may be unavailable for lack of replicas, a lease or a
+/// disk.
+pub(crate) fn describe_refusal(refusal: Refusal) -> String {
+    if refusal == Refusal::Unavailable { "the node couldn't serve it".to_owned() } else { refusal.to_string() }
 }
 
 /// Describes how an attempt ended for its client. `patience` is the client's timeout.
@@ -45,10 +51,10 @@ fn describe_reply(reply: &Reply) -> String {
 pub fn describe_attempt_end(end: AttemptEnd, patience: SimDuration) -> String {
     match end {
         AttemptEnd::Answered => "answered".to_owned(),
-        AttemptEnd::Refused(refusal) => format!("rejected, {refusal}"),
+        AttemptEnd::Refused(refusal) => format!("rejected, {}", describe_refusal(refusal)),
         AttemptEnd::TimedOut => format!("timed out after {patience}"),
         AttemptEnd::Reset => "the connection broke".to_owned(),
-        AttemptEnd::GaveUp => "too few replicas answered".to_owned(),
+        AttemptEnd::GaveUp => "the node gave up waiting for other nodes".to_owned(),
     }
 }
 
@@ -68,6 +74,14 @@ pub fn short_outcome(operation: &Operation, outcome: &Outcome) -> String {
 }
 
 /// An operation's outcome with an explanation: "reads 1", "rejected, ...".
+pub(crate) fn describe_outcome(operation: &Operation, outcome: &Outcome) -> String {
+    match outcome {
+        Outcome::Failed(refusal) => format!("rejected, {}", describe_refusal(*refusal)),
+        _ => long_outcome(operation, outcome),
+    }
+}
+
+/// An operation's outcome in the words of the embed messages, which programs may compare.
 #[must_use]
 pub fn long_outcome(operation: &Operation, outcome: &Outcome) -> String {
     let told = short_outcome(operation, outcome);
@@ -179,9 +193,11 @@ pub(super) fn describe_operation_end(
         }
         Outcome::Ok { .. } => format!("{name}'s request is acknowledged ({operation})"),
         Outcome::Failed(refusal) if operation.update.is_read() => {
-            format!("{name}'s {operation} is rejected: {refusal}")
+            format!("{name}'s {operation} is rejected: {}", describe_refusal(*refusal))
         }
-        Outcome::Failed(refusal) => format!("{name}'s {operation} is rejected and has no effect: {refusal}"),
+        Outcome::Failed(refusal) => {
+            format!("{name}'s {operation} is rejected and has no effect: {}", describe_refusal(*refusal))
+        }
         Outcome::Unknown => {
             let why = match last.filter(|end| is_indeterminate(*end)) {
                 Some(end) => describe_attempt_end(end, names.timeout(client)),

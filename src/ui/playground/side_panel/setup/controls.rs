@@ -3,7 +3,9 @@
 use leptos::prelude::*;
 use netsplit_guide::setup::{Change, Controls, Setup};
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::Class;
+use netsplit_view::text::describe::format_duration;
 
 use super::widgets::{button, stepper, switch};
 use crate::ui::playground::boards::locks::FencingSwitch;
@@ -60,9 +62,16 @@ fn classes(run_state: RunState, current: Option<Class>, nodes: u8) -> AnyView {
 }
 
 /// The CheckQuorum switch where that is a setting, and the offer to let followers forward requests.
-fn quorum(run_state: RunState, nodes: u8, check_quorum: Option<bool>, followers_reject: bool) -> AnyView {
-    let effect = "A leader without a quorum steps down.";
-    let steps_down = |is_on| switch(run_state, "CheckQuorum", effect.to_owned(), is_on, Change::CheckQuorum);
+fn quorum(
+    run_state: RunState,
+    nodes: u8,
+    check_quorum: Option<(bool, SimDuration)>,
+    followers_reject: bool,
+) -> AnyView {
+    let steps_down = |(is_on, after)| {
+        let effect = format!("A leader steps down after {} without a quorum.", format_duration(after));
+        switch(run_state, "CheckQuorum", effect, is_on, Change::CheckQuorum)
+    };
     let forward = || {
         let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
         view! { <p class="setup-offer">"Followers reject requests. " {offer}</p> }
