@@ -8,9 +8,9 @@ mod load;
 mod members;
 mod systems;
 
-pub use cap::{Cap, Mode, cap, switch_position};
+pub use cap::{BrokenAssumption, Cap, Mode, cap, switch_position};
 pub(crate) use choices::fencing_switch;
-pub use choices::{Controls, Protocol, Setup, describe_counter, has_wiped_disk, was_rejected_by_follower};
+pub use choices::{Controls, Protocol, Setup, describe_counter, was_rejected_by_follower};
 
 pub use load::{LOADS, load_of};
 

@@ -5,12 +5,14 @@ use netsplit_guide::story::HOME_SCENARIO;
 use std::sync::Arc;
 
 use netsplit_guide::databases::scenario_on_database;
-use netsplit_guide::setup::{Change, Mode, Protocol, Setup, cap, prepare_change, switch_position};
+use netsplit_guide::settings::{InputKind, SettingField};
+use netsplit_guide::setup::{Change, Mode, Protocol, Setup, cap, describe_counter, prepare_change, switch_position};
 use netsplit_guide::story::{Audience, StoryPanel};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{Replay, Session, start_world};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::settings::ChoiceOption;
 use netsplit_sim::protocol::{Class, Operation, Otherwise, Update, Value};
 use netsplit_sim::sim::{Command, Contact, Outcome};
 use netsplit_test_assets::{known_systems, scenario};
@@ -349,4 +351,16 @@ fn a_load_outlasts_other_changes_and_can_be_taken_away() {
     }
     let world = &run.change(Change::Load(None)).scenario().world;
     assert_eq!((&world.schedule, &world.clients[1].workload), (&original.schedule, &original.clients[1].workload));
+}
+
+#[test]
+fn the_counter_says_when_a_retry_can_count_twice() {
+    let mut home = scenario(HOME_SCENARIO);
+    let retries = SettingField::all(&home.system).find(|it| it.name() == "After a timeout").expect("Raft has it");
+    let InputKind::Choice(options) = retries.input_kind() else { panic!("it is a choice") };
+    let warns = |option: &ChoiceOption| {
+        retries.set(&mut home, option.key).expect("it is an option");
+        describe_counter(&home, &[]).is_some_and(|(_, how)| how.contains("twice"))
+    };
+    assert_eq!(options.iter().map(warns).collect::<Vec<_>>(), [false, true, false]);
 }

@@ -4,8 +4,10 @@
 use netsplit_protocols::backup::node::{BackupConfig, ReadRouting};
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::session::Session;
 use netsplit_sim::protocol::pacelc::minority;
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_sim::sim::Command;
 
 use crate::settings::spans_the_globe;
 
@@ -28,6 +30,26 @@ pub struct Cap {
     pub explanation: &'static str,
 }
 
+/// What a consistent system relies on, and the user has taken away.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BrokenAssumption {
+    Disks,
+    Clocks,
+}
+
+impl BrokenAssumption {
+    /// The first that the commands before the playback position have broken.
+    #[must_use]
+    pub fn of(session: &Session) -> Option<Self> {
+        let uses_clocks = matches!(session.scenario().system, System::Clocked(_));
+        session.active_branch().commands()[..session.applied()].iter().find_map(|(_, command)| match command {
+            Command::Wipe(_) => Some(Self::Disks),
+            Command::StepWall { .. } if uses_clocks => Some(Self::Clocks),
+            _ => None,
+        })
+    }
+}
+
 impl Cap {
     const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
     const STALE_READS: Self =
@@ -37,13 +59,15 @@ impl Cap {
         Self { mode: Some(Mode::Cp), qualifier: "", explanation }
     }
 
-    /// The explanation in a run that has wiped a disk, which consensus doesn't allow for.
+    /// The explanation, unless the user has broken an assumption that its promise depends on.
     #[must_use]
-    pub fn explanation_after_wipe(self) -> &'static str {
-        if self == Self::MAJORITY {
-            "No read is stale as long as nodes keep their disks, but one was wiped."
-        } else {
-            self.explanation
+    pub fn explanation_despite(self, broken: Option<BrokenAssumption>) -> &'static str {
+        match broken.filter(|_| self.mode == Some(Mode::Cp) && self.qualifier.is_empty()) {
+            Some(BrokenAssumption::Disks) => {
+                "No read is stale as long as nodes keep their disks, but not all of them have."
+            }
+            Some(BrokenAssumption::Clocks) => "No read is stale as long as all clocks stay within their bound.",
+            None => self.explanation,
         }
     }
 
@@ -91,7 +115,7 @@ pub fn cap(scenario: &Scenario) -> Cap {
             Cap::neither("A lock needs a majority, and is only as safe as the clocks.")
         }
         (System::Backup(config), _) => backup_cap(config, nodes),
-        (System::Leaderless(config), Some(class)) => leaderless_cap(config, nodes, class),
+        (System::Leaderless(config), Some(class)) => leaderless_cap(config, scenario, class),
         (_, Some(Class { otherwise: Otherwise::Wait, .. })) => Cap::MAJORITY,
         (_, Some(_)) => Cap::STALE_READS,
     }
@@ -116,8 +140,9 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
     }
 }
 
-/// The CAP classification of leaderless replication on `nodes` nodes, given the PACELC `class` of its settings.
-fn leaderless_cap(config: &LeaderlessConfig, nodes: u8, class: Class) -> Cap {
+/// The CAP classification of leaderless replication in a scenario, given the PACELC `class` of its settings.
+fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) -> Cap {
+    let nodes = scenario.world.nodes;
     let has_fallbacks = config.sloppy && config.n < nodes;
     let minority_reads = config.r <= minority(nodes) && (has_fallbacks || 2 * config.r <= config.n);
     if class.when_cut == OnPartition::Answer && minority_reads {
@@ -127,7 +152,10 @@ fn leaderless_cap(config: &LeaderlessConfig, nodes: u8, class: Class) -> Cap {
             "Every side with enough replicas answers, so they diverge and have to merge later."
         })
     } else if config.is_linearizable() && !has_fallbacks {
-        Cap::cp("In a partition, a request needs a quorum, so no client ever reads stale data.")
+        Cap::cp(match scenario.counter {
+            Some(_) => "Reads and writes are linearizable. An add is one of each, so concurrent adds can be lost.",
+            None => "In a partition, a request needs a quorum, so no client ever reads stale data.",
+        })
     } else if config.one_owner {
         Cap::STALE_READS
     } else if config.quorums_overlap() {

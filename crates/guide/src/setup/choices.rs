@@ -5,10 +5,9 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{BackupSettings, KnownSystem, Scenario, System};
-use netsplit_session::session::Session;
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Class, Refusal};
-use netsplit_sim::sim::{Command, Outcome};
+use netsplit_sim::sim::Outcome;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::client_cards::ClientCardContent;
 use netsplit_view::text::describe::count;
@@ -190,7 +189,9 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
     let who: Vec<String> = adders.map(|(card, amount)| format!("{} adds {amount}", card.name)).collect();
     let key = manual_key(scenario);
     let leaderless = if let System::Leaderless(config) = &scenario.system { Some(config) } else { None };
+    let may_repeat = scenario.world.clients.iter().any(|client| client.retry.after_unknown && !client.session);
     let how = match scenario.system.capabilities().conflict_rule(&key) {
+        _ if may_repeat => "A retry has no ID, so an add can count twice.",
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
         Some(_) if leaderless.is_some_and(|it| it.queries_timestamp(&key)) => {
             "Each add queries R replicas, then writes the sum."
@@ -200,12 +201,6 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
         None => "Each add is one entry in the replicated log.",
     };
     scenario.counter.is_some().then(|| (if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))
-}
-
-/// Whether the user has wiped a disk before the playback position.
-#[must_use]
-pub fn has_wiped_disk(session: &Session) -> bool {
-    session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
 }
 
 /// Whether a follower has rejected a request that the user sent through it, among the latest requests.

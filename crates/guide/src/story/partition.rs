@@ -23,12 +23,12 @@ const ANSWER_WAIT: SimDuration = SimDuration::from_secs(2);
 
 impl Situation<'_> {
     /// The first minute is about the majority, so a zombie leader gets only the second line until the user does more
-    /// than cut.
-    pub(super) fn first_zombie(&self) -> Option<StoryPanel> {
+    /// than cut. It also matters less than that no side has a quorum.
+    pub(super) fn partition_before_zombie(&self) -> Option<StoryPanel> {
         let is_zombie = self.frame.mechanisms.rivalry.as_ref()?.kind == RivalryKind::Zombie;
         let counts_votes = self.scenario().system.as_raft().is_some();
-        (is_zombie && counts_votes && self.is_home() && self.is_only_cut && !self.frame.sides.is_empty())
-            .then(|| self.partitioned())
+        let is_minor = self.is_home() && self.is_only_cut || !self.frame.sides.iter().any(|side| side.has_quorum());
+        (is_zombie && counts_votes && is_minor && !self.frame.sides.is_empty()).then(|| self.partitioned())
     }
 
     /// A failover that fences the old primary is part of what a PACELC class does in a partition.

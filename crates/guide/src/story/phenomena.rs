@@ -99,7 +99,7 @@ impl Situation<'_> {
             is_tie,
             is_everywhere: self.frame.nodes.iter().all(is_kept),
             has_earlier_losses: lost_writes(self.playback).iter().any(|op| !lost.contains(op) && is_gone(op)),
-            correct_total: self.correct_total(&lost, merge).filter(|_| !lost.is_empty()),
+            correct_total: self.correct_total(&lost, merge).filter(|total| total.to_string() != merge.result),
             lost,
         }
     }

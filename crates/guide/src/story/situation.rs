@@ -114,7 +114,7 @@ impl<'a> Situation<'a> {
         }
         let mut panel = self
             .pause()
-            .or_else(|| self.first_zombie())
+            .or_else(|| self.partition_before_zombie())
             .or_else(|| self.fenced_failover())
             .or_else(|| self.conflict())
             .unwrap_or_else(|| match self.frame.sides[..] {

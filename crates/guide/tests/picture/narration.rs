@@ -8,7 +8,7 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::{Command, NodeStatus, Outcome};
 use netsplit_view::playback::caption::{Caption, Rank};
-use netsplit_view::stage::mechanisms::{Rivalry, Tally};
+use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally};
 
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
@@ -169,6 +169,9 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
 
 fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> bool {
     partitions::rivalry_holds(page, rivalry)
+        && (rivalry.kind != RivalryKind::SplitBrain
+            || !page.is_free_play
+            || page.score.writes_at_risk + page.score.lost_writes.count > 0)
         && is_healed == (page.truth.cut_links() == 0)
         && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged() && page.score.writes_at_risk < 2)
 }

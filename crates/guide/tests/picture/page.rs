@@ -153,6 +153,7 @@ impl Observer {
             future::check(&page, checks)?;
             heals::check_partition_existed(&page, checks)?;
             versions::check(&page, checks)?;
+            score::check_promises(&page, checks)?;
             score::check_invariants(&page, checks)?;
         }
         score::check_verdict(&page, checks)

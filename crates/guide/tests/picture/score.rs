@@ -1,11 +1,13 @@
 //! What the scoreboard claims, and whether the timeline agrees with it.
 
+use netsplit_guide::setup::{BrokenAssumption, Controls, Mode, Setup};
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::Invariants;
 use netsplit_session::session::start_world;
 use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::Value;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
+use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
@@ -129,4 +131,29 @@ pub(super) fn check_invariants(page: &Page<'_>, checks: &mut Checks) -> Verdict 
     checks.expect("a broken rule is broken in a replay", invariants.broken().first() == Some(first), || {
         format!("{shown:?}")
     })
+}
+
+/// What the side panel promises of the settings must agree with the scoreboard and the stage.
+pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let (session, score) = (page.playback.session(), &page.score);
+    let setup = Setup::of(session.scenario());
+    let text = setup.cap.explanation_despite(BrokenAssumption::of(session));
+    let evidence = || format!("“{text}” with {score:?}");
+    if text.contains("No read is stale or") || text.contains("no client ever reads stale") {
+        let is_kept = score.stale_reads.count == 0 && !matches!(score.verdict, ScoreVerdict::NotLinearizable(..));
+        checks.expect("a cluster that is called consistent is", is_kept, evidence)?;
+    }
+    if let Controls::Backup { fencing: Some(true), waits_for } = setup.controls
+        && !page.has_wiped_disk()
+    {
+        let is_split = page.frame.mechanisms.rivalry.is_some_and(|it| it.kind == RivalryKind::SplitBrain);
+        checks.expect("fencing prevents split brain", !is_split, evidence)?;
+        let is_safe = waits_for.is_some_and(|it| it > 0) && setup.cap.mode == Some(Mode::Cp);
+        checks.expect(
+            "fencing and synchronous replication lose no write",
+            !is_safe || score.lost_writes.count == 0,
+            evidence,
+        )?;
+    }
+    Ok(())
 }

@@ -27,6 +27,10 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             overlaps == (later.left < bar.right) || later.left == bar.right
         });
         checks.expect("bars overlap if their requests do", is_right, || format!("{bar:?} in {:?}", timeline.bars))?;
+        let is_beside =
+            |other: &&RequestBar| other.lane == bar.lane && other.left < bar.right && other.left < other.right;
+        let is_split = timeline.bars[at + 1..].iter().filter(is_beside).all(|other| other.height == bar.height);
+        checks.expect("overlapping bars share their lane", is_split, || format!("{bar:?} in {:?}", timeline.bars))?;
         if let Some(label) = bar.label.as_ref().filter(|_| page.is_free_play) {
             checks.expect("a bar's label gives its outcome", names_outcome(page, &label.text, request(bar)), || {
                 format!("{bar:?}")

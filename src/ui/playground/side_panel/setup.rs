@@ -7,8 +7,8 @@ mod widgets;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::setup::{BrokenAssumption, describe_counter, only_adds};
 use netsplit_guide::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
-use netsplit_guide::setup::{describe_counter, has_wiped_disk, only_adds};
 use netsplit_session::lesson::Scenario;
 use netsplit_view::stage::nodes::SERVICE_TIME;
 
@@ -70,9 +70,9 @@ fn current_setup(run_state: RunState) -> Option<Setup> {
 #[component]
 pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
     let run_state = use_run_state();
-    let has_wipe = Memo::new(move |_| {
+    let broken = Memo::new(move |_| {
         run_state.frame.track();
-        run_state.with_playback(|it| has_wiped_disk(it.session())).unwrap_or_default()
+        run_state.with_playback(|it| BrokenAssumption::of(it.session())).flatten()
     });
 
     let content = move || {
@@ -91,8 +91,7 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
             Some(_) if selected == Some(Mode::Pacelc) => {
                 ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
             }
-            Some(setup) if has_wipe.get() => (setup.cap.qualifier, setup.cap.explanation_after_wipe()),
-            Some(setup) => (setup.cap.qualifier, setup.cap.explanation),
+            Some(setup) => (setup.cap.qualifier, setup.cap.explanation_despite(broken.get())),
         };
         view! {
             <div class="modes" role="group" aria-label="Trade-off">{buttons.collect_view()}</div>

@@ -85,7 +85,7 @@ impl Wording<'_> {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
                 let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
                 let doomed =
-                    doomed.map_or_else(|| format!("the writes that only {old} has"), |write| self.acknowledged(write));
+                    doomed.map_or_else(|| format!("the writes that {new} lacks"), |write| self.acknowledged(write));
                 let when = if is_healed { format!("{old} hears from {new}") } else { "the partition heals".to_owned() };
                 Words::new(
                     &format!("Split brain: two {roles}, two histories."),

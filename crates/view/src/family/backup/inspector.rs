@@ -51,7 +51,8 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
         }
     }
     sheet.add_section(group);
-    let mut group = InspectorSection::new("Data");
+    let is_ahead = slot.process().is_some_and(|it| it.log().len() as u64 > it.commit_index());
+    let mut group = InspectorSection::new(if is_ahead { "Data, with every write in its log" } else { "Data" });
     for (key, value) in slot.process().into_iter().flat_map(Backup::store).take(20) {
         group.add_text(key.to_string(), value.to_string());
     }

@@ -148,19 +148,19 @@ impl fmt::Display for Forecast {
                 f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
             }
             Self::LonePrimary { node, limit: None, election: Election::Certain } => {
-                write!(f, "{node} goes on alone. Once the others have a new primary, both acknowledge writes.")
+                write!(f, "{node} keeps acknowledging writes. Once the majority has a new primary, both do.")
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::Lease), election: Election::Certain } => {
                 write!(
                     f,
-                    "{node} acknowledges writes alone until its lease expires. Then the others promote a new primary."
+                    "{node} acknowledges writes until its lease expires. Then the majority promotes a new primary."
                 )
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::LeaseExpired), election } => {
                 write!(f, "{node}’s lease has expired, so it rejects writes. {election}")
             }
             Self::LonePrimary { node, limit, election } => {
-                write!(f, "{node} acknowledges writes alone{}. {election}", PrimaryLimit::clause(*limit))
+                write!(f, "{node} still acknowledges writes{}. {election}", PrimaryLimit::clause(*limit))
             }
             Self::NoLeader(election) => write!(f, "Writes wait for an election. {election}"),
             Self::RivalMajorities => {

@@ -158,17 +158,17 @@ fn widen(bars: &mut [RequestBar], requests: &[Request<'_>], width: f64) {
 
 /// Gives requests that overlap within one lane half of it each.
 fn split_lanes(bars: &mut [RequestBar], requests: &[Request<'_>]) {
-    // The latest bar in the upper half of each lane.
-    let mut uppers: [Option<usize>; 3] = [None; 3];
+    // The latest bars in the upper and lower half of each lane.
+    let mut latest: [[Option<usize>; 2]; 3] = [[None; 2]; 3];
     for at in 0..bars.len() {
-        let lane = bars[at].lane;
-        match uppers[lane].filter(|upper| requests[*upper].2 > requests[at].1) {
-            Some(upper) => {
-                let half = bars[at].height / 2.0;
-                (bars[upper].height, bars[at].height, bars[at].top) = (half, half, bars[at].top + half);
-            }
-            None => uppers[lane] = Some(at),
+        let (lane, half) = (bars[at].lane, bars[at].height / 2.0);
+        let [upper, lower] = latest[lane].map(|other| other.filter(|other| requests[*other].2 > requests[at].1));
+        if let Some(upper) = upper {
+            (bars[upper].height, bars[at].height, bars[at].top) = (half, half, bars[at].top + half);
+        } else if lower.is_some() {
+            bars[at].height = half;
         }
+        latest[lane][usize::from(upper.is_some())] = Some(at);
     }
 }
 

@@ -33,7 +33,8 @@ impl MergeCard {
     pub fn conclusion(&self) -> String {
         match &self.rule {
             MergeRule::Counter { common, gains, .. } => format!("{} = {}", sum_text(*common, gains), self.result),
-            _ => format!("Reads return {}", self.result),
+            _ if self.is_complete => format!("Reads return {}", self.result),
+            _ => format!("Merges to {}", self.result),
         }
     }
 

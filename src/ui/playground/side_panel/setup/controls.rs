@@ -143,7 +143,7 @@ fn overlap([n, r, w]: [u8; 3], has_fallbacks: bool) -> AnyView {
         true if has_fallbacks => {
             ("tone-wait", "But the quorums are sloppy: with fallback nodes, they may not overlap.")
         }
-        true => ("tone-ok", "Every read quorum includes a replica with the last acknowledged write."),
+        true => ("tone-ok", "Every read asks a replica that the last acknowledged write reached."),
     };
     let sign = if overlaps { '>' } else { '≤' };
     view! {
