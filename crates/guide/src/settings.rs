@@ -21,6 +21,8 @@ use std::borrow::Cow;
 use std::fmt;
 
 use netsplit_protocols::families;
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Configures, Scenario, ScenarioError, System};
 use netsplit_sim::protocol::Class;
 use netsplit_sim::protocol::settings::{
@@ -197,7 +199,17 @@ impl SettingField {
     /// # Errors
     /// What is wrong with the value, as a sentence without its subject. The scenario is then unchanged.
     pub fn set(self, scenario: &mut Scenario, text: &str) -> Result<(), String> {
-        self.setting.set(scenario, self.range_end, text.trim())
+        let mut changed = scenario.clone();
+        self.setting.set(&mut changed, self.range_end, text.trim())?;
+        let rule = |of: &Scenario| of.system.capabilities().conflict_rule(&manual_key(of));
+        let merges_items = |rule: Conflicts| rule == Conflicts::Union || rule.is_crdt() && rule != Conflicts::Counter;
+        if changed.counter.is_some() && rule(&changed) != rule(scenario) && rule(&changed).is_some_and(merges_items) {
+            return Err(
+                "must suit the counter that the clients add to. Lists, sets and texts are under Scenarios".to_owned()
+            );
+        }
+        *scenario = changed;
+        Ok(())
     }
 
     /// Whether an error of a scenario is about this setting.

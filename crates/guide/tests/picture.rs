@@ -279,6 +279,24 @@ fn slow_a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
     assert!(checks.has_seen("Overloaded"));
 }
 
+#[test]
+fn slow_no_other_setting_leads_to_a_contradiction() {
+    use Action::{CutForMe, HealAll, ToggleCrash, Watch};
+    // The rules assume that every node is a voter, that no add counts twice, and that a client can use any replica.
+    let is_covered = |it: &Action| !matches!(it, Action::Setting(name, value) if name == "Storage" || name == "Causal consistency" || *value == "again");
+    let faults = [CutForMe, Watch(40), Watch(30), HealAll, Watch(30), Watch(30), ToggleCrash(2), Watch(30)];
+    let (backup, mut failures) = (Change::Protocol(Protocol::Backup), Vec::new());
+    for changes in [vec![], vec![Change::Mode(Mode::Ap)], vec![backup.clone()], vec![backup, Change::Fencing(true)]] {
+        let set_up: Vec<Action> = changes.into_iter().map(Action::Change).collect();
+        for setting in expect_no_contradiction(&set_up).0.other_settings().into_iter().filter(is_covered) {
+            let actions = [&set_up[..], &[setting], &faults].concat();
+            let Some((found, link)) = visit(&actions, &mut Checks::default()) else { continue };
+            failures.push(format!("{}\n  {actions:?}\n  {}\n  #{link}", found.rule, found.evidence));
+        }
+    }
+    assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
+}
+
 /// Every lesson step, solved, with the time at which it begins.
 fn lesson_steps() -> Vec<(String, Session, SimTime, Audience<'static>)> {
     let mut steps = Vec::new();

@@ -54,6 +54,8 @@ pub(super) enum Action {
     Undo,
     /// Opens the Log tab. The page checks the protocol's invariants from then on.
     OpenLog,
+    /// Gives the field of All settings with this name a value.
+    Setting(String, &'static str),
 }
 
 /// The actions of one visit. Every other one lets time pass.

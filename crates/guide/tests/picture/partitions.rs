@@ -1,6 +1,7 @@
 //! What statements claim about quorums, rival leaders and what the sides of a partition can do.
 
 use netsplit_guide::story::statement::InPartition;
+use netsplit_protocols::backup::node::{Backup, Failover};
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};
@@ -58,6 +59,9 @@ fn election_holds(page: &Page<'_>, election: Election) -> bool {
         Election::OnlyAmong(nodes) => nodes == able,
         Election::StillHears(leader) => able.iter().any(|node| truth.world.passes(leader.into(), node.into())),
         Election::LacksVotesOf(nodes) => !nodes.is_empty() && nodes.iter().all(|node| truth.is_erased(node)),
+        Election::NeedsOperator => {
+            truth.world.downcast::<Backup>().is_some_and(|it| it.protocol().failover == Failover::Manual)
+        }
         Election::NoMajority => able.is_empty(),
     }
 }

@@ -2,6 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
+use netsplit_guide::settings::{InputKind, SettingField, prepare_rerun, sections};
 use netsplit_guide::setup::{Change, Controls, Setup, prepare_change};
 use netsplit_guide::story::first_minute::{START_TIME, partition_command, replay_as_available};
 use netsplit_guide::story::statement::Statement;
@@ -96,6 +97,7 @@ impl Visitor {
                 self.has_opened_log = true;
                 self.playback.enable_invariants();
             }
+            Action::Setting(name, value) => self.change_setting(name, value, checks)?,
             // There may be nothing to undo.
             Action::Undo => drop(self.playback.undo()),
             _ => {
@@ -112,6 +114,23 @@ impl Visitor {
     pub(super) fn statements(&self) -> Vec<Statement> {
         let frame = StageFrame::at_cursor(&self.playback, SeenBy::Observer);
         StoryPanel::at_cursor(&self.playback, &frame, Audience::Driver).statements
+    }
+
+    /// Every way to change one switch or choice of All settings.
+    pub(super) fn other_settings(&self) -> Vec<Action> {
+        let scenario = self.playback.session().scenario();
+        let changes = |field: SettingField| {
+            let values = match field.input_kind() {
+                InputKind::Number(_) => Vec::new(),
+                InputKind::Switch => vec!["on", "off"],
+                InputKind::Choice(options) => options.iter().map(|it| it.key).collect(),
+            };
+            values
+                .into_iter()
+                .filter(move |it| *it != field.get(scenario))
+                .map(move |it| Action::Setting(field.name(), it))
+        };
+        sections(&scenario.system).into_iter().flat_map(|(_, fields)| fields).flat_map(changes).collect()
     }
 
     /// The scoreboard as it is now.
@@ -221,6 +240,14 @@ impl Visitor {
     fn change(&mut self, change: &Change, checks: &mut Checks) -> Verdict {
         // The page reports a change that can't run, and keeps the run as it is.
         let Ok(prepared) = prepare_change(self.playback.session(), change, &self.earlier) else { return Ok(()) };
+        self.replace_run(replayed(prepared), checks)
+    }
+
+    fn change_setting(&mut self, name: &str, value: &str, checks: &mut Checks) -> Verdict {
+        let mut scenario = self.playback.session().scenario().clone();
+        let field = SettingField::all(&scenario.system).find(|it| it.name() == name).expect("the system has it");
+        let prepared = field.set(&mut scenario, value).map(|()| prepare_rerun(self.playback.session(), scenario));
+        let Ok(Ok(prepared)) = prepared else { return Ok(()) };
         self.replace_run(replayed(prepared), checks)
     }
 

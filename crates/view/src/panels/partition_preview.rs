@@ -114,12 +114,15 @@ fn preview_by_majority(
         let (count, idle) = (here().count(), here().count() - run);
         let primary = here().find(|node| node.is_running() && lone_primaries.contains(node.id)).map(|node| node.id);
         let erased: NodeSet = here().filter(|node| node.is_running() && node.is_erased).map(|node| node.id).collect();
-        let lacks_votes = run >= need && run - erased.len() < need && leaders(frame).intersection(*nodes).is_empty();
+        let must_elect = run >= need && primary.is_none() && leaders(frame).intersection(*nodes).is_empty();
         let words = match () {
             () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
-            () if lacks_votes && primary.is_none() => {
+            () if must_elect && run - erased.len() < need => {
                 let erased = list(erased.iter());
                 format!("{count} of {of}, but {erased} can’t vote with an erased disk, so no primary can be elected")
+            }
+            () if must_elect && here().any(|node| node.awaits_operator) => {
+                format!("{count} of {of}, a majority, but it takes no writes until an operator promotes a primary")
             }
             () if run >= need => format!("{count} of {of}, a majority, so this side stays available"),
             () if let Some(node) = primary => {

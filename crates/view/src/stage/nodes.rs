@@ -24,6 +24,8 @@ pub struct NodeFrame {
     pub is_removed: bool,
     /// Whether it has lost its disk, and may not vote until it has followed a primary.
     pub is_erased: bool,
+    /// Whether it becomes the primary only if an operator says so.
+    pub awaits_operator: bool,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
@@ -194,6 +196,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         lease_end: None,
         is_removed: false,
         is_erased: false,
+        awaits_operator: false,
         is_paused,
         is_slow: false,
         queued: 0,

@@ -1,6 +1,6 @@
 //! The primary and its backups on the stage: their roles and the progress of replication.
 
-use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Lease};
+use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Failover, Lease};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
@@ -50,6 +50,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
         term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch().max(1) }),
         is_removed: !it.is_member(),
         is_erased: it.is_erased(),
+        awaits_operator: it.config().failover == Failover::Manual,
         is_paused,
         is_slow: is_slow(slot),
         value,

@@ -19,6 +19,8 @@ pub enum Election {
     StillHears(NodeId),
     /// The majority depends on these nodes, which have lost their disks and may not vote.
     LacksVotesOf(NodeSet),
+    /// Failover is manual.
+    NeedsOperator,
     NoMajority,
 }
 
@@ -32,6 +34,8 @@ impl Election {
         };
         if voters.difference(erased).len() < usize::from(side.majority_size()) {
             Self::LacksVotesOf(voters.intersection(erased))
+        } else if frame.nodes.iter().any(|node| node.awaits_operator) {
+            Self::NeedsOperator
         } else if voters.iter().any(|node| frame.reached_by(node, voters) != voters) {
             Self::OnlyAmong(voters.iter().filter(|node| reaches_majority(frame, *node)).collect())
         } else {
@@ -52,6 +56,7 @@ impl fmt::Display for Election {
             Self::LacksVotesOf(nodes) => {
                 write!(f, "{} can’t vote with an erased disk, which leaves too few voters.", list(nodes.iter()))
             }
+            Self::NeedsOperator => f.write_str("Only an operator can promote a new primary."),
             Self::NoMajority => f.write_str("No side has the majority to elect a primary."),
         }
     }

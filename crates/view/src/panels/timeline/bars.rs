@@ -158,7 +158,7 @@ fn widen(bars: &mut [RequestBar], requests: &[Request<'_>], width: f64) {
 
 /// Gives requests that overlap within one lane half of it each.
 fn split_lanes(bars: &mut [RequestBar], requests: &[Request<'_>]) {
-    // The latest bars in the upper and lower half of each lane.
+    // The bars that end last in the upper and lower half of each lane.
     let mut latest: [[Option<usize>; 2]; 3] = [[None; 2]; 3];
     for at in 0..bars.len() {
         let (lane, half) = (bars[at].lane, bars[at].height / 2.0);
@@ -168,7 +168,8 @@ fn split_lanes(bars: &mut [RequestBar], requests: &[Request<'_>]) {
         } else if lower.is_some() {
             bars[at].height = half;
         }
-        latest[lane][usize::from(upper.is_some())] = Some(at);
+        let last = &mut latest[lane][usize::from(upper.is_some())];
+        *last = last.filter(|last| requests[*last].2 > requests[at].2).or(Some(at));
     }
 }
 
