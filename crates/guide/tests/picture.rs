@@ -170,6 +170,18 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
 }
 
 #[test]
+fn versions_that_cross_between_sides_keep_their_colours_and_adds() {
+    use Action::{CutForMe, CutOneWay, HealAll, Isolate, Step, ToggleLink, Watch};
+    let one_way: Vec<Action> = (1..5).map(|node| CutOneWay(node, 0)).chain(vec![Watch(7); 8]).collect();
+    let partial_heal = [vec![CutForMe, Watch(6), Isolate(3), Watch(30), ToggleLink(0, 4)], vec![Watch(3); 8]].concat();
+    let slow_merge = [vec![CutForMe, Watch(50), HealAll], vec![Step(3); 60]].concat();
+    for actions in [one_way, partial_heal, slow_merge] {
+        let (_, checks) = expect_no_contradiction(&[vec![Action::Change(Change::Mode(Mode::Ap))], actions].concat());
+        assert!(checks.has_seen("a version has the colour of its client"));
+    }
+}
+
+#[test]
 fn a_read_is_stale_if_it_lacks_an_old_add_on_a_crashed_replica() {
     use Action::{HealAll, Send, Stroke, ToggleCrash, Watch};
     let partition = [Stroke(26, 59), Watch(12), ToggleCrash(3), Watch(71), HealAll, Watch(26)];

@@ -8,6 +8,7 @@ pub mod clock_board;
 pub(crate) mod clocks;
 mod disc_content;
 pub mod disc_text;
+mod held_sums;
 mod latest_request;
 pub mod layout_input;
 pub mod legend;
@@ -140,7 +141,8 @@ impl StageFrame {
         frame.has_counter = playback.session().scenario().counter.is_some();
         show_overlap(&mut frame, playback);
         let data = &playback.session().scenario().world.data;
-        frame.write_colours = WriteColours::compute(playback.trace_index(), data, playback.records_at_cursor());
+        frame.write_colours =
+            WriteColours::compute(playback.trace_index(), data, playback.records_at_cursor(), frame.has_counter);
         values_on_discs::show_values(&mut frame, playback, seen_by);
         frame.cards = cards_at_cursor(playback, &frame.write_colours, seen_by);
         frame.lock = LockFrame::at_cursor(playback, seen_by);

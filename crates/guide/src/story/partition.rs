@@ -20,6 +20,8 @@ use super::statement::Statement;
 
 /// How long the narration waits for an answer on the majority's side before it says that the majority goes on.
 const ANSWER_WAIT: SimDuration = SimDuration::from_secs(2);
+/// How long a vote takes to reach its candidate, even across the globe.
+const VOTES_IN_FLIGHT: SimDuration = SimDuration::from_millis(400);
 
 impl Situation<'_> {
     /// The first minute is about the majority, so a zombie leader gets only the second line until the user does more
@@ -137,6 +139,14 @@ impl Situation<'_> {
         sides.filter(|(side, _)| self.frame.side_hue(side.nodes) != Hue::Neutral).count()
     }
 
+    /// Whether a candidate may still win with votes that were cast before the user's last command.
+    fn may_win_election(&self) -> bool {
+        let session = self.playback.session();
+        let last = session.active_branch().commands()[..session.applied()].last();
+        last.is_some_and(|(moment, _)| session.now().time.since(moment.time) < VOTES_IN_FLIGHT)
+            && self.frame.nodes.iter().any(|node| node.role == DisplayRole::Candidate)
+    }
+
     /// The narration of a partition in a system that needs a majority. `next` is offered once its effect has shown.
     fn partitioned_by_majority(&self, next: Option<StoryChoice>) -> StoryPanel {
         let (quorum, voters) =
@@ -144,6 +154,9 @@ impl Situation<'_> {
         let has_primary = self.scenario().system.capabilities().has_primary();
         let Some(majority) = self.frame.sides.iter().find(|side| side.has_quorum()) else {
             let statement = match has_primary {
+                true if self.may_win_election() => {
+                    Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters, has_primary }
+                }
                 true => Statement::NoSideCanElect { quorum, voters },
                 false => Statement::NoSideHasQuorum { quorum, voters },
             };

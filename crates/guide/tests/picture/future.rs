@@ -3,7 +3,7 @@
 use netsplit_guide::story::statement::{InPartition, Statement};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
-use netsplit_sim::protocol::{Operation, Update};
+use netsplit_sim::protocol::{Operation, Role, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Election, Forecast, PrimaryLimit, preview};
 use netsplit_view::stage::mechanisms::RivalryKind;
@@ -88,7 +88,10 @@ fn check_dialog(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = |from: NodeId, to: NodeId| truth.world.passes(from.into(), to.into()) == side.contains(to);
         side.iter().all(|from| truth.all().without(from).iter().all(|to| is_right(from, to)))
     };
-    if sides.len() < 2 || !sides.iter().all(|side| is_as_assumed(side.nodes)) {
+    // A candidate may have votes from before the partition.
+    let has_candidate =
+        truth.all().iter().any(|it| truth.world.observation(it).is_some_and(|it| it.role == Role::Candidate));
+    if sides.len() < 2 || has_candidate || !sides.iter().all(|side| is_as_assumed(side.nodes)) {
         return Ok(());
     }
     let sides: Vec<_> = sides.iter().map(|side| (side.nodes, Vec::new())).collect();

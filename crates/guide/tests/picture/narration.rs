@@ -235,7 +235,9 @@ fn is_last_link(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
         let joins = |node: &NodeId| side.iter().any(|it| truth.is_linked(it, *node) && (it, *node) != (one, other));
         side = side.union(truth.all().iter().filter(joins).collect());
     }
-    truth.groups(truth.all()).len() == 1 && side != truth.all()
+    truth.groups(truth.all()).len() == 1
+        && side != truth.all()
+        && [one, other].iter().all(|it| truth.running().contains(*it))
 }
 
 /// Whether an event has happened in the last four seconds, and is told as a thing of the past.

@@ -51,6 +51,16 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("an add that a client's merge has dropped everywhere is lost", is_lost, evidence)?;
         }
     }
+    if let Some(Statement::ClientMerged { dropped, .. }) = page.told.statements.first() {
+        let struck = dropped.iter().filter(|add| page.marked.contains(add)).count();
+        let is_held = page.truth.held().iter().filter(|values| values.len() > 1).count() + 1 == page.truth.all().len();
+        let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
+        checks.expect(
+            "a dropped add is only at risk while its sibling is held",
+            !(is_held && is_first) || struck == 0,
+            evidence,
+        )?;
+    }
     if page.truth.has_only_empty_logs() {
         let adds = count(&|it| it.is_acknowledged() && it.amount() > 0);
         checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;

@@ -8,7 +8,7 @@ use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
 use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
 use netsplit_view::stage::partition_log::PartitionLog;
-use netsplit_view::stage::{ClientFrame, DisplayRole, Hue, SeenBy};
+use netsplit_view::stage::{DisplayRole, SeenBy};
 
 use super::narration::is_calm;
 use super::page::{Checks, Page, Verdict};
@@ -94,7 +94,7 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = usize::from(tally.reached) == reached
             || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
         checks.expect("a side's tally counts its nodes", is_right, evidence)?;
-        if tally.has_leader && tally.values.len() == 1 {
+        if tally.words().1.starts_with("still") {
             checks.expect(
                 "a side that is still at a value has added nothing",
                 !has_added(page, tally.nodes),
@@ -302,25 +302,6 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for sibling in page.frame.cards.iter().flat_map(|card| &card.siblings) {
         let is_add = |amount: &i64| page.truth.requests.iter().any(|it| it.amount() == *amount);
         checks.expect("a sibling is a sum of adds that were made", sibling.adds.iter().all(is_add), evidence)?;
-    }
-    for (client, card) in page.frame.clients.iter().zip(&page.frame.cards) {
-        let side = page.frame.sides.iter().find(|side| side.nodes.contains(client.contact));
-        let shares = |other: &ClientFrame| {
-            other.id != client.id
-                && side.is_some_and(|it| it.nodes.contains(other.contact))
-                && page.frame.node(other.contact).is_some_and(|it| it.disc.items.len() == 1)
-        };
-        let is_named = entries.iter().any(|entry| entry.text == format!("{}’s version", card.name));
-        let is_shared = page.frame.clients.iter().any(shares) && page.frame.mechanisms.merge.is_none();
-        let on_side = page.frame.nodes.iter().filter(|node| side.is_some_and(|it| it.nodes.contains(node.id)));
-        let has_conflict = on_side.map(|node| node.disc.hue).any(|hue| ![card.hue, Hue::Neutral].contains(&hue));
-        let is_side_colour =
-            page.frame.node(client.contact).is_some_and(|node| node.disc.hue == card.hue && node.disc.items.len() == 1);
-        checks.expect(
-            "a version that clients share has no single owner",
-            !(is_named && is_shared && is_side_colour) || has_conflict,
-            evidence,
-        )?;
     }
     checks.expect("the legend has three entries at most", entries.len() <= 3, evidence)
 }

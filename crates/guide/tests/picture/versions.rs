@@ -1,10 +1,11 @@
 //! What the page claims about the sums of an LWW counter. The coordinators' notes say which version each add built on.
 
-use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, LeaderlessNote};
-use netsplit_sim::base::OpId;
+use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, LeaderlessNote, Versions};
+use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{Kind, TraceCursor};
+use netsplit_view::stage::Hue;
 
 use super::narration::has_rule;
 use super::page::{Checks, Page, Verdict};
@@ -31,6 +32,38 @@ fn written_versions(page: &Page<'_>) -> Vec<Version> {
     versions.collect()
 }
 
+/// The adds that a version is the sum of.
+fn adds_in<'a>(version: &'a Version, all: &'a [Version]) -> impl Iterator<Item = OpId> {
+    let base = |of: &&Version| all.iter().rfind(|it| Some(it.stamp) == of.base && it.stamp < of.stamp);
+    std::iter::successors(Some(version), base).map(|it| it.op)
+}
+
+/// What the colours, the tallies and the timeline say of the version that each replica holds.
+fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Checks) -> Verdict {
+    let held = |node: NodeId| {
+        let replica = page.truth.world.downcast::<Leaderless>()?.node(node)?.process()?;
+        let Versions::Lww(register) = replica.versions(&page.truth.key)? else { return None };
+        versions.iter().rfind(|it| register.newest().is_some_and(|newest| newest.stamp == it.stamp))
+    };
+    for (node, version) in page.frame.nodes.iter().filter_map(|node| Some((node, held(node.id)?))) {
+        let evidence = || format!("{} holds {} from {}, in {:?}", node.id, version.sum, version.op, node.disc.hue);
+        if let Some(card) = page.frame.cards.iter().find(|card| card.hue == node.disc.hue && card.hue != Hue::Overflow)
+        {
+            let is_own = page.truth.request(version.op).client == card.client;
+            checks.expect("a version has the colour of its client", is_own, evidence)?;
+        }
+        let is_lost = adds_in(version, versions).any(|add| page.marked.contains(&add));
+        checks.expect("no replica's sum includes a lost add", !is_lost, evidence)?;
+    }
+    for tally in &page.frame.mechanisms.side_tallies {
+        let running = tally.nodes.intersection(page.truth.running());
+        let Some(newest) = running.iter().filter_map(held).max_by_key(|it| it.stamp) else { continue };
+        let is_right = tally.values.last() == Some(&newest.sum);
+        checks.expect("a side's tally ends with its newest version", is_right, || format!("{tally:?}"))?;
+    }
+    Ok(())
+}
+
 pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if !has_rule(page, Conflicts::LastWriterWins) || page.score.is_since_move {
         return Ok(());
@@ -40,11 +73,11 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for tally in &page.frame.mechanisms.side_tallies {
         checks.expect("a side's values have all existed", tally.values.iter().all(existed), || format!("{tally:?}"))?;
     }
+    check_held_versions(page, &versions, checks)?;
     let Some(read) = truth.requests.iter().rfind(|it| it.returned().is_some()) else { return Ok(()) };
     let mut included = Vec::new();
     for version in versions.iter().filter(|it| read.returned() == Some(&[Value::Int(it.sum)])) {
-        let base = |of: &&Version| versions.iter().rfind(|it| Some(it.stamp) == of.base && it.stamp < of.stamp);
-        included.extend(std::iter::successors(Some(version), base).map(|it| it.op));
+        included.extend(adds_in(version, &versions));
     }
     let before = truth.requests.iter().filter(|it| it.ended.as_ref().is_some_and(|end| end.0 < read.began.0));
     let missed = before.filter(|it| it.is_acknowledged() && it.amount() > 0 && !included.contains(&it.op)).count();

@@ -135,6 +135,7 @@ impl Score {
             // An add with an unknown outcome has made up for the one that the read lacks.
             Self { verdict: Verdict::Linearizable, .. } if self.stale_reads.count > 0 => "only by chance".to_owned(),
             Self { is_since_move: true, .. } => return None,
+            _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             Self { waiting: 1.., .. } => "more are pending".to_owned(),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
@@ -142,7 +143,6 @@ impl Score {
             _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
             _ if self.has_read_gone_back => "a read went backwards".to_owned(),
             _ if is_wrong => "answers conflict".to_owned(),
-            _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             _ => return None,
         })
     }

@@ -1,10 +1,9 @@
 //! The legend: which of the stage's marks need explaining at the moment, and in which words.
 
 use netsplit_session::lesson::System;
-use netsplit_sim::base::NodeId;
 
-use crate::stage::client_cards::{ClientCardContent, Sibling};
-use crate::stage::{ClientFrame, DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
+use crate::stage::client_cards::Sibling;
+use crate::stage::{DisplayRole, Hue, LinkState, NodeFrame, StageFrame};
 
 /// How long an entry stays after its mark has left the stage during playback, in milliseconds. Marks that come and go
 /// with every request would otherwise make the legend flicker.
@@ -201,22 +200,6 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     entries
 }
 
-/// Whether the nodes in a client's colour serve another client too, or hold a sum that another has made. A side keeps the
-/// colour of its first add.
-fn is_shared(frame: &StageFrame, card: &ClientCardContent) -> bool {
-    let has_hue = |node: NodeId| frame.node(node).is_some_and(|it| it.disc.hue == card.hue && it.disc.items.len() == 1);
-    // The first add of a side may still be on its way to the other client's node.
-    let gets_hue = |node: NodeId| {
-        let is_grey = frame.node(node).is_some_and(|it| it.disc.hue == Hue::Neutral);
-        let side = frame.sides.iter().find(|side| side.nodes.contains(node));
-        side.is_some_and(|side| has_hue(node) || is_grey && side.nodes.iter().any(has_hue))
-    };
-    let is_served = |it: &ClientFrame| it.id != card.client && gets_hue(it.contact);
-    frame.mechanisms.merge.is_none()
-        && (frame.clients.iter().any(is_served)
-            || frame.mechanisms.adders.iter().any(|(node, adder)| has_hue(*node) && *adder != card.hue))
-}
-
 /// How the only sibling of a colour came about, while a client chooses among them: ": 12 + 1 + 1". Empty if that is long.
 fn sum_of_sibling(frame: &StageFrame, hue: Hue) -> String {
     let mut own = frame.cards.iter().flat_map(|card| &card.siblings).filter(|sibling| sibling.hue == hue);
@@ -240,10 +223,7 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
         entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
     }
     for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
-        let text = match is_shared(frame, card) {
-            true => format!("Version from {}’s side", card.name),
-            false => format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue)),
-        };
+        let text = format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue));
         entries.push((Mark::Value(card.hue), text));
     }
     let is_empty = |node: &NodeFrame| {

@@ -33,7 +33,7 @@ use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
 use crate::playback::Playback;
-use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, StageFrame};
+use crate::stage::{DisplayRole, Hue, SeenBy, StageFrame};
 use crate::text::describe::Names;
 use crate::trace::index::{OperationSpan, Outage, OutageKind, TraceIndex, TracePoint};
 
@@ -62,8 +62,6 @@ pub struct Mechanisms {
     pub side_notes: Vec<SideNote>,
     /// The sides that have acknowledged a write since the partition began, with that write's colour.
     side_hues: Vec<(NodeSet, Hue)>,
-    /// The colour of the client whose add made each number that a node holds, where that is known.
-    pub(crate) adders: Vec<(NodeId, Hue)>,
 }
 
 /// The things that Netsplit exists to show.
@@ -167,9 +165,8 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
-        let (hues, zombies) = (siblings::sibling_hues(&now), rivalry::zombies(&now, shown.rivalry));
-        let adder = |node: &NodeFrame| Some((node.id, siblings::hues_of_sums(&now, node.number.into_iter()).pop()??));
-        shown.adders = now.frame.nodes.iter().filter_map(adder).collect();
+        let (hues, zombies) =
+            (siblings::version_hues(&now, shown.merge.as_ref()), rivalry::zombies(&now, shown.rivalry));
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
             && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
         {
@@ -206,24 +203,20 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
     shown.rivalry.take_if(|_| shown.step_down.is_some());
 }
 
-/// Gives the nodes of each side that side's colour and `siblings` their own, and draws a leader that is stepping down as a
-/// follower.
-fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Option<Hue>>], zombies: NodeSet) {
+/// Gives a leaderless replica the colours of its `versions`, and other nodes that of their side. Draws a leader that is stepping
+/// down as a follower.
+fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hue>], zombies: NodeSet) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
-    let conflicting = conflicting_sides(frame);
-    for (node, siblings) in frame.nodes.iter_mut().zip(siblings) {
+    for (node, versions) in frame.nodes.iter_mut().zip(versions) {
         if zombies.contains(node.id) {
             node.role = DisplayRole::StaleLeader;
         }
-        for (item, hue) in node.disc.items.iter_mut().zip(siblings) {
-            item.hue = hue.unwrap_or_default();
-        }
-        let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1);
-        let hue = match &shown.step_down {
-            Some(step) => (node.number == newest).then_some(step.hue),
-            None if frame.sides.is_empty() || conflicting.contains(node.id) => continue,
-            // A replica can hold an add that its side hasn't acknowledged, or did in an earlier partition.
-            None => side.or(Some(node.disc.hue).filter(|hue| node.role == DisplayRole::Replica && *hue != Hue::Stale)),
+        node.disc.items.iter_mut().zip(versions).for_each(|(item, hue)| item.hue = *hue);
+        let hue = match (&shown.step_down, &versions[..]) {
+            (Some(step), _) => (node.number == newest).then_some(step.hue),
+            (None, [hue]) => Some(*hue),
+            (None, _) if frame.sides.is_empty() => continue,
+            (None, _) => shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1),
         };
         if let [item] = &mut node.disc.items[..] {
             (item.hue, node.disc.hue) = (hue.unwrap_or_default(), hue.unwrap_or_default());
@@ -237,17 +230,6 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, siblings: &[Vec<Op
             }
         }
     }
-}
-
-/// The nodes of the sides on which leaderless replicas hold conflicting versions, as after a partial heal. One colour
-/// would hide that.
-fn conflicting_sides(frame: &StageFrame) -> NodeSet {
-    let has_conflict = |side: &NodeSet| {
-        let own = frame.nodes.iter().filter(|node| side.contains(node.id) && node.role == DisplayRole::Replica);
-        let mut hues = own.map(|node| node.disc.hue).filter(|hue| !matches!(hue, Hue::Neutral | Hue::Stale));
-        hues.next().is_some_and(|first| hues.any(|hue| hue != first))
-    };
-    frame.sides.iter().map(|side| side.nodes).filter(has_conflict).fold(NodeSet::EMPTY, NodeSet::union)
 }
 
 /// The run as far as the cursor. The trace index goes further, so everything is read through this.
@@ -293,10 +275,18 @@ impl<'a> Now<'a> {
 
     /// The latest write that was sent to one of these nodes after a point, and acknowledged.
     fn acknowledged_write(&self, nodes: NodeSet, since: TracePoint) -> Option<&'a OperationSpan> {
+        self.acknowledged_writes(nodes, since).next_back()
+    }
+
+    fn acknowledged_writes(
+        &self,
+        nodes: NodeSet,
+        since: TracePoint,
+    ) -> impl DoubleEndedIterator<Item = &'a OperationSpan> {
         let all = self.index.operations();
         let first = all.len() - all.iter().rev().take_while(|op_span| op_span.record > since.record).count();
         // A few requests from before may have been retried since.
-        all[first.saturating_sub(8)..].iter().rfind(|op_span| {
+        all[first.saturating_sub(8)..].iter().filter(move |op_span| {
             let is_there = op_span.attempts.last().is_some_and(|last| last.started > since && nodes.contains(last.to));
             is_there && !op_span.operation.update.is_read() && self.is_acknowledged(op_span)
         })
@@ -316,6 +306,12 @@ impl<'a> Now<'a> {
             }
             _ => false,
         })
+    }
+
+    /// When a link between a side and the other nodes was last cut, in either direction.
+    fn cut_off_at(&self, side: NodeSet) -> Option<TracePoint> {
+        let rest = self.all_nodes().difference(side);
+        [self.last_cut(side, rest), self.last_cut(rest, side)].into_iter().flatten().map(|cut| cut.from).max()
     }
 
     fn all_nodes(&self) -> NodeSet {

@@ -72,5 +72,7 @@ pub(super) fn last_link(frame: &StageFrame) -> Option<(NodeId, NodeId)> {
     };
     let bridges: Vec<(usize, (NodeId, NodeId))> = up.iter().copied().filter_map(cut_off).collect();
     let (most, link) = bridges.iter().copied().max()?;
-    (bridges.iter().filter(|(nodes, _)| *nodes == most).count() == 1).then_some(link)
+    let is_running = |node: NodeId| frame.node(node).is_some_and(|it| it.is_running());
+    (bridges.iter().filter(|(nodes, _)| *nodes == most).count() == 1 && is_running(link.0) && is_running(link.1))
+        .then_some(link)
 }

@@ -4,6 +4,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
 
+use super::held_sums::adds_held_by;
 use super::versions::element_text;
 use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
 use crate::family::backup::hidden_adds;
@@ -93,13 +94,16 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
     if !is_counted && frame.map.is_none() || matches!(value, Value::List(_)) {
         return;
     }
-    let (cluster, hue) = (playback.session().cluster(), client_hue(client));
+    let (cluster, hue, has_counter) = (playback.session().cluster(), client_hue(client), frame.has_counter);
     for node in frame.nodes.iter_mut().filter(|it| it.disc.hue == Hue::Neutral && it.disc.merged_hues.is_none()) {
         let open =
             uncommitted_value(cluster, node.id, &key).filter(|_| !node.disc.is_committed).map(|(value, _)| vec![value]);
         let held = open.or_else(|| cluster.values(node.id, &key)).unwrap_or_default();
+        // Another client's add may have led to the same sum.
+        let is_other = || has_counter && adds_held_by(playback, node.id).iter().flatten().any(|add| add.op != op);
         if let ([item], [own]) = (node.disc.items.as_mut_slice(), held.as_slice())
             && own == value
+            && !is_other()
         {
             (item.hue, node.disc.hue) = (hue, hue);
         }

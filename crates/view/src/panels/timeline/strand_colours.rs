@@ -72,7 +72,9 @@ impl StrandColours {
     /// write that each side acknowledged.
     fn colour_writes(&mut self, input: &TimelineInput<'_>, period: &ConnectivityPeriod, end: u64) -> Vec<Option<OpId>> {
         let all = input.trace_index.operations();
-        let stage = WriteColours::compute(input.trace_index, input.initial_data, end);
+        let has_counter = input.window_at.is_some();
+        let stage = WriteColours::compute(input.trace_index, input.initial_data, end, has_counter);
+        let is_by_client = has_counter && period.is_partitioned() && input.trace_index.leadership_spans().is_empty();
         let (earlier, later) = all.split_at(all.partition_point(|op_span| op_span.record < period.record));
         // A write that was under way when the partition began may have reached only one side.
         let is_caught = |it: &&OperationSpan| {
@@ -98,6 +100,7 @@ impl StrandColours {
         let (mut acked, mut painted) = (vec![None; lasts.len()], vec![None; lasts.len()]);
         for (at, &(side, op_span, acked_at)) in writes.iter().enumerate() {
             let hue = stage.hue_of(lasts[side].filter(|_| period.is_partitioned()).unwrap_or(op_span.op));
+            let hue = if is_by_client { client_hue(op_span.client) } else { hue };
             // On a map, the latest write has a colour, which shows how far each replica lags.
             let is_last = at + 1 == writes.len() && end == input.record_count;
             let open_hue = if hue == Hue::Neutral && is_last { client_hue(op_span.client) } else { hue };

@@ -4,15 +4,17 @@
 use netsplit_check::Facts;
 use netsplit_protocols::backup::node::{Backup, Entry, ReadRouting};
 use netsplit_sim::base::{NodeId, OpId, SharedVec};
-use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::NodeSlot;
 
 use crate::family::backup::newest_primary;
 use crate::playback::Playback;
-use crate::trace::index::OperationSpan;
+use crate::stage::held_sums::adds_held_by;
+use crate::trace::index::{AppliedAdd, OperationSpan};
 
 /// How many of a log's last entries are searched. A log that has diverged hardly grows.
 const ENTRIES_SEARCHED: usize = 256;
+/// After this many adds that built on other versions, none is expected to build on a discarded one any more.
+const ADDS_SKIPPED: usize = 64;
 
 /// Whether a read of the shared counter at some node would include this add.
 pub(super) fn is_add_still_counted(playback: &Playback, add: &OperationSpan) -> bool {
@@ -34,23 +36,35 @@ fn is_in_a_log(playback: &Playback, add: &OperationSpan) -> bool {
     world.protocol().reads != ReadRouting::Primary && world.nodes().any(serves)
 }
 
-/// Whether the leaderless replica that applied the add has only added to that sum since.
+/// Whether a leaderless replica holds a sum that includes the add.
 fn is_in_a_later_sum(playback: &Playback, add: &OperationSpan) -> bool {
+    let later = later_sums(playback, add);
+    let holds = |node: NodeId| adds_held_by(playback, node).into_iter().flatten().any(|it| later.contains(&it));
+    !later.is_empty() && playback.session().cluster().nodes().into_iter().any(holds)
+}
+
+/// The add itself, and the later ones whose sums include it.
+fn later_sums<'a>(playback: &'a Playback, add: &OperationSpan) -> Vec<&'a AppliedAdd> {
     let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
     let all = index.applied_adds();
     let since = all[all.partition_point(|it| it.when.record < add.record)..].iter();
     let mut since = since.take_while(|it| it.when.record.0 < seen);
-    let Some(first) = since.find(|it| it.op == add.op) else { return false };
+    let Some(first) = since.find(|it| it.op == add.op) else { return Vec::new() };
     // Of two siblings with the same sum, the next add may have built on the other.
     let drops_it =
         |op: OpId| index.client_merges().iter().rfind(|it| it.op == op).is_some_and(|it| it.dropped.contains(&add.op));
-    let last = since
-        .filter(|it| it.node == first.node)
-        .try_fold(first, |last, next| (next.values[0] == last.values[1] && !drops_it(next.op)).then_some(next));
-    let Some(last) = last.filter(|last| last.op != add.op) else { return false };
-    // The version that replaced it may have the same sum by chance.
-    let merges = &index.merges()[index.merges().partition_point(|merge| merge.when < first.when)..];
-    let mut own = merges.iter().take_while(|merge| merge.when.record.0 < seen).filter(|merge| merge.node == first.node);
-    let held = playback.session().cluster().values(first.node, &add.operation.key).unwrap_or_default();
-    held.contains(&Value::Int(last.values[1])) && !own.any(|merge| merge.undoes.contains(&add.op))
+    // Without timestamps, equal sums can only be told apart along one replica's own adds.
+    let has_stamps = first.result().1.is_some();
+    let (mut sums, mut unrelated) = (vec![first], 0);
+    for next in since.filter(|it| has_stamps || it.node == first.node) {
+        if sums.iter().rev().any(|it| it.result() == next.base()) && !drops_it(next.op) {
+            sums.push(next);
+            unrelated = 0;
+        } else if has_stamps && unrelated < ADDS_SKIPPED {
+            unrelated += 1;
+        } else {
+            break;
+        }
+    }
+    sums
 }

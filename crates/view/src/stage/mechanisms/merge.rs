@@ -11,7 +11,7 @@ use super::{NodeTag, Now};
 use crate::playback::Playback;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
-use crate::stage::{Hue, StageFrame};
+use crate::stage::{Hue, StageFrame, client_hue};
 use crate::trace::index::{OperationSpan, TracePoint, VersionConflict, joined, plain_versions, shows_update};
 
 /// How long a card stays although clients go on with reads or automatic traffic.
@@ -41,6 +41,8 @@ pub struct MergeCard {
     pub is_complete: bool,
     /// The sides of the partition in which the versions were written, if it has healed.
     pub former_sides: Vec<NodeSet>,
+    /// Whether the network is still partitioned, so that a client's side may hold yet another version.
+    pub is_partitioned: bool,
 }
 
 /// One of the two versions of a merge.
@@ -147,7 +149,9 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
     let order = if (ops[0].client, ops[0].op) <= (ops[1].client, ops[1].op) { [0, 1] } else { [1, 0] };
     let conflicts = world.protocol().conflicts_of(key);
     let mut versions = order.map(|at| merged_version(now, (conflict, at), ops[at], is_held[at]));
-    if versions[0].hue == versions[1].hue || versions.iter().any(|version| version.hue == Hue::Neutral) {
+    if now.frame.has_counter {
+        versions.iter_mut().for_each(|version| version.hue = version.client.map_or(version.hue, client_hue));
+    } else if versions[0].hue == versions[1].hue || versions.iter().any(|version| version.hue == Hue::Neutral) {
         (versions[0].hue, versions[1].hue) = (Hue::First, Hue::Second);
     }
     let [one, other] = [versions[0].value.clone(), versions[1].value.clone()];
@@ -165,6 +169,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         merged_at,
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
+        is_partitioned: !now.frame.sides.is_empty(),
     })
 }
 

@@ -81,6 +81,7 @@ impl MergeCard {
     pub fn side_name(&self, side: usize) -> String {
         let MergedVersion { writer, holders, .. } = &self.versions[side];
         match holders.iter().next() {
+            Some(node) if self.is_partitioned => format!("{node}’s copy"),
             Some(node) if self.versions[0].client == self.versions[1].client => format!("{node}’s side"),
             _ => format!("{writer}’s side"),
         }

@@ -1,36 +1,30 @@
-//! The colours of a shared counter's siblings, and what each of them is the sum of.
+//! The colours of a shared counter's versions, and what each sibling is the sum of.
 
 use netsplit_sim::base::{ClientId, OpId};
 use netsplit_sim::protocol::Update;
 
-use super::Now;
+use super::{MergeCard, Now};
 use crate::stage::client_cards::Sibling;
-use crate::stage::{DiscItem, Hue, client_hue};
-use crate::trace::index::{SiblingRead, WriteBack};
+use crate::stage::held_sums::{adds_behind, adds_held_by};
+use crate::stage::{Hue, NodeFrame, client_hue};
+use crate::trace::index::{AppliedAdd, SiblingRead, WriteBack};
 
-/// How many of the latest adds are searched for the one that made a sibling.
-const ADDS_SEARCHED: usize = 256;
-
-/// The colour of the client whose add made each of these sums. Equal siblings come from different adds.
-pub(super) fn hues_of_sums(now: &Now<'_>, sums: impl Iterator<Item = i64>) -> Vec<Option<Hue>> {
-    let all = now.index.applied_adds();
-    let recent = all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take(ADDS_SEARCHED);
-    let mut used: Vec<OpId> = Vec::new();
-    let hue = |sum: i64| {
-        let op = recent.clone().find(|add| add.values[1] == sum && !used.contains(&add.op))?.op;
-        used.push(op);
-        Some(client_hue(now.index.operation(op)?.client))
-    };
-    sums.map(hue).collect()
+/// The colour of the client that made an add.
+fn hue_of(now: &Now<'_>, add: Option<&AppliedAdd>) -> Option<Hue> {
+    Some(client_hue(now.index.operation(add?.op)?.client))
 }
 
-/// The colours of each node's siblings.
-pub(super) fn sibling_hues(now: &Now<'_>) -> Vec<Vec<Option<Hue>>> {
-    let hues = |items: &[DiscItem]| match items {
-        [_, _, ..] => hues_of_sums(now, items.iter().map_while(|item| item.text.parse().ok())),
-        _ => Vec::new(),
+/// The colours of the versions that each leaderless replica holds: those of the clients that made them. A single version
+/// is neutral unless it conflicts with another, or some side of a partition can't receive it.
+pub(super) fn version_hues(now: &Now<'_>, merge: Option<&MergeCard>) -> Vec<Vec<Hue>> {
+    let is_merging = |add: &AppliedAdd| merge.is_some_and(|it| it.versions.iter().any(|it| it.op == Some(add.op)));
+    let hues = |node: &NodeFrame| match &adds_held_by(now.playback, node.id)[..] {
+        [Some(add)] if is_merging(add) => vec![hue_of(now, Some(add)).unwrap_or_default()],
+        [_] if now.frame.sides.is_empty() && matches!(node.disc.hue, Hue::Neutral | Hue::Stale) => Vec::new(),
+        [add] => vec![add.map_or(Hue::Neutral, |add| now.frame.write_colours.hue_of(add.op))],
+        siblings => siblings.iter().map(|add| hue_of(now, *add).unwrap_or_default()).collect(),
     };
-    now.frame.nodes.iter().map(|node| hues(&node.disc.items)).collect()
+    now.frame.nodes.iter().map(hues).collect()
 }
 
 /// The client of a read, and the siblings that it got.
@@ -48,6 +42,7 @@ pub(super) fn read_siblings(now: &Now<'_>, read: &SiblingRead) -> Option<(Client
         hue: hue.unwrap_or_default(),
         adds: disputed.iter().filter(|op| !option.dropped.contains(op)).filter_map(amount).collect(),
     };
-    let hues = hues_of_sums(now, options.iter().map(|option| option.value));
+    let hues =
+        adds_behind(now.playback, options.iter().map(|option| option.value)).into_iter().map(|it| hue_of(now, it));
     Some((now.index.operation(read.op)?.client, options.iter().zip(hues).map(sibling).collect()))
 }

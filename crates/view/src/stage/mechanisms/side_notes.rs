@@ -25,10 +25,13 @@ pub struct SideNote {
 /// The sides that have acknowledged a write since they were cut off, with that write's colour.
 pub(super) fn side_hues(now: &Now<'_>) -> Vec<(NodeSet, Hue)> {
     let hue = |side: &Side| {
-        let rest = now.all_nodes().difference(side.nodes);
-        let cuts = [now.last_cut(side.nodes, rest), now.last_cut(rest, side.nodes)];
-        let cut = cuts.into_iter().flatten().map(|cut| cut.from).max()?;
-        let write = now.acknowledged_write(side.nodes, cut)?;
+        let mut writes = now.acknowledged_writes(side.nodes, now.cut_off_at(side.nodes)?);
+        // A leaderless counter's versions have their clients' colours, and the side must not change with each of them.
+        let is_by_client = now.frame.has_counter && now.index.leadership_spans().is_empty();
+        if is_by_client {
+            return Some((side.nodes, client_hue(writes.next()?.client)));
+        }
+        let write = writes.next_back()?;
         let hue = now.frame.write_colours.hue_of(write.op);
         Some((side.nodes, if hue == Hue::Neutral { client_hue(write.client) } else { hue }))
     };

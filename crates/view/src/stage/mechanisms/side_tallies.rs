@@ -7,6 +7,7 @@ use netsplit_sim::protocol::{Update, Value};
 
 use super::{Now, Tone};
 use crate::family::run_view::view_of;
+use crate::stage::held_sums::adds_held_by;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::{Hue, NodeFrame};
 use crate::trace::index::{TracePoint, TracedCommand};
@@ -52,6 +53,8 @@ impl SideTally {
             (false, _) => format!("{count}, needs {}", self.needed),
         };
         let detail = match self.values[..] {
+            // A replica's value also changes when it merges, without an add on this side.
+            [value] if !self.has_leader => format!("at {value}"),
             [value] => format!("{} at {value}", if has_quorum { "still" } else { "stuck" }),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
@@ -105,30 +108,32 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
     now.frame.sides.iter().map(tally).filter(|tally| tally.members > 0).collect()
 }
 
-/// The values through which the counter has gone since a side was cut off, up to the greatest that a `running` node holds.
+/// The values through which the counter has gone since a side was cut off, up to the newest that a `running` node holds.
 fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64>> {
     let (cluster, key) = (now.playback.session().cluster(), displayed_key(now.playback)?);
     let held = |node: NodeId| match cluster.values(node, &key)?[..] {
-        [Value::Int(value)] => Some((value, node)),
+        // Under LWW, the newest version need not be the greatest.
+        [Value::Int(value)] => {
+            Some((adds_held_by(now.playback, node).pop().flatten().and_then(|it| it.result().1), value, node))
+        }
         _ => None,
     };
-    let (value, node) = running.iter().filter_map(held).max()?;
-    let Some(cut) = now.last_cut(side.nodes, now.all_nodes().difference(side.nodes)).map(|cut| cut.from) else {
-        return Some(vec![value]);
-    };
+    let (stamp, value, node) = running.iter().filter_map(held).max()?;
     let mut values = vec![value];
+    let Some(cut) = now.cut_off_at(side.nodes) else { return Some(values) };
     if cluster.downcast::<Leaderless>().is_none() {
         for amount in committed_adds(now, node, cut)?.into_iter().take(VALUES - 1) {
             values.insert(0, values[0].saturating_sub(amount));
         }
         return Some(values);
     }
-    let all = now.index.applied_adds();
+    let (all, mut version) = (now.index.applied_adds(), (value, stamp));
     let since =
         all[..all.partition_point(|add| now.has_passed(add.when))].iter().rev().take_while(|add| add.when > cut);
     for add in since.filter(|add| side.nodes.contains(add.node)) {
-        if add.values[1] == values[0] && values.len() < VALUES {
+        if add.result() == version && values.len() < VALUES {
             values.insert(0, add.values[0]);
+            version = add.base();
         }
     }
     Some(values)
