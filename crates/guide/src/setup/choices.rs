@@ -91,6 +91,8 @@ pub struct Setup {
     pub nodes: u8,
     /// Whether the clients depend on this protocol, as lock holders and the clients of two stores do.
     pub is_fixed: bool,
+    /// Whether a safety rule is switched off, so that the settings guarantee nothing.
+    pub has_broken_rule: bool,
     pub can_add_client: bool,
     pub can_take_load: bool,
     /// Requests per second from each client, if a load has been chosen.
@@ -146,6 +148,7 @@ impl Setup {
             variant,
             nodes: world.nodes,
             is_fixed: has_locks || scenario.stores.is_some(),
+            has_broken_rule: !system.switched_off().is_empty(),
             can_add_client: world.clients.len() < CLIENT_NAMES.len(),
             can_take_load: !has_locks && scenario.stores.is_none() && can_take_load(scenario),
             load: load_of(scenario),

@@ -72,7 +72,7 @@ impl Situation<'_> {
         if let System::Leaderless(config) = &self.scenario().system {
             let key = displayed_key(self.playback).unwrap_or_else(|| manual_key(self.scenario()));
             let conflicts = config.conflicts_of(&key);
-            if writing >= 2 {
+            if writing >= 2 && self.scenario().system.switched_off().is_empty() {
                 let statement = Statement::SidesDiverge { writing, sides, w: config.w, conflicts };
                 return StoryPanel::of(vec![statement]).offering(heal.map(StoryChoice::Main));
             }
@@ -109,7 +109,9 @@ impl Situation<'_> {
                 |it: &&OperationSpan| end(it).is_none_or(|end| end.at >= self.cut_at && !it.is_acknowledged());
             let Some(read) = read.filter(is_unanswered) else { return false };
             index.asked_replicas(read.op).is_some_and(|(coordinator, asked)| {
-                let side = sides.iter().find(|(running, able)| running.contains(coordinator) && able.readable_keys > 0);
+                let side = sides.iter().find(|(running, able)| {
+                    running.contains(coordinator) && able.readable_keys > 0 && !able.needs_fallbacks
+                });
                 side.is_some_and(|(running, _)| !asked.difference(*running).is_empty())
             })
         })

@@ -17,15 +17,17 @@ const SETTLED: SimDuration = SimDuration::from_secs(40);
 /// The client that sends the adds.
 const CLIENT: ClientId = ClientId(0);
 
-/// A copy of the world, in which the only requests are the adds that are tried.
+/// A copy of the world, in which the only requests are those that are tried.
 struct Trial<'a> {
     page: &'a Page<'a>,
     world: Box<dyn AnyWorld>,
+    /// The request that is tried.
+    update: Update,
 }
 
 impl<'a> Trial<'a> {
     fn new(page: &'a Page<'a>) -> Self {
-        let mut trial = Self { page, world: page.truth.world.clone_world() };
+        let mut trial = Self { page, world: page.truth.world.clone_world(), update: Update::Add(1) };
         for (client, _) in page.truth.world.clients() {
             trial.apply(&Command::SetWorkload { client, on: false });
         }
@@ -36,12 +38,12 @@ impl<'a> Trial<'a> {
         self.world.apply(command).expect("it names what exists");
     }
 
-    /// Whether any of these nodes acknowledges an add from a client that reaches no others.
+    /// Whether any of these nodes acknowledges a request from a client that reaches no others.
     fn acknowledges(&mut self, nodes: NodeSet) -> bool {
         self.apply(&Command::Isolate(CLIENT.into()));
         let first = RecordId(self.world.record_count());
         for node in nodes.intersection(self.page.truth.running()).iter() {
-            let operation = Operation { key: self.page.truth.key.clone(), update: Update::Add(1) };
+            let operation = Operation { key: self.page.truth.key.clone(), update: self.update.clone() };
             self.apply(&Command::Heal(LinkSpec::both(CLIENT, node)));
             self.apply(&Command::Invoke { client: CLIENT, operation, contact: Some(node) });
         }
@@ -148,7 +150,16 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             now(writer) != *waits && !now(all.difference(writer))
         }
         Statement::Forecast(Forecast::Quorums(sides)) => {
-            sides.iter().all(|(side, able)| if able.writable_keys > 0 { later(*side) } else { !now(*side) })
+            let reader = || Trial { update: Update::Read, ..Trial::new(page) };
+            sides.iter().all(|(side, able)| {
+                let writes = if able.writable_keys > 0 { later(*side) } else { !now(*side) };
+                writes
+                    && if able.readable_keys > 0 {
+                        reader().will_acknowledge(*side)
+                    } else {
+                        !reader().acknowledges(*side)
+                    }
+            })
         }
         Statement::Forecast(Forecast::NoMajority { .. })
         | Statement::NoMajorityRunning

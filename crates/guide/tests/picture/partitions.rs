@@ -2,6 +2,7 @@
 
 use netsplit_guide::story::statement::InPartition;
 use netsplit_protocols::backup::node::{Backup, Failover};
+use netsplit_protocols::leaderless::node::ReadRepair;
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};
@@ -79,7 +80,8 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     let is_meshed = running.iter().all(|node| page.truth.neighbours(node) == running);
     let is_plain = is_meshed && !config.one_owner && !able.needs_fallbacks && page.truth.catching_up().is_empty();
     let can_write = has_quorum && (able.writable_keys > 0 || is_plain);
-    (able.writable_keys > 0, able.readable_keys > 0) == (can_write, readable >= usize::from(config.r))
+    let can_repair = config.read_repair != ReadRepair::Blocking || reached >= usize::from(config.w);
+    (able.writable_keys > 0, able.readable_keys > 0) == (can_write, readable >= usize::from(config.r) && can_repair)
 }
 
 /// Whether a leader reaches a majority, and the stage doesn't show it stuck all the same, as on its in-sync replicas.

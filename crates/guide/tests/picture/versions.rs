@@ -55,6 +55,16 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
         let is_lost = adds_in(version, versions).any(|add| page.marked.contains(&add));
         checks.expect("no replica's sum includes a lost add", !is_lost, evidence)?;
     }
+    if let Some(card) = page.frame.mechanisms.merge.as_ref().filter(|_| page.truth.cut_links() == 0) {
+        let is_compared = |it: &&Version| card.versions.iter().any(|shown| shown.op == Some(it.op));
+        let is_replaced = |old: &Version| {
+            let has_ended =
+                |op: OpId| page.truth.request(op).ended.as_ref().is_some_and(|end| end.0 < card.when.record);
+            versions.iter().any(|it| it.base == Some(old.stamp) && has_ended(it.op))
+        };
+        let is_current = !versions.iter().filter(is_compared).any(is_replaced);
+        checks.expect("a merge card compares the latest versions", is_current, || format!("{card:?}"))?;
+    }
     for tally in &page.frame.mechanisms.side_tallies {
         let running = tally.nodes.intersection(page.truth.running());
         let Some(newest) = running.iter().filter_map(held).max_by_key(|it| it.stamp) else { continue };

@@ -276,6 +276,7 @@ mod tests {
             read_quorum: 2,
             write_quorum: 2,
             writes_read_first: false,
+            reads_write_back: false,
             is_sloppy: false,
             key_counts: homes,
             recovering: NodeSet::EMPTY,

@@ -6,7 +6,7 @@ use netsplit_sim::sim::Command;
 
 use super::Playback;
 use super::deposed::{Beat, DeposedLeader};
-use crate::trace::index::{KeyEventKind, OperationSpan, SiblingRead, TraceIndex, VersionConflict};
+use crate::trace::index::{AppliedAdd, KeyEventKind, OperationSpan, SiblingRead, TraceIndex, VersionConflict};
 
 /// How long after a heal its consequences may pause the run.
 const AFTERMATH: SimDuration = SimDuration::from_secs(5);
@@ -36,11 +36,25 @@ pub(super) fn recent_heal(index: &TraceIndex, time: SimTime) -> Option<SimTime> 
     commands.find(|at| index.outages().iter().any(|outage| outage.until.is_some_and(|until| until.at == *at)))
 }
 
+/// Whether a replica within reach has already added to one of a conflict's LWW versions, so that its winner may yet lose.
+fn is_outdated(index: &TraceIndex, conflict: &VersionConflict) -> bool {
+    let all = index.applied_adds();
+    let recent = || all[..all.partition_point(|add| add.when < conflict.when)].iter().rev().take(CANDIDATES);
+    conflict.sides.iter().any(|(side, holders)| {
+        let version = recent().find(|add| Some(add.op) == side.op).map(AppliedAdd::result).filter(|it| it.1.is_some());
+        recent().filter(|add| Some(add.base()) == version).any(|add| {
+            let sides = index.sides_at(conflict.when.record);
+            sides.iter().any(|it| it.nodes.contains(add.node) && !it.nodes.intersection(*holders).is_empty())
+        })
+    })
+}
+
 /// When to pause for the conflict with this index: once its result has spread, but before any other write or merge.
 fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
     let (all, conflict) = (index.conflicts(), &index.conflicts()[at]);
     let heal = recent_heal(index, conflict.when.at)?;
-    if at > 0 && all[at - 1].when.at >= heal {
+    let mut earlier = all[..at].iter().rev().take_while(|it| it.when.at >= heal);
+    if is_outdated(index, conflict) || earlier.any(|it| !is_outdated(index, it)) {
         return None;
     }
     let (before, after) =
@@ -144,6 +158,15 @@ impl Playback {
     pub fn finish_step_down(&mut self) {
         if let Some(Pause::StepDown(_, Beat::Discards)) = self.pause_at_cursor() {
             self.seek(self.session.now().time + SimDuration(1));
+        }
+    }
+
+    /// How many trace records the stage accounts for. At a step-down's pause, that includes the message still to arrive.
+    #[must_use]
+    pub fn records_on_stage(&self) -> u64 {
+        match self.pause_at_cursor() {
+            Some(Pause::StepDown(DeposedLeader { loss: Some(loss), .. }, Beat::Discards)) => loss.when.record.0 + 1,
+            _ => self.records_at_cursor(),
         }
     }
 

@@ -225,7 +225,9 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hu
             node.disc.pending_hue = None;
             if node.term < Some(step.term) {
                 let label = format!("follower, term {}", step.term);
-                node.accessible_name = node.accessible_name.replacen(&node.role_label, &label, 1);
+                let waits = node.quorum_progress.take().map(|it| format!(", {}", it.label())).unwrap_or_default();
+                node.accessible_name =
+                    node.accessible_name.replacen(&node.role_label, &label, 1).replacen(&waits, "", 1);
                 (node.role, node.term, node.role_label) = (DisplayRole::Follower, Some(step.term), label);
             }
         }

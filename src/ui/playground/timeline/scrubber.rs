@@ -92,7 +92,7 @@ impl Slider {
             if !clock.is_playing || now.abs_diff(self.aria.read_untracked().now_ms) >= 1_000 {
                 let words = match seen_by {
                     SeenBy::Observer => {
-                        slider_value_text(playback.trace_index(), clock.time, playback.records_at_cursor())
+                        slider_value_text(playback.trace_index(), clock.time, playback.records_on_stage())
                     }
                     SeenBy::Node(_) | SeenBy::Client(_) => time_labels::format_time(clock.time),
                 };

@@ -124,7 +124,9 @@ pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is runnin
 pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
 
 pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
-    Words::detail(&format!("Only the link {one}–{other} still holds the network together. Cut it for a partition."))
+    Words::detail(&format!(
+        "{one}–{other} is the last link between two groups of nodes. Cut it to partition the network."
+    ))
 }
 
 /// A small embed shows only the headline, and its nodes have no names.

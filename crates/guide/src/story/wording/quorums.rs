@@ -33,7 +33,8 @@ impl Wording<'_> {
         let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
         let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
         let who = if is_at_leader { "The leader".to_owned() } else { node.to_string() };
-        let needs = format!("a {request} needs {needed} of the {members} nodes.");
+        let nodes = if members < self.scenario().world.nodes && !tally.has_leader { "replicas" } else { "nodes" };
+        let needs = format!("a {request} needs {needed} of the {members} {nodes}.");
         match tally.state {
             TallyState::Counting => {
                 let more = match usize::from(needed).saturating_sub(tally.counted.len()) {
@@ -59,7 +60,7 @@ impl Wording<'_> {
                 };
                 let rest = if needed < members { ", without waiting for the rest" } else { "" };
                 let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
-                Words::new(&format!("Quorum reached: {needed} of the {members} nodes were enough."), &detail)
+                Words::new(&format!("Quorum reached: {needed} of the {members} {nodes} were enough."), &detail)
             }
         }
     }

@@ -148,7 +148,7 @@ fn merges_section(scene: &InspectContext<'_, Leaderless>, node: NodeId) -> Inspe
         };
         let undone = it.undoes.iter().filter_map(|op| scene.trace_index.operation(*op));
         for op_span in undone.filter(|op_span| op_span.is_acknowledged()).filter(has_ended) {
-            value.push(Inline::Text(" Lost: ".to_owned()));
+            value.push(Inline::Text(" Dropped here: ".to_owned()));
             let whose = format!("{} {}", scene.names().client(op_span.client), describe_operation(&op_span.operation));
             value.push(Inline::Mention(whose, InspectTarget::Operation(op_span.op)));
             value.push(Inline::Text(", although it was acknowledged.".to_owned()));

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig};
+use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig, ReadRepair};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 use netsplit_sim::protocol::Key;
@@ -46,6 +46,8 @@ pub struct QuorumSetup {
     pub write_quorum: usize,
     /// Whether a write has to read first, to find the latest timestamp.
     pub writes_read_first: bool,
+    /// Whether a read writes its result back to a write quorum before it returns.
+    pub reads_write_back: bool,
     /// Whether fallback nodes replace replicas that are suspected of being down.
     pub is_sloppy: bool,
     /// The number of keys for each combination of replica set and permitted write coordinator.
@@ -131,6 +133,7 @@ impl QuorumSetup {
             read_quorum: usize::from(config.r),
             write_quorum: usize::from(config.w.saturating_sub(early).max(1)),
             writes_read_first: false,
+            reads_write_back: config.read_repair == ReadRepair::Blocking,
             // Without a failure detector no node is ever suspected, so fallbacks are never used.
             is_sloppy: config.sloppy && config.detector != Detector::Off,
             key_counts: replica_sets,
@@ -158,6 +161,8 @@ impl QuorumSetup {
             let reads = can(self.read_quorum, readers, running, home.intersection(self.recovering));
             let writes =
                 can(self.write_quorum, writers, coordinators, NodeSet::EMPTY) && (reads || !self.writes_read_first);
+            let holders = max_reachable(connectivity, running, *home);
+            let reads = reads && (!self.reads_write_back || can(self.write_quorum, holders, running, NodeSet::EMPTY));
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };

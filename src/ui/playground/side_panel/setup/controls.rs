@@ -29,7 +29,8 @@ pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyV
         }
         Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
-            view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap([n, r, w], has_fallbacks)} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
+            let overlap = (!setup.has_broken_rule).then(|| overlap([n, r, w], has_fallbacks));
+            view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
                 .into_any()
         }
         Controls::Locks => view! { <div class="setup-card"><FencingSwitch /></div> }.into_any(),
