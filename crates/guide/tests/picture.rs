@@ -146,6 +146,10 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             "no backup serves a lost write",
         ),
         (vec![database("cassandra-quorum"), Action::Quorums(3, 1, 3), CutForMe], "a side's replicas do as forecast"),
+        (
+            [&[database("kafka"), Watch(6), Action::Isolate(2)][..], &vec![Watch(40); 2]].concat(),
+            "a write that all in-sync replicas have isn't short",
+        ),
         (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
         ([&[database("dynamo"), Watch(6)][..], &failover].concat(), "a request that is stuck hasn't succeeded"),
         (

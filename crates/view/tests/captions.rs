@@ -144,8 +144,11 @@ fn a_paused_run_shows_the_latest_caption() {
         |ms| latest_at(&story.index, &names, &story.broken, SimTime::from_millis(ms)).map(|caption| caption.text);
     assert_eq!(text(1), None, "nothing has happened yet");
     assert_eq!(text(1_000).as_deref(), Some("n1 and n2 were cut off: 2 of 5 isn't a majority."));
-    assert_eq!(text(1_150).as_deref(), Some("Alice's write reached 2 of 5 nodes but needed 3."));
-    assert_eq!(text(1_550).as_deref(), Some("Alice's outcome was unknown: 2 of the 3 required nodes had the write."));
+    assert_eq!(text(1_150).as_deref(), Some("Alice's write had 2 of 5 acks but needed 3."));
+    assert_eq!(
+        text(1_550).as_deref(),
+        Some("Alice's outcome was unknown: 2 of the 3 required nodes acknowledged the write.")
+    );
 }
 
 #[test]

@@ -199,7 +199,7 @@ fn merges_are_listed_with_the_acknowledged_writes_they_discard() {
     let it = knows.merges().iter().find(|it| !it.undoes.is_empty()).expect("a write is thrown away");
     let sheet = inspect(&*cluster, &knows, InspectTarget::Node(it.node)).expect("it is there");
     let all = rows(&sheet, "Versions received, and what happened to them");
-    let broken = all.iter().find(|row| row.contains(" Lost: ")).expect("the loss is told");
+    let broken = all.iter().find(|row| row.contains(" Dropped here: ")).expect("the loss is told");
     assert!(broken.contains("dropped") && broken.ends_with("although it was acknowledged."), "{all:?}");
 }
 

@@ -103,6 +103,10 @@ impl<'a> StoryNarrator<'a> {
         }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
         let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
+        let has_committed = bar.committed.is_some_and(|it| it.record.0 < self.playback.records_at_cursor());
+        if has_committed && self.events_of(news).any(|kind| matches!(kind, KeyEventKind::TooFewAcks { .. })) {
+            return false;
+        }
         // What was said of an attempt is over with the request's own answer.
         let is_attempt = matches!(news.subject, CaptionSubject::Attempt(_) | CaptionSubject::Progress(_));
         let is_later = |other: &OperationSpan| other.record > bar.record || is_attempt && other.op == bar.op;

@@ -5,7 +5,9 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Role, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Election, Forecast, PrimaryLimit, preview};
+use netsplit_view::panels::partition_preview::{
+    AvailabilityRule, Election, Forecast, PrimaryLimit, SideAvailability, preview,
+};
 use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::page::{Checks, Page, Verdict};
@@ -123,6 +125,14 @@ fn rule_of(statement: &Statement) -> &'static str {
     }
 }
 
+/// Whether a side of a leaderless cluster can add and read as it is said to.
+fn is_as_able(page: &Page<'_>, side: NodeSet, able: &SideAvailability) -> bool {
+    [(Update::Add(1), able.writable_keys), (Update::Read, able.readable_keys)].into_iter().all(|(update, keys)| {
+        let mut trial = Trial { update, ..Trial::new(page) };
+        if keys > 0 { trial.will_acknowledge(side) } else { !trial.acknowledges(side) }
+    })
+}
+
 /// Whether writes fare as a statement says. `None` if it says nothing about that.
 fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
     let (truth, all) = (&page.truth, page.truth.all());
@@ -149,18 +159,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             let writer = NodeSet::EMPTY.with(*node);
             now(writer) != *waits && !now(all.difference(writer))
         }
-        Statement::Forecast(Forecast::Quorums(sides)) => {
-            let reader = || Trial { update: Update::Read, ..Trial::new(page) };
-            sides.iter().all(|(side, able)| {
-                let writes = if able.writable_keys > 0 { later(*side) } else { !now(*side) };
-                writes
-                    && if able.readable_keys > 0 {
-                        reader().will_acknowledge(*side)
-                    } else {
-                        !reader().acknowledges(*side)
-                    }
-            })
-        }
+        Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(side, able)| is_as_able(page, *side, able)),
         Statement::Forecast(Forecast::NoMajority { .. })
         | Statement::NoMajorityRunning
         | Statement::NoSideHasQuorum { .. }

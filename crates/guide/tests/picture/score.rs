@@ -42,25 +42,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_counted = missing <= score.lost_writes.count + score.writes_at_risk;
         checks.expect("an add that the primary lacks is lost or at risk", is_counted, evidence)?;
     }
-    for statement in &page.told.statements {
-        if let Statement::ClientMerged { dropped, .. } = statement
-            && page.truth.has_one_version()
-            && page.truth.running() == page.truth.all()
-        {
-            let is_lost = dropped.iter().all(|add| page.marked.contains(add));
-            checks.expect("an add that a client's merge has dropped everywhere is lost", is_lost, evidence)?;
-        }
-    }
-    if let Some(Statement::ClientMerged { dropped, .. }) = page.told.statements.first() {
-        let struck = dropped.iter().filter(|add| page.marked.contains(add)).count();
-        let is_held = page.truth.held().iter().filter(|values| values.len() > 1).count() + 1 == page.truth.all().len();
-        let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
-        checks.expect(
-            "a dropped add is only at risk while its sibling is held",
-            !(is_held && is_first) || struck == 0,
-            evidence,
-        )?;
-    }
+    check_client_merge(page, checks)?;
     if page.truth.has_only_empty_logs() {
         let adds = count(&|it| it.is_acknowledged() && it.amount() > 0);
         checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;
@@ -85,6 +67,33 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         start + page.truth.added().0 - requests.iter().filter(|it| lost(it)).map(Request::amount).sum::<i64>(),
         checks,
     )
+}
+
+/// The adds that a client's merge has dropped are at risk until their sibling is gone, and then lost.
+fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let score = &page.score;
+    let evidence =
+        || format!("{score:?}, the timeline marks {:?}, the nodes hold {:?}", page.marked, page.truth.held());
+    for statement in &page.told.statements {
+        if let Statement::ClientMerged { dropped, .. } = statement
+            && page.truth.has_one_version()
+            && page.truth.running() == page.truth.all()
+        {
+            let is_lost = dropped.iter().all(|add| page.marked.contains(add));
+            checks.expect("an add that a client's merge has dropped everywhere is lost", is_lost, evidence)?;
+        }
+    }
+    if let Some(Statement::ClientMerged { dropped, .. }) = page.told.statements.first() {
+        let struck = dropped.iter().filter(|add| page.marked.contains(add)).count();
+        let is_held = page.truth.held().iter().filter(|values| values.len() > 1).count() + 1 == page.truth.all().len();
+        let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
+        checks.expect(
+            "a dropped add is only at risk while its sibling is held",
+            !(is_held && is_first) || struck == 0,
+            evidence,
+        )?;
+    }
+    Ok(())
 }
 
 /// Once all replicas agree, they hold every acknowledged add that isn't reported lost, and none that is. `kept` is the

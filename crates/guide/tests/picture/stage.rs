@@ -1,6 +1,7 @@
 //! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
 
 use netsplit_guide::story::statement::Statement;
+use netsplit_protocols::backup::node::Backup;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
@@ -130,6 +131,12 @@ fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
 
 fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let truth = &page.truth;
+    if truth.world.downcast::<Backup>().is_some_and(|it| it.protocol().has_in_sync_set()) {
+        let mut reached = page.frame.mechanisms.tallies.iter().filter(|it| it.state == TallyState::Reached);
+        let short = reached.find(|it| it.is_short());
+        checks
+            .expect("a write that all in-sync replicas have isn't short", short.is_none(), || format!("{short:?}"))?;
+    }
     for tally in &page.frame.mechanisms.tallies {
         let (Some(request), evidence) = (tally.op.map(|op| truth.request(op)), || format!("{tally:?}")) else {
             continue;

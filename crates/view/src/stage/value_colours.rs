@@ -268,25 +268,22 @@ impl WriteColours {
             None => self.unused_hue(&conflicting, client),
         };
         if is_acked {
-            let is_replaced: Vec<bool> = self.writes.iter().map(|write| write.key == *key && is_seen(write)).collect();
-            let all = self.writes.iter_mut().zip(is_replaced);
-            all.filter(|(_, is_replaced)| *is_replaced).for_each(|(write, _)| write.is_live = false);
+            self.writes.iter_mut().filter(|it| it.key == *key && is_seen(it)).for_each(|it| it.is_live = false);
         }
         let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
-        let (key, is_open) = (key.clone(), !had_no_effect);
         self.writes.push(ColouredWrite {
             issued: made,
             node,
             op: op_span.map(|op_span| op_span.op),
             client,
-            key,
+            key: key.clone(),
             element: op_span.and_then(|op_span| touched_element(&op_span.operation.update)),
             value,
             is_increment: is_added,
             reached_nodes: reach,
             hue,
             is_acknowledged: is_acked,
-            is_live: is_open,
+            is_live: !had_no_effect,
         });
     }
 

@@ -158,7 +158,7 @@ impl CaptionWriter<'_> {
             }
             (Some(KeyEventKind::TooFewAcks { tally, .. }), _) => {
                 let QuorumTally { have, need, .. } = tally;
-                let what = if op_span.operation.update.is_read() { "responded" } else { "had the write" };
+                let what = if op_span.operation.update.is_read() { "responded" } else { "acknowledged the write" };
                 format!("{have} of the {need} required nodes {what}")
             }
             (Some(KeyEventKind::Replica(ReplicaEvent::GaveUp { need, replied, .. })), _) => {

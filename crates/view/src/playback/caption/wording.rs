@@ -135,7 +135,7 @@ impl CaptionWriter<'_> {
         let what = self.describe_request(request).unwrap_or_else(|| format!("{node}'s entry {index}"));
         match request.is_some_and(|request| self.is_read(request.op)) {
             true => format!("{what} got {have} of {of} responses but needed {need}."),
-            false => format!("{what} reached {have} of {of} nodes but needed {need}."),
+            false => format!("{what} had {have} of {of} acks but needed {need}."),
         }
     }
 

@@ -1,6 +1,7 @@
 //! Chooses the counts towards a quorum that the stage shows: those of requests that were made on purpose or are stuck,
 //! of elections, and of what each side of a partition can reach.
 
+use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
 
@@ -218,6 +219,12 @@ fn choose_round<'a>(now: &Now<'_>, rounds: &[&'a QuorumRound], is_divided: bool)
     best.map(|(_, round, tally)| (round, tally))
 }
 
+/// Whether a primary waits for all of its in-sync replicas, and for no others.
+fn waits_for_in_sync_set(now: &Now<'_>) -> bool {
+    let system = &now.playback.session().scenario().system;
+    matches!(system, System::Backup(config) if config.has_in_sync_set()) && system.switched_off().is_empty()
+}
+
 /// A round's count at the cursor.
 fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     let op_span = now.index.operation(round.request.op)?;
@@ -243,7 +250,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
         None => TallyState::Counting,
     };
     let is_observed = now.seen_by == SeenBy::Observer;
-    let mut tally = Tally {
+    let tally = Tally {
         node: round.node,
         subject: match round.kind {
             RoundKind::WriteBack(_) => TallySubject::WriteBack,
@@ -271,6 +278,11 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
             Hue::Neutral
         },
     };
+    adjust_counts(now, (round, members), tally)
+}
+
+/// Corrects a tally where the `members` that a round has asked aren't those that it depends on.
+fn adjust_counts(now: &Now<'_>, (round, members): (&QuorumRound, NodeSet), mut tally: Tally) -> Option<Tally> {
     if matches!(round.kind, RoundKind::Read(_)) {
         // A read may ask only R of the replicas.
         let replicas = now.playback.session().scenario().system.capabilities().replication_factor();
@@ -278,6 +290,9 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     } else if round.kind == RoundKind::TooFewAlive {
         let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
         (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
+    } else if tally.state == TallyState::Reached && tally.is_short() && waits_for_in_sync_set(now) {
+        // The set has shrunk since the write began.
+        (tally.members, tally.needed) = (tally.counted.len() as u8, tally.counted.len() as u8);
     } else if tally.needs_no_quorum() {
         // The backups' acknowledgements arrive too, but nothing waits for them.
         tally.counted.retain(|node| *node == round.node);
