@@ -364,3 +364,13 @@ fn the_counter_says_when_a_retry_can_count_twice() {
     };
     assert_eq!(options.iter().map(warns).collect::<Vec<_>>(), [false, true, false]);
 }
+
+#[test]
+fn the_counter_cannot_become_a_set() {
+    let mut home = Run::open(HOME_SCENARIO).change(Change::Mode(Mode::Ap)).scenario().clone();
+    let conflicts = SettingField::all(&home.system).find(|it| it.name() == "Conflicts").expect("leaderless has it");
+    let before = home.clone();
+    assert!(conflicts.set(&mut home, "set").is_err_and(|why| why.contains("counter")));
+    assert_eq!(home, before);
+    assert_eq!(conflicts.set(&mut home, "siblings"), Ok(()));
+}

@@ -153,8 +153,11 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
         })
     } else if config.is_linearizable() && !has_fallbacks {
         Cap::cp(match scenario.counter {
-            Some(_) => "Reads and writes are linearizable. An add is one of each, so concurrent adds can be lost.",
-            None => "In a partition, a request needs a quorum, so no client ever reads stale data.",
+            // A key's only coordinator applies one add after the other.
+            Some(_) if !config.one_owner && config.n > 1 => {
+                "Reads and writes are linearizable. An add is one of each, so concurrent adds can be lost."
+            }
+            _ => "In a partition, a request needs a quorum, so no client ever reads stale data.",
         })
     } else if config.one_owner {
         Cap::STALE_READS

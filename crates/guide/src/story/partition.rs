@@ -20,7 +20,7 @@ use super::statement::Statement;
 
 /// How long the narration waits for an answer on the majority's side before it says that the majority goes on.
 const ANSWER_WAIT: SimDuration = SimDuration::from_secs(2);
-/// How long a vote takes to reach its candidate, even across the globe.
+/// How long the narration allows for votes that are already on their way to a candidate.
 const VOTES_IN_FLIGHT: SimDuration = SimDuration::from_millis(400);
 
 impl Situation<'_> {

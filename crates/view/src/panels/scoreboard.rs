@@ -74,7 +74,8 @@ pub struct Score {
     pub verdict: Verdict,
     /// Whether linearizability was violated before the figures started again.
     pub is_verdict_older: bool,
-    /// Whether it was violated by a read of the shared counter that returned less than an earlier one.
+    /// Whether it was violated by a read of the shared counter that returned less than an earlier one, with no
+    /// stale read or lost write to explain it.
     pub has_read_gone_back: bool,
 }
 
@@ -119,9 +120,11 @@ impl Score {
             LinearizabilityResult::NotLinearizable(wrong) => Verdict::NotLinearizable(wrong.at, wrong.op),
             LinearizabilityResult::Undecided(_) => Verdict::Undecided,
         };
-        score.is_verdict_older = matches!(score.verdict, Verdict::NotLinearizable(at, _) if at < since)
-            && score.stale_reads.count + score.lost_writes.count == 0;
-        score.has_read_gone_back = matches!(score.verdict, Verdict::NotLinearizable(_, op) if goes_back(playback, op));
+        if let (Verdict::NotLinearizable(at, op), 0) =
+            (score.verdict, score.stale_reads.count + score.lost_writes.count)
+        {
+            (score.is_verdict_older, score.has_read_gone_back) = (at < since, goes_back(playback, op));
+        }
         score
     }
 

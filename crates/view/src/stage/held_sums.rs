@@ -25,7 +25,8 @@ pub(crate) fn adds_behind(playback: &Playback, sums: impl Iterator<Item = i64>) 
 /// The add behind each version that a node holds. A CRDT's merged sum has none, and neither has the initial value.
 pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&AppliedAdd>> {
     let cluster = playback.session().cluster();
-    let Some((world, key)) = cluster.downcast::<Leaderless>().zip(displayed_key(playback)) else { return Vec::new() };
+    let Some(world) = cluster.downcast::<Leaderless>() else { return Vec::new() };
+    let Some(key) = displayed_key(playback) else { return Vec::new() };
     match world.node(node).and_then(|slot| slot.process()?.versions(&key)).map(plain_versions) {
         Some(Versions::Lww(register)) => {
             let stamp = register.newest().map(|it| it.stamp);
