@@ -300,6 +300,21 @@ fn the_first_minute_follows_the_settings() {
 }
 
 #[test]
+fn siblings_are_shown_at_their_merge_before_a_client_reads_them() {
+    let start = changed(&[Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)]);
+    // An automatic read returns at 6.02 s. Some of these heals leave the merge unfinished by then.
+    for heal in (5_600..6_100).step_by(22) {
+        let mut playback = Playback::without_invariants(start.session().clone(), Speed::Requests);
+        playback.seek(SimTime::from_millis(3_270));
+        cut_for_me(&mut playback);
+        playback.seek(SimTime::from_millis(heal));
+        playback.apply(&Command::HealAll).expect("it can be healed");
+        playback.skip_to(SimTime::from_secs(9));
+        assert_eq!(story(&playback).headline, "Siblings: both versions are kept.", "healed at {heal} ms");
+    }
+}
+
+#[test]
 fn a_client_that_merges_siblings_is_blamed_for_the_adds_that_it_drops() {
     let mut playback = changed(&[Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)]);
     playback.seek(SimTime::from_millis(4_900));

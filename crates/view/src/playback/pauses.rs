@@ -49,7 +49,8 @@ fn is_outdated(index: &TraceIndex, conflict: &VersionConflict) -> bool {
     })
 }
 
-/// When to pause for the conflict with this index: once its result has spread, but before any other write or merge.
+/// When to pause for the conflict with this index: once its result has spread, but before any other write or merge, and
+/// before a client reads the siblings that it leaves.
 fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
     let (all, conflict) = (index.conflicts(), &index.conflicts()[at]);
     let heal = recent_heal(index, conflict.when.at)?;
@@ -67,7 +68,10 @@ fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
     if before.iter().rev().take(CANDIDATES).filter(is_write).any(is_under_way) {
         return Some(conflict.when.at);
     }
+    let reads = index.sibling_reads();
+    let read = reads.get(reads.partition_point(|it| it.when.at <= conflict.when.at));
     let limits = [
+        read.map(|it| SimTime(it.when.at.0 - 1)),
         conflict.settled().map(|it| it.at),
         after.iter().find(is_write).map(|it| it.invoked_at),
         all.get(at + 1).map(|it| it.when.at),
