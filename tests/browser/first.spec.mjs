@@ -20,10 +20,9 @@ async function cutRightAcross(page) {
   await stroke(page, [{ x, y: top.y - 20 }, { x, y: bottom.y + 50 }]);
 }
 
-test("a cut shows who is answered, AP loses a write, and the user's database is one press away", async ({ page }) => {
+test("a cut shows who is answered, and under AP the run pauses at the merge", async ({ page }) => {
   await open(page);
   await expect(headline(page)).toHaveText(INVITATION);
-  const stage = await page.locator(".stages").boundingBox();
   await cutRightAcross(page);
   await says(page, MAJORITY);
   await expect(page.getByRole("button", { name: /^CP/ })).toHaveAttribute("aria-pressed", "true");
@@ -32,27 +31,15 @@ test("a cut shows who is answered, AP loses a write, and the user's database is 
   await expect(page.getByRole("button", { name: /^AP/ })).toHaveAttribute("aria-pressed", "true");
   await says(page, "Both sides acknowledge, so replicas diverge.");
   await press(page, "Heal the partition");
-  await says(page, LOST);
-  await expect(story(page)).toContainText(/The total should be \d+, but .* gone\./);
+  // How far the merge has spread when the run pauses depends on the moment of the press.
+  await says(page, /^LWW merge: /);
   await expect(page.locator("#play"), "the run pauses at its merge").toHaveAttribute("aria-label", "Play");
-  const kept = (await story(page).textContent()).match(/every replica keeps (?:his|her) (\d+)/)[1];
-  expect(await values(page)).toEqual(Array(5).fill(kept));
   await page.locator("#play").click();
   await expect(page.locator(".merge-card")).toHaveCount(0);
   await pause(page);
   const healed = await middle(page.locator(".cable .note", { hasText: "Healed" }));
   await page.mouse.click(healed.x, healed.y);
   await expect(page.locator(".merge-card")).toBeVisible();
-
-  await press(page, "Which database do you use?");
-  await expect(headline(page)).toHaveText("Which database do you use?");
-  const names = ["PostgreSQL", "MySQL", "Redis", "MongoDB", "Kafka", "Cassandra", "DynamoDB", "etcd", "Another one"];
-  await expect(story(page).getByRole("link")).toHaveText([...names, /^Learn why in \d+ minutes$/]);
-  await expect(story(page).getByRole("link").last()).toHaveAttribute("href", "?lesson=the-cut");
-  await expect(page.locator("#play"), "playback stays available").toBeVisible();
-  expect(await page.locator(".stages").boundingBox(), "the stage has not moved").toEqual(stage);
-  await press(page, "Start over");
-  await expect(headline(page)).toHaveText(INVITATION);
 });
 
 test("one cut link is no partition, and the page says what is", { tag: "@rare" }, async ({ page }) => {
@@ -70,10 +57,12 @@ test("it begins with the Setup tab, even for those who left another one open", {
   await expect(page.getByRole("tab", { name: "Setup" })).toHaveAttribute("aria-selected", "true");
 });
 
+// Time only moves at a press here, so every run is the same.
 test.describe("with reduced motion", () => {
   test.use({ contextOptions: { reducedMotion: "reduce" } });
-  test("it stands still, and each press shows its result at once", async ({ page }) => {
+  test("each press shows its result at once: AP loses a write, and the user's database is one press away", async ({ page }) => {
     await open(page);
+    const stage = await page.locator(".stages").boundingBox();
     for (const [name, result] of [
       ["Cut it for me", MAJORITY],
       ["What if both sides answered?", "Both sides acknowledge, so replicas diverge."],
@@ -83,6 +72,37 @@ test.describe("with reduced motion", () => {
       await expect(headline(page)).toHaveText(result, { timeout: 3_000 });
       await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play");
     }
+    await expect(story(page)).toContainText(/The total should be \d+, but .* gone\./);
+    const kept = (await story(page).textContent()).match(/every replica keeps (?:his|her) (\d+)/)[1];
+    expect(await values(page)).toEqual(Array(5).fill(kept));
+
+    await press(page, "Which database do you use?");
+    await expect(headline(page)).toHaveText("Which database do you use?");
+    const names = ["PostgreSQL", "MySQL", "Redis", "MongoDB", "Kafka", "Cassandra", "DynamoDB", "etcd", "Another one"];
+    await expect(story(page).getByRole("link")).toHaveText([...names, /^Learn why in \d+ minutes$/]);
+    await expect(story(page).getByRole("link").last()).toHaveAttribute("href", "?lesson=the-cut");
+    await expect(page.locator("#play"), "playback stays available").toBeVisible();
+    expect(await page.locator(".stages").boundingBox(), "the stage has not moved").toEqual(stage);
+    await press(page, "Start over");
+    await expect(headline(page)).toHaveText(INVITATION);
+  });
+
+  test("siblings show on the nodes, and the client that drops one is blamed", async ({ page }) => {
+    await open(page);
+    await press(page, "Cut it for me");
+    await says(page, MAJORITY);
+    await press(page, "What if both sides answered?");
+    await says(page, "Both sides acknowledge, so replicas diverge.");
+    await page.getByRole("button", { name: "Siblings" }).click();
+    await expect(story(page)).toContainText("both are kept as siblings");
+    await press(page, "Heal the partition");
+    await says(page, "Siblings: both versions are kept.");
+    await expect(page.locator('[data-node="n1"] .sibling.first, [data-node="n1"] .sibling.second')).toHaveCount(2);
+    await expect(page.locator(".scoreboard")).toContainText(/0\s+Lost\s+writes/);
+    await press(page, "Read them");
+    await says(page, /^Siblings: \w+’s read returned two values\.$/);
+    await page.getByRole("button", { name: /Drop .* Alice’s adds/ }).click();
+    await says(page, /^\w+’s merge dropped/);
   });
 });
 
@@ -107,22 +127,4 @@ test("a leader that has stepped down is a follower in the inspector too", async 
   await page.getByRole("tab", { name: "Inspect" }).click();
   await page.locator('[data-node="n1"]').click();
   await expect(page.locator("#inspected")).toContainText("follower");
-});
-
-test("siblings show on the nodes, and the client that drops one is blamed", async ({ page }) => {
-  await open(page);
-  await press(page, "Cut it for me");
-  await says(page, MAJORITY);
-  await press(page, "What if both sides answered?");
-  await says(page, "Both sides acknowledge, so replicas diverge.");
-  await page.getByRole("button", { name: "Siblings" }).click();
-  await expect(story(page)).toContainText("both are kept as siblings");
-  await press(page, "Heal the partition");
-  await says(page, "Siblings: both versions are kept.");
-  await expect(page.locator('[data-node="n1"] .sibling.first, [data-node="n1"] .sibling.second')).toHaveCount(2);
-  await expect(page.locator(".scoreboard")).toContainText(/0\s+Lost\s+writes/);
-  await press(page, "Read them");
-  await says(page, /^Siblings: \w+’s read returned two values\.$/);
-  await page.getByRole("button", { name: /Drop .* Alice’s adds/ }).click();
-  await says(page, /^\w+’s merge dropped/);
 });

@@ -150,6 +150,7 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             [&[database("kafka"), Watch(6), Action::Isolate(2)][..], &vec![Watch(40); 2]].concat(),
             "a write that all in-sync replicas have isn't short",
         ),
+        ([&[database("riak")][..], &failover].concat(), "a coordinator doesn't wait for a request that has ended"),
         (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
         ([&[database("dynamo"), Watch(6)][..], &failover].concat(), "a request that is stuck hasn't succeeded"),
         (
@@ -172,6 +173,26 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
     ] {
         assert!(expect_no_contradiction(&actions).1.has_seen(rule), "{rule}");
     }
+}
+
+#[test]
+fn a_subtraction_is_newer_than_the_greater_value_before_it() {
+    use Action::{Auto, CutForMe, Send, Step, Watch};
+    let ap = |rule| vec![Change::Mode(Mode::Ap), Change::Conflicts(rule)];
+    for changes in [vec![], ap(Conflicts::Counter), ap(Conflicts::Siblings), ap(Conflicts::LastWriterWins)] {
+        let set_up = changes.into_iter().map(Action::Change).collect();
+        let cut = vec![Auto(0, false), Auto(1, false), Watch(10), CutForMe, Watch(30), Send(0, -3), Send(1, -4)];
+        let (_, checks) = expect_no_contradiction(&[set_up, cut, vec![Step(3); 30]].concat());
+        assert!(checks.has_seen("no node of a side has a newer value than its tally"));
+    }
+}
+
+#[test]
+fn entries_that_a_cut_off_node_has_can_commit_without_a_quorum_on_any_side() {
+    use Action::{Isolate, ToggleCrash, Watch};
+    let actions =
+        [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4), Watch(40), Isolate(1), Watch(20), ToggleCrash(2), Watch(20)];
+    assert!(expect_no_contradiction(&actions).1.has_seen("CommittedAfterTimeout"));
 }
 
 #[test]

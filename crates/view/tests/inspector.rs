@@ -4,6 +4,8 @@
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
+use netsplit_sim::protocol::Role;
+use netsplit_sim::sim::Command;
 use netsplit_view::panels::event_log::{EventLog, LogCategory, LogFilter};
 use netsplit_view::panels::inspector::{Inline, InspectTarget, InspectorPage, LogSlot, LogTable, inspect, inspect_as};
 use netsplit_view::playback::Playback;
@@ -216,7 +218,7 @@ fn log_table_shows_the_entries_that_a_zombies_follower_will_lose() {
         table.note,
         "Entries #4 and #5 aren’t committed. When the partition heals, n4’s entries overwrite them."
     );
-    assert_eq!(table.indexes, [3, 4, 5]);
+    assert_eq!(table.headings, ["Log", "#3", "#4", "#5"]);
     let row = |at: usize| {
         let cell = |slot: &LogSlot| match slot {
             LogSlot::Entry(it) => format!("{} t{}{}", it.text, it.term, if it.is_committed { "" } else { "?" }),
@@ -226,6 +228,23 @@ fn log_table_shows_the_entries_that_a_zombies_follower_will_lose() {
     };
     assert_eq!(row(0), "zombie, term 1: 4 t1, 8 t1?, 9 t1?");
     assert_eq!(row(3), "leader, term 2: 4 t1, – t2, 7 t2");
+}
+
+#[test]
+fn log_table_names_every_uncommitted_entry_however_many_there_are() {
+    let mut session = at(&scenario("playground-2"), 2_000);
+    let leads = |node: &NodeId| session.cluster().observation(*node).is_some_and(|it| it.role == Role::Leader);
+    let leader = (1..=5).map(NodeId).find(leads).expect("there is one");
+    for node in (1..=5).map(NodeId).filter(|node| *node != leader) {
+        session.apply(&Command::Crash { node, keep_some: false }).expect("it is running");
+    }
+    session.advance(SimTime::from_secs(90));
+    let log = session.cluster().observation(leader).expect("it is running");
+    let (first, last) = (log.commit_index + 1, log.last_index);
+    assert!(last > first + 50, "{first} to {last}");
+    let playback = Playback::without_invariants(session, Speed::Requests);
+    let table = LogTable::at_cursor(&playback, &StageFrame::at_cursor(&playback, SeenBy::Observer), leader);
+    assert!(table.expect("Raft has logs").note.starts_with(&format!("Entries #{first} to #{last} are stored")));
 }
 
 #[test]

@@ -65,10 +65,11 @@ pub enum Controls {
         /// Whether followers reject writes, and whether they reject reads, instead of forwarding them.
         followers_reject: [bool; 2],
     },
-    /// `waits_for` counts backups, and is `None` for an in-sync set.
+    /// `waits_for` counts backups, and is `None` for an in-sync set. After `timeout`, the primary goes on without them.
     Backup {
         fencing: Option<bool>,
         waits_for: Option<u8>,
+        timeout: Option<SimDuration>,
     },
     Leaderless {
         n: u8,
@@ -118,6 +119,7 @@ impl Setup {
             System::Backup(it) => Controls::Backup {
                 fencing: fencing_switch(it),
                 waits_for: (!it.has_in_sync_set()).then_some(it.wait_for_replica_count),
+                timeout: it.semi_sync_timeout,
             },
             System::Leaderless(it) => Controls::Leaderless {
                 n: it.n,

@@ -43,8 +43,8 @@ pub(super) enum Action {
     Database(u8),
     /// Sets N, R and W. The panel keeps each within its limit.
     Quorums(u8, u8, u8),
-    /// Types a number on a client's card, and sends it.
-    Send(u8, u8),
+    /// Types a number on a client's card, and sends it. It may be negative.
+    Send(u8, i8),
     Read(u8),
     /// Chooses what a client writes in place of the siblings that it has read.
     WriteBack(u8),
@@ -81,7 +81,7 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         21..31 => Action::Change(change(&mut below)),
         31 => Action::Database(below(u8::MAX)),
         32 => Action::Quorums(1 + below(9), 1 + below(3), 1 + below(3)),
-        33..35 => Action::Send(below(6), 1 + below(100)),
+        33..35 => Action::Send(below(6), below(120) as i8 - 40),
         35 => Action::Read(below(6)),
         36 => Action::Auto(below(6), below(2) == 0),
         37..39 => Action::SeekBack(below(30)),

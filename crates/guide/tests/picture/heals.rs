@@ -122,5 +122,6 @@ pub(super) fn committed_late(page: &Page<'_>, adds: &[OpId]) -> bool {
     let least = truth.counter_start().map(|start| start + late);
     adds.iter().all(|op| matches!(truth.request(*op).ended, Some((.., Outcome::Unknown))))
         && (truth.running() != truth.all()
+            || truth.has_subtraction()
             || truth.held().concat().iter().any(|it| matches!(it, Value::Int(total) if Some(*total) >= least)))
 }

@@ -107,7 +107,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SidesDiverge { writing, sides, w, conflicts } => {
             sides_diverge(page, *writing, *sides, *w) && has_rule(page, *conflicts)
         }
-        Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.amount() > 0 && !it.is_acknowledged()),
+        Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.is_add() && !it.is_acknowledged()),
         Statement::ReadAskedCutOffReplica(client) => partitions::has_failed_read(page, *client),
         Statement::ClassInPartition(class, does) => {
             partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)

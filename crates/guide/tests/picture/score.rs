@@ -44,7 +44,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     }
     check_client_merge(page, checks)?;
     if page.truth.has_only_empty_logs() {
-        let adds = count(&|it| it.is_acknowledged() && it.amount() > 0);
+        let adds = count(&|it| it.is_acknowledged() && it.is_add());
         checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;
     }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
@@ -54,10 +54,14 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             score.lost_writes.count + score.writes_at_risk == 0 && read.op == requests[requests.len() - 1].op;
         if stale(read) || is_latest {
             // The history doesn't always say which of the adds with an unknown outcome a value includes.
-            let least = start + page.truth.acknowledged_before(read.began.0);
-            let is_right = match stale(read) {
-                true => *value < least + page.truth.unsettled_before(read),
-                false => *value >= least.max(page.truth.least_after_earlier_reads(read)),
+            let (sum, (down, up)) =
+                (start + page.truth.acknowledged_before(read.began.0), page.truth.unsettled_before(read));
+            let is_right = match (stale(read), page.truth.has_subtraction()) {
+                (true, false) => *value < sum + up,
+                // The adds that it misses may cancel out.
+                (true, true) => continue,
+                (false, false) => *value >= sum.max(page.truth.least_after_earlier_reads(read)),
+                (false, true) => (sum + down..=sum + up).contains(value),
             };
             checks.expect("a read is stale if it misses an add", is_right, || format!("{read:?} {}", evidence()))?;
         }
@@ -97,7 +101,7 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 }
 
 /// Once all replicas agree, they hold every acknowledged add that isn't reported lost, and none that is. `kept` is the
-/// total of the former.
+/// least total that the others can make.
 fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
     let (truth, held) = (&page.truth, page.truth.held());
     let is_calm = truth.cut_links() == 0 && truth.running() == truth.all() && page.score.writes_at_risk == 0;
@@ -113,8 +117,8 @@ fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
     let ([Value::Int(total)], true) = (&first[..], is_calm && held.iter().all(|values| values == first)) else {
         return Ok(());
     };
-    let (acknowledged, possible) = truth.added();
-    checks.expect("the total accounts for every add", (kept..=kept + possible - acknowledged).contains(total), || {
+    let (least, most) = truth.added();
+    checks.expect("the total accounts for every add", (kept..=kept + most - least).contains(total), || {
         format!("all nodes hold {total}, but the adds that aren't lost make {kept}; {:?}", page.score)
     })
 }
@@ -131,7 +135,7 @@ pub(super) fn check_verdict(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         page.truth.is_linearizable().is_none_or(|it| it == shown),
         evidence,
     )?;
-    let has_unknown = page.truth.requests.iter().any(|it| it.amount() > 0 && !it.is_acknowledged());
+    let has_unknown = page.truth.requests.iter().any(|it| it.is_add() && !it.is_acknowledged());
     let is_explained = has_unknown && page.score.note().is_some_and(|note| note == "only by chance");
     let is_right = !shown || page.score.stale_reads.count == 0 || is_explained;
     checks.expect("a run with a stale read is linearizable only by chance", is_right, evidence)
@@ -162,7 +166,7 @@ pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_kept = score.stale_reads.count == 0 && !matches!(score.verdict, ScoreVerdict::NotLinearizable(..));
         checks.expect("a cluster that is called consistent is", is_kept, evidence)?;
     }
-    if let Controls::Backup { fencing: Some(true), waits_for } = setup.controls
+    if let Controls::Backup { fencing: Some(true), waits_for, .. } = setup.controls
         && !page.has_wiped_disk()
     {
         let is_split = page.frame.mechanisms.rivalry.is_some_and(|it| it.kind == RivalryKind::SplitBrain);

@@ -2,9 +2,11 @@
 
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::raft::node::{Raft, RaftRole};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
+use netsplit_view::panels::inspector::{LogSlot, LogTable};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
 use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
@@ -20,6 +22,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     check_merge_card(page, checks)?;
     if page.is_free_play {
         check_nodes(page, checks)?;
+        check_brokers(page, checks)?;
         check_side_tallies(page, checks)?;
         check_request_tallies(page, checks)?;
         check_cards(page, checks)?;
@@ -31,19 +34,40 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     Ok(())
 }
 
-fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
-    for broker in PartitionLog::from_cluster(page.truth.world, SeenBy::Observer).into_iter().flat_map(|it| it.brokers) {
+/// Kafka's table of logs agrees with the nodes beside it, and with the inspector's table.
+fn check_brokers(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let Some(log) = PartitionLog::from_cluster(page.truth.world, SeenBy::Observer) else { return Ok(()) };
+    for broker in &log.brokers {
         let drawn = page.frame.node(broker.node).map(|node| node.role.class());
         checks.expect("a broker has one role", drawn.is_some_and(|it| it.starts_with(broker.role)), || {
             format!("{broker:?} is drawn as {drawn:?}")
         })?;
+        let Some(table) = LogTable::at_cursor(page.playback, &page.frame, broker.node) else { continue };
+        let row = table.rows.iter().find(|row| row.node == broker.node).expect("it has a row");
+        for (heading, slot) in table.headings[1..].iter().zip(&row.slots) {
+            let offset: usize = heading.parse().expect("it is an offset");
+            let Some(place) = offset.checked_sub(log.offsets.start) else { continue };
+            let agree = match (broker.records.get(place), slot) {
+                (Some((text, _)), LogSlot::Entry(entry)) => *text == entry.text || text == "•",
+                (record, slot) => record.is_none() && *slot == LogSlot::Empty,
+            };
+            checks.expect("the inspector has the stage's offsets", agree, || format!("{broker:?}, {table:?}"))?;
+        }
     }
+    Ok(())
+}
+
+fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for node in &page.frame.nodes {
         let (values, evidence) = (page.truth.values(node.id), || format!("{node:?}"));
         let is_down = page.truth.status(node.id) == Some(NodeStatus::Down);
         checks.expect("a node is drawn down while it is", (node.role == DisplayRole::Down) == is_down, evidence)?;
         if matches!(node.role, DisplayRole::Leader | DisplayRole::StaleLeader) {
             checks.expect("a leader's badge is on a leader", page.truth.leads_in(node.id).is_some(), evidence)?;
+        }
+        if let Some(raft) = page.truth.world.downcast::<Raft>().and_then(|it| it.node(node.id)?.process()) {
+            let is_right = node.is_pre_candidate() == matches!(raft.role(), RaftRole::PreCandidate(_));
+            checks.expect("a pre-candidate isn't called a candidate", is_right, evidence)?;
         }
         if node.role == DisplayRole::Follower {
             let zombies = page.frame.summary.split_once("has moved on: ").and_then(|(_, rest)| rest.split('.').next());
@@ -57,14 +81,14 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
         }
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
-            let mut adds = page.truth.requests.iter().filter(|it| it.amount() > 0);
+            let mut adds = page.truth.requests.iter().filter(|it| it.is_add());
             let is_right = page.has_wiped_disk() || adds.any(|it| !it.is_acknowledged());
             checks.expect("a ring means an add that isn't acknowledged", is_right, evidence)?;
         }
         if let [one, other] = &node.disc.items[..]
             && one.text == other.text
             && let Some([first, second]) =
-                page.truth.requests.iter().filter(|it| it.amount() > 0).collect::<Vec<_>>().last_chunk()
+                page.truth.requests.iter().filter(|it| it.is_add()).collect::<Vec<_>>().last_chunk()
             && first.amount() == second.amount()
             && first.client.0 + second.client.0 == 1
             && [first, second].iter().all(|it| it.is_acknowledged())
@@ -103,9 +127,11 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             )?;
         }
         if let Some(last) = tally.values.last() {
+            let is_behind = |node: NodeId| running.iter().any(|other| truth.is_ahead_of(other, node));
+            let is_newest = running.iter().any(|node| truth.values(node) == [Value::Int(*last)] && !is_behind(node));
+            checks.expect("no node of a side has a newer value than its tally", is_newest, evidence)?;
             let is_held = running.iter().any(|node| truth.values(node) == [Value::Int(*last)]);
-            let is_add =
-                |pair: &[i64]| truth.requests.iter().any(|it| it.amount() == pair[1] - pair[0] && it.amount() > 0);
+            let is_add = |pair: &[i64]| truth.requests.iter().any(|it| it.amount() == pair[1] - pair[0] && it.is_add());
             checks.expect(
                 "a side's values lead to what it holds",
                 is_held && tally.values.windows(2).all(is_add),
@@ -123,10 +149,7 @@ fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
     let is_there = |client: ClientId| {
         truth.all().iter().all(|node| side.contains(node) || !truth.world.passes(client.into(), node.into()))
     };
-    truth
-        .requests
-        .iter()
-        .any(|it| it.began.1 > last.time && it.amount() > 0 && it.is_acknowledged() && is_there(it.client))
+    truth.requests.iter().any(|it| it.began.1 > last.time && it.is_add() && it.is_acknowledged() && is_there(it.client))
 }
 
 fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
@@ -161,6 +184,10 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        if !tally.has_leader && request.ended.is_some() {
+            let waits = title.starts_with("Stuck") || tally.state == TallyState::Counting;
+            checks.expect("a coordinator doesn't wait for a request that has ended", !waits, evidence)?;
+        }
         if tally.state == TallyState::Stuck {
             checks.expect("a request that is stuck hasn't succeeded", !request.is_acknowledged(), evidence)?;
         }
@@ -172,7 +199,7 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             let has_recovered = later.any(|it| it.operation.update.is_read() == is_read && it.is_acknowledged());
             checks.expect("a stuck tally goes once its client is served again", !has_recovered, evidence)?;
         }
-        if detail.ends_with("is acknowledged") && request.amount() > 0 {
+        if detail.ends_with("is acknowledged") && request.is_add() {
             let latest = truth.requests_of(request.client).rfind(|it| !it.operation.update.is_read());
             checks.expect(
                 "an acknowledged add is its client's latest",
@@ -189,8 +216,10 @@ fn describes(page: &Page<'_>, card: &ClientCardContent, request: &Request) -> bo
     let update = &request.operation.update;
     let is_named =
         if update.is_read() { card.request.to_lowercase().contains("read") } else { !card.request.contains("ead") };
-    let has_amount = request.amount() == 0
-        || [format!("Add {}", request.amount()), format!("Earlier +{}", request.amount())].contains(&card.request);
+    let amount = request.amount();
+    let has_amount = !request.is_add()
+        || card.request == format!("{} {}", if amount < 0 { "Subtract" } else { "Add" }, amount.abs())
+        || card.request == format!("Earlier {amount:+}");
     let has_outcome = match (&request.ended, request.returned()) {
         (None, _) => card.is_pending,
         (_, Some(values)) => values.iter().all(|value| card.response.contains(&value.to_string())) || values.len() > 3,
@@ -218,8 +247,7 @@ fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             let is_struck = write.is_some_and(|it| describes(page, card, it) && page.marked.contains(&it.op));
             checks.expect("a card's lost write is struck out on the timeline", is_struck, evidence)?;
             let latest = page.truth.requests_of(card.client).rfind(|it| !it.operation.update.is_read());
-            let is_earlier =
-                write.zip(latest).is_some_and(|(write, latest)| write.amount() > 0 && write.op != latest.op);
+            let is_earlier = write.zip(latest).is_some_and(|(write, latest)| write.is_add() && write.op != latest.op);
             checks.expect(
                 "a card says that its lost add isn't the latest",
                 card.request.starts_with("Earlier") == is_earlier,

@@ -58,7 +58,7 @@ fn names_outcome(page: &Page<'_>, label: &str, request: &Request) -> bool {
         }
         (_, None) => {
             problem.is_none()
-                && (request.amount() == 0 || label == "lost" || label.contains(&format!("+{}", request.amount())))
+                && (!request.is_add() || label == "lost" || label.contains(&format!("{:+}", request.amount())))
         }
     }
 }

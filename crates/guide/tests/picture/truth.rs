@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use netsplit_check::Consistency;
 use netsplit_protocols::backup::node::{Backup, EntryContent, Lease, ReadRouting};
 use netsplit_protocols::clocked::node::Clocked;
-use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig};
+use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig, Versions};
 use netsplit_protocols::raft::node::Raft;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
@@ -38,10 +38,19 @@ impl Request {
         }
     }
 
+    pub(super) fn is_add(&self) -> bool {
+        matches!(self.operation.update, Update::Add(_))
+    }
+
     /// What it adds; 0 unless it is an add.
     pub(super) fn amount(&self) -> i64 {
         if let Update::Add(amount) = self.operation.update { amount } else { 0 }
     }
+}
+
+/// The least and the most that some of these requests add up to.
+fn extremes<'a>(requests: impl Iterator<Item = &'a Request>) -> (i64, i64) {
+    requests.fold((0, 0), |(least, most), it| (least + it.amount().min(0), most + it.amount().max(0)))
 }
 
 /// The requests in a trace, read once while the trace only grows.
@@ -243,7 +252,7 @@ impl Truth<'_> {
             self.running().iter().find(|node| self.leads_in(*node) == Some(term) && self.reaches_majority(*node))?;
         let log = self.world.downcast::<Backup>()?.node(primary)?.process()?.log();
         let held: BTreeSet<OpId> = log.iter().filter_map(|entry| entry.request).map(|it| it.op).collect();
-        let adds = self.requests.iter().filter(|it| it.amount() > 0 && it.is_acknowledged());
+        let adds = self.requests.iter().filter(|it| it.is_add() && it.is_acknowledged());
         Some(adds.filter(|it| !held.contains(&it.op)).count())
     }
 
@@ -294,6 +303,19 @@ impl Truth<'_> {
             .collect()
     }
 
+    /// Whether a node has applied all that another has, and more. Of leaderless replicas, it only compares CRDTs.
+    pub(super) fn is_ahead_of(&self, node: NodeId, other: NodeId) -> bool {
+        let Some(world) = self.world.downcast::<Leaderless>() else {
+            let applied = |node: NodeId| self.world.observation(node).map(|it| it.applied_index);
+            return applied(node) > applied(other);
+        };
+        let held = |node: NodeId| world.node(node)?.process()?.versions(&self.key);
+        let (Some(own @ Versions::Counter(_)), Some(theirs)) = (held(node), held(other)) else { return false };
+        let mut merged = theirs.clone();
+        merged.merge(own);
+        merged == *own && merged != *theirs
+    }
+
     pub(super) fn leaderless(&self) -> Option<&LeaderlessConfig> {
         Some(self.world.downcast::<Leaderless>()?.protocol())
     }
@@ -330,15 +352,21 @@ impl Truth<'_> {
         self.requests.iter().filter(is_before).map(Request::amount).sum()
     }
 
-    /// The sum of the adds that began before a read ended, and were neither acknowledged before it began nor rejected.
-    pub(super) fn unsettled_before(&self, read: &Request) -> i64 {
+    /// Whether the counter can go down.
+    pub(super) fn has_subtraction(&self) -> bool {
+        self.requests.iter().any(|it| it.amount() < 0)
+    }
+
+    /// The least and the most that could come of the adds that began before a read ended, and were neither acknowledged
+    /// before it began nor rejected.
+    pub(super) fn unsettled_before(&self, read: &Request) -> (i64, i64) {
         let begun = self.requests.iter().filter(|it| read.ended.as_ref().is_some_and(|end| it.began.0 < end.0));
         let is_settled = |it: &&Request| match it.ended {
             Some((end, _, Outcome::Ok { .. })) => end < read.began.0,
             Some((.., Outcome::Failed(_))) => true,
             _ => false,
         };
-        begun.filter(|it| !is_settled(it)).map(Request::amount).sum()
+        extremes(begun.filter(|it| !is_settled(it)))
     }
 
     /// Under Raft, what the counter was at least before a read: any value that was read earlier, plus the last acknowledged
@@ -351,9 +379,9 @@ impl Truth<'_> {
         };
         let value = |it: &Request| if let [Value::Int(value)] = it.returned()? { Some(*value) } else { None };
         let greatest = |record: RecordId| before(record).filter_map(value).max();
-        let add = before(read.began.0).rfind(|it| it.amount() > 0);
+        let add = before(read.began.0).rfind(|it| it.is_add());
         let least = add.and_then(|add| Some(greatest(add.began.0)? + add.amount())).max(greatest(read.began.0));
-        least.filter(|_| self.world.downcast::<Raft>().is_some()).unwrap_or(0)
+        least.filter(|_| self.world.downcast::<Raft>().is_some() && !self.has_subtraction()).unwrap_or(i64::MIN)
     }
 
     /// Whether no timeout can have ended a request. A leaderless coordinator has a shorter one of its own.
@@ -363,11 +391,10 @@ impl Truth<'_> {
 
     /// The least and the most that the adds so far should have added.
     pub(super) fn added(&self) -> (i64, i64) {
-        let may_count = |it: &&Request| !matches!(it.ended, Some((.., Outcome::Failed(_))));
-        (
-            self.acknowledged_before(RecordId(u64::MAX)),
-            self.requests.iter().filter(may_count).map(Request::amount).sum(),
-        )
+        let may_count = |it: &&Request| matches!(it.ended, None | Some((.., Outcome::Unknown)));
+        let (least, most) = extremes(self.requests.iter().filter(may_count));
+        let certain = self.acknowledged_before(RecordId(u64::MAX));
+        (certain + least, certain + most)
     }
 
     pub(super) fn is_linearizable(&self) -> Option<bool> {

@@ -90,7 +90,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         included.extend(adds_in(version, &versions));
     }
     let before = truth.requests.iter().filter(|it| it.ended.as_ref().is_some_and(|end| end.0 < read.began.0));
-    let missed = before.filter(|it| it.is_acknowledged() && it.amount() > 0 && !included.contains(&it.op)).count();
+    let missed = before.filter(|it| it.is_acknowledged() && it.amount() != 0 && !included.contains(&it.op)).count();
     let is_right = match page.marked.contains(&read.op) {
         true => {
             versions.is_empty()

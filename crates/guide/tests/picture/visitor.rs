@@ -143,7 +143,7 @@ impl Visitor {
         let session = self.playback.session();
         let last = session.active_branch().commands().last().map(|(moment, _)| moment.time);
         let mut requests = Requests::default();
-        let mut adds = requests.catch_up(session.cluster()).iter().filter(|it| it.amount() > 0 && it.is_acknowledged());
+        let mut adds = requests.catch_up(session.cluster()).iter().filter(|it| it.is_add() && it.is_acknowledged());
         adds.any(|it| it.ended.as_ref().map(|end| end.1) > last)
     }
 

@@ -76,7 +76,9 @@ fn merge_time(index: &TraceIndex, at: usize) -> Option<SimTime> {
         after.iter().find(is_write).map(|it| it.invoked_at),
         all.get(at + 1).map(|it| it.when.at),
     ];
-    Some(limits.into_iter().flatten().fold(conflict.when.at + MAX_SPREAD, SimTime::min))
+    let time = limits.into_iter().flatten().fold(conflict.when.at + MAX_SPREAD, SimTime::min);
+    // A further heal brings newer versions, and a merge of its own.
+    recent_heal(index, time).is_none_or(|latest| latest == heal).then_some(time)
 }
 
 /// When to pause for the read with this index, if it is the first to return those siblings. Automatic reads only pause

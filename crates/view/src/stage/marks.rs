@@ -18,6 +18,7 @@ pub enum RoleMark {
     Zombie,
     /// It has just stepped down.
     Follower,
+    PreCandidate,
     Candidate,
     Learner,
     Arbiter,
@@ -42,6 +43,7 @@ impl RoleMark {
             Self::Fenced => ("Fenced", "cross", "role minor"),
             Self::Zombie => ("Zombie leader", "ghost", "role zombie"),
             Self::Follower => ("Follower", "", "role minor"),
+            Self::PreCandidate => ("Pre-candidate", "up", "role minor"),
             Self::Candidate => ("Candidate", "up", "role minor"),
             Self::Learner => ("Learner", "", "role minor"),
             Self::Arbiter => ("Arbiter", "", "role minor"),
@@ -87,6 +89,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             DisplayRole::Storage => RoleMark::Storage,
             _ if node.is_removed && node.term == Some(0) => RoleMark::Spare,
             _ if node.is_removed => RoleMark::Removed,
+            DisplayRole::Candidate if node.is_pre_candidate() => RoleMark::PreCandidate,
             DisplayRole::Candidate => RoleMark::Candidate,
             DisplayRole::Learner => RoleMark::Learner,
             DisplayRole::Arbiter => RoleMark::Arbiter,
@@ -94,10 +97,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             _ if clock.is_some() => RoleMark::Skewed,
             DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
         };
-        let has_term = matches!(
-            mark,
-            RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie | RoleMark::Candidate
-        );
+        let has_term = matches!(mark, RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie)
+            || matches!(mark, RoleMark::PreCandidate | RoleMark::Candidate);
         let term = node.term.filter(|_| has_term && shows_terms);
         let is_in_minority =
             frame.sides.iter().any(|side| side.nodes.contains(node.id) && side.total_voters > 0 && !side.has_quorum());

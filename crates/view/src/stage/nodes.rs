@@ -62,6 +62,12 @@ impl NodeFrame {
     pub fn is_running(&self) -> bool {
         self.role != DisplayRole::Down && !self.is_paused
     }
+
+    /// Whether it only asks for pre-votes. It hasn't begun a new term, so it isn't a candidate yet.
+    #[must_use]
+    pub fn is_pre_candidate(&self) -> bool {
+        self.quorum_progress.is_some_and(|it| it.counted == QuorumResponse::PreVotes)
+    }
 }
 
 /// The node roles that the cluster diagram tells apart by colour, shape and sign.

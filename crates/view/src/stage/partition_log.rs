@@ -1,6 +1,6 @@
 //! A Kafka topic partition: each broker's log by offset, and each leader's in-sync replicas and high watermark.
 
-use netsplit_protocols::backup::node::{Backup, BackupRole, Entry, EntryContent, Terminology};
+use netsplit_protocols::backup::node::{Backup, BackupConfig, BackupRole, Entry, EntryContent, Terminology};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Update;
@@ -32,8 +32,18 @@ pub struct BrokerLog {
 }
 
 /// The entries of a log that are records, each after its index. The entry that opens an epoch takes no offset in Kafka.
-pub(crate) fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
+fn records(broker: &Backup) -> impl Iterator<Item = (u64, &Entry)> {
     (1..).zip(broker.log().iter()).filter(|(_, entry)| entry.content != EntryContent::Opening)
+}
+
+/// How many records a broker has among the first `entries` entries of its log.
+pub(crate) fn records_among(broker: &Backup, entries: u64) -> u64 {
+    records(broker).take_while(|(index, _)| *index <= entries).count() as u64
+}
+
+/// Whether the nodes are Kafka brokers, whose logs are counted in records.
+pub(crate) fn is_kafka(config: &BackupConfig) -> bool {
+    config.options().terminology == Terminology::Kafka
 }
 
 /// The label of a record's cell: the value written or added if it fits in three characters, and otherwise "•".
@@ -52,8 +62,7 @@ impl PartitionLog {
     /// The brokers' logs as `seen_by` sees them. `None` unless the cluster uses Kafka's terminology.
     #[must_use]
     pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
-        let world = cluster.downcast::<Backup>()?;
-        (world.protocol().options().terminology == Terminology::Kafka).then_some(())?;
+        let world = cluster.downcast::<Backup>().filter(|world| is_kafka(world.protocol()))?;
         let visible = || {
             world
                 .nodes()

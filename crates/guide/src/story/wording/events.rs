@@ -55,7 +55,7 @@ impl<'a> Wording<'a> {
                 headline,
                 "The minority’s uncommitted entries were overwritten, but no client had been told that they succeeded.",
             ),
-            Recovery::Nothing => Words::new(headline, "All links work again."),
+            Recovery::Nothing => Words::new(headline, "No link is cut any more."),
         }
     }
 

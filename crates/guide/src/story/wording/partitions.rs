@@ -14,9 +14,9 @@ use crate::story::statement::InPartition;
 pub(super) fn minority(leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8) -> Words {
     let minority = match zombie {
         Some(old) => {
-            format!("{old} is now a zombie leader: it can’t reach a quorum of {quorum}, so it commits nothing.")
+            format!("{old} is now a zombie leader: it can’t reach a quorum of {quorum}, so it commits no new write.")
         }
-        None => format!("{} can’t reach a quorum of {quorum}, so nothing commits there.", list(minority.iter())),
+        None => format!("{} can’t reach a quorum of {quorum}, so no new write commits there.", list(minority.iter())),
     };
     Words::detail(&format!("{leader} leads the majority. {minority}"))
 }
@@ -62,7 +62,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
         InPartition::MayLoseWrites => "writes go on, but some may be lost",
         InPartition::AwaitsPrimary => "writes wait for a new primary",
         InPartition::OneSideWrites => "at most one side takes writes",
-        InPartition::NoQuorum => "no side has a quorum, so nothing commits",
+        InPartition::NoQuorum => "without a quorum, no new write commits",
         InPartition::MinorityWaits => "the majority goes on, the minority waits",
         InPartition::OnlyMajorityCommits => "only the majority can commit writes",
     };
@@ -120,7 +120,7 @@ impl Wording<'_> {
     }
 }
 
-pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so nothing can commit.";
+pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so no new write can commit.";
 pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
 
 pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
@@ -140,7 +140,8 @@ pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8, has_primar
 
 pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
     Words::new(
-        "No side has a quorum, so nothing can commit.",
+        // An entry that a cut-off node already has can still reach its quorum.
+        "No side has a quorum, so no new write commits.",
         &format!("A write needs at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }
@@ -161,10 +162,10 @@ pub(super) fn majority_commits(minority_waits: bool) -> Words {
 
 pub(super) fn healed(replicas_differ: bool) -> Words {
     let detail =
-        if replicas_differ { "The replicas don’t all hold the same value yet." } else { "All links work again." };
+        if replicas_differ { "The replicas don’t all hold the same value yet." } else { "No link is cut any more." };
     Words::new("The partition has healed.", detail)
 }
 
 pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
-    Words::new("The partition has healed.", &format!("All links work again. {fault}"))
+    Words::new("The partition has healed.", &format!("No link is cut any more. {fault}"))
 }

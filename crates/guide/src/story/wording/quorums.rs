@@ -1,5 +1,6 @@
 //! The words for a cluster without a partition: the quorum of a request, and what a PACELC class trades.
 
+use netsplit_session::lesson::System;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::protocol::Class;
 use netsplit_view::stage::map::format_whole_ms;
@@ -35,6 +36,12 @@ impl Wording<'_> {
         let who = if is_at_leader { "The leader".to_owned() } else { node.to_string() };
         let nodes = if members < self.scenario().world.nodes && !tally.has_leader { "replicas" } else { "nodes" };
         let needs = format!("a {request} needs {needed} of the {members} {nodes}.");
+        // The set shrinks when a replica falls behind, so it is no quorum of a fixed size.
+        let is_in_sync_set = is_write && matches!(&self.scenario().system, System::Backup(it) if it.has_in_sync_set());
+        let headline = |usual: String, verb: &str| match is_in_sync_set {
+            true => format!("The write {verb} for {needed} in-sync replicas."),
+            false => usual,
+        };
         match tally.state {
             TallyState::Counting => {
                 let more = match usize::from(needed).saturating_sub(tally.counted.len()) {
@@ -45,10 +52,14 @@ impl Wording<'_> {
                 let answers =
                     if tally.contact == node { "answers".to_owned() } else { format!("lets {} answer", tally.contact) };
                 let detail = format!("{who} has counted {counted}. After {more} it {commit}{answers} {client}.");
-                Words::new(&format!("Quorum: {needs}"), &detail)
+                Words::new(&headline(format!("Quorum: {needs}"), "waits"), &detail)
             }
-            TallyState::Stuck => Words::new(
+            TallyState::Stuck if tally.is_over && !tally.has_leader => Words::new(
                 &format!("No quorum: {needs}"),
+                &format!("{who} had counted only {counted}, so it didn’t acknowledge {client}’s {request}."),
+            ),
+            TallyState::Stuck => Words::new(
+                &headline(format!("No quorum: {needs}"), "waits"),
                 &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
             ),
             TallyState::Reached => {
@@ -60,7 +71,8 @@ impl Wording<'_> {
                 };
                 let rest = if needed < members { ", without waiting for the rest" } else { "" };
                 let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
-                Words::new(&format!("Quorum reached: {needed} of the {members} {nodes} were enough."), &detail)
+                let reached = format!("Quorum reached: {needed} of the {members} {nodes} were enough.");
+                Words::new(&headline(reached, "waited"), &detail)
             }
         }
     }

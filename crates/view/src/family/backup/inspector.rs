@@ -1,13 +1,14 @@
 //! The inspector panel of a primary/backup node: its epoch and lease, replication progress and data.
 
 use netsplit_protocols::backup::node::{
-    Backup, BackupRole, FAILOVER_TIMER, Lease, REPLICATION_TIMER, SESSION_TIMER, SWITCHOVER_TIMER, SYNC_TIMER,
-    Terminology,
+    Backup, BackupRole, EntryContent, FAILOVER_TIMER, Lease, REPLICATION_TIMER, SESSION_TIMER, SWITCHOVER_TIMER,
+    SYNC_TIMER,
 };
 use netsplit_sim::base::{Monotonic, NodeId, SimDuration};
 
+use super::stage::log_length;
 use crate::panels::inspector::{InspectContext, InspectorPage, InspectorSection, machine};
-use crate::stage::partition_log::records;
+use crate::stage::partition_log::is_kafka;
 use crate::text::describe::count;
 
 /// Builds the inspector (details panel) page of a primary/backup node: its role, replication progress, data and timers.
@@ -25,16 +26,19 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
     }
     let mut group = InspectorSection::new("Replication");
     group.add_text("process", machine::describe_status(slot.status()));
-    group.add_text("on disk", count(slot.disk().durable().log.len() as u64, "entry", "entries"));
+    let durable = &slot.disk().durable().log;
+    if is_kafka(scene.world.protocol()) {
+        let records = durable.iter().filter(|entry| entry.content != EntryContent::Opening).count();
+        group.add_text("on disk", count(records as u64, "record", "records"));
+        group.add_text("entry numbers in events", "count from 1, and include an entry for the start of each epoch");
+    } else {
+        group.add_text("on disk", count(durable.len() as u64, "entry", "entries"));
+    }
     if let Some(it) = slot.process() {
-        group.add_text("acknowledged, as far as it knows", count(it.commit_index(), "entry", "entries"));
-        if it.config().options().terminology == Terminology::Kafka {
-            let next = records(it).count();
-            group.add_text("next offset", format!("{next}, since an entry that opens an epoch takes no offset"));
-        }
+        group.add_text("acknowledged, as far as it knows", log_length(it, it.commit_index()));
         for backup in it.leadership().map(|leadership| leadership.backups()).unwrap_or_default() {
             let words = if backup.holds {
-                format!("has {}, as far as {node} knows", backup.known)
+                format!("has {}, as far as {node} knows", log_length(it, backup.known))
             } else {
                 "only votes".to_owned()
             };

@@ -1,6 +1,6 @@
 //! The primary and its backups on the stage: their roles and the progress of replication.
 
-use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Failover, Lease};
+use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Entry, EntryContent, Failover, Lease};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
@@ -10,7 +10,9 @@ use crate::stage::mechanisms::RivalryKind;
 use crate::stage::nodes::{
     QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
 };
+use crate::stage::partition_log::{is_kafka, records_among};
 use crate::stage::{DisplayRole, NodeFrame, QuorumProgress, SeenBy};
+use crate::text::describe::count;
 
 /// What to draw for each primary/backup node in the cluster diagram, from the viewpoint `seen_by`.
 pub(super) fn node_frames(world: &World<Backup>, seen_by: SeenBy) -> Vec<NodeFrame> {
@@ -130,7 +132,7 @@ fn status_label(
     }
 }
 
-/// How many entries on the current primary's disk a backup is missing. `None` if it is up to date.
+/// How many entries, or Kafka records, on the current primary's disk a backup is missing. `None` if it is up to date.
 fn replication_lag(world: &World<Backup>, it: &Backup) -> Option<usize> {
     let primary = newest_primary(world).and_then(Backup::primary).or(it.primary())?;
     let log = &world.node(primary)?.disk().durable().log;
@@ -138,7 +140,16 @@ fn replication_lag(world: &World<Backup>, it: &Backup) -> Option<usize> {
     let has =
         |at: &usize| it.log().get(*at).is_some_and(|own| log.get(*at).is_some_and(|other| own.epoch == other.epoch));
     let shared = (0..it.log().len().min(log.len())).rev().find(has).map_or(0, |at| at + 1);
-    Some(log.len() - shared).filter(|behind| *behind > 0)
+    let counts = |entry: &&Entry| entry.content != EntryContent::Opening || !is_kafka(it.config());
+    Some(log.iter_from(shared).filter(counts).count()).filter(|behind| *behind > 0)
+}
+
+/// The first `entries` entries of a node's log as an amount: "3 entries", or for Kafka "2 records".
+pub(super) fn log_length(it: &Backup, entries: u64) -> String {
+    match is_kafka(it.config()) {
+        true => count(records_among(it, entries), "record", "records"),
+        false => count(entries, "entry", "entries"),
+    }
 }
 
 /// A label for what the viewer knows about another node: a backup knows the primary, and the primary knows what each
@@ -153,7 +164,7 @@ fn viewer_knowledge(world: &World<Backup>, other: NodeId, seen_by: SeenBy) -> Op
     match it.role() {
         BackupRole::Primary(leadership) => {
             let backup = leadership.backups().iter().find(|backup| backup.node == other)?;
-            Some(if backup.holds { format!("has {} writes", backup.known) } else { "only votes".to_owned() })
+            Some(if backup.holds { format!("has {}", log_length(it, backup.known)) } else { "only votes".to_owned() })
         }
         BackupRole::Candidate(candidacy) => candidacy.by.contains(other).then(|| "grants it to me".to_owned()),
         BackupRole::Backup(following) => (following.primary == Some(other)).then(|| "primary".to_owned()),

@@ -28,7 +28,7 @@ impl Vocabulary for Backup {
 
     fn describe_wait(wait: WaitId) -> String {
         match wait.kind {
-            REPLICATION_WAIT => format!("replication of write {}", wait.number),
+            REPLICATION_WAIT => format!("replication of entry {}", wait.number),
             _ => format!("grants of epoch {}", wait.number),
         }
     }
@@ -45,8 +45,8 @@ fn describe_message(message: &BackupMessage) -> String {
     use BackupMessage as Message;
     match message {
         Message::Copy(copy) => describe_replication(copy),
-        Message::Have { through, .. } => format!("answer: it has {}", count(*through, "write", "writes")),
-        Message::Differs { after, .. } => format!("answer: its log differs after write {after}"),
+        Message::Have { through, .. } => format!("answer: it has {}", count(*through, "entry", "entries")),
+        Message::Differs { after, .. } => format!("answer: its log differs after entry {after}"),
         Message::Newer { epoch } => format!("rejection: epoch {epoch} has begun"),
         Message::Stand(ask) => format!("request for epoch {}, {}", ask.epoch, describe_log_end(ask.end)),
         Message::Grant { epoch, is_granted: true, .. } => format!("grant of epoch {epoch}"),
@@ -61,8 +61,8 @@ fn describe_message(message: &BackupMessage) -> String {
 fn describe_replication(copy: &EntryBatch) -> String {
     match &copy.entries[..] {
         [] => "query: how far does your log go?".to_owned(),
-        [only] => format!("replication of write {}: {}", copy.after + 1, describe_entry(only)),
-        all => format!("replication of {} after write {}", count(all.len() as u64, "write", "writes"), copy.after),
+        [only] => format!("replication of entry {}: {}", copy.after + 1, describe_entry(only)),
+        all => format!("replication of {} after entry {}", count(all.len() as u64, "entry", "entries"), copy.after),
     }
 }
 
@@ -75,27 +75,27 @@ fn describe_entry(entry: &Entry) -> String {
     }
 }
 
-/// Says where a candidate's log ends: "its log ends with write 3 of epoch 2".
+/// Says where a candidate's log ends: "its log ends with entry 3 of epoch 2".
 fn describe_log_end(end: LogPosition) -> String {
     match end.index {
         0 => "its log is empty".to_owned(),
-        index => format!("its log ends with write {index} of epoch {}", end.epoch),
+        index => format!("its log ends with entry {index} of epoch {}", end.epoch),
     }
 }
 
 impl Describe for BackupNote {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
-            Self::Took { index, request, .. } => format!("stores write {index}, from {}", names.client(request.client)),
-            Self::Copied { first, last } => format!("replicates {}", describe_write_range(*first, *last)),
+            Self::Took { index, request, .. } => format!("stores entry {index}, from {}", names.client(request.client)),
+            Self::Copied { first, last } => format!("replicates {}", describe_entry_range(*first, *last)),
             Self::Erased => {
                 "has lost its disk, and with it every write that no other node has. It accepts no more writes"
                     .to_owned()
             }
-            Self::Confirmed { index } => format!("knows that enough replicas have everything up to write {index}"),
+            Self::Confirmed { index } => format!("knows that enough replicas have everything up to entry {index}"),
             Self::GoesOnAlone { index } => {
                 format!(
-                    "has waited too long for replicas to store write {index}. It acknowledges writes alone \
+                    "has waited too long for replicas to store entry {index}. It acknowledges writes alone \
                      until they catch up"
                 )
             }
@@ -105,7 +105,7 @@ impl Describe for BackupNote {
             }
             Self::LacksSeen { request, seen } => {
                 let client = names.client(request.client);
-                format!("does not have write {} of epoch {}, which {client} has seen", seen.index, seen.epoch)
+                format!("does not have entry {} of epoch {}, which {client} has seen", seen.index, seen.epoch)
             }
             Self::Stands { epoch } => format!("asks for epoch {epoch}"),
             Self::Leads { epoch, by } if by.is_empty() => {
@@ -143,18 +143,18 @@ impl Describe for BackupNote {
 
 /// Describes a log truncation after failover, including which of the dropped writes had been acknowledged.
 fn describe_truncation(first: u64, last: u64, confirmed: u64) -> String {
-    let dropped = format!("drops {}, which the new primary does not have", describe_write_range(first, last));
+    let dropped = format!("drops {}, which the new primary does not have", describe_entry_range(first, last));
     match (first + confirmed).checked_sub(1).filter(|_| confirmed > 0) {
         None => dropped,
         Some(only) if only == first && first == last => format!("{dropped}. It was acknowledged, and is lost"),
-        Some(only) if only == first => format!("{dropped}. Write {first} was acknowledged, and is lost"),
-        Some(end) => format!("{dropped}. The acknowledged {} are lost", describe_write_range(first, end)),
+        Some(only) if only == first => format!("{dropped}. Entry {first} was acknowledged, and is lost"),
+        Some(end) => format!("{dropped}. The acknowledged {} are lost", describe_entry_range(first, end)),
     }
 }
 
-/// Names a range of log entries: "write 3", "writes 3 to 5".
-fn describe_write_range(first: u64, last: u64) -> String {
-    if first == last { format!("write {first}") } else { format!("writes {first} to {last}") }
+/// Names a range of log entries: "entry 3", "entries 3 to 5".
+fn describe_entry_range(first: u64, last: u64) -> String {
+    if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
 }
 
 /// Says why a node refused to grant an epoch to (vote for) a candidate.
@@ -163,7 +163,7 @@ fn describe_grant_refusal(why: GrantRefusal) -> String {
         GrantRefusal::OldEpoch { known } => format!("it knows epoch {known}"),
         GrantRefusal::Lease { of, left } => format!("it takes {of} for the primary for another {left}"),
         GrantRefusal::LogBehind { theirs, own } => {
-            let place = |at: LogPosition| format!("write {} of epoch {}", at.index, at.epoch);
+            let place = |at: LogPosition| format!("entry {} of epoch {}", at.index, at.epoch);
             format!("the replica's log ends with {}, its own with {}", place(theirs), place(own))
         }
         GrantRefusal::NotInSync => "writes were acknowledged without it".to_owned(),

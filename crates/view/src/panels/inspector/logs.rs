@@ -1,15 +1,17 @@
 //! The table that compares a selected node's log with the other nodes' logs, and a sentence about the difference.
 
+use netsplit_protocols::backup::node::Backup;
 use netsplit_sim::base::NodeId;
 
 use crate::playback::Playback;
 use crate::stage::mechanisms::{LogCell, NodeLog, log_tails};
+use crate::stage::partition_log::{is_kafka, records_among};
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 
 /// How many log indexes the table has room for.
 const COLUMNS: u64 = 3;
 
-/// How many of the selected node's entries are searched for conflicts.
+/// How many of the selected node's entries are searched for conflicts at first.
 const COMPARED_ENTRIES: u64 = 50;
 
 /// The nodes' logs around the end of the selected node's log.
@@ -17,8 +19,8 @@ const COMPARED_ENTRIES: u64 = 50;
 pub struct LogTable {
     /// How the selected node's log differs from the leader's.
     pub note: String,
-    /// The log index of each column.
-    pub indexes: Vec<u64>,
+    /// The heading of the nodes' column, then that of each slot's: a log index, or for Kafka an offset.
+    pub headings: Vec<String>,
     /// The letter before an entry's term or epoch.
     pub term_prefix: char,
     pub rows: Vec<LogTableRow>,
@@ -44,14 +46,71 @@ pub enum LogSlot {
     NotShown,
 }
 
+/// How the places in a log are named.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Numbering {
+    Entries,
+    /// Kafka's, as on the stage: only records count, and the first has offset 0.
+    Offsets,
+}
+
+impl Numbering {
+    /// The last `count` entries of each log. With offsets, the entries are records, and an index is one more than the
+    /// record's offset.
+    fn tails(self, playback: &Playback, frame: &StageFrame, count: u64) -> Vec<NodeLog> {
+        let world = playback.session().cluster().downcast::<Backup>().filter(|_| self == Self::Offsets);
+        let Some(world) = world else { return log_tails(playback, frame, count as usize) };
+        // Each epoch has at most one entry that isn't a record.
+        let epochs = frame.nodes.iter().filter_map(|node| node.term).max().unwrap_or(0);
+        let mut logs = log_tails(playback, frame, (count + epochs) as usize);
+        for log in &mut logs {
+            let broker = world.node(log.node).and_then(|it| it.process());
+            let before = broker.map_or(0, |it| records_among(it, log.entries[0].index - 1));
+            log.entries.retain(|entry| !entry.is_noop);
+            (before + 1..).zip(&mut log.entries).for_each(|(index, entry)| entry.index = index);
+        }
+        logs
+    }
+
+    /// The name of the place with this index.
+    fn name(self, index: u64) -> String {
+        if self == Self::Offsets { (index - 1).to_string() } else { format!("#{index}") }
+    }
+
+    /// Names a range of places, at the start of a sentence.
+    fn name_range(self, first: u64, last: u64) -> String {
+        let (one, many) = if self == Self::Offsets { ("Offset", "Offsets") } else { ("Entry", "Entries") };
+        match last - first {
+            0 => format!("{one} {}", self.name(first)),
+            more => format!("{many} {} {} {}", self.name(first), if more == 1 { "and" } else { "to" }, self.name(last)),
+        }
+    }
+
+    /// What the log holds, in the singular and the plural.
+    fn unit(self) -> (&'static str, &'static str) {
+        if self == Self::Offsets { ("record", "records") } else { ("entry", "entries") }
+    }
+}
+
 impl LogTable {
     /// The table for a selected node. `None` if the protocol has no log, or no visible node has an entry.
     #[must_use]
     pub fn at_cursor(playback: &Playback, frame: &StageFrame, selected: NodeId) -> Option<Self> {
-        let ends = log_tails(playback, frame, 1);
+        let numbering = match playback.session().cluster().downcast::<Backup>() {
+            Some(world) if is_kafka(world.protocol()) => Numbering::Offsets,
+            _ => Numbering::Entries,
+        };
+        let ends = numbering.tails(playback, frame, 1);
         let longest = ends.iter().map(last_index).max()?;
         let own_end = ends.iter().find(|log| log.node == selected).map_or(longest, last_index);
-        let logs = log_tails(playback, frame, (longest - own_end + COMPARED_ENTRIES) as usize);
+        let mut compared = COMPARED_ENTRIES;
+        let logs = loop {
+            let logs = numbering.tails(playback, frame, longest - own_end + compared);
+            if compared >= own_end || begins_settled(&logs, selected) {
+                break logs;
+            }
+            compared *= 4;
+        };
         // One column beyond the node's own log shows that it is behind.
         let last = longest.min(own_end + 1).max(COLUMNS);
         let indexes: Vec<u64> = (last + 1 - COLUMNS..=last).collect();
@@ -72,7 +131,7 @@ impl LogTable {
         };
         let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
         let rows = shown.map(row).collect();
-        let mut note = note(&logs, frame, selected, has_primary);
+        let mut note = note(&logs, frame, selected, (has_primary, numbering));
         let commits = playback.trace_index().commits();
         let is_skipped = |entry: &&LogCell| {
             let commit = commits.get(commits.partition_point(|it| it.index < entry.index));
@@ -87,7 +146,9 @@ impl LogTable {
                 crate::text::describe::list(skipped)
             );
         }
-        Some(Self { note, indexes, term_prefix: if has_primary { 'e' } else { 't' }, rows })
+        let corner = if numbering == Numbering::Offsets { "Offset" } else { "Log" };
+        let headings = [corner.to_owned()].into_iter().chain(indexes.iter().map(|it| numbering.name(*it))).collect();
+        Some(Self { note, headings, term_prefix: if has_primary { 'e' } else { 't' }, rows })
     }
 }
 
@@ -101,12 +162,21 @@ fn entries_of(logs: &[NodeLog], node: NodeId) -> &[LogCell] {
     logs.iter().find(|log| log.node == node).map_or(&[], |log| &log.entries)
 }
 
+/// Whether the first of a node's entries is committed, and no log has another in its place. Then so are all earlier ones.
+fn begins_settled(logs: &[NodeLog], node: NodeId) -> bool {
+    entries_of(logs, node).first().is_none_or(|first| {
+        let mut all = logs.iter().flat_map(|log| &log.entries);
+        first.is_committed && all.all(|other| other.index != first.index || other.term == first.term)
+    })
+}
+
 /// A node's role, with its term or epoch.
 fn role(node: &NodeFrame, has_primary: bool) -> String {
     let name = match node.role {
         _ if node.is_removed => "removed",
         DisplayRole::StaleLeader if !has_primary => "zombie",
         DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => "primary",
+        DisplayRole::Candidate if node.is_pre_candidate() => "pre-candidate",
         DisplayRole::Candidate => "candidate",
         DisplayRole::Learner => "learner",
         DisplayRole::Arbiter => "arbiter",
@@ -117,7 +187,7 @@ fn role(node: &NodeFrame, has_primary: bool) -> String {
 }
 
 /// Says which of a node's entries conflict with the newest leader's or aren't committed, or else how far behind it is.
-fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, has_primary: bool) -> String {
+fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, numbering): (bool, Numbering)) -> String {
     let own = entries_of(logs, node);
     let Some(last) = own.last().map(|entry| entry.index) else { return String::new() };
     let leads = |it: &&NodeFrame| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader);
@@ -125,7 +195,7 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, has_primary: bool) -
     let theirs = |entry: &LogCell| entries_of(logs, leader).iter().find(|other| other.index == entry.index);
     let conflict = own.iter().find_map(|entry| Some((entry, theirs(entry).filter(|it| it.term != entry.term)?)));
     if let Some((first, winner)) = conflict {
-        let (entries, is_one) = (name_entries(first.index, last), first.index == last);
+        let (entries, is_one) = (numbering.name_range(first.index, last), first.index == last);
         // Only a committed entry is sure to win: until then, a later leader could still restore the other.
         if has_primary || first.is_committed || !winner.is_committed {
             return format!("{entries} {} with {leader}’s log.", if is_one { "conflicts" } else { "conflict" });
@@ -138,21 +208,13 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, has_primary: bool) -
         let verb = if first.index == last { "is" } else { "are" };
         return format!(
             "{} {verb} stored but, as far as {node} knows, not committed.",
-            name_entries(first.index, last)
+            numbering.name_range(first.index, last)
         );
     }
+    let (one, many) = numbering.unit();
     match entries_of(logs, leader).last().map_or(0, |entry| entry.index.saturating_sub(last)) {
-        0 => format!("Every entry in {node}’s log is committed."),
-        1 => format!("{node} is one entry behind {leader}."),
-        count => format!("{node} is {count} entries behind {leader}."),
-    }
-}
-
-/// Names a range of log entries, at the start of a sentence.
-fn name_entries(first: u64, last: u64) -> String {
-    match last - first {
-        0 => format!("Entry #{first}"),
-        1 => format!("Entries #{first} and #{last}"),
-        _ => format!("Entries #{first} to #{last}"),
+        0 => format!("Every {one} in {node}’s log is committed."),
+        1 => format!("{node} is one {one} behind {leader}."),
+        count => format!("{node} is {count} {many} behind {leader}."),
     }
 }

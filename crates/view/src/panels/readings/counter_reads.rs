@@ -183,7 +183,7 @@ impl<'a> Suspects<'a> {
         self.unmerged.retain(|add| outlives(add, read.record));
         let latest = all[..all.partition_point(|it| it.record < read.record)].iter().rev().take(REQUESTS_SEARCHED);
         latest.chain(self.unmerged.iter().copied()).filter(move |it| {
-            matches!(it.operation.update, Update::Add(1..))
+            matches!(it.operation.update, Update::Add(..0 | 1..))
                 && it.operation.key == read.operation.key
                 && acknowledged_at(it, read.record.0).is_some()
                 && outlives(it, end)
@@ -223,6 +223,8 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
             _ => None,
         };
         match (&request.operation.update, answer) {
+            (Update::Add(_), _) if matches!(request.ended, Some((end, Outcome::Failed(_))) if end.record.0 < records) =>
+                {}
             (Update::Add(amount), _) => {
                 begun.push((request.record, *amount));
                 let known = implied.get(&request.op).copied().or(answer.map(|(end, _)| end.record));
@@ -263,7 +265,9 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         must_up > 0 && *added < must_up + may_down
             || lost_up == 0 && may_down == 0 && greatest.before(read.record) > Some(*added)
             || must_down < 0 && *added > must_down + may_up
-            || *end < first_write && must_up.max(*added) < may_up && suspects.of(read, *end).any(lacks)
+            || *end < first_write
+                && (must_up.max(*added) < may_up || may_down < 0)
+                && suspects.of(read, *end).any(lacks)
     });
     reads.into_iter().map(|(read, ..)| read.op).collect()
 }

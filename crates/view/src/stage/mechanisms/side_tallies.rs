@@ -1,16 +1,17 @@
 //! The tally that stays on each side of a partition: whether the side has enough nodes for an add, and what has become
 //! of the shared counter there.
 
-use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_protocols::leaderless::node::{Leaderless, Versions};
 use netsplit_sim::base::{NodeId, NodeSet};
-use netsplit_sim::protocol::{Update, Value};
+use netsplit_sim::data::LwwTimestamp;
+use netsplit_sim::protocol::{Key, Update, Value};
 
 use super::{Now, Tone};
 use crate::family::run_view::view_of;
 use crate::stage::held_sums::adds_held_by;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::{Hue, NodeFrame};
-use crate::trace::index::{TracePoint, TracedCommand};
+use crate::trace::index::{TracePoint, TracedCommand, plain_versions};
 use crate::trace::sides::Side;
 
 /// How many of a side's values are shown.
@@ -108,17 +109,30 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
     now.frame.sides.iter().map(tally).filter(|tally| tally.members > 0).collect()
 }
 
+/// Orders the nodes by how new their value is: by its LWW timestamp, or else by how much has led to it. Clients can
+/// subtract, so the newest need not be the greatest.
+fn recency(now: &Now<'_>, node: NodeId, key: &Key) -> (Option<LwwTimestamp>, u64) {
+    let cluster = now.playback.session().cluster();
+    let Some(world) = cluster.downcast::<Leaderless>() else {
+        return (None, cluster.observation(node).map_or(0, |it| it.applied_index));
+    };
+    if let Some(Versions::Counter(counter)) =
+        world.node(node).and_then(|it| it.process()?.versions(key)).map(plain_versions)
+    {
+        let shares = counter.increments().shares().chain(counter.decrements().shares());
+        return (None, shares.fold(0, |sum, (_, count)| sum.saturating_add(count)));
+    }
+    adds_held_by(now.playback, node).pop().flatten().map_or((None, 0), |add| (add.result().1, add.when.record.0))
+}
+
 /// The values through which the counter has gone since a side was cut off, up to the newest that a `running` node holds.
 fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64>> {
     let (cluster, key) = (now.playback.session().cluster(), displayed_key(now.playback)?);
     let held = |node: NodeId| match cluster.values(node, &key)?[..] {
-        // Under LWW, the newest version need not be the greatest.
-        [Value::Int(value)] => {
-            Some((adds_held_by(now.playback, node).pop().flatten().and_then(|it| it.result().1), value, node))
-        }
+        [Value::Int(value)] => Some((recency(now, node, &key), value, node)),
         _ => None,
     };
-    let (stamp, value, node) = running.iter().filter_map(held).max()?;
+    let ((stamp, _), value, node) = running.iter().filter_map(held).max()?;
     let mut values = vec![value];
     let Some(cut) = now.cut_off_at(side.nodes) else { return Some(values) };
     if cluster.downcast::<Leaderless>().is_none() {

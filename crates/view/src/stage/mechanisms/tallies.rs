@@ -47,6 +47,8 @@ pub struct Tally {
     pub is_acknowledged: bool,
     /// Whether its client has sent another request of the same kind since.
     pub is_previous: bool,
+    /// Whether its node or its client has stopped waiting.
+    pub is_over: bool,
     /// Whether a leader counts. Otherwise a coordinator does, towards R or W.
     pub has_leader: bool,
     pub hue: Hue,
@@ -271,6 +273,7 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
             .operations_since(TracePoint { record: op_span.record, at: op_span.invoked_at })
             .iter()
             .any(|it| it.client == op_span.client && it.operation.update.is_read() == is_read),
+        is_over: end.is_some() || op_span.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end)),
         has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
         hue: if is_observed && !is_read {
             write_hue(now.playback, &now.frame.write_colours, op_span.op)
@@ -359,6 +362,7 @@ fn plain_tally(node: NodeId, subject: TallySubject, (nodes, members): (NodeSet, 
         state,
         is_acknowledged: false,
         is_previous: false,
+        is_over: false,
         has_leader: true,
         hue: Hue::Neutral,
     }

@@ -56,16 +56,13 @@ impl Tally {
             (TallySubject::WriteBack, TallyState::Reached) => {
                 (format!("{count} is enough"), "the result is written back", Tone::Ok)
             }
-            (TallySubject::WriteBack, TallyState::Stuck) => {
-                (format!("Stuck at {count}"), "can’t write the result back", Tone::Wait)
-            }
+            (TallySubject::WriteBack, TallyState::Stuck) => return self.missed_quorum("write-back", &count, &quorum),
             (TallySubject::WriteBack, _) => (needs, "writes the result back first", Tone::Plain),
             (TallySubject::Reach, TallyState::Reached) => (needs, "enough to commit", Tone::Ok),
             (TallySubject::Reach, _) if self.has_leader => (needs, "too few to commit", Tone::Wait),
             (TallySubject::Reach, _) => (needs, "too few seem alive", Tone::Wait),
             (TallySubject::Read, TallyState::Stuck) if !self.has_leader => {
-                let read = if self.is_previous { "an earlier read needed" } else { "the read needs" };
-                return (format!("Stuck at {count}"), format!("{read} {quorum}"), Tone::Wait);
+                return self.missed_quorum("read", &count, &quorum);
             }
             (TallySubject::Read, TallyState::Stuck) => {
                 (format!("Stuck at {count}"), "can’t answer the read", Tone::Wait)
@@ -107,7 +104,7 @@ impl Tally {
         let is_short = self.is_short();
         let outcome = match self.is_acknowledged {
             // One client's adds all look alike.
-            true if self.is_previous && value.starts_with('+') => format!("for the previous {value}"),
+            true if self.is_previous && value.starts_with(['+', '-']) => format!("for the previous {value}"),
             true => format!("{value} is acknowledged"),
             false => format!("{value} has its quorum"),
         };
@@ -127,13 +124,18 @@ impl Tally {
             TallyState::Stuck if self.has_leader => {
                 (format!("Stuck at {count}"), "nothing acknowledged".to_owned(), Tone::Wait)
             }
-            TallyState::Stuck if self.is_previous => {
-                (format!("Stuck at {count}"), format!("an earlier write needed {quorum}"), Tone::Wait)
-            }
-            TallyState::Stuck => (format!("Stuck at {count}"), format!("the write needs {quorum}"), Tone::Wait),
+            TallyState::Stuck => self.missed_quorum("write", count, quorum),
             TallyState::Counting if self.has_leader => (needs, format!("{value} isn’t committed yet"), Tone::Plain),
             TallyState::Counting => (needs, format!("{value} isn’t acknowledged yet"), Tone::Plain),
         }
+    }
+
+    /// The words for a coordinator's `request` that can't reach its quorum. Unlike a leader's entry, it doesn't outlast
+    /// its timeout.
+    fn missed_quorum(&self, request: &str, count: &str, quorum: &str) -> (String, String, Tone) {
+        let which = if self.is_previous { "an earlier" } else { "the" };
+        let (title, needs) = if self.is_over { ("Gave up", "needed") } else { ("Stuck", "needs") };
+        (format!("{title} at {count}"), format!("{which} {request} {needs} {quorum}"), Tone::Wait)
     }
 
     /// The tally as a sentence.

@@ -100,8 +100,7 @@ fn table_view(table: LogTable, selected: NodeId) -> impl IntoView {
             </tr>
         }
     };
-    let indexes = table.indexes.iter().map(|index| format!("#{index}"));
-    let columns = ["Log".to_owned()].into_iter().chain(indexes).chain(["Role".to_owned()]);
+    let columns = table.headings.into_iter().chain(["Role".to_owned()]);
     view! {
         <p class="log-note">{table.note}</p>
         <table class="log-table">

@@ -27,7 +27,7 @@ pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyV
         Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
             quorum(run_state, setup.nodes, check_quorum, reads || writes && offers.forwarding)
         }
-        Controls::Backup { fencing, waits_for } => backup(run_state, fencing, waits_for),
+        Controls::Backup { fencing, waits_for, timeout } => backup(run_state, fencing, waits_for, timeout),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
             let overlap = (!setup.has_broken_rule).then(|| overlap([n, r, w], has_fallbacks));
             view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
@@ -85,7 +85,7 @@ fn quorum(
 }
 
 /// The two remedies for split brain and lost writes.
-fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>) -> AnyView {
+fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>, timeout: Option<SimDuration>) -> AnyView {
     let fence = |is_on: bool| {
         let effect =
             "It rejects writes once its lease expires, and only then is it replaced. This prevents split brain.";
@@ -100,6 +100,9 @@ fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>) -> 
     let effect = match waits_for {
         Some(0) if fencing.is_some() => "With fencing, this also prevents lost writes.".to_owned(),
         Some(0) => "The primary would wait for its replicas.".to_owned(),
+        Some(_) if let Some(timeout) = timeout.map(format_duration) => {
+            format!("It turns asynchronous once a write has waited {timeout}.")
+        }
         Some(count) => format!("Each write waits for the primary and {count} more."),
         None => "Each write waits for all in-sync replicas.".to_owned(),
     };
