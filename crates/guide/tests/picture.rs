@@ -163,6 +163,10 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             .concat(),
             "a side's values have all existed",
         ),
+        (
+            [&set_up[..], &[Send(0, 1), Send(1, 5), Send(0, 1), Watch(5)]].concat(),
+            "a strand has the colour of its node's version",
+        ),
         ([&set_up[..], &partial_heal].concat(), "a read that isn't stale misses only lost adds"),
         ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
         ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),

@@ -227,6 +227,8 @@ impl<'a> Situation<'a> {
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0)).max(started_up);
         let hint = match cut_link_count(self.frame) {
             0 => self.lacks_majority().then_some(Statement::NoMajorityRunning),
+            // A removed node's links aren't drawn, so the nodes may look partitioned already.
+            _ if self.frame.nodes.iter().any(|node| node.is_removed) => None,
             _ => Some(Statement::HowToPartition),
         };
         let state = Statement::State(ClusterState::of(self.frame));

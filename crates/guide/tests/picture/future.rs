@@ -160,7 +160,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             now(writer) != *waits && !now(all.difference(writer))
         }
         Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(side, able)| is_as_able(page, *side, able)),
-        Statement::Forecast(Forecast::NoMajority { .. })
+        Statement::Forecast(Forecast::NoMajority { .. } | Forecast::NoPrimary)
         | Statement::NoMajorityRunning
         | Statement::NoSideHasQuorum { .. }
         | Statement::ClassInPartition(_, InPartition::NoQuorum) => !now(all),

@@ -2,6 +2,7 @@
 
 use netsplit_guide::story::statement::InPartition;
 use netsplit_protocols::backup::node::{Backup, Failover};
+use netsplit_protocols::leaderless::node::Coordinator;
 use netsplit_protocols::leaderless::node::ReadRepair;
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
@@ -44,7 +45,11 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
             truth.groups(truth.running()).contains(&side.running_voters)
                 && side.running_voters.iter().any(|node| truth.reaches_majority(node))
         }
-        Forecast::NoMajority { voters } => usize::from(*voters) == truth.all().len() && !truth.has_majority(),
+        Forecast::NoMajority { voters } => {
+            let needs_majority = truth.commits_by_majority() || truth.waits_for_backups();
+            usize::from(*voters) == truth.all().len() && !truth.has_majority() && needs_majority
+        }
+        Forecast::NoPrimary => !truth.has_majority() && !truth.has_acting_primary(),
         Forecast::SingleWriter { node, .. } => {
             truth.running().contains(*node) && leaders.without(*node).iter().all(|other| truth.is_superseded(other))
         }
@@ -71,7 +76,11 @@ fn election_holds(page: &Page<'_>, election: Election) -> bool {
 fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability) -> bool {
     let Some(config) = page.truth.leaderless() else { return false };
     let members = if able.needs_fallbacks { page.truth.all() } else { page.truth.replicas() };
-    let reach = |among: NodeSet| running.iter().map(|node| page.truth.neighbours(node).intersection(among).len()).max();
+    let replicas = running.intersection(page.truth.replicas()).difference(page.truth.catching_up());
+    let coordinators =
+        if config.coordinator == Coordinator::Replica && !replicas.is_empty() { replicas } else { running };
+    let reach =
+        |among: NodeSet| coordinators.iter().map(|node| page.truth.neighbours(node).intersection(among).len()).max();
     let (reached, readable) =
         (reach(members).unwrap_or(0), reach(members.difference(page.truth.catching_up())).unwrap_or(0));
     let reads_first = config.queries_timestamp(&page.truth.key);

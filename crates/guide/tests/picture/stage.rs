@@ -11,7 +11,7 @@ use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
 use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
 use netsplit_view::stage::partition_log::PartitionLog;
-use netsplit_view::stage::{DisplayRole, SeenBy};
+use netsplit_view::stage::{DisplayRole, Hue, NodeFrame, SeenBy};
 
 use super::narration::is_calm;
 use super::page::{Checks, Page, Verdict};
@@ -23,6 +23,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if page.is_free_play {
         check_nodes(page, checks)?;
         check_brokers(page, checks)?;
+        check_diverged_logs(page, checks)?;
         check_side_tallies(page, checks)?;
         check_request_tallies(page, checks)?;
         check_cards(page, checks)?;
@@ -53,6 +54,30 @@ fn check_brokers(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             };
             checks.expect("the inspector has the stage's offsets", agree, || format!("{broker:?}, {table:?}"))?;
         }
+    }
+    Ok(())
+}
+
+/// Two nodes that have applied different adds since their logs diverged don't share a colour, even if their sums agree.
+fn check_diverged_logs(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let Some(world) = page.truth.world.downcast::<Backup>().filter(|_| page.frame.sides.is_empty()) else {
+        return Ok(());
+    };
+    let adds = |node: NodeId| {
+        let log = world.node(node).and_then(|it| it.process()).into_iter().flat_map(|it| it.log().iter());
+        log.filter_map(|entry| entry.request).map(|it| page.truth.request(it.op)).filter(|it| it.is_add())
+    };
+    for node in &page.frame.nodes {
+        let Some(card) = page.frame.cards.iter().find(|it| it.hue == node.disc.hue && it.hue != Hue::Neutral) else {
+            continue;
+        };
+        let is_alike = |other: &&NodeFrame| other.disc.hue == node.disc.hue && other.number == node.number;
+        let last = |node: NodeId| adds(node).last().map(|it| it.op);
+        let lacks = |one: NodeId, other: NodeId| last(other).is_some_and(|op| adds(one).all(|it| it.op != op));
+        let has_twin =
+            page.frame.nodes.iter().filter(is_alike).any(|it| lacks(it.id, node.id) && lacks(node.id, it.id));
+        let is_right = !has_twin || adds(node.id).last().is_some_and(|it| it.client == card.client);
+        checks.expect("equal sums of diverged logs keep their own colours", is_right, || format!("{node:?}"))?;
     }
     Ok(())
 }
@@ -119,12 +144,8 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = usize::from(tally.reached) == reached
             || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
         checks.expect("a side's tally counts its nodes", is_right, evidence)?;
-        if tally.words().1.starts_with("still") {
-            checks.expect(
-                "a side that is still at a value has added nothing",
-                !has_added(page, tally.nodes),
-                evidence,
-            )?;
+        if tally.has_leader && tally.values.len() == 1 && tally.reached >= tally.needed {
+            checks.expect("a majority with one value has added nothing", !has_added(page, tally.nodes), evidence)?;
         }
         if let Some(last) = tally.values.last() {
             let is_behind = |node: NodeId| running.iter().any(|other| truth.is_ahead_of(other, node));

@@ -182,7 +182,7 @@ pub(crate) fn hidden_adds(cluster: &dyn AnyWorld, node: NodeId) -> Option<i64> {
 
 /// The index up to which a node knows its log to be committed. An asynchronous primary sends only what it has
 /// committed, but a synchronous one reports the commit with a later message.
-fn known_commit_index(node: &Backup) -> u64 {
+pub(crate) fn known_commit_index(node: &Backup) -> u64 {
     let is_synchronous = node.config().wait_for_replica_count > 0 || node.config().has_in_sync_set();
     if is_synchronous || node.leadership().is_some() { node.commit_index() } else { node.log().len() as u64 }
 }

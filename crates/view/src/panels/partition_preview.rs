@@ -278,6 +278,7 @@ mod tests {
             writes_read_first: false,
             reads_write_back: false,
             is_sloppy: false,
+            forwards_to_replica: true,
             key_counts: homes,
             recovering: NodeSet::EMPTY,
         });

@@ -92,7 +92,7 @@ impl Score {
         score.is_since_move = since > SimTime::ZERO;
         for request in index.operations().iter().take_while(|request| request.record.0 < seen) {
             match request.ended.as_ref().filter(|(end, _)| end.record.0 < seen) {
-                Some((end, _)) if end.at < since => {}
+                Some(_) if request.invoked_at < since => {}
                 Some((end, Outcome::Ok { .. })) => latencies.push(end.at.since(request.invoked_at)),
                 Some((end, _)) => score.unanswered.add(end.at, request.op, since),
                 None => score.waiting += usize::from(readings.now >= request.invoked_at + NOTICEABLE_WAIT),

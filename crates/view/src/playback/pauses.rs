@@ -44,7 +44,9 @@ fn is_outdated(index: &TraceIndex, conflict: &VersionConflict) -> bool {
         let version = recent().find(|add| Some(add.op) == side.op).map(AppliedAdd::result).filter(|it| it.1.is_some());
         recent().filter(|add| Some(add.base()) == version).any(|add| {
             let sides = index.sides_at(conflict.when.record);
-            sides.iter().any(|it| it.nodes.contains(add.node) && !it.nodes.intersection(*holders).is_empty())
+            // Without holders, only a message in flight had the version.
+            holders.is_empty()
+                || sides.iter().any(|it| it.nodes.contains(add.node) && !it.nodes.intersection(*holders).is_empty())
         })
     })
 }

@@ -1,15 +1,18 @@
-//! Finds the adds that made the sums which a leaderless replica holds of a shared counter.
+//! Finds the adds that made the sums which a node holds of a shared counter.
 
 use netsplit_protocols::leaderless::node::{Leaderless, Versions};
 use netsplit_sim::base::{NodeId, OpId};
-use netsplit_sim::protocol::Value;
+use netsplit_sim::protocol::{Update, Value};
 
 use super::values_on_discs::displayed_key;
+use crate::family::run_view::view_of;
 use crate::playback::Playback;
-use crate::trace::index::{AppliedAdd, plain_versions};
+use crate::trace::index::{AppliedAdd, TracedCommand, plain_versions};
 
 /// How many of the latest adds are searched for the one that made a sum.
 const ADDS_SEARCHED: usize = 1_024;
+/// How many committed entries are searched for adds. Some are reads or no-ops.
+const ENTRIES_SEARCHED: usize = 16;
 
 /// The latest adds before the playback position that made each of these sums. Equal siblings come from different adds.
 pub(crate) fn adds_behind(playback: &Playback, sums: impl Iterator<Item = i64>) -> Vec<Option<&AppliedAdd>> {
@@ -40,6 +43,30 @@ pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&App
             )
         }
         None => Vec::new(),
+    }
+}
+
+/// The latest adds that a node has applied from its log, with their amounts, the latest first. `None` if it has no log.
+pub(crate) fn adds_applied_by(playback: &Playback, node: NodeId) -> Option<Vec<(OpId, i64)>> {
+    let view = view_of(playback.session().cluster());
+    let (last, committed) = view.log_tail(node, 1)?;
+    let uncommitted = last.last()?.index.saturating_sub(committed) as usize;
+    let (entries, _) = view.log_tail(node, uncommitted + ENTRIES_SEARCHED)?;
+    let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
+    let adds = applied.filter_map(|entry| match &entry.content {
+        TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {
+            Some((entry.request?.op, amount))
+        }
+        _ => None,
+    });
+    Some(adds.collect())
+}
+
+/// The add that has led to a node's only value. Different adds can lead to the same sum.
+pub(crate) fn add_behind(playback: &Playback, node: NodeId) -> Option<OpId> {
+    match adds_held_by(playback, node)[..] {
+        [add] => add.map(|it| it.op),
+        _ => adds_applied_by(playback, node)?.first().map(|(op, _)| *op),
     }
 }
 

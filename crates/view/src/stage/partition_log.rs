@@ -5,6 +5,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Update;
 
+use crate::family::backup::known_commit_index;
 use crate::stage::SeenBy;
 use crate::stage::nodes::{short_operation, short_value};
 use crate::text::describe::list;
@@ -72,7 +73,7 @@ impl PartitionLog {
         let first = visible().map(|(_, it)| records(it).count()).max()?.saturating_sub(VISIBLE_RECORDS);
         let has_set = world.protocol().has_in_sync_set();
         let broker = |(node, it): (NodeId, &Backup)| {
-            let is_committed = |index: u64| !has_set || index <= it.commit_index();
+            let is_committed = |index: u64| index <= if has_set { it.commit_index() } else { known_commit_index(it) };
             let watermark = records(it).filter(|it| is_committed(it.0)).count();
             // A smaller set counts only once the controllers have stored it, so this isn't the one that it has proposed.
             let awaited = it.awaited_backups().filter(|_| has_set);

@@ -4,7 +4,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
 
-use super::held_sums::adds_held_by;
+use super::held_sums::add_behind;
 use super::versions::element_text;
 use super::{DiscContent, DiscItem, DisplayRole, Hue, SeenBy, StageFrame, WriteColours, client_hue};
 use crate::family::backup::hidden_adds;
@@ -46,14 +46,23 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     let colours = if seen_by == SeenBy::Observer { frame.write_colours.clone() } else { WriteColours::default() };
     let replicas: Vec<&Vec<Value>> =
         held.iter().map(|(_, values)| values).filter(|values| !values.is_empty()).collect();
-    let agree = replicas.windows(2).all(|pair| pair[0] == pair[1]);
+    let (agree, has_counter) = (replicas.windows(2).all(|pair| pair[0] == pair[1]), frame.has_counter);
     let disc_layout = DiscLayout::new(&replicas, &colours, (&key, data));
     for (at, values) in &held {
         let node = &mut frame.nodes[*at];
-        let hue = |value: &Value| match values.as_slice() {
+        let by_value = |value: &Value| match values.as_slice() {
             _ if !agree => colours.hue_of_held_value(node.id, &key, value, data),
             [Value::Int(_) | Value::Text(_)] => colours.hue_of_agreed_value(&key, value),
             _ => Hue::Neutral,
+        };
+        // A counter's sum doesn't say which add made it. With a log, a neutral one needs no closer look.
+        let is_replica = node.role == DisplayRole::Replica;
+        let hue = |value: &Value| match by_value(value) {
+            Hue::Stale => Hue::Stale,
+            hue if has_counter && (hue != Hue::Neutral || agree && is_replica) => {
+                add_behind(playback, node.id).map_or(hue, |op| colours.hue_of(op))
+            }
+            hue => hue,
         };
         let applied_early = || {
             let write = colours.write_of(&key, values.first()?).filter(|op| is_applied_early(playback, *op));
@@ -100,7 +109,8 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
             uncommitted_value(cluster, node.id, &key).filter(|_| !node.disc.is_committed).map(|(value, _)| vec![value]);
         let held = open.or_else(|| cluster.values(node.id, &key)).unwrap_or_default();
         // Another client's add may have led to the same sum.
-        let is_other = || has_counter && adds_held_by(playback, node.id).iter().flatten().any(|add| add.op != op);
+        let is_other =
+            || has_counter && node.disc.is_committed && add_behind(playback, node.id).is_some_and(|add| add != op);
         if let ([item], [own]) = (node.disc.items.as_mut_slice(), held.as_slice())
             && own == value
             && !is_other()

@@ -141,14 +141,14 @@ pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8, has_primar
 pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
     Words::new(
         // An entry that a cut-off node already has can still reach its quorum.
-        "No side has a quorum, so no new write commits.",
+        "No side has a quorum, so new writes stall.",
         &format!("A write needs at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }
 
 pub(super) fn no_election(quorum: u8, voters: u8) -> Words {
     Words::new(
-        "No side has a majority, so writes stop.",
+        "No side can elect a primary, so writes stop.",
         &format!("An election takes at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }

@@ -31,6 +31,8 @@ pub enum Forecast {
     NoMajority {
         voters: u8,
     },
+    /// No primary is running, and none can be elected. A write itself would need no majority.
+    NoPrimary,
     /// Only one node takes writes, which may have to wait for replicas that it can't reach.
     SingleWriter {
         node: NodeId,
@@ -104,7 +106,8 @@ impl Forecast {
             AvailabilityRule::Majority | AvailabilityRule::LonePrimary { .. } => match majorities.next() {
                 Some(side) if is_led || election == Election::Certain => Self::Majority(*side),
                 Some(_) => Self::NoLeader(election),
-                None => Self::NoMajority { voters },
+                None if matches!(rules, AvailabilityRule::Majority) => Self::NoMajority { voters },
+                None => Self::NoPrimary,
             },
             AvailabilityRule::SingleWriter { node, required_replicas } => {
                 let side = sides.iter().find(|side| side.nodes.intersection(running).contains(*node))?;
@@ -133,7 +136,7 @@ impl Forecast {
         match self {
             Self::LonePrimary { limit: None | Some(PrimaryLimit::SemiSyncWait(_)), .. } => false,
             Self::LonePrimary { election, .. } => *election != Election::Certain,
-            Self::NoLeader(_) | Self::NoMajority { .. } => true,
+            Self::NoLeader(_) | Self::NoMajority { .. } | Self::NoPrimary => true,
             Self::Quorums(sides) => sides.iter().all(|(_, able)| able.writable_keys == 0),
             Self::SingleWriter { waits, .. } => *waits,
             Self::TwoPrimaries | Self::RivalMajorities | Self::Majority(_) => false,
@@ -176,6 +179,7 @@ impl fmt::Display for Forecast {
             Self::NoMajority { voters } => {
                 write!(f, "No side has a majority of the {voters}, so no write can be acknowledged.")
             }
+            Self::NoPrimary => f.write_str("No primary can take writes, and no side has the majority to elect one."),
             Self::SingleWriter { node, waits } => {
                 let but = if *waits { ", and they wait for replicas on the other side" } else { "" };
                 write!(f, "Only {node} accepts writes{but}. Any read on another side may be stale.")

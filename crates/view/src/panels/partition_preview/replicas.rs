@@ -3,7 +3,9 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_protocols::leaderless::node::{Break, Conflicts, Detector, Leaderless, LeaderlessConfig, ReadRepair};
+use netsplit_protocols::leaderless::node::{
+    Break, Conflicts, Coordinator, Detector, Leaderless, LeaderlessConfig, ReadRepair,
+};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 use netsplit_sim::protocol::Key;
@@ -50,6 +52,8 @@ pub struct QuorumSetup {
     pub reads_write_back: bool,
     /// Whether fallback nodes replace replicas that are suspected of being down.
     pub is_sloppy: bool,
+    /// Whether a node passes every request on to a replica of its key, if it reaches one.
+    pub forwards_to_replica: bool,
     /// The number of keys for each combination of replica set and permitted write coordinator.
     pub key_counts: BTreeMap<(NodeSet, WriteCoordinator), u64>,
     /// The replicas that lost their disk and don't serve reads yet.
@@ -136,6 +140,7 @@ impl QuorumSetup {
             reads_write_back: config.read_repair == ReadRepair::Blocking,
             // Without a failure detector no node is ever suspected, so fallbacks are never used.
             is_sloppy: config.sloppy && config.detector != Detector::Off,
+            forwards_to_replica: config.coordinator == Coordinator::Replica,
             key_counts: replica_sets,
             recovering: NodeSet::EMPTY,
         }
@@ -146,23 +151,25 @@ impl QuorumSetup {
         let mut able = SideAvailability { writable_keys: 0, readable_keys: 0, total_keys: 0, needs_fallbacks: false };
         for ((home, writer), keys) in &self.key_counts {
             let (running, ready) = (connectivity.running, connectivity.running.difference(self.recovering));
+            let forwards = self.forwards_to_replica && !ready.intersection(*home).is_empty();
+            let serving = if forwards { ready.intersection(*home) } else { running };
             let coordinators = match writer {
-                WriteCoordinator::AnyNode => ready,
-                WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => running,
+                WriteCoordinator::AnyNode => ready.intersection(serving),
+                WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => serving,
                 WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => ready.intersection(*home),
                 WriteCoordinator::Owner(owner) => running.intersection(NodeSet::EMPTY.with(*owner)),
             };
             let writers = max_reachable(connectivity, coordinators, *home);
-            let readers = max_reachable(connectivity, running, home.difference(self.recovering));
+            let readers = max_reachable(connectivity, serving, home.difference(self.recovering));
             let can = |need: usize, strict: usize, from: NodeSet, declining: NodeSet| {
                 strict >= need
                     || self.is_sloppy && max_reachable(connectivity, from, running.difference(declining)) >= need
             };
-            let reads = can(self.read_quorum, readers, running, home.intersection(self.recovering));
+            let reads = can(self.read_quorum, readers, serving, home.intersection(self.recovering));
             let writes =
                 can(self.write_quorum, writers, coordinators, NodeSet::EMPTY) && (reads || !self.writes_read_first);
-            let holders = max_reachable(connectivity, running, *home);
-            let reads = reads && (!self.reads_write_back || can(self.write_quorum, holders, running, NodeSet::EMPTY));
+            let holders = max_reachable(connectivity, serving, *home);
+            let reads = reads && (!self.reads_write_back || can(self.write_quorum, holders, serving, NodeSet::EMPTY));
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };

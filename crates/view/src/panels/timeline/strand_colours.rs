@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, TimelineInput};
@@ -94,6 +95,8 @@ impl StrandColours {
             let side = node.and_then(|node| period.groups.iter().position(|group| group.contains(node)));
             writes.extend(side.map(|side| (side, op_span, acked_at)));
         }
+        // Under LWW, a replica keeps the latest timestamp, in whatever order the writes were made.
+        netsplit_sim::base::sort_by_key(&mut writes, |write| stamp_of(input, write.1).ok_or(()));
         // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
         let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
         let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();
@@ -194,6 +197,13 @@ impl StrandColours {
     pub fn hue_of_write(&self, op: OpId) -> Hue {
         self.writes.get(&op).copied().unwrap_or_default()
     }
+}
+
+/// The LWW timestamp of an add, once its coordinator has given it one.
+fn stamp_of(input: &TimelineInput<'_>, write: &OperationSpan) -> Option<LwwTimestamp> {
+    let all = input.trace_index.applied_adds();
+    let later = all[all.partition_point(|add| add.when.record < write.record)..].iter().take(WRITES_FOLLOWED);
+    later.filter(|add| input.is_visible(&add.when)).find(|add| add.op == write.op)?.result().1
 }
 
 /// The messages that carry data from one node to another, sent between two records, with their sender and receiver.

@@ -261,8 +261,8 @@ impl CaptionWriter<'_> {
             _ => format!("only {} seemed alive", list(alive.iter())),
         };
         let forms = [
-            format!("{node} rejected {who}'s request immediately: it needed {replicas}; {seem}."),
-            format!("{node} rejected {who}'s request immediately: too few replicas seemed alive."),
+            format!("{node} rejected {who}'s attempt immediately: it needed {replicas}; {seem}."),
+            format!("{node} rejected {who}'s attempt immediately: too few replicas seemed alive."),
         ];
         Some((Rank::Quorum, first_fitting(&forms)))
     }

@@ -4,20 +4,17 @@
 use netsplit_protocols::leaderless::node::{Leaderless, Versions};
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::data::LwwTimestamp;
-use netsplit_sim::protocol::{Key, Update, Value};
+use netsplit_sim::protocol::{Key, Value};
 
 use super::{Now, Tone};
-use crate::family::run_view::view_of;
-use crate::stage::held_sums::adds_held_by;
+use crate::stage::held_sums::{adds_applied_by, adds_held_by};
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::{Hue, NodeFrame};
-use crate::trace::index::{TracePoint, TracedCommand, plain_versions};
+use crate::trace::index::{TracePoint, plain_versions};
 use crate::trace::sides::Side;
 
 /// How many of a side's values are shown.
 const VALUES: usize = 3;
-/// How many committed entries are searched for them. Some are reads or no-ops.
-const ENTRIES_SEARCHED: usize = 16;
 
 /// What one side of a partition can do, and has done.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -54,9 +51,9 @@ impl SideTally {
             (false, _) => format!("{count}, needs {}", self.needed),
         };
         let detail = match self.values[..] {
-            // A replica's value also changes when it merges, without an add on this side.
-            [value] if !self.has_leader => format!("at {value}"),
-            [value] => format!("{} at {value}", if has_quorum { "still" } else { "stuck" }),
+            // A value also changes without an add on this side: by a merge, or when followers hear of a commit.
+            [value] if !self.has_leader || has_quorum => format!("at {value}"),
+            [value] => format!("stuck at {value}"),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
         (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait })
@@ -156,17 +153,7 @@ fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64
 /// The amounts of the latest adds that a node has applied and that were committed after a point, the latest first.
 /// `None` if its protocol has no log that would tell.
 fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<i64>> {
-    let view = view_of(now.playback.session().cluster());
-    let (last, committed) = view.log_tail(node, 1)?;
-    let uncommitted = last.last()?.index.saturating_sub(committed) as usize;
-    let (entries, _) = view.log_tail(node, uncommitted + ENTRIES_SEARCHED)?;
-    let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
-    let adds = applied.filter_map(|entry| match &entry.content {
-        TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {
-            Some((entry.request?.op, amount))
-        }
-        _ => None,
-    });
+    let adds = adds_applied_by(now.playback, node)?.into_iter();
     // After a wipe, an old leader can commit an index for the second time, which isn't recorded as a commit.
     let is_new = |(op, _): &(_, i64)| {
         now.index.operation(*op).is_some_and(|it| it.committed.or(it.ended.as_ref().map(|end| end.0)) > Some(since))
