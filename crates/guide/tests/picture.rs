@@ -180,6 +180,21 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
 }
 
 #[test]
+fn a_total_that_combines_siblings_keeps_their_adds_in_the_next_conflict() {
+    use Action::{Auto, CutForMe, HealAll, Read, Send, Watch, WriteBack};
+    let set_up = [Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)].map(Action::Change);
+    let quiet = [Auto(0, false), Auto(1, false), Watch(10)];
+    let diverge = [CutForMe, Send(0, 1), Watch(5), Send(1, 5), Watch(5)];
+    let read = [HealAll, Watch(30), Read(0), Watch(5)];
+    let until_read = [&set_up[..], &quiet, &diverge, &read, &[WriteBack(2)], &diverge].concat();
+    let score = expect_no_contradiction(&until_read).0.score();
+    assert_eq!((score.lost_writes.count, score.writes_at_risk), (0, 1), "only Alice’s side has her first add");
+    let (visitor, checks) = expect_no_contradiction(&[&until_read[..], &read, &[WriteBack(2), Watch(20)]].concat());
+    assert_eq!((visitor.score().lost_writes.count, visitor.score().writes_at_risk), (0, 0));
+    assert!(checks.has_seen("a sibling lacks the adds that it drops"));
+}
+
+#[test]
 fn a_subtraction_is_newer_than_the_greater_value_before_it() {
     use Action::{Auto, CutForMe, Send, Step, Watch};
     let ap = |rule| vec![Change::Mode(Mode::Ap), Change::Conflicts(rule)];

@@ -39,16 +39,24 @@ impl Situation<'_> {
             }
             // Either side may have had siblings already, of which the other has replaced some.
             MergeRule::Siblings if self.frame.has_counter => match self.most_siblings() {
-                values if values.len() > 1 => Statement::SiblingsMerge(values),
+                values if values.len() > 1 => {
+                    let is_everywhere = self.held_values().all(|held| held.is_empty() || held == values);
+                    Statement::SiblingsMerge { values, is_everywhere }
+                }
                 _ => return None,
             },
-            MergeRule::Siblings => Statement::SiblingsMerge(merge.versions.iter().map(|it| it.value.clone()).collect()),
+            MergeRule::Siblings => {
+                let values = merge.versions.iter().map(|it| it.value.clone()).collect();
+                Statement::SiblingsMerge { values, is_everywhere: merge.is_complete }
+            }
         };
         let action = match (&statement, merge.versions[1].client) {
             // The first minute ends with its lost write.
             _ if self.is_home() && statement.is_violation() => StoryAction::AskDatabase,
-            (Statement::SiblingsMerge(_), Some(reader)) if self.frame.has_counter => StoryAction::ReadSiblings(reader),
-            (Statement::SiblingsMerge(_) | Statement::LwwMerge(_), _) => StoryAction::ReplayWithCrdt,
+            (Statement::SiblingsMerge { .. }, Some(reader)) if self.frame.has_counter => {
+                StoryAction::ReadSiblings(reader)
+            }
+            (Statement::SiblingsMerge { .. } | Statement::LwwMerge(_), _) => StoryAction::ReplayWithCrdt,
             _ => StoryAction::ReplayWithLww,
         };
         let (panel, action) = (StoryPanel::of(vec![statement]), merge.is_complete.then_some(action));
@@ -60,12 +68,18 @@ impl Situation<'_> {
         Some(StoryPanel { is_finished, ..panel }.offering(action.map(StoryChoice::Main)))
     }
 
+    /// The values that each running node holds.
+    fn held_values(&self) -> impl Iterator<Item = Vec<String>> {
+        let (cluster, key) = (self.playback.session().cluster(), manual_key(self.scenario()));
+        let running = self.frame.nodes.iter().filter(|node| node.is_running());
+        running
+            .filter_map(move |node| cluster.values(node.id, &key))
+            .map(|it| it.iter().map(ToString::to_string).collect())
+    }
+
     /// The values of the running replica that holds the most.
     pub(super) fn most_siblings(&self) -> Vec<String> {
-        let (cluster, key) = (self.playback.session().cluster(), manual_key(self.scenario()));
-        let held =
-            self.frame.nodes.iter().filter(|node| node.is_running()).filter_map(|node| cluster.values(node.id, &key));
-        held.max_by_key(Vec::len).unwrap_or_default().iter().map(ToString::to_string).collect()
+        self.held_values().max_by_key(Vec::len).unwrap_or_default()
     }
 
     /// A merge of two lists into their union, which undoes a removal on either side.

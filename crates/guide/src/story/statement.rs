@@ -84,8 +84,8 @@ pub enum Statement {
     UnionMerge(Option<Element>),
     /// Two versions have just met, and reads return this higher one.
     HighestWins(String),
-    /// These values have just met, and all are kept.
-    SiblingsMerge(Vec<String>),
+    /// These values have just met, and all are kept. With `is_everywhere`, every running replica holds just these.
+    SiblingsMerge { values: Vec<String>, is_everywhere: bool },
     /// A replica holds this many versions of the counter, and none holds more.
     SiblingsHeld(usize),
     /// This client's read has just returned several values.

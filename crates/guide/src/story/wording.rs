@@ -110,7 +110,7 @@ impl<'a> Wording<'a> {
             Statement::SetMerge => merges::set_merge(),
             Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
             Statement::HighestWins(value) => merges::highest_wins(value),
-            Statement::SiblingsMerge(values) => self.siblings_merge(values),
+            Statement::SiblingsMerge { values, is_everywhere } => self.siblings_merge(values, *is_everywhere),
             Statement::SiblingsHeld(versions) => merges::siblings_held(*versions),
             Statement::SiblingsRead { client, values } => self.siblings_read(*client, *values),
             Statement::ClientMerged { client, dropped } => self.client_merged(*client, dropped),

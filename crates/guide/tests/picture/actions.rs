@@ -102,6 +102,20 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
     if seed % 4 == 1 {
         actions[2] = Action::OpenLog;
     }
+    // What a client writes back only matters in a later conflict, which few visitors would get to by chance.
+    if seed % 12 == 3 {
+        actions[..2]
+            .clone_from_slice(&[Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)].map(Action::Change));
+        for at in (2..count).step_by(2) {
+            actions[at] = match (at % 8, below(4)) {
+                (2, 0) => Action::Isolate(below(9)),
+                (2, _) => Action::CutForMe,
+                (4, _) => Action::HealAll,
+                (_, 0) => Action::Read(below(6)),
+                _ => Action::PressButton,
+            };
+        }
+    }
     actions
 }
 

@@ -34,9 +34,10 @@ pub(super) fn is_back(page: &Page<'_>, undone: Option<&Element>) -> bool {
     undone.is_none_or(|item| page.truth.held().concat().iter().any(|list| list.to_string().contains(&item.to_string())))
 }
 
-pub(super) fn holds_all(page: &Page<'_>, values: &[String]) -> bool {
+pub(super) fn holds_all(page: &Page<'_>, values: &[String], is_everywhere: bool) -> bool {
     let has_all = |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
     page.truth.held().iter().any(|held| held.len() > 1 && (!page.is_free_play || has_all(held)))
+        && (!page.is_free_play || !is_everywhere || page.truth.held().iter().all(has_all))
 }
 
 /// Whether these adds were acknowledged, and the scoreboard counts as many.
@@ -68,7 +69,8 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
 
 /// A partition has only healed if there was one before the visitor's last command, other than a request.
 pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> Verdict {
-    if !format!("{} {}", page.told.headline, page.told.detail).contains("partition has healed") {
+    let text = format!("{} {}", page.told.headline, page.told.detail);
+    if !text.contains("partition has healed") && !text.contains("since the heal") {
         return Ok(());
     }
     let mut before = page.playback.session().clone();

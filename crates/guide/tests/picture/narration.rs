@@ -119,7 +119,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
         Statement::UnionMerge(undone) => has_rule(page, Conflicts::Union) && heals::is_back(page, undone.as_ref()),
         Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),
-        Statement::SiblingsMerge(values) => heals::holds_all(page, values),
+        Statement::SiblingsMerge { values, is_everywhere } => heals::holds_all(page, values, *is_everywhere),
         Statement::SiblingsHeld(versions) => truth.held().iter().map(Vec::len).max() == Some(*versions),
         Statement::SiblingsRead { client, values } => truth.world.last_read(*client).map(<[_]>::len) == Some(*values),
         Statement::ClientMerged { dropped, .. } => has_rule(page, Conflicts::Siblings) && heals::dropped(page, dropped),

@@ -43,6 +43,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("an add that the primary lacks is lost or at risk", is_counted, evidence)?;
     }
     check_client_merge(page, checks)?;
+    check_write_backs(page, checks)?;
     if page.truth.has_only_empty_logs() {
         let adds = count(&|it| it.is_acknowledged() && it.is_add());
         checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;
@@ -81,6 +82,7 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for statement in &page.told.statements {
         if let Statement::ClientMerged { dropped, .. } = statement
             && page.truth.has_one_version()
+            && page.truth.held().iter().all(|values| values.len() == 1)
             && page.truth.running() == page.truth.all()
         {
             let is_lost = dropped.iter().all(|add| page.marked.contains(add));
@@ -98,6 +100,23 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         )?;
     }
     Ok(())
+}
+
+/// What a client may write in place of siblings: each value lacks just the adds that it is said to drop, and the last
+/// one lacks none, unless the read was stale or adds were lost before.
+fn check_write_backs(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let (truth, Some(read)) = (&page.truth, &page.frame.mechanisms.sibling_read) else { return Ok(()) };
+    let (total, evidence) = (read.options.last().expect("it can keep all").value, || format!("{read:?}"));
+    for option in &read.options {
+        let dropped = || option.dropped.iter().map(|op| truth.request(*op));
+        let is_right =
+            dropped().all(Request::is_add) && option.value + dropped().map(Request::amount).sum::<i64>() == total;
+        checks.expect("a sibling lacks the adds that it drops", is_right, evidence)?;
+    }
+    let is_excused = page.marked.contains(&read.op) || page.score.lost_writes.count + page.score.writes_at_risk > 0;
+    let least = truth.counter_start().unwrap_or(0) + truth.acknowledged_before(truth.request(read.op).began.0);
+    let is_right = is_excused || total >= least + truth.unsettled_before(truth.request(read.op)).0;
+    checks.expect("siblings that aren't stale include every add", is_right, evidence)
 }
 
 /// Once all replicas agree, they hold every acknowledged add that isn't reported lost, and none that is. `kept` is the

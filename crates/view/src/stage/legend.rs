@@ -200,11 +200,15 @@ pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) 
     entries
 }
 
-/// How the only sibling of a colour came about, while a client chooses among them: ": 12 + 1 + 1". Empty if that is long.
+/// How the only sibling of a colour came about, while a client chooses among them: ": 12 + 1 + 1". Empty if that is long,
+/// or a replica holds another version of that colour.
 fn sum_of_sibling(frame: &StageFrame, hue: Hue) -> String {
     let mut own = frame.cards.iter().flat_map(|card| &card.siblings).filter(|sibling| sibling.hue == hue);
+    let mut drawn = frame.nodes.iter().flat_map(|node| &node.disc.items).filter(|item| item.hue == hue);
     match (own.next(), own.next()) {
-        (Some(Sibling { value, adds, .. }), None) if (1..=SUMMANDS).contains(&adds.len()) => {
+        (Some(Sibling { value, adds, .. }), None)
+            if (1..=SUMMANDS).contains(&adds.len()) && drawn.all(|item| item.text == value.to_string()) =>
+        {
             let common = value - adds.iter().sum::<i64>();
             let term = |add: &i64| format!(" {} {}", if *add < 0 { '−' } else { '+' }, add.unsigned_abs());
             format!(": {common}{}", adds.iter().map(term).collect::<String>())

@@ -77,11 +77,14 @@ impl Wording<'_> {
         )
     }
 
-    pub(super) fn siblings_merge(&self, values: &[String]) -> Words {
+    pub(super) fn siblings_merge(&self, values: &[String], is_everywhere: bool) -> Words {
         let all = list(values.iter().map(|value| quoted(value)));
         let (which, returned, greatest) =
             if values.len() == 2 { ("both", format!("both {all}"), "greater") } else { ("all", all, "greatest") };
         let how = match self.scenario().counter {
+            Some(_) if !is_everywhere => {
+                format!("Some replicas hold {returned}. The merge has yet to reach the others.")
+            }
             Some(_) if values.iter().all(|value| *value == values[0]) => {
                 format!("A read returns {returned}: equal sums of different adds. The next add builds on one of them.")
             }

@@ -49,7 +49,7 @@ pub(super) fn sides_diverge(writing: usize, sides: usize, w: u8, conflicts: Conf
             ),
         ),
         _ => Words::new(
-            &format!("{} partitions acknowledge different writes.", number_word(writing)),
+            &format!("{} sides acknowledge different writes.", number_word(writing)),
             &format!("With W = {w}, no side waits for another, so the replicas diverge until you heal the links."),
         ),
     }

@@ -148,7 +148,7 @@ impl fmt::Display for Forecast {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::TwoPrimaries => {
-                f.write_str("Two primaries acknowledge writes. Only the new primary’s writes will survive.")
+                f.write_str("Two primaries can acknowledge writes. Only the new primary’s writes will survive.")
             }
             Self::LonePrimary { node, limit: None, election: Election::Certain } => {
                 write!(f, "{node} keeps acknowledging writes. Once the majority has a new primary, both do.")

@@ -317,13 +317,16 @@ mod tests {
 
     #[test]
     fn in_a_chain_one_node_must_reach_enough_directly() {
-        let strict = rules(false, &[(&[1, 3, 5], WriteCoordinator::AnyNode)]);
+        let forwarding = rules(false, &[(&[1, 3, 5], WriteCoordinator::AnyNode)]);
+        let strict = QuorumSetup { forwards_to_replica: false, ..forwarding.clone() };
         let chain = |a: NodeId, b: NodeId| a.0.abs_diff(b.0) == 1;
         let able = |runs: &[u8]| {
             strict.availability(&SideConnectivity { running: set(runs), only_adds: false, are_linked: &chain })
         };
         assert_eq!(able(&[1, 2, 3, 4, 5]).writable_keys, 1, "n2 reaches n1 and n3");
         assert_eq!(able(&[1, 3, 5]).writable_keys, 0);
+        let all = SideConnectivity { running: set(&[1, 2, 3, 4, 5]), only_adds: false, are_linked: &chain };
+        assert_eq!(forwarding.availability(&all).readable_keys, 0, "no replica reaches another");
     }
 
     #[test]

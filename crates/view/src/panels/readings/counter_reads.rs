@@ -183,7 +183,7 @@ impl<'a> Suspects<'a> {
         self.unmerged.retain(|add| outlives(add, read.record));
         let latest = all[..all.partition_point(|it| it.record < read.record)].iter().rev().take(REQUESTS_SEARCHED);
         latest.chain(self.unmerged.iter().copied()).filter(move |it| {
-            matches!(it.operation.update, Update::Add(..0 | 1..))
+            matches!(it.operation.update, Update::Add(amount) if amount != 0)
                 && it.operation.key == read.operation.key
                 && acknowledged_at(it, read.record.0).is_some()
                 && outlives(it, end)
@@ -239,6 +239,13 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
             }
             (_, Some((end, values))) if values.len() < 2 => {
                 reads.push((request, end.record, number(values.first()) - initial))
+            }
+            // Siblings stand for all the adds that any of them includes.
+            (_, Some((end, _))) if scenario.counter.is_some() => {
+                let all = index.sibling_reads();
+                let own = all.get(all.partition_point(|it| it.when < *end)).filter(|it| it.op == request.op);
+                let total = own.and_then(|it| it.options.last());
+                reads.extend(total.map(|total| (request, end.record, i128::from(total.value) - initial)));
             }
             _ => {}
         }

@@ -388,6 +388,10 @@ fn election_tallies(now: &Now<'_>, nodes: NodeSet) -> Vec<Tally> {
     });
     let candidacy = |node: &NodeFrame| {
         let progress = node.quorum_progress.filter(|_| nodes.contains(node.id))?;
+        // A node that hasn't heard of a removal counts other voters than the narration does.
+        if now.frame.has_counter && usize::from(progress.members) > now.frame.nodes_where(|it| !it.is_removed).len() {
+            return None;
+        }
         let subject = match progress.counted {
             QuorumResponse::Votes => TallySubject::Votes,
             QuorumResponse::PreVotes => TallySubject::PreVotes,

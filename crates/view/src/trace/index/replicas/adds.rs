@@ -52,14 +52,18 @@ pub struct WriteBack {
     pub dropped: Vec<OpId>,
     /// The latest add that it includes.
     pub(super) builds_on: OpId,
+    /// The adds that it takes from other siblings than that one's.
+    pub(crate) combined: Vec<OpId>,
 }
 
-/// A client's request has replaced siblings by a value that lacks some of their adds.
+/// A client's request has replaced siblings by a value that lacks some of their adds, or combines them all.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientMerge {
     pub when: TracePoint,
     pub op: OpId,
     pub dropped: Vec<OpId>,
+    /// The adds that it takes from other siblings than the greatest.
+    pub(crate) combined: Vec<OpId>,
 }
 
 /// What an operation adds, if it is an add.
@@ -89,7 +93,7 @@ pub(super) fn chosen_option<'a>(write: &OperationSpan, tables: &'a Tables) -> Op
     let is_own = |read: &&SiblingRead| tables.operation(read.op).is_some_and(|it| it.client == write.client);
     let read =
         tables.sibling_reads.iter().rev().take(8).find(is_own).filter(|read| read.when.at == write.invoked_at)?;
-    read.options.iter().find(|option| option.value == value)
+    read.options.iter().rfind(|option| option.value == value)
 }
 
 impl ReplicaTracker {
@@ -106,7 +110,8 @@ impl ReplicaTracker {
         let mut options = Vec::new();
         for (value, tip) in values.iter().zip(&tips) {
             let Value::Int(value) = *value else { return None };
-            options.push(WriteBack { value, dropped: self.lineage.missing_from([*tip; 2], &tips), builds_on: *tip });
+            let dropped = self.lineage.missing_from([*tip; 2], &tips);
+            options.push(WriteBack { value, dropped, builds_on: *tip, combined: Vec::new() });
         }
         netsplit_sim::base::sort_by_key(&mut options, |option| option.value);
         let greatest = options.last()?;
@@ -114,7 +119,8 @@ impl ReplicaTracker {
             .dropped
             .iter()
             .try_fold(greatest.value, |sum, op| sum.checked_add(amount(tables, *op).unwrap_or(0)))?;
-        options.push(WriteBack { value: total, dropped: Vec::new(), builds_on: greatest.builds_on });
+        let (builds_on, combined) = (greatest.builds_on, greatest.dropped.clone());
+        options.push(WriteBack { value: total, dropped: Vec::new(), builds_on, combined });
         Some(options)
     }
 }

@@ -11,8 +11,10 @@ use super::ancestry::Ancestry;
 /// Which update each addition or append built on. Clones share their maps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lineage {
-    /// Each update's number of ancestors, and its parent. That is `None` if it built on the initial value or a plain write.
+    /// Each update's depth, which exceeds that of all it includes, and its parent. That is `None` if it built on the initial value or a plain write.
     parents: SharedMap<OpId, (u32, Option<OpId>)>,
+    /// The values that clients have written back in place of siblings, each with the adds that it keeps besides its parent's.
+    write_backs: SharedMap<OpId, Vec<OpId>>,
     /// The update behind each sibling. Two siblings can have the same value, but hardly the same time too.
     by_sibling: SharedMap<(Key, SiblingValue), OpId>,
     /// The latest update that led to each value.
@@ -108,9 +110,17 @@ impl Lineage {
     pub(super) fn missing_from(&self, kept: [OpId; 2], tips: &[OpId]) -> Vec<OpId> {
         let (mut kept, mut lost) = (Ancestry::new(kept.map(|op| self.ancestors(op))), Vec::new());
         for tip in tips {
-            let own = self.ancestors(*tip).take_while(|(depth, op)| !kept.includes(*op, depth)).map(|(_, op)| op);
-            let new: Vec<OpId> = own.filter(|op| !lost.contains(op)).collect();
-            lost.extend(new);
+            for (depth, op) in self.parent_chain(*tip) {
+                if kept.includes(op, &depth) {
+                    break;
+                }
+                // A write-back adds nothing itself.
+                for add in self.write_backs.get(&op).map_or(std::slice::from_ref(&op), Vec::as_slice).iter().rev() {
+                    if !kept.includes(*add, &self.depth(*add)) && !lost.contains(add) {
+                        lost.push(*add);
+                    }
+                }
+            }
         }
         lost.reverse();
         lost
@@ -124,9 +134,12 @@ impl Lineage {
             .collect()
     }
 
-    /// Records that a client has replaced a key's siblings by `result`, which includes the update `parent`.
-    pub(super) fn on_written_back(&mut self, write: &OperationSpan, parent: OpId, result: &Value) {
-        let (key, depth) = (&write.operation.key, self.parents.get(&parent).map_or(0, |(depth, _)| depth + 1));
+    /// Records that a client has replaced a key's siblings by `result`, which includes the update `parent`, and `others`
+    /// from the remaining siblings.
+    pub(super) fn on_written_back(&mut self, write: &OperationSpan, (parent, others): (OpId, &[OpId]), result: &Value) {
+        let key = &write.operation.key;
+        let depth = others.iter().map(|op| self.depth(*op)).fold(self.depth(parent), u32::max) + 1;
+        self.write_backs.insert(write.op, others.to_vec());
         self.parents.get_or_insert_with(write.op, || (depth, Some(parent)));
         self.by_value.insert((key.clone(), result.clone()), write.op);
         self.greatest.insert(key.clone(), (result.clone(), write.op));
@@ -155,8 +168,25 @@ impl Lineage {
         sent.or_else(|| self.unsent.get(&(key.clone(), sibling.content.value()?.clone()))).copied()
     }
 
-    /// An update followed by those that it built on, each with its number of ancestors.
+    /// Whether a write replaced siblings by a value that includes some of their adds.
+    pub(super) fn is_write_back(&self, op: OpId) -> bool {
+        self.write_backs.contains_key(&op)
+    }
+
+    fn depth(&self, op: OpId) -> u32 {
+        self.parents.get(&op).map_or(0, |(depth, _)| *depth)
+    }
+
+    /// An update followed by all that it includes, each with a depth that is at least its own, in descending order.
     fn ancestors(&self, op: OpId) -> impl Iterator<Item = (u32, OpId)> {
+        self.parent_chain(op).flat_map(|(depth, op)| {
+            let others = self.write_backs.get(&op).into_iter().flatten().copied();
+            std::iter::once(op).chain(others).map(move |op| (depth, op))
+        })
+    }
+
+    /// An update followed by those that it built on, each with its depth.
+    fn parent_chain(&self, op: OpId) -> impl Iterator<Item = (u32, OpId)> {
         let ops = std::iter::successors(Some(op), |op| self.parents.get(op)?.1);
         ops.filter_map(|op| Some((self.parents.get(&op)?.0, op)))
     }

@@ -137,12 +137,13 @@ impl ReplicaTracker {
     pub(super) fn restore_ancestors(&mut self, op: OpId, key: &Key, when: TracePoint, tables: &mut Tables) {
         let winning =
             || self.overwrite_chain(key, self.latest_write(key)).map(|it| it.op).chain(self.lineage.winning(key));
-        if !is_read_modify_write(tables, op) || winning().next() != Some(op) {
+        let builds_on_others = |op: OpId| is_read_modify_write(tables, op) || self.lineage.is_write_back(op);
+        if !builds_on_others(op) || winning().next() != Some(op) {
             return;
         }
         let is_dropped = |op: OpId| self.is_reported(op) || self.dropped_updates.contains_key(&op);
         let pairs = winning().zip(winning().skip(1));
-        let included = pairs.take_while(|(child, _)| is_read_modify_write(tables, *child)).map(|(_, parent)| parent);
+        let included = pairs.take_while(|(child, _)| builds_on_others(*child)).map(|(_, parent)| parent);
         // A replica that lagged may have dropped an early sum, while the later ones were never reported.
         let (mut restored, mut unreported) = (Vec::new(), 0);
         for parent in included {
