@@ -151,6 +151,15 @@ fn visits_that_readers_have_reported_show_no_contradiction() {
             "a write that all in-sync replicas have isn't short",
         ),
         ([&[database("riak")][..], &failover].concat(), "a coordinator doesn't wait for a request that has ended"),
+        (
+            [
+                &[database("redis-min-replicas"), Action::Change(Change::Nodes(5))][..],
+                &failover,
+                &[Action::ToggleCrash(1)],
+            ]
+            .concat(),
+            "an old leader acknowledges if it is said to",
+        ),
         (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
         ([&[database("dynamo"), Watch(6)][..], &failover].concat(), "a request that is stuck hasn't succeeded"),
         (

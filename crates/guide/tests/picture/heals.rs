@@ -69,8 +69,7 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
 
 /// A partition has only healed if there was one before the visitor's last command, other than a request.
 pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> Verdict {
-    let text = format!("{} {}", page.told.headline, page.told.detail);
-    if !text.contains("partition has healed") && !text.contains("since the heal") {
+    if !format!("{} {}", page.told.headline, page.told.detail).contains("partition has healed") {
         return Ok(());
     }
     let mut before = page.playback.session().clone();

@@ -76,7 +76,7 @@ impl<'a> Wording<'a> {
             let more = if earlier > 0 { " more" } else { "" };
             return Words::new(
                 &format!("{}{more} acknowledged writes are lost.", number_word(count)),
-                &format!("The last of them, {}, has been gone since the heal{why}.", self.acknowledged(write)),
+                &format!("The last of them, {}, is gone{why}.", self.acknowledged(write)),
             );
         }
         // The client's card shows its latest write, which is a different one.

@@ -83,7 +83,7 @@ impl Wording<'_> {
             if values.len() == 2 { ("both", format!("both {all}"), "greater") } else { ("all", all, "greatest") };
         let how = match self.scenario().counter {
             Some(_) if !is_everywhere => {
-                format!("Some replicas hold {returned}. The merge has yet to reach the others.")
+                format!("So far, only part of the cluster holds {returned}.")
             }
             Some(_) if values.iter().all(|value| *value == values[0]) => {
                 format!("A read returns {returned}: equal sums of different adds. The next add builds on one of them.")

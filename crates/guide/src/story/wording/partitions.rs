@@ -148,7 +148,7 @@ pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
 
 pub(super) fn no_election(quorum: u8, voters: u8) -> Words {
     Words::new(
-        "No side can elect a primary, so writes stop.",
+        "Writes stop, and no failover is possible.",
         &format!("An election takes at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )
 }

@@ -87,7 +87,7 @@ impl Wording<'_> {
             }
             _ if class == fast_reads => "PC/EL: nearby reads are fast, but can be stale.",
             _ if class == available => "PA/EC: consistent until the network splits.",
-            _ => "PA/EL: everything is fast, but can be stale.",
+            _ => "PA/EL: favours latency, so reads can be stale.",
         };
         let detail = match lag {
             _ if class == strict => {

@@ -79,10 +79,15 @@ impl Backup {
         {
             return false;
         }
-        let since = Monotonic(self.now.0.saturating_sub(self.config.in_touch_within.0));
+        self.backups_in_touch(leadership, self.now) >= usize::from(self.config.least_in_touch)
+    }
+
+    /// How many backups have responded recently, at a reading of this primary's own clock.
+    #[must_use]
+    pub fn backups_in_touch(&self, leadership: &Leadership, now: Monotonic) -> usize {
+        let since = Monotonic(now.0.saturating_sub(self.config.in_touch_within.0));
         let is_heard = |backup: &&BackupProgress| backup.holds && backup.heard_at.is_some_and(|at| at >= since);
-        let responsive = leadership.backups().iter().filter(is_heard);
-        responsive.count() >= usize::from(self.config.least_in_touch)
+        leadership.backups().iter().filter(is_heard).count()
     }
 
     /// Handles a write at the primary. One that changes nothing, such as a failed compare-and-set, appends no entry.

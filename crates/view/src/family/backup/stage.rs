@@ -80,11 +80,15 @@ fn appearance(world: &World<Backup>, it: &Backup, seen_by: SeenBy) -> DisplayRol
 pub(super) fn superseded_primary(world: &World<Backup>, node: NodeId) -> Option<RivalryKind> {
     let slot = world.node(node)?;
     let (it, config) = (slot.process()?, world.protocol());
-    let has_lease = matches!(it.lease(slot.clock(world.now().time).monotonic), Lease::NotNeeded | Lease::Until(_));
+    let now = slot.clock(world.now().time).monotonic;
+    let has_lease = matches!(it.lease(now), Lease::NotNeeded | Lease::Until(_));
     let others = world.nodes().filter(|(id, _)| *id != node).filter_map(|(_, slot)| slot.process());
     let loyal = others.filter(|other| other.primary() == Some(node) && !other.is_arbiter()).count();
     let awaited = if config.semi_sync_timeout.is_some() { 0 } else { config.wait_for_replica_count };
-    let has_backups = loyal >= usize::from(awaited.max(config.least_in_touch)) && !config.has_in_sync_set();
+    // A backup that has gone still counts as in touch until it has been silent for long enough.
+    let in_touch = it.leadership().map_or(0, |leadership| it.backups_in_touch(leadership, now)).max(loyal);
+    let has_backups =
+        loyal >= usize::from(awaited) && in_touch >= usize::from(config.least_in_touch) && !config.has_in_sync_set();
     Some(match (has_lease || config.breaks(Break::GoOnWithoutLease), has_backups) {
         // Backups that accept an older epoch give it a lease and acknowledgements again.
         _ if config.breaks(Break::AcceptOlderEpochs) => RivalryKind::TwoPrimaries,

@@ -206,6 +206,13 @@ impl GreatestRead {
     }
 }
 
+/// The sum of the adds that any of the siblings which a read has returned includes.
+fn total_of_siblings(index: &TraceIndex, read: &OperationSpan) -> Option<i128> {
+    let (all, (end, _)) = (index.sibling_reads(), read.ended.as_ref()?);
+    let own = all.get(all.partition_point(|it| it.when < *end)).filter(|it| it.op == read.op)?;
+    own.options.last().map(|total| total.value.into())
+}
+
 /// The reads of a key within the first `records` records that missed an acknowledged add, while it is only added to.
 pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: &Key, records: u64) -> Vec<OpId> {
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
@@ -240,12 +247,8 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
             (_, Some((end, values))) if values.len() < 2 => {
                 reads.push((request, end.record, number(values.first()) - initial))
             }
-            // Siblings stand for all the adds that any of them includes.
             (_, Some((end, _))) if scenario.counter.is_some() => {
-                let all = index.sibling_reads();
-                let own = all.get(all.partition_point(|it| it.when < *end)).filter(|it| it.op == request.op);
-                let total = own.and_then(|it| it.options.last());
-                reads.extend(total.map(|total| (request, end.record, i128::from(total.value) - initial)));
+                reads.extend(total_of_siblings(index, request).map(|total| (request, end.record, total - initial)));
             }
             _ => {}
         }
