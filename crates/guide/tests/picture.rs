@@ -216,7 +216,7 @@ fn a_subtraction_is_newer_than_the_greater_value_before_it() {
 }
 
 #[test]
-fn entries_that_a_cut_off_node_has_can_commit_without_a_quorum_on_any_side() {
+fn entries_stored_before_a_partition_can_commit_without_a_quorum_on_any_side() {
     use Action::{Isolate, ToggleCrash, Watch};
     let actions =
         [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4), Watch(40), Isolate(1), Watch(20), ToggleCrash(2), Watch(20)];

@@ -2,8 +2,7 @@
 
 use netsplit_guide::story::statement::InPartition;
 use netsplit_protocols::backup::node::{Backup, Failover};
-use netsplit_protocols::leaderless::node::Coordinator;
-use netsplit_protocols::leaderless::node::ReadRepair;
+use netsplit_protocols::leaderless::node::{Coordinator, ReadRepair};
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};

@@ -104,7 +104,9 @@ impl Score {
         } else {
             DurationStats::from_samples(&mut latencies).median
         };
-        for read in readings.stale_reads.iter().filter_map(|op| index.operation(*op)) {
+        for read in
+            readings.stale_reads.iter().filter_map(|op| index.operation(*op)).filter(|it| it.invoked_at >= since)
+        {
             score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
         }
         let discarded = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);

@@ -140,7 +140,7 @@ pub(super) fn just_split(state: ClusterState, quorum: u8, voters: u8, has_primar
 
 pub(super) fn no_quorum(quorum: u8, voters: u8) -> Words {
     Words::new(
-        // An entry that a cut-off node already has can still reach its quorum.
+        // An entry that a node on another side stored before the partition can still reach its quorum.
         "No side has a quorum, so new writes stall.",
         &format!("A write needs at least {quorum} of the {voters} nodes, and no side can reach that many."),
     )

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
-use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, TimelineInput};
@@ -96,7 +95,7 @@ impl StrandColours {
             writes.extend(side.map(|side| (side, op_span, acked_at)));
         }
         // Under LWW, a replica keeps the latest timestamp, in whatever order the writes were made.
-        netsplit_sim::base::sort_by_key(&mut writes, |write| stamp_of(input, write.1).ok_or(()));
+        netsplit_sim::base::sort_by_key(&mut writes, |write| write_order(input, write.1));
         // The stage forgets old writes, so in a partition all writes of a side take the colour of its last one.
         let last_of = |side: usize| writes.iter().rfind(|write| write.0 == side).map(|write| write.1.op);
         let lasts: Vec<Option<OpId>> = (0..period.groups.len()).map(last_of).collect();
@@ -199,11 +198,12 @@ impl StrandColours {
     }
 }
 
-/// The LWW timestamp of an add, once its coordinator has given it one.
-fn stamp_of(input: &TimelineInput<'_>, write: &OperationSpan) -> Option<LwwTimestamp> {
+/// A write's place among the others: its LWW timestamp if it is an add that has one, and otherwise when it was sent.
+fn write_order(input: &TimelineInput<'_>, write: &OperationSpan) -> (i64, Option<NodeId>) {
     let all = input.trace_index.applied_adds();
     let later = all[all.partition_point(|add| add.when.record < write.record)..].iter().take(WRITES_FOLLOWED);
-    later.filter(|add| input.is_visible(&add.when)).find(|add| add.op == write.op)?.result().1
+    let own = later.filter(|add| input.is_visible(&add.when)).find(|add| add.op == write.op);
+    own.and_then(|add| add.result().1).map_or((write.invoked_at.0 as i64, None), |it| (it.wall.0, Some(it.writer)))
 }
 
 /// The messages that carry data from one node to another, sent between two records, with their sender and receiver.

@@ -11,7 +11,8 @@ use super::ancestry::Ancestry;
 /// Which update each addition or append built on. Clones share their maps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lineage {
-    /// Each update's depth, which exceeds that of all it includes, and its parent. That is `None` if it built on the initial value or a plain write.
+    /// Each update's depth, which exceeds that of all it includes, and its parent. That is `None` if it
+    /// built on the initial value or a plain write.
     parents: SharedMap<OpId, (u32, Option<OpId>)>,
     /// The values that clients have written back in place of siblings, each with the adds that it keeps besides its parent's.
     write_backs: SharedMap<OpId, Vec<OpId>>,
