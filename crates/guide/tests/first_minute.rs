@@ -346,7 +346,7 @@ fn a_client_that_merges_siblings_is_blamed_for_the_adds_that_it_drops() {
 #[test]
 fn on_the_map_a_partition_says_what_the_class_does() {
     let headlines = [
-        "PC/EC: the majority goes on, the minority waits.",
+        "PC/EC: only the majority can commit writes.",
         "PC/EL: only the majority can commit writes.",
         "PA/EC: writes go on, but some may be lost.",
         "PA/EL: every side keeps answering.",
@@ -358,6 +358,14 @@ fn on_the_map_a_partition_says_what_the_class_does() {
         assert_eq!(told.headline, headline);
         assert_eq!(told.detail.contains("followers still serve reads"), class == Class::ALL[1], "{told:?}");
     }
+}
+
+#[test]
+fn on_the_map_the_majority_is_said_to_go_on_once_it_has_a_leader() {
+    let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(Class::ALL[0])]);
+    cut_for_me(&mut playback);
+    let goes_on = |playback: &Playback| story(playback).headline == "PC/EC: the majority goes on, the minority waits.";
+    play_until(&mut playback, goes_on).expect("it elects one");
 }
 
 #[test]

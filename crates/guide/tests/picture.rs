@@ -15,19 +15,19 @@ mod timeline;
 mod truth;
 mod versions;
 mod visitor;
+mod visits;
 
 use std::ops::Range;
 
 use netsplit_guide::setup::{Change, LOADS, Mode, Protocol};
 use netsplit_guide::story::{Audience, HOME_SCENARIO};
-use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::editions::is_superseded;
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::Walk;
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_sim::protocol::{AdminCommand, Class};
+use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
-use netsplit_test_assets::{known_systems, lessons, scenario, scenarios};
+use netsplit_test_assets::{lessons, scenario, scenarios};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 
@@ -117,223 +117,6 @@ fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
     println!("{checks}");
     let unseen: Vec<&str> = narration::kinds_in_free_play().filter(|kind| !checks.has_seen(kind)).collect();
     assert!(unseen.is_empty(), "no visitor saw {unseen:?}");
-}
-
-#[test]
-fn visits_that_readers_have_reported_show_no_contradiction() {
-    use Action::{Auto, CutForMe, HealAll, Send, Watch};
-    let set_up = [Action::Change(Change::Mode(Mode::Ap)), Auto(0, false), Auto(1, false), Watch(10)];
-    let siblings = [Action::Change(Change::Conflicts(Conflicts::Siblings))];
-    let equal_adds = [CutForMe, Send(1, 5), Watch(5), Send(0, 5), Watch(5), HealAll, Watch(20)];
-    let earlier_loss = [Send(0, 1), Send(1, 5), Watch(20), CutForMe, Send(1, 5), Watch(5), Send(1, 7), Watch(5)];
-    let heal = [Send(0, 3), Watch(5), HealAll, Watch(20), Watch(20)];
-    let adds =
-        [(1, 5), (0, 1), (1, 5), (0, 1), (0, 1)].into_iter().flat_map(|(by, amount)| [Send(by, amount), Watch(3)]);
-    let partial_heal: Vec<Action> = [CutForMe]
-        .into_iter()
-        .chain(adds)
-        .chain([Action::ToggleLink(0, 4), Watch(20), Action::Read(1), Watch(2)])
-        .collect();
-    let database =
-        |id: &str| Action::Database(known_systems().iter().position(|it| it.id == id).expect("it is bundled") as u8);
-    let (failover, crash) =
-        ([CutForMe, Watch(40), Watch(20)], [Action::ToggleCrash(0), Watch(10), Action::ToggleCrash(1), Watch(10)]);
-    for (actions, rule) in [
-        ([&[database("cassandra-quorum")][..], &failover].concat(), "ReadAskedCutOffReplica"),
-        (
-            [&[Action::Change(Change::Protocol(Protocol::Backup))][..], &failover, &crash, &[HealAll, Watch(2)]]
-                .concat(),
-            "no backup serves a lost write",
-        ),
-        (vec![database("cassandra-quorum"), Action::Quorums(3, 1, 3), CutForMe], "a side's replicas do as forecast"),
-        (
-            [&[database("kafka"), Watch(6), Action::Isolate(2)][..], &vec![Watch(40); 2]].concat(),
-            "a write that all in-sync replicas have isn't short",
-        ),
-        ([&[database("riak")][..], &failover].concat(), "a coordinator doesn't wait for a request that has ended"),
-        (
-            [
-                &[database("redis-min-replicas"), Action::Change(Change::Nodes(5))][..],
-                &failover,
-                &[Action::ToggleCrash(1)],
-            ]
-            .concat(),
-            "an old leader acknowledges if it is said to",
-        ),
-        (vec![database("redis-min-replicas"), CutForMe, Watch(5)], "a lone primary does as forecast"),
-        ([&[database("dynamo"), Watch(6)][..], &failover].concat(), "a request that is stuck hasn't succeeded"),
-        (
-            [
-                &[Action::Change(Change::Mode(Mode::Ap))][..],
-                &vec![Action::SkewClock(0, true); 3],
-                &[Watch(22)],
-                &failover,
-            ]
-            .concat(),
-            "a side's values have all existed",
-        ),
-        (
-            [&set_up[..], &[Send(0, 1), Send(1, 5), Send(0, 1), Watch(5)]].concat(),
-            "a strand has the colour of its node's version",
-        ),
-        ([&set_up[..], &partial_heal].concat(), "a read that isn't stale misses only lost adds"),
-        ([&set_up[..], &siblings, &equal_adds].concat(), "equal siblings of two clients differ in colour"),
-        ([&set_up[..], &earlier_loss, &heal].concat(), "LostAfterHeal"),
-        (
-            [&set_up[..], &siblings, &equal_adds, &[Send(0, 1), Watch(5), Send(1, 5), Watch(5)]].concat(),
-            "an add that a client's merge has dropped everywhere is lost",
-        ),
-    ] {
-        assert!(expect_no_contradiction(&actions).1.has_seen(rule), "{rule}");
-    }
-}
-
-#[test]
-fn a_total_that_combines_siblings_keeps_their_adds_in_the_next_conflict() {
-    use Action::{Auto, CutForMe, HealAll, Read, Send, Watch, WriteBack};
-    let set_up = [Change::Mode(Mode::Ap), Change::Conflicts(Conflicts::Siblings)].map(Action::Change);
-    let quiet = [Auto(0, false), Auto(1, false), Watch(10)];
-    let diverge = [CutForMe, Send(0, 1), Watch(5), Send(1, 5), Watch(5)];
-    let read = [HealAll, Watch(30), Read(0), Watch(5)];
-    let until_read = [&set_up[..], &quiet, &diverge, &read, &[WriteBack(2)], &diverge].concat();
-    let score = expect_no_contradiction(&until_read).0.score();
-    assert_eq!((score.lost_writes.count, score.writes_at_risk), (0, 1), "only Alice’s side has her first add");
-    let (visitor, checks) = expect_no_contradiction(&[&until_read[..], &read, &[WriteBack(2), Watch(20)]].concat());
-    assert_eq!((visitor.score().lost_writes.count, visitor.score().writes_at_risk), (0, 0));
-    assert!(checks.has_seen("a sibling lacks the adds that it drops"));
-}
-
-#[test]
-fn a_subtraction_is_newer_than_the_greater_value_before_it() {
-    use Action::{Auto, CutForMe, Send, Step, Watch};
-    let ap = |rule| vec![Change::Mode(Mode::Ap), Change::Conflicts(rule)];
-    for changes in [vec![], ap(Conflicts::Counter), ap(Conflicts::Siblings), ap(Conflicts::LastWriterWins)] {
-        let set_up = changes.into_iter().map(Action::Change).collect();
-        let cut = vec![Auto(0, false), Auto(1, false), Watch(10), CutForMe, Watch(30), Send(0, -3), Send(1, -4)];
-        let (_, checks) = expect_no_contradiction(&[set_up, cut, vec![Step(3); 30]].concat());
-        assert!(checks.has_seen("no node of a side has a newer value than its tally"));
-    }
-}
-
-#[test]
-fn entries_stored_before_a_partition_can_commit_without_a_quorum_on_any_side() {
-    use Action::{Isolate, ToggleCrash, Watch};
-    let actions =
-        [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4), Watch(40), Isolate(1), Watch(20), ToggleCrash(2), Watch(20)];
-    assert!(expect_no_contradiction(&actions).1.has_seen("CommittedAfterTimeout"));
-}
-
-#[test]
-fn versions_that_cross_between_sides_keep_their_colours_and_adds() {
-    use Action::{CutForMe, CutOneWay, HealAll, Isolate, Step, ToggleLink, Watch};
-    let one_way: Vec<Action> = (1..5).map(|node| CutOneWay(node, 0)).chain(vec![Watch(7); 8]).collect();
-    let partial_heal = [vec![CutForMe, Watch(6), Isolate(3), Watch(30), ToggleLink(0, 4)], vec![Watch(3); 8]].concat();
-    let slow_merge = [vec![CutForMe, Watch(50), HealAll], vec![Step(3); 60]].concat();
-    for actions in [one_way, partial_heal, slow_merge] {
-        let (_, checks) = expect_no_contradiction(&[vec![Action::Change(Change::Mode(Mode::Ap))], actions].concat());
-        assert!(checks.has_seen("a version has the colour of its client"));
-    }
-}
-
-#[test]
-fn a_read_is_stale_if_it_lacks_an_old_add_on_a_crashed_replica() {
-    use Action::{HealAll, Send, Stroke, ToggleCrash, Watch};
-    let partition = [Stroke(26, 59), Watch(12), ToggleCrash(3), Watch(71), HealAll, Watch(26)];
-    // A concurrent add makes up for the amount that the read lacks.
-    let read = [Action::Change(Change::Class(Class::ALL[3])), Watch(13), Send(1, 66), Watch(11)];
-    let (_, checks) = expect_no_contradiction(&[&partition[..], &read].concat());
-    assert!(checks.has_seen("a read that isn't stale misses only lost adds"));
-}
-
-#[test]
-fn what_would_look_wrong_is_explained() {
-    use Action::{CutForMe, IsolateClient, ToggleCrash, Watch};
-    let restart = vec![CutForMe, ToggleCrash(0), ToggleCrash(1), Watch(2), ToggleCrash(1), Watch(10)];
-    for (actions, rule) in [(vec![IsolateClient(1), Watch(10)], "ClientCutOff"), (restart, "LogsNotApplied")] {
-        let (visitor, checks) = expect_no_contradiction(&actions);
-        assert!(checks.has_seen(rule), "{rule} in {:?}", visitor.statements());
-    }
-}
-
-#[test]
-fn an_add_on_a_crashed_primary_that_is_cut_off_is_only_at_risk() {
-    use Action::{CutForMe, HealAll, ToggleCrash, Watch};
-    let crashes = [
-        Action::Change(Change::Protocol(Protocol::Backup)),
-        CutForMe,
-        Watch(35),
-        ToggleCrash(0),
-        ToggleCrash(1),
-        Watch(2),
-    ];
-    let counts = |actions: &[Action]| {
-        let score = expect_no_contradiction(actions).0.score();
-        (score.writes_at_risk, score.lost_writes.count)
-    };
-    assert_eq!(counts(&crashes), (1, 0));
-    assert_eq!(counts(&[&crashes[..], &[HealAll, Watch(2)]].concat()), (0, 1));
-}
-
-#[test]
-fn a_paused_leader_that_resumes_breaks_no_rule() {
-    use Action::{OpenLog, TogglePause, Watch};
-    let etcd = known_systems().iter().position(|it| it.id == "etcd").expect("it is bundled") as u8;
-    let actions = [Action::Database(etcd), OpenLog, Watch(20), TogglePause(0), Watch(40), TogglePause(0), Watch(10)];
-    // The rule is checked whenever the page reports a violation.
-    assert!(!expect_no_contradiction(&actions).1.has_seen("a broken rule is broken in a replay"));
-}
-
-#[test]
-fn a_majority_that_may_never_elect_a_leader_is_not_said_to_go_on() {
-    use Action::{CutForMe, CutOneWay, ToggleCrash, ToggleLink, Watch, Wipe};
-    let class = |at: usize| Action::Change(Change::Class(Class::ALL[at]));
-    let one_way = (2..5).flat_map(|node| [CutOneWay(node, 0), ToggleLink(node, 1)]).collect();
-    for (actions, rule) in [
-        (vec![class(0), Action::Stroke(73, 48), Watch(32), ToggleLink(0, 1)], "OnlyAmong"),
-        (vec![class(2), Wipe(2), CutForMe, Action::Isolate(0), ToggleCrash(2)], "LacksVotesOf"),
-        (one_way, "StillHears"),
-    ] {
-        let said = format!("{:?}", expect_no_contradiction(&actions).0.statements());
-        assert!(said.contains(rule), "{rule} in {said}");
-    }
-}
-
-#[test]
-fn an_add_that_is_acknowledged_as_its_deposed_primary_crashes_is_counted() {
-    use Action::{Auto, CutForMe, Send, Step, ToggleCrash, Watch};
-    let failover =
-        [Auto(0, false), Auto(1, false), Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(40)];
-    let late = (0..12).filter(|events| {
-        let actions = [&failover[..], &[Send(0, 1), Step(*events), ToggleCrash(0), Watch(3)]].concat();
-        let (visitor, checks) = expect_no_contradiction(&actions);
-        assert!(checks.has_seen("an add that the primary lacks is lost or at risk"));
-        visitor.has_late_acknowledgement()
-    });
-    assert!(late.count() > 0, "no crash came while the acknowledgement was in flight");
-}
-
-#[test]
-fn an_add_that_is_acknowledged_as_its_deposed_primary_discards_it_is_counted() {
-    use Action::{CutForMe, HealAll, Send, Step, Watch};
-    let heal = [Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(62), HealAll];
-    let late = (0..40).filter(|events| {
-        let (visitor, _) = expect_no_contradiction(&[&heal[..], &[Step(*events), Send(0, 57), Watch(3)]].concat());
-        visitor.score().lost_writes.count == 4
-    });
-    assert!(late.count() > 0, "the old primary never acknowledged the add");
-}
-
-#[test]
-fn an_add_that_is_acknowledged_as_every_disk_is_wiped_is_counted() {
-    let late = (0..60).step_by(3).filter(|events| {
-        let wipes = (0..5).map(Action::Wipe);
-        let set_up = [Action::Auto(0, false), Action::Auto(1, false), Action::Send(0, 1), Action::Step(*events)];
-        let actions: Vec<Action> = set_up.into_iter().chain(wipes).chain([Action::Watch(2)]).collect();
-        let (visitor, checks) = expect_no_contradiction(&actions);
-        assert!(checks.has_seen("an add that no log has is lost"));
-        visitor.has_late_acknowledgement()
-    });
-    assert!(late.count() > 0, "no wipe came while the acknowledgement was in flight");
 }
 
 #[test]

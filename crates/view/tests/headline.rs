@@ -103,7 +103,7 @@ fn each_case_has_a_sentence_of_its_own() {
             "Undone: Alice's deletion of x, although it was acknowledged",
         ),
         ("stale-read", HeadlineSeverity::Violation, "Rule broken: R12 read safety"),
-        ("follower-read", HeadlineSeverity::WrongResponse, "Wrong response: Bob saw x = 1, which had been replaced"),
+        ("follower-read", HeadlineSeverity::WrongResponse, "Stale read: Bob saw x = 1"),
         ("siblings-concurrent", HeadlineSeverity::Uncertain, "Alice saw x = \"a\" and \"b\""),
         ("zombie-leader", HeadlineSeverity::Uncertain, "2 requests by Alice had an unknown outcome"),
         ("first-election", HeadlineSeverity::Neutral, "No requests yet"),
@@ -121,7 +121,7 @@ fn each_case_has_a_sentence_of_its_own() {
 #[test]
 fn a_broken_rule_names_the_wrong_answer() {
     let detail = at_end("stale-read").headline.detail;
-    assert!(detail.starts_with("Wrong response: "), "{detail}");
+    assert!(detail.starts_with("Stale read: "), "{detail}");
 }
 
 /// A request that was only just sent does not count as unanswered yet.

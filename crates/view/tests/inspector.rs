@@ -214,10 +214,7 @@ fn log_table(id: &str, ms: u64, node: u8, seen_by: SeenBy) -> Option<LogTable> {
 #[test]
 fn log_table_shows_the_entries_that_a_zombies_follower_will_lose() {
     let table = log_table("show-zombie-leader", 3_150, 2, SeenBy::Observer).expect("Raft has logs");
-    assert_eq!(
-        table.note,
-        "Entries #4 and #5 aren’t committed. When the partition heals, n4’s entries overwrite them."
-    );
+    assert_eq!(table.note, "Entries #4 and #5 aren’t committed. n4’s entries overwrite them once they reach n2.");
     assert_eq!(table.headings, ["Log", "#3", "#4", "#5"]);
     let row = |at: usize| {
         let cell = |slot: &LogSlot| match slot {

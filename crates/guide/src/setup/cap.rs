@@ -2,7 +2,7 @@
 //! "neither": CP needs linearizability, and AP needs a minority that serves both reads and writes and merges afterwards.
 
 use netsplit_protocols::backup::node::{BackupConfig, ReadRouting};
-use netsplit_protocols::leaderless::node::LeaderlessConfig;
+use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::Session;
 use netsplit_sim::protocol::pacelc::minority;
@@ -44,7 +44,7 @@ impl BrokenAssumption {
         let uses_clocks = matches!(session.scenario().system, System::Clocked(_));
         session.active_branch().commands()[..session.applied()].iter().find_map(|(_, command)| match command {
             Command::Wipe(_) => Some(Self::Disks),
-            Command::StepWall { .. } if uses_clocks => Some(Self::Clocks),
+            Command::StepWall { .. } | Command::SetDrift { .. } if uses_clocks => Some(Self::Clocks),
             _ => None,
         })
     }
@@ -146,12 +146,14 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
     let has_fallbacks = config.sloppy && config.n < nodes;
     let minority_reads = config.r <= minority(nodes) && (has_fallbacks || 2 * config.r <= config.n);
     if class.when_cut == OnPartition::Answer && minority_reads {
-        Cap::ap(if config.r.max(config.w) == 1 && (has_fallbacks || config.n == nodes) {
+        // Only a CRDT can add to the counter on a node that doesn't hold it.
+        let fallbacks_write = has_fallbacks && (scenario.counter.is_none() || config.conflicts == Conflicts::Counter);
+        Cap::ap(if config.r.max(config.w) == 1 && (fallbacks_write || config.n == nodes) {
             "In a partition, every side answers, so replicas diverge and have to merge later."
         } else {
             "Every side with enough replicas answers, so they diverge and have to merge later."
         })
-    } else if config.is_linearizable() && !has_fallbacks {
+    } else if (config.is_linearizable() || config.n == 1 && scenario.counter.is_some()) && !has_fallbacks {
         Cap::cp(match scenario.counter {
             // A key's only coordinator applies one add after the other.
             Some(_) if !config.one_owner && config.n > 1 => {
@@ -161,9 +163,9 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
         })
     } else if config.one_owner {
         Cap::STALE_READS
-    } else if config.quorums_overlap() {
+    } else if config.quorums_overlap() && !has_fallbacks {
         Cap::neither("R + W > N makes quorums overlap, but that isn’t linearizability.")
     } else {
-        Cap::neither("R or W is too high for a minority, yet reads can be stale.")
+        Cap::neither("R or W is too high for a minority of the replicas, yet reads can be stale.")
     }
 }

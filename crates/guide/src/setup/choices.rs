@@ -203,6 +203,7 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
         }
         Some(_) if leaderless.is_some_and(|it| it.r > 1) => "An add reads one replica, not R, then writes.",
         Some(_) => "Each add reads one replica and writes the sum.",
+        None if scenario.world.nodes == 1 => "Each add is one entry in the log.",
         None => "Each add is one entry in the replicated log.",
     };
     scenario.counter.is_some().then(|| (if who.is_empty() { String::new() } else { who.join(", ") + "." }, how))

@@ -5,7 +5,8 @@ use std::collections::BTreeSet;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{OpId, RecordId, SimDuration};
-use netsplit_view::stage::client_cards::{is_still_served, lost_writes, lost_writes_since};
+use netsplit_view::panels::scoreboard::writes_at_risk;
+use netsplit_view::stage::client_cards::{is_still_served, lost_writes_since};
 use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 
 use super::demo::Demo;
@@ -34,7 +35,7 @@ impl Situation<'_> {
         if let Some(panel) = self.client_merge(healed) {
             return Some(panel);
         }
-        let lost = lost_writes_since(self.playback, healed.record);
+        let [ever_lost, lost] = [RecordId(0), healed.record].map(|since| lost_writes_since(self.playback, since));
         let gone =
             lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
         let count = gone.clone().map(|write| write.op).collect::<BTreeSet<_>>().len();
@@ -47,7 +48,7 @@ impl Situation<'_> {
             let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
             let is_gone = |op: &OpId| index.operation(*op).is_some_and(|it| !is_still_served(self.playback, it));
             let earlier: BTreeSet<OpId> =
-                lost_writes(self.playback).into_iter().filter(|op| !lost.contains(op) && is_gone(op)).collect();
+                ever_lost.into_iter().filter(|op| !lost.contains(op) && is_gone(op)).collect();
             let (cause, earlier) = (self.cause_of_loss(write), earlier.len());
             let statement = Statement::LostAfterHeal { write: write.op, has_later_write, cause, count, earlier };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
@@ -57,24 +58,36 @@ impl Situation<'_> {
         {
             return Some(StoryPanel::of(vec![Statement::SiblingsHeld(versions)]));
         }
-        if since < CATCH_UP || !lost.is_empty() {
-            let running = self.frame.nodes.iter().filter(|node| node.is_running());
-            let mut held = running.map(|node| &node.disc.items).filter(|items| !items.is_empty());
-            let first = held.next().map_or(&[][..], Vec::as_slice);
-            let replicas_differ =
-                held.any(|items| !items.iter().map(|it| &it.text).eq(first.iter().map(|it| &it.text)));
+        let replicas_differ = self.replicas_differ();
+        // Hinted handoff can take many seconds to bring two versions together.
+        let merges = self.frame.has_counter && !system.has_leaders();
+        let has_written = self.acknowledged_writes().any(|it| it.invoked_at >= healed.at);
+        let awaits_merge = merges && replicas_differ && (self.is_idle() || !has_written);
+        if since < CATCH_UP || !lost.is_empty() || awaits_merge || writes_at_risk(self.playback) > 0 {
             return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]));
         }
         if let Some(fault) = ClusterState::fault(self.frame).filter(|_| system.as_raft().is_none()) {
             return Some(StoryPanel::of(vec![Statement::HealedWithFault(fault)]));
         }
+        // A write that one replica discarded before the heal may only be gone from all of them now.
+        if merges && !ever_lost.is_empty() {
+            return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]).offering(self.cut_offer()));
+        }
         let has_zombies = system.as_raft().is_some_and(|raft| !raft.check_quorum);
         let is_zombie_demo = Demo::of(self.scenario()) == Some(Demo::ZombieLeader) && has_zombies;
         let next =
             if is_zombie_demo { Some(StoryChoice::Main(StoryAction::ReplayWithCheckQuorum)) } else { self.cut_offer() };
-        let has_earlier_losses = !lost_writes(self.playback).is_empty();
+        let has_earlier_losses = !ever_lost.is_empty();
         let statement = Statement::NothingLost { has_earlier_losses, recovery: self.recovery(healed) };
         Some(StoryPanel::of(vec![statement]).offering(next))
+    }
+
+    /// Whether two running replicas hold different values.
+    fn replicas_differ(&self) -> bool {
+        let running = self.frame.nodes.iter().filter(|node| node.is_running());
+        let mut held = running.map(|node| &node.disc.items).filter(|items| !items.is_empty());
+        let first = held.next().map_or(&[][..], Vec::as_slice);
+        held.any(|items| !items.iter().map(|it| &it.text).eq(first.iter().map(|it| &it.text)))
     }
 
     fn cause_of_loss(&self, write: &OperationSpan) -> Option<LossCause> {

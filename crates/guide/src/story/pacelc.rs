@@ -1,6 +1,8 @@
 //! The narration of a cluster on the map: what its PACELC class does in a partition, and what it trades without one.
 
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
@@ -19,9 +21,11 @@ impl Situation<'_> {
         self.frame.map.as_ref()?;
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
         let [strict, fast_reads, ..] = Class::ALL;
-        // A class says nothing of failover, in which a primary that isn't fenced serves stale reads.
-        let has_primary = self.scenario().system.capabilities().has_primary();
-        if class == strict && has_primary && !find_bad_responses(self.playback).is_empty() {
+        // A class says nothing of a primary that isn't fenced, or of a wrong clock. Both lead to stale reads.
+        if class == strict
+            && self.scenario().system.as_raft().is_none()
+            && !find_bad_responses(self.playback).is_empty()
+        {
             return None;
         }
         let lag = self.replication_lag().filter(|_| class == fast_reads);
@@ -47,17 +51,24 @@ impl Situation<'_> {
         let can_lead =
             |it: &NodeFrame| it.role == DisplayRole::Leader && !it.is_paused && it.lease_end != Some(SimTime::ZERO);
         let lacks_primary = scenario.system.has_leaders() && !self.frame.nodes.iter().any(can_lead);
+        let rule = scenario.system.capabilities().conflict_rule(&manual_key(scenario));
+        let keeps_conflicts = rule.is_some_and(|rule| rule != Conflicts::LastWriterWins);
+        // In an even split, both halves can have enough replicas although no minority has.
+        let have_two_writers = matches!(&forecast, Some(Forecast::Quorums(sides))
+            if sides.iter().filter(|(_, able)| able.writable_keys > 0).count() > 1);
+        let minority_waits = panel.statements.contains(&Statement::MajorityCommits { minority_waits: true });
         let does = match (class.when_cut, class.otherwise) {
             (OnPartition::Answer, _) if is_available && both_write => InPartition::BothDiverge,
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
-            (OnPartition::Answer, _) if may_stall => return panel,
+            (OnPartition::Answer, _) if may_stall || keeps_conflicts => return panel,
             (OnPartition::Answer, _) if lacks_primary => InPartition::AwaitsPrimary,
             (OnPartition::Answer, _) => InPartition::MayLoseWrites,
+            _ if have_two_writers => return panel,
             _ if raft.is_none() => InPartition::OneSideWrites,
             _ if !has_quorum => InPartition::NoQuorum,
             _ if may_stall => return panel,
-            (_, Otherwise::Wait) => InPartition::MinorityWaits,
-            (_, Otherwise::BeFast) => InPartition::OnlyMajorityCommits,
+            (_, Otherwise::Wait) if minority_waits => InPartition::MinorityWaits,
+            _ => InPartition::OnlyMajorityCommits,
         };
         panel.statements.insert(0, Statement::ClassInPartition(class, does));
         let is_follower =

@@ -108,7 +108,11 @@ impl Situation<'_> {
             let is_unanswered =
                 |it: &&OperationSpan| end(it).is_none_or(|end| end.at >= self.cut_at && !it.is_acknowledged());
             let Some(read) = read.filter(is_unanswered) else { return false };
-            index.asked_replicas(read.op).is_some_and(|(coordinator, asked)| {
+            // A node that isn't a replica passes the read on, and starts no round of its own.
+            let contact = read.attempts.last().and_then(|it| self.frame.node(it.to));
+            let forwarder = contact.filter(|it| it.key_state.as_ref().is_some_and(|it| it.replica_rank.is_none()));
+            let forwarded = forwarder.map(|it| (it.id, self.frame.nodes_where(|_| true)));
+            index.asked_replicas(read.op).or(forwarded).is_some_and(|(coordinator, asked)| {
                 let side = sides.iter().find(|(running, able)| {
                     running.contains(coordinator) && able.readable_keys > 0 && !able.needs_fallbacks
                 });

@@ -33,10 +33,18 @@ impl Situation<'_> {
             return Some(panel.offering(Some(StoryChoice::Optional(StoryAction::ReplayWithCrdt))));
         };
         let is_acknowledged = |op: &OpId| index.operation(*op).is_some_and(|it| it.is_acknowledged());
+        let is_write = |op: &OpId| index.operation(*op).is_some_and(|it| !it.operation.update.is_read());
         let log = match &step.logs {
             Some(logs) => DeposedLog::Replaced {
                 // A retry puts the same request into the log again.
-                requests: logs.requests.iter().copied().collect::<BTreeSet<OpId>>().into_iter().collect(),
+                requests: logs
+                    .requests
+                    .iter()
+                    .copied()
+                    .filter(is_write)
+                    .collect::<BTreeSet<OpId>>()
+                    .into_iter()
+                    .collect(),
                 has_acknowledged: logs.requests.iter().any(is_acknowledged),
             },
             None if step.has_conflict => DeposedLog::Conflicts,

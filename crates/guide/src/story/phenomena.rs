@@ -146,7 +146,11 @@ impl Situation<'_> {
         // In split brain, the main button is the side panel's offer of fencing.
         let choice = if rivalry.kind.can_acknowledge() { StoryChoice::Optional } else { StoryChoice::Main };
         let (doomed, is_healed) = (doomed.map(|write| write.op), cut_link_count(self.frame) == 0);
-        StoryPanel::of(vec![Statement::Rivals { rivalry, doomed, is_healed }]).offering(self.heal_action().map(choice))
+        let nodes = self.frame.nodes.iter();
+        let crowns =
+            nodes.filter(|it| it.role == DisplayRole::Leader || self.frame.mechanisms.keeps_crown(it.id)).count();
+        StoryPanel::of(vec![Statement::Rivals { rivalry, doomed, is_healed, crowns }])
+            .offering(self.heal_action().map(choice))
     }
 
     /// The tally of the latest read or write on the stage.

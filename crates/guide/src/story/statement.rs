@@ -71,8 +71,9 @@ pub enum Statement {
     /// A side without a quorum has a follower that reads locally.
     FollowersServeReads,
     /// Two nodes believe that they lead. In split brain, the old one will discard what it has acknowledged
-    /// when it hears of the new one; `doomed` is that write, if there is only one. `is_healed` says that no link is cut.
-    Rivals { rivalry: Rivalry, doomed: Option<OpId>, is_healed: bool },
+    /// when it hears of the new one; `doomed` is that write, if there is only one. `is_healed` says that no link is cut,
+    /// and `crowns` counts the nodes that are drawn as leaders.
+    Rivals { rivalry: Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize },
 
     /// Two versions have just met, and the later timestamp has won.
     LwwMerge(LwwMerge),

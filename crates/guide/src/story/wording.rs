@@ -104,7 +104,9 @@ impl<'a> Wording<'a> {
             Statement::ReadAskedCutOffReplica(client) => self.read_asked_cut_off_replica(*client),
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
-            Statement::Rivals { rivalry, doomed, is_healed } => self.rivals(rivalry, *doomed, *is_healed),
+            Statement::Rivals { rivalry, doomed, is_healed, crowns } => {
+                self.rivals(rivalry, *doomed, *is_healed, *crowns)
+            }
             Statement::LwwMerge(merge) => self.lww_merge(merge),
             Statement::CounterMerge { has_losses } => merges::counter_merge(*has_losses),
             Statement::SetMerge => merges::set_merge(),
@@ -138,7 +140,7 @@ impl<'a> Wording<'a> {
     }
 
     fn client_cut_off(&self, client: ClientId) -> Words {
-        Words::detail(&format!("{} is cut off from every node, so no request gets through.", self.name(client)))
+        Words::detail(&format!("{} is cut off from every node, and gets no answers.", self.name(client)))
     }
 
     fn title(&self) -> Words {

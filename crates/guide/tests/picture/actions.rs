@@ -20,6 +20,8 @@ pub(super) enum Action {
     /// Draws a stroke from the top of the stage to its bottom. The numbers are percentages of its width.
     Stroke(u8, u8),
     ToggleLink(u8, u8),
+    /// Cuts this many of the first nodes off from the others, together with a client.
+    Cut(u8, u8),
     HealAll,
     /// Drags a node across a tear.
     ChangeSides(u8),

@@ -113,7 +113,9 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
         }
         Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
-        Statement::Rivals { rivalry, doomed, is_healed } => rivals_hold(page, rivalry, *doomed, *is_healed),
+        Statement::Rivals { rivalry, doomed, is_healed, crowns } => {
+            rivals_hold(page, rivalry, *doomed, *is_healed, *crowns)
+        }
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
         Statement::CounterMerge { has_losses } => is_script || heals::counter_merge(page, *has_losses),
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
@@ -167,8 +169,9 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
         && partitions::tally_holds(page, tally)
 }
 
-fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> bool {
+fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize) -> bool {
     partitions::rivalry_holds(page, rivalry)
+        && crowns <= page.truth.all().iter().filter(|node| page.truth.leads_in(*node).is_some()).count()
         && (rivalry.kind != RivalryKind::SplitBrain
             || !page.is_free_play
             || page.score.writes_at_risk + page.score.lost_writes.count > 0)

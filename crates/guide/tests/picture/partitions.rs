@@ -1,14 +1,15 @@
 //! What statements claim about quorums, rival leaders and what the sides of a partition can do.
 
-use netsplit_guide::story::statement::InPartition;
+use netsplit_guide::story::statement::{InPartition, Statement};
 use netsplit_protocols::backup::node::{Backup, Failover};
-use netsplit_protocols::leaderless::node::{Coordinator, ReadRepair};
+use netsplit_protocols::leaderless::node::{Conflicts, Coordinator, ReadRepair};
 use netsplit_sim::base::{ClientId, NodeSet};
 use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_view::panels::partition_preview::{Election, Forecast, SideAvailability};
 use netsplit_view::stage::DisplayRole;
 use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally, TallyState, TallySubject};
 
+use super::narration::has_rule;
 use super::page::Page;
 
 /// Whether a tally has the threshold that the settings call for, and the state that its count does. A primary's rules
@@ -144,11 +145,16 @@ pub(super) fn class_does(page: &Page<'_>, class: Class, does: InPartition) -> bo
         && match does {
             InPartition::BothDiverge => every_side_answers(page) && truth.groups(truth.running()).len() == 2,
             InPartition::EverySideAnswers => every_side_answers(page),
-            InPartition::MayLoseWrites => answers && (truth.leaderless().is_some() || truth.has_acting_primary()),
+            InPartition::MayLoseWrites => {
+                answers && (has_rule(page, Conflicts::LastWriterWins) || truth.has_acting_primary())
+            }
             InPartition::AwaitsPrimary => answers && truth.has_majority(),
-            InPartition::OneSideWrites => !answers,
+            InPartition::OneSideWrites => {
+                !answers && !page.told.statements.iter().any(|it| matches!(it, Statement::SidesDiverge { .. }))
+            }
             InPartition::NoQuorum => !answers && !truth.has_majority(),
-            InPartition::MinorityWaits | InPartition::OnlyMajorityCommits => !answers && truth.has_majority(),
+            InPartition::MinorityWaits => !answers && majority_commits(page),
+            InPartition::OnlyMajorityCommits => !answers && truth.has_majority(),
         }
 }
 

@@ -136,10 +136,8 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for tally in &page.frame.mechanisms.side_tallies {
         let (running, evidence) =
             (tally.nodes.intersection(truth.running()), || format!("{tally:?} with {:?}", truth.held()));
-        let reached = match tally.has_leader {
-            true => running.iter().map(|node| truth.neighbours(node).len()).max().unwrap_or(0),
-            false => running.len(),
-        };
+        let coordinators = running.difference(truth.catching_up());
+        let reached = coordinators.iter().map(|node| truth.neighbours(node).len()).max().unwrap_or(0);
         // With fewer replicas than nodes, only some of a side's nodes count.
         let is_right = usize::from(tally.reached) == reached
             || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
@@ -186,6 +184,9 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             continue;
         };
         let (title, detail, _) = tally.words();
+        if tally.needs_no_quorum() && truth.running().contains(tally.node) && !truth.waits_for_backups() {
+            checks.expect("a primary that needs no quorum takes writes", truth.has_acting_primary(), evidence)?;
+        }
         let is_exempt = tally.subject == TallySubject::Reach
             || detail.ends_with("with fewer") && tally.is_short()
             || tally.state != TallyState::Reached && !tally.is_short() && !title.starts_with("Stuck");

@@ -1,7 +1,9 @@
 //! What the timeline's bars claim: when each request ran, which requests overlapped, and how each ended.
 
 use netsplit_sim::sim::{Command, Outcome};
-use netsplit_view::panels::timeline::{RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize};
+use netsplit_view::panels::timeline::{
+    RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
+};
 use netsplit_view::stage::SeenBy;
 
 use super::page::{Checks, Page, Verdict};
@@ -36,6 +38,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 format!("{bar:?}")
             })?;
         }
+    }
+    if page.is_free_play {
+        let sides = connectivity_periods(&input).last().map_or(1, |period| period.groups.len());
+        checks.expect("the timeline has the stage's sides", sides == page.frame.sides.len().max(1), || {
+            format!("{sides} beside {:?}", page.frame.sides)
+        })?;
     }
     let commands = page.playback.session().active_branch().commands();
     for note in timeline.notes.iter().filter(|note| page.is_free_play && note.text.ends_with(" resumes")) {

@@ -9,7 +9,7 @@ use netsplit_guide::story::statement::Statement;
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryChoice, StoryPanel};
 use netsplit_session::lesson::{KnownSystem, Scenario};
 use netsplit_session::session::{ScenarioRef, Session, link};
-use netsplit_sim::base::{ClientId, NodeId, SimTime};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Operation, Update, Value};
 use netsplit_sim::sim::{Command, LinkSpec};
 use netsplit_test_assets::{known_systems, scenario};
@@ -61,7 +61,7 @@ impl Visitor {
 
     /// Does something, and checks every picture that it leads to.
     pub(super) fn act(&mut self, action: &Action, checks: &mut Checks) -> Verdict {
-        let frame = StageFrame::at_cursor(&self.playback, SeenBy::Observer);
+        let frame = self.frame();
         match action {
             Action::Watch(frames) => self.watch(Speed::Fixed(Rate::REAL), *frames, 90_000, checks)?,
             Action::WatchSlowly(frames) => self.watch(Speed::Requests, *frames, 250_000, checks)?,
@@ -110,10 +110,14 @@ impl Visitor {
         self.observer.check_history(&self.playback, checks)
     }
 
+    /// The stage as it is now.
+    pub(super) fn frame(&self) -> StageFrame {
+        StageFrame::at_cursor(&self.playback, SeenBy::Observer)
+    }
+
     /// What the narration says now.
     pub(super) fn statements(&self) -> Vec<Statement> {
-        let frame = StageFrame::at_cursor(&self.playback, SeenBy::Observer);
-        StoryPanel::at_cursor(&self.playback, &frame, Audience::Driver).statements
+        StoryPanel::at_cursor(&self.playback, &self.frame(), Audience::Driver).statements
     }
 
     /// Every way to change one switch or choice of All settings.
@@ -167,6 +171,12 @@ impl Visitor {
             Action::ToggleLink(one, other) if node(one) != node(other) => {
                 let link = LinkSpec::both(node(one), node(other));
                 if is_broken(frame, link.from, link.to) { Command::Heal(link) } else { Command::Cut(link) }
+            }
+            Action::Cut(size, by) => {
+                let ends = frame.nodes.iter().map(|it| it.id.into()).chain(frame.clients.iter().map(|it| it.id.into()));
+                let is_cut_off = |end: &Endpoint| end.node().map_or(*end == client(by).into(), |it| it.0 <= size);
+                let (one, other) = ends.partition(is_cut_off);
+                Command::Partition { groups: vec![one, other] }
             }
             Action::HealAll => Command::HealAll,
             Action::ChangeSides(moved) => {

@@ -173,6 +173,8 @@ impl ProtocolView for Backup {
 pub(crate) fn hidden_adds(cluster: &dyn AnyWorld, node: NodeId) -> Option<i64> {
     let it = cluster.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
     (it.config().reads == ReadRouting::Primary && !it.config().shows_unconfirmed).then_some(())?;
+    // After a restart, it has yet to hear how much of its log is committed.
+    (it.commit_index() > 0).then_some(())?;
     let amount = |entry: &Entry| match entry.content {
         EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => amount,
         _ => 0,

@@ -11,7 +11,7 @@ use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_protocols::raft::node::{Configuration, Index};
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_sim::sim::World;
+use netsplit_sim::sim::{NodeStatus, World};
 
 use crate::family::protocol_view::ProtocolView;
 use crate::panels::inspector::{InspectContext, InspectorPage};
@@ -39,7 +39,7 @@ impl ProtocolView for Clocked {
         let (at, members) = (stage::newest_leader(world, 0)?.1, NodeSet::first(world.config().nodes));
         Some(WriteQuorum {
             coordinator: at,
-            responders: members,
+            responders: world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(id, _)| id).collect(),
             required: majority(members.len()) - 1,
             kind: QuorumKind::Majority,
         })

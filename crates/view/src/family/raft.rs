@@ -4,7 +4,7 @@ mod board;
 mod indexing;
 mod inspector;
 mod log;
-mod stage;
+pub(super) mod stage;
 mod text;
 mod under_replicated;
 pub mod words;

@@ -120,6 +120,11 @@ pub fn inspect_as(
     page.title = terms.reword(&page.title);
     for row in page.sections.iter_mut().flat_map(|section| &mut section.rows) {
         row.name = terms.reword(&row.name);
+        for part in &mut row.value {
+            if let Inline::Text(text) = part {
+                *text = terms.reword(text);
+            }
+        }
     }
     Some(if is_observer { page } else { InspectorPage { causes: Vec::new(), ..page } })
 }

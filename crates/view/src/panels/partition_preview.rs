@@ -71,10 +71,10 @@ fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize
     let here = frame.nodes.iter().filter(|node| side.contains(node.id) && node.is_running()).count();
     match frame.node(writer).is_some_and(NodeFrame::is_running) {
         true if side.contains(writer) && here < copies => {
-            format!("serves reads; writes to {writer} wait for replicas on another side")
+            format!("writes to {writer} wait for replicas on another side")
         }
-        true if side.contains(writer) => format!("{writer} accepts writes, and every node serves reads"),
-        _ => "serves reads, which may be stale, but accepts no writes".to_owned(),
+        true if side.contains(writer) => format!("{writer} accepts writes"),
+        _ => "accepts no writes".to_owned(),
     }
 }
 
@@ -124,7 +124,10 @@ fn preview_by_majority(
             () if must_elect && here().any(|node| node.awaits_operator) => {
                 format!("{count} of {of}, a majority, but it takes no writes until an operator promotes a primary")
             }
-            () if run >= need => format!("{count} of {of}, a majority, so this side stays available"),
+            () if must_elect && frame.lock.as_ref().is_none_or(|it| !it.terms.are_independent) => {
+                format!("{count} of {of}, a majority, so this side can win an election")
+            }
+            () if run >= need => format!("{count} of {of}, a majority, so this side can go on"),
             () if let Some(node) = primary => {
                 let until = PrimaryLimit::clause(PrimaryLimit::of(rules, run.saturating_sub(1)));
                 format!("{count} of {of}, no majority, but {node} still acknowledges writes{until}")
@@ -156,10 +159,8 @@ fn preview_by_quorum(frame: &StageFrame, rules: &QuorumSetup, sides: &[(NodeSet,
         sides.iter().filter_map(|(nodes, clients)| side_line(*nodes, clients, &words(*nodes))).collect();
     let all_sides: Vec<SideConnectivity<'_>> = sides.iter().map(|(nodes, _)| side_nodes(*nodes)).collect();
     if rules.may_conflict(&all_sides) {
-        lines.push(
-            "More than one side can acknowledge writes to the same key. They conflict when the partition heals."
-                .to_owned(),
-        );
+        lines
+            .push("More than one side can acknowledge writes to the same key, so the replicas can diverge.".to_owned());
     }
     lines
 }
@@ -203,7 +204,7 @@ mod tests {
         assert_eq!(
             preview(&five, &AvailabilityRule::Majority, &sides),
             [
-                "n3, n4, n5 and Bob: 3 of 5, a majority, so this side stays available.",
+                "n3, n4, n5 and Bob: 3 of 5, a majority, so this side can win an election.",
                 "n1, n2 and Alice: 2 of 5, no majority, so no write can be acknowledged.",
             ]
         );
@@ -225,7 +226,7 @@ mod tests {
     fn storage_is_not_counted_as_a_voter() {
         let lock_service = frame(&[DisplayRole::Leader, F, F, DisplayRole::Storage]);
         let told = preview(&lock_service, &AvailabilityRule::Majority, &[side(&[2, 3]), side(&[1, 4])]);
-        assert_eq!(told[0], "n2 and n3: 2 of 3, a majority, so this side stays available.");
+        assert_eq!(told[0], "n2 and n3: 2 of 3, a majority, so this side can win an election.");
         assert_eq!(told[1], "n1 and n4: 1 of 3, no majority, so no write can be acknowledged.");
     }
 

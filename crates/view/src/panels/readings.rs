@@ -43,6 +43,7 @@ use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::Outcome;
 
 use crate::playback::Playback;
+use crate::stage::client_cards::is_still_served;
 use crate::text::describe::{Names, describe_operation, describe_outcome, short_outcome};
 use crate::trace::index::{OperationSpan, TraceIndex};
 use linearizability::IncrementalChecker;
@@ -61,6 +62,8 @@ pub struct Readings {
     pub consistency: LinearizabilityReport,
     /// The reads that missed an acknowledged write.
     pub stale_reads: Vec<OpId>,
+    /// How many writes some node has given up on while another still serves them. They don't count as lost yet.
+    pub still_served: usize,
     /// Whether any read could have revealed a problem.
     pub read_coverage: ReadCoverage,
     /// How many operations got a response in time.
@@ -109,8 +112,14 @@ impl ReadingsTracker {
         self.checker.advance(playback);
         let run = RunPrefix::at_cursor(playback);
         let report = self.checker.report_at(&run);
-        let promises = violations::collect_violations(&run, playback, &report);
-        let replicas = replicas::measure_convergence(&run);
+        let mut promises = violations::collect_violations(&run, playback, &report);
+        let mut replicas = replicas::measure_convergence(&run);
+        let mut still_served = 0;
+        for lost in replicas.iter_mut().map(|it| &mut it.lost_writes).chain([&mut promises.lost_writes]) {
+            still_served += lost.len();
+            lost.retain(|it| !run.trace_index.operation(it.op).is_some_and(|write| is_still_served(playback, write)));
+            still_served -= lost.len();
+        }
         let untold = availability::unresolved_operations(&run);
         let leaders = traffic::current_leaders(&run);
         let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
@@ -135,6 +144,7 @@ impl ReadingsTracker {
             now: run.now,
             headline: headline::choose_headline(&run, &parts),
             stale_reads,
+            still_served,
             read_coverage: readers,
             availability: availability::measure_availability(&run),
             unresolved: untold,

@@ -110,22 +110,20 @@ impl Score {
             score.stale_reads.add(read.ended.as_ref().map_or(read.invoked_at, |(end, _)| end.at), read.op, since);
         }
         let discarded = readings.convergence.iter().flat_map(|replicas| &replicas.lost_writes);
-        let (doomed, gone): (Vec<_>, Vec<_>) = (readings.violations.lost_writes.iter().chain(discarded))
-            .partition(|write| is_write_still_readable(playback, write.op));
-        for write in gone {
+        for write in readings.violations.lost_writes.iter().chain(discarded) {
             score.lost_writes.add(write.at, write.op, since);
         }
-        score.writes_at_risk = writes_at_risk(playback) + doomed.len();
+        score.writes_at_risk = writes_at_risk(playback) + readings.still_served;
         score.verdict = match &readings.consistency.verdict {
             LinearizabilityResult::NoOperations => Verdict::NoRequests,
             LinearizabilityResult::Linearizable => Verdict::Linearizable,
             LinearizabilityResult::NotLinearizable(wrong) => Verdict::NotLinearizable(wrong.at, wrong.op),
             LinearizabilityResult::Undecided(_) => Verdict::Undecided,
         };
-        if let (Verdict::NotLinearizable(at, op), 0) =
-            (score.verdict, score.stale_reads.count + score.lost_writes.count)
+        if let (Verdict::NotLinearizable(_, op), 0) = (score.verdict, score.stale_reads.count + score.lost_writes.count)
         {
-            (score.is_verdict_older, score.has_read_gone_back) = (at < since, goes_back(playback, op));
+            score.is_verdict_older = index.operation(op).is_some_and(|it| it.invoked_at < since);
+            score.has_read_gone_back = goes_back(playback, op);
         }
         score
     }
@@ -152,10 +150,10 @@ impl Score {
         })
     }
 
-    /// Whether a write was lost without any response showing it. The history is linearizable then, but only by luck.
+    /// Whether the history is only linearizable by luck: a write was lost or missed, and no response shows it.
     #[must_use]
     pub fn has_unseen_loss(&self) -> bool {
-        self.verdict == Verdict::Linearizable && self.lost_writes.count > 0
+        self.verdict == Verdict::Linearizable && self.lost_writes.count + self.stale_reads.count > 0
     }
 
     /// The number of requests that have ended, one way or another.

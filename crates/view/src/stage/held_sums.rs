@@ -1,6 +1,6 @@
 //! Finds the adds that made the sums which a node holds of a shared counter.
 
-use netsplit_protocols::leaderless::node::{Leaderless, Versions};
+use netsplit_protocols::leaderless::node::{Leaderless, SiblingValue, Versions};
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Update, Value};
 
@@ -14,18 +14,7 @@ const ADDS_SEARCHED: usize = 1_024;
 /// How many committed entries are searched for adds. Some are reads or no-ops.
 const ENTRIES_SEARCHED: usize = 16;
 
-/// The latest adds before the playback position that made each of these sums. Equal siblings come from different adds.
-pub(crate) fn adds_behind(playback: &Playback, sums: impl Iterator<Item = i64>) -> Vec<Option<&AppliedAdd>> {
-    let mut used: Vec<OpId> = Vec::new();
-    let find = |sum: i64| {
-        let add = recent_adds(playback).find(|add| add.values[1] == sum && !used.contains(&add.op))?;
-        used.push(add.op);
-        Some(add)
-    };
-    sums.map(find).collect()
-}
-
-/// The add behind each version that a node holds. A CRDT's merged sum has none, and neither has the initial value.
+/// The add behind each version that a node holds. The initial value, a CRDT's merged sum and a client's write-back have none.
 pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&AppliedAdd>> {
     let cluster = playback.session().cluster();
     let Some(world) = cluster.downcast::<Leaderless>() else { return Vec::new() };
@@ -35,12 +24,15 @@ pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&App
             let stamp = register.newest().map(|it| it.stamp);
             vec![recent_adds(playback).find(|add| add.result().1 == stamp)]
         }
-        Some(_) => {
-            let values = cluster.values(node, &key).unwrap_or_default();
-            adds_behind(
-                playback,
-                values.iter().map_while(|it| if let Value::Int(sum) = it { Some(*sum) } else { None }),
-            )
+        Some(versions) => {
+            let mut siblings: Vec<&SiblingValue> =
+                if let Versions::Siblings(it) = versions { it.values().collect() } else { Vec::new() };
+            let behind = |value: &Value| {
+                let place = siblings.iter().position(|it| it.content.value() == Some(value));
+                let written_at = place.map(|at| siblings.remove(at).at);
+                recent_adds(playback).find(|add| Value::Int(add.values[1]) == *value && add.written_at == written_at)
+            };
+            cluster.values(node, &key).unwrap_or_default().iter().map(behind).collect()
         }
         None => Vec::new(),
     }

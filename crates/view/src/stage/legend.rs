@@ -223,7 +223,8 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
     let is_drawn =
         |hue: Hue| discs().any(|disc| disc.merged_hues.is_none() && disc.items.iter().any(|item| item.hue == hue));
     let (mut entries, is_whole) = (Vec::new(), frame.sides.is_empty());
-    if system.has_leaders() && (is_whole || discs().any(|disc| disc.pending_hue.is_some())) {
+    let has_rings = system.has_leaders() && !matches!(system, System::Clocked(_));
+    if has_rings && (is_whole || discs().any(|disc| disc.pending_hue.is_some())) {
         entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
     }
     for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
@@ -240,7 +241,7 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
         (
             Mark::Remark,
             frame.map.is_none() && frame.nodes.iter().any(is_empty),
-            "Empty nodes hold no replica of the counter.",
+            "Not every node holds a replica of the counter.",
         ),
         (Mark::Remark, frame.map.is_some(), MAP_REMARK),
         (Mark::Message, is_plain && !frame.links.is_empty(), "Message"),

@@ -18,7 +18,7 @@ pub use projection::{COAST_UNITS_PER_DEGREE, REGIONS_BOUNDS, project, project_si
 
 use netsplit_session::lesson::{current_sites, move_command};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
-use netsplit_sim::sim::{Command, LinkHealth, Site, World};
+use netsplit_sim::sim::{ClientView, Command, Contact, LinkHealth, Site, World};
 
 use crate::family::protocol_view::ProtocolView;
 
@@ -41,8 +41,13 @@ impl MapFrame {
         if sites.is_empty() {
             return None;
         }
+        // A client that reads nearby sends its writes straight to the leader.
+        let contact = |client: &ClientView<'_>| match client.config.contact {
+            Contact::ReadsNear(node) => P::write_quorum(world, node).map_or(node, |it| it.coordinator),
+            _ => client.contact,
+        };
         let mut clients: Vec<(Option<ClientId>, NodeId)> =
-            world.clients().map(|(id, client)| (Some(id), client.contact)).collect();
+            world.clients().map(|(id, client)| (Some(id), contact(&client))).collect();
         if clients.is_empty() {
             clients.push((None, NodeId(1)));
         }
@@ -64,11 +69,11 @@ impl MapFrame {
         move_command(who, to, &self.sites)
     }
 
-    /// The responses that a client's write waits for, and the client's round-trip time to its contact node.
+    /// The responses that a client's write waits for, and the client's round-trip time to the node that waits.
     fn write_path(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<(&WriteQuorum, Option<SimDuration>)> {
         let own = self.write_quorums.iter().find(|(of, ..)| client.is_some() && *of == client);
         let (_, contact, awaited) = own.or(self.write_quorums.first())?;
-        Some((awaited, client.and_then(|client| trips.between(client.into(), (*contact).into()))))
+        Some((awaited, client.and_then(|client| trips.through(client, *contact, awaited.coordinator))))
     }
 
     /// The round-trip times from a node or client to each node, and the write latency, for screen readers.
@@ -108,6 +113,12 @@ impl RoundTrips {
     pub fn between(&self, one: Endpoint, other: Endpoint) -> Option<SimDuration> {
         let joins = |from: Endpoint, to: Endpoint| (from, to) == (one, other) || (from, to) == (other, one);
         self.0.iter().find(|(from, to, _)| joins(*from, *to)).and_then(|(.., length)| *length)
+    }
+
+    /// The round-trip time from a client to a node, by way of its `contact`, which forwards its requests.
+    fn through(&self, client: ClientId, contact: NodeId, node: NodeId) -> Option<SimDuration> {
+        let onwards = if contact == node { SimDuration(0) } else { self.between(contact.into(), node.into())? };
+        Some(self.between(client.into(), contact.into())? + onwards)
     }
 
     /// The round-trip times after a move command.

@@ -189,7 +189,7 @@ pub fn lowest_node(layout: &Layout) -> Option<&NodeLayout> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::stage::mechanisms::{Rivalry, RivalryKind};
+    use crate::stage::mechanisms::RivalryKind;
     use crate::stage::network_edits::tests::playground;
     use crate::stage::nodes::blank_frame;
 
@@ -215,9 +215,7 @@ mod tests {
     fn a_superseded_leader_is_a_zombie_but_a_replaced_primary_keeps_its_crown() {
         let mut frame = cluster(&[(DisplayRole::StaleLeader, 1), (DisplayRole::Follower, 1), (DisplayRole::Leader, 2)]);
         assert_eq!(pills(&frame, false), ["n1 Zombie leader term 1", "n3 Leader term 2"]);
-        let (old, new, kind) = (NodeId(1), NodeId(3), RivalryKind::TwoPrimaries);
-        frame.mechanisms.rivalry =
-            Some(Rivalry { old, old_term: 1, new, new_term: 2, kind, has_primary: true, is_ongoing: true });
+        frame.mechanisms.superseded = vec![(NodeId(1), RivalryKind::TwoPrimaries)];
         assert_eq!(pills(&frame, true), ["n1 Primary epoch 1", "n3 Primary epoch 2"]);
     }
 

@@ -50,6 +50,8 @@ pub struct Mechanisms {
     /// The ends of the nodes' logs, while the logs disagree.
     pub logs: Vec<NodeLog>,
     pub rivalry: Option<Rivalry>,
+    /// What harm each superseded leader can do. There may be more than the one in `rivalry`.
+    pub(super) superseded: Vec<(NodeId, RivalryKind)>,
     pub merge: Option<MergeCard>,
     pub step_down: Option<StepDown>,
     /// The read of siblings for which the run has paused.
@@ -107,13 +109,13 @@ impl Mechanisms {
     /// Whether a superseded leader is still drawn as a leader, because it can go on acknowledging writes.
     #[must_use]
     pub fn keeps_crown(&self, node: NodeId) -> bool {
-        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind.can_acknowledge())
+        self.superseded.iter().any(|(old, kind)| *old == node && kind.can_acknowledge())
     }
 
     /// Whether a node is a superseded primary that has stopped serving, because it has no lease.
     #[must_use]
     pub fn is_fenced(&self, node: NodeId) -> bool {
-        self.rivalry.is_some_and(|rivalry| rivalry.old == node && rivalry.kind == RivalryKind::Fenced)
+        self.superseded.contains(&(node, RivalryKind::Fenced))
     }
 
     /// The same facts as sentences, for screen readers.
@@ -146,6 +148,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     // No node or client can tell that there is a rival, a partition, or a version elsewhere.
     if seen_by == SeenBy::Observer {
         shown.rivalry = rivalry::find_rivalry(&now);
+        shown.superseded = rivalry::superseded_leaders(&now, shown.rivalry);
         shown.side_hues = side_notes::side_hues(&now);
         if !frame.has_counter {
             shown.logs = logs::disagreeing_logs(&now, shown.rivalry.is_some());

@@ -11,6 +11,7 @@ use crate::family::backup::hidden_adds;
 use crate::family::run_view::view_of;
 use crate::playback::Playback;
 use crate::stage::apps::{shared_text, text_box};
+use crate::trace::index::OperationSpan;
 
 /// The maximum number of values or set elements shown in a node's circle.
 const MAX_ITEMS: usize = 3;
@@ -73,7 +74,7 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
             (Some((_, op)), [value]) if frame.has_counter => {
                 let pending_hue = match playback.trace_index().operation(op).filter(|_| seen_by == SeenBy::Observer) {
                     // This node hasn't heard of the commit yet, so it is merely behind.
-                    Some(add) if add.committed.is_some_and(|when| when.record.0 < playback.records_at_cursor()) => None,
+                    Some(add) if is_committed(playback, add) => None,
                     Some(add) => Some(client_hue(add.client)),
                     None => Some(Hue::Neutral),
                 };
@@ -92,6 +93,12 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     if is_text {
         frame.texts = super::text_on_sheet::text_versions(frame, cluster, &key);
     }
+}
+
+/// Whether a write has been committed. In split brain, an index that both primaries commit is only recorded for the first.
+fn is_committed(playback: &Playback, write: &OperationSpan) -> bool {
+    let acknowledged = write.ended.as_ref().filter(|_| write.is_acknowledged()).map(|(end, _)| *end);
+    write.committed.or(acknowledged).is_some_and(|when| when.record.0 < playback.records_at_cursor())
 }
 
 /// Gives the latest write its client's colour, on the discs and on that client's card, where the stage follows it: on a

@@ -87,7 +87,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
             Kind::Started { node, incarnation } => {
                 format!("{node} restarts with what is on its disk (start {incarnation})")
             }
-            Kind::Stopped { node, lost_writes: 0 } => format!("{node} stops; nothing on its disk is lost"),
+            Kind::Stopped { node, lost_writes: 0 } => format!("{node} stops"),
             Kind::Stopped { node, lost_writes } => {
                 let lost = count(u64::from(*lost_writes), "write", "writes");
                 format!("{node} stops, and loses {lost} that hadn't reached its disk")
@@ -109,7 +109,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
             }
             Kind::Held { from, to } => {
                 let (from, to) = (names.endpoint(*from), names.endpoint(*to));
-                format!("{to} is busy, so a message from {from} waits: {}", self.describe_message(cause))
+                format!("a message from {from} waits in {to}'s inbox: {}", self.describe_message(cause))
             }
             Kind::Delivered { from, to } => {
                 format!(
@@ -162,7 +162,7 @@ impl<'a, P: Vocabulary> Describer<'a, P> {
     fn describe_missing_replies(&self, party: Endpoint, members: NodeSet, drops: &[RecordId]) -> String {
         let found = format!("{} got no response from {}", self.names.endpoint(party), list(members.iter()));
         if drops.is_empty() {
-            return format!("{found}; no message was lost");
+            return format!("{found}; no message between them was lost");
         }
         let mut reasons: Vec<&str> = drops.iter().filter_map(|&drop| self.drop_reason(drop)).collect();
         netsplit_sim::base::sort(&mut reasons);

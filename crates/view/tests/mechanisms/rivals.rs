@@ -28,7 +28,7 @@ fn split_brain_begins_when_both_primaries_have_acknowledged_a_write() {
         tallies(&both),
         ["n4 | Needs no quorum | so writes can be lost", "n1 | Needs no quorum | so writes can be lost"]
     );
-    assert_eq!(notes(&both), ["n4 was promoted when n1 went silent", "n1 doesn’t know it was replaced"]);
+    assert_eq!(notes(&both), ["n4 has taken over", "n1 doesn’t know it was replaced"]);
     assert!(both.mechanisms.summary().starts_with("Split brain: both sides acknowledge writes."));
 }
 

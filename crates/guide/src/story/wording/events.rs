@@ -20,7 +20,7 @@ impl<'a> Wording<'a> {
             }
             DeposedLog::Conflicts => format!("{leader} leads term {term}, and its log lacks {node}’s latest entries."),
             DeposedLog::Replaced { requests, has_acknowledged } => match (requests.len(), self.whose_adds(requests)) {
-                (0, _) => format!("{leader}’s entries replace its own, none of which is a client’s."),
+                (0, _) => format!("{leader}’s entries replace its own, none of which is an add."),
                 (_, adds) if *has_acknowledged => format!("{leader}’s entries replace {adds}."),
                 (1, add) => {
                     format!(
@@ -45,7 +45,7 @@ impl<'a> Wording<'a> {
         match recovery {
             Recovery::Deposed(node, term) => {
                 let detail = format!(
-                    "{node} saw {} {term} and stepped down. Its uncommitted entries were overwritten, but none had been acknowledged.",
+                    "{node} saw {} {term} and stepped down. Its latest entries were overwritten, but none had been acknowledged.",
                     self.0.trace_index().term_name()
                 );
                 Words::new(headline, &detail)

@@ -33,7 +33,7 @@ fn resolution(conflicts: Conflicts) -> &'static str {
 
 pub(super) fn every_side_answers(conflicts: Conflicts) -> Words {
     let detail = format!(
-        "Any node answers on its own, so reads can be stale. If two writes conflict, {}.",
+        "One replica is enough to answer, so reads can be stale. If two writes conflict, {}.",
         resolution(conflicts)
     );
     Words::new("AP: every side of the partition keeps answering.", &detail)
@@ -44,13 +44,13 @@ pub(super) fn sides_diverge(writing: usize, sides: usize, w: u8, conflicts: Conf
         2 => Words::new(
             "Both sides acknowledge, so replicas diverge.",
             &format!(
-                "With W = {w}, neither side waits for the other. When the two writes meet, {}.",
+                "With W = {w}, neither side waits for the other. When their versions meet, {}.",
                 resolution(conflicts)
             ),
         ),
         _ => Words::new(
             &format!("{} sides acknowledge different writes.", number_word(writing)),
-            &format!("With W = {w}, no side waits for another, so the replicas diverge until you heal the links."),
+            &format!("With W = {w}, they don’t wait for each other, so the replicas diverge until you heal the links."),
         ),
     }
 }
@@ -60,7 +60,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
         InPartition::BothDiverge => "both sides answer, and they diverge",
         InPartition::EverySideAnswers => "every side keeps answering",
         InPartition::MayLoseWrites => "writes go on, but some may be lost",
-        InPartition::AwaitsPrimary => "writes wait for a new primary",
+        InPartition::AwaitsPrimary => "no primary can take writes yet",
         InPartition::OneSideWrites => "at most one side takes writes",
         InPartition::NoQuorum => "without a quorum, no new write commits",
         InPartition::MinorityWaits => "the majority goes on, the minority waits",
@@ -75,11 +75,15 @@ impl Wording<'_> {
         Words::detail(&format!("{name}’s side has enough replicas, but the last read waited for one outside it."))
     }
 
-    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool) -> Words {
+    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize) -> Words {
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
         let (role, roles) = if has_primary { ("primary", "primaries") } else { ("leader", "leaders") };
+        let headline = |of_two: String| match crowns {
+            ..3 => of_two,
+            _ => format!("{} nodes each act as the {role}.", number_word(crowns)),
+        };
         match rivalry.kind {
             RivalryKind::SplitBrain => {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
@@ -88,19 +92,21 @@ impl Wording<'_> {
                     doomed.map_or_else(|| format!("the writes that {new} lacks"), |write| self.acknowledged(write));
                 let when = if is_healed { format!("{old} hears from {new}") } else { "the partition heals".to_owned() };
                 Words::new(
-                    &format!("Split brain: two {roles}, two histories."),
+                    &headline(format!("Split brain: two {roles}, two histories.")),
                     &format!("{cause} the old {role}. When {when}, {term} wins and {doomed} will be lost."),
                 )
             }
             RivalryKind::TwoPrimaries => Words::new(
-                &format!("Two {roles}: {old} doesn’t know it was replaced."),
+                &headline(format!("Two {roles}: {old} doesn’t know it was replaced.")),
                 &format!(
-                    "{new} has taken over in {term}, but nothing stops {old}. If both acknowledge a write, that is split brain."
+                    "{new} has taken over in {term}, but nothing fences {old}. If both acknowledge a write, that is split brain."
                 ),
             ),
             RivalryKind::Fenced => Words::new(
                 &format!("{old} is fenced, so there is no split brain."),
-                &format!("{old} has no lease any more, so it rejects writes. {new} has taken over in {term}."),
+                &format!(
+                    "{old} has no lease any more, so it can’t acknowledge writes. {new} has taken over in {term}."
+                ),
             ),
             RivalryKind::Zombie => {
                 let detail = if has_primary || !system.switched_off().is_empty() {
@@ -162,7 +168,7 @@ pub(super) fn majority_commits(minority_waits: bool) -> Words {
 
 pub(super) fn healed(replicas_differ: bool) -> Words {
     let detail =
-        if replicas_differ { "The replicas don’t all hold the same value yet." } else { "No link is cut any more." };
+        if replicas_differ { "The nodes don’t all hold the same value yet." } else { "No link is cut any more." };
     Words::new("The partition has healed.", detail)
 }
 

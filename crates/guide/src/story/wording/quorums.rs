@@ -2,7 +2,7 @@
 
 use netsplit_session::lesson::System;
 use netsplit_sim::base::ClientId;
-use netsplit_sim::protocol::Class;
+use netsplit_sim::protocol::{Class, Otherwise};
 use netsplit_view::stage::map::format_whole_ms;
 use netsplit_view::stage::mechanisms::{Tally, TallyState, TallySubject};
 use netsplit_view::text::describe::list;
@@ -35,7 +35,9 @@ impl Wording<'_> {
         let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
         let who = if is_at_leader { "The leader".to_owned() } else { node.to_string() };
         let nodes = if members < self.scenario().world.nodes && !tally.has_leader { "replicas" } else { "nodes" };
-        let needs = format!("a {request} needs {needed} of the {members} {nodes}.");
+        // Followers may serve reads without a quorum.
+        let which = if tally.has_leader && !is_write { "this" } else { "a" };
+        let needs = format!("{which} {request} needs {needed} of the {members} {nodes}.");
         // The set shrinks when a replica falls behind, so it is no quorum of a fixed size.
         let is_in_sync_set = is_write && matches!(&self.scenario().system, System::Backup(it) if it.has_in_sync_set());
         let headline = |usual: String, verb: &str| match is_in_sync_set {
@@ -79,8 +81,17 @@ impl Wording<'_> {
 
     pub(super) fn trade_off(&self, class: Class, lag: Option<&ReplicationLag>) -> Words {
         let [strict, fast_reads, available, _] = Class::ALL;
+        if let System::Leaderless(config) = &self.scenario().system
+            && class.otherwise == Otherwise::BeFast
+            && (config.r > 1 || config.r + config.w > config.n)
+        {
+            let (n, r, w) = (config.n, config.r, config.w);
+            let claim = if r + w > n { "quorums alone aren’t linearizable" } else { "a read can miss a write" };
+            let detail = format!("A read waits for {r} of the {n} replicas, and a write for {w}.");
+            return Words::new(&format!("{class}: {claim}."), &detail);
+        }
         let headline = match class {
-            _ if class == strict => "PC/EC: every read is fresh, but pays latency.",
+            _ if class == strict => "PC/EC: fresh reads, at the cost of latency.",
             // Raft's leader may still confirm its own reads with a quorum.
             _ if class == fast_reads && self.scenario().system.as_raft().is_some() => {
                 "PC/EL: followers read fast, but can be stale."

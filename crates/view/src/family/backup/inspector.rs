@@ -45,10 +45,12 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
             group.add_text(backup.node.to_string(), words);
         }
         if it.config().has_in_sync_set() {
-            group.add_text("in sync, as far as it knows", it.in_sync().to_string());
+            // A primary's proposal only counts once a majority has stored it.
+            let in_sync = it.awaited_backups().map_or(it.in_sync(), |others| others.with(node));
+            group.add_text("in sync, as far as it knows", in_sync.to_string());
         }
         if let Some(leadership) = it.leadership().filter(|leadership| leadership.pending_replies() > 0) {
-            group.add_text("clients that wait for that", leadership.pending_replies().to_string());
+            group.add_text("requests not yet answered", leadership.pending_replies().to_string());
         }
         if it.leadership().is_some_and(|leadership| leadership.is_async_fallback()) {
             group.add_text("replicas", "lagging: it acknowledges writes alone until they catch up");

@@ -88,10 +88,7 @@ impl Describe for BackupNote {
         match self {
             Self::Took { index, request, .. } => format!("stores entry {index}, from {}", names.client(request.client)),
             Self::Copied { first, last } => format!("replicates {}", describe_entry_range(*first, *last)),
-            Self::Erased => {
-                "has lost its disk, and with it every write that no other node has. It accepts no more writes"
-                    .to_owned()
-            }
+            Self::Erased => "has lost its disk, and with it every write that no other node has".to_owned(),
             Self::Confirmed { index } => format!("knows that enough replicas have everything up to entry {index}"),
             Self::GoesOnAlone { index } => {
                 format!(
@@ -134,21 +131,20 @@ impl Describe for BackupNote {
                 format!("rejects {}: too few replicas have responded recently", names.client(request.client))
             }
             Self::OrderRefused { order, why } => format!("refuses to {order}: {}", admin_rejection_reason(*why)),
-            Self::InSync { nodes } if nodes.len() == 1 => "stops waiting for replicas: none is in sync".to_owned(),
-            Self::InSync { nodes } => format!("waits from now on until all of {} have a write", list(nodes.iter())),
+            Self::InSync { nodes } => format!("proposes a new in-sync set: {}", list(nodes.iter())),
             Self::StartedEmpty => "starts empty: its data didn't survive the restart".to_owned(),
         }
     }
 }
 
-/// Describes a log truncation after failover, including which of the dropped writes had been acknowledged.
+/// Describes a log truncation after failover, including which of the dropped entries had been committed.
 fn describe_truncation(first: u64, last: u64, confirmed: u64) -> String {
     let dropped = format!("drops {}, which the new primary does not have", describe_entry_range(first, last));
     match (first + confirmed).checked_sub(1).filter(|_| confirmed > 0) {
         None => dropped,
-        Some(only) if only == first && first == last => format!("{dropped}. It was acknowledged, and is lost"),
-        Some(only) if only == first => format!("{dropped}. Entry {first} was acknowledged, and is lost"),
-        Some(end) => format!("{dropped}. The acknowledged {} are lost", describe_entry_range(first, end)),
+        Some(only) if only == first && first == last => format!("{dropped}. It was committed, and is lost"),
+        Some(only) if only == first => format!("{dropped}. Entry {first} was committed, and is lost"),
+        Some(end) => format!("{dropped}. The committed {} are lost", describe_entry_range(first, end)),
     }
 }
 

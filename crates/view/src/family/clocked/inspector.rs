@@ -1,6 +1,7 @@
 //! The inspector panel of a clocked node: its clock interval, and its role in each Raft group.
 
 use netsplit_protocols::clocked::node::{CLOCK_TIMER, Clocked, DisplayTimestamp, Timestamp};
+use netsplit_protocols::raft::node::RaftRole;
 use netsplit_sim::base::{NodeId, TimerId};
 use netsplit_sim::protocol::Protocol;
 
@@ -30,7 +31,9 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Clocked>, node: NodeId) ->
     let mut groups = InspectorSection::new("Groups");
     for (it, group) in it.into_iter().flat_map(|it| it.groups().iter().map(move |group| (it, group))) {
         let (seen, name) = (group.raft().observe(), |what: &str| format!("{what}{}", group_suffix(group.id())));
-        groups.add_text(name("role"), format!("{}, term {}", seen.role.word(), seen.epoch));
+        let is_pre_candidate = matches!(group.raft().role(), RaftRole::PreCandidate(_));
+        let role = if is_pre_candidate { "pre-candidate" } else { seen.role.word() };
+        groups.add_text(name("role"), format!("{role}, term {}", seen.epoch));
         groups.add_text(name("log"), format!("{} of {} committed", seen.commit_index, seen.last_index));
         groups.add_text(name("has all writes up to"), DisplayTimestamp(group.safe_time()).to_string());
         if let Some(until) = it.lease(group, clock) {

@@ -6,10 +6,11 @@ use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::{Protocol, Role};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
+use crate::family::raft::stage::pending_quorum;
 use crate::stage::clients::describe_pending_request;
 use crate::stage::clocks::visible_skew;
 use crate::stage::nodes::{
-    blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
+    QuorumResponse, blank_frame, cut_links_suffix, down_frame, is_slow, machine_anomalies, short_number, short_value,
 };
 use crate::stage::{DisplayRole, NodeFrame, SeenBy};
 use crate::text::describe::list;
@@ -48,11 +49,15 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
     let is_superseded =
         |group: &GroupReplica| newest_leader(world, group.id().slot()).is_some_and(|(_, newest)| newest != id);
     let is_candidate = it.groups().iter().any(|group| group.raft().observe().role == Role::Candidate);
+    let only_group = it.groups().first().filter(|group| group.id().is_only());
+    let pre_votes = only_group.and_then(|group| pending_quorum(group.raft(), id));
+    let pre_votes = pre_votes.filter(|it| it.counted == QuorumResponse::PreVotes);
     let (look, mut says) = match leader_label(world, led()) {
         Some(says) if seen_by == SeenBy::Observer && led().all(is_superseded) => {
             (DisplayRole::StaleLeader, format!("says: {says}"))
         }
         Some(says) => (DisplayRole::Leader, says),
+        None if pre_votes.is_some() => (DisplayRole::Candidate, "pre-candidate".to_owned()),
         None if is_candidate => (DisplayRole::Candidate, "candidate".to_owned()),
         None => (DisplayRole::Follower, "follower".to_owned()),
     };
@@ -68,7 +73,8 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
     let first = world.config().data.first().and_then(|(key, _)| it.values(key).pop());
     let (value, number) = (first.as_ref().map_or_else(String::new, short_value), first.as_ref().and_then(short_number));
     NodeFrame {
-        term: it.groups().first().filter(|group| group.id().is_only()).map(|group| group.raft().term().0),
+        term: only_group.map(|group| group.raft().term().0),
+        quorum_progress: pre_votes,
         lease_end: lacks_lease.then_some(SimTime::ZERO),
         is_paused,
         is_slow: is_slow(slot),

@@ -36,7 +36,7 @@ impl Describe for ClockedMessage {
     fn describe(&self, names: &Names<'_>) -> String {
         match &self.body {
             ClockedBody::Raft { group, message, .. } => {
-                describe_single_entry(message).unwrap_or_else(|| message.describe(names)) + &group_suffix(*group)
+                describe_entries(message).unwrap_or_else(|| message.describe(names)) + &group_suffix(*group)
             }
             ClockedBody::Read(read) => {
                 format!(
@@ -56,11 +56,14 @@ impl Describe for ClockedMessage {
     }
 }
 
-/// Describes an append with exactly one entry by decoding it, since Raft itself sees only bytes.
-fn describe_single_entry(message: &RaftMessage) -> Option<String> {
+/// Describes an append's only entry by decoding it, since Raft itself sees only bytes. Several are just numbered.
+fn describe_entries(message: &RaftMessage) -> Option<String> {
     let RaftMessage::Append(append) = message else { return None };
     let index = append.previous.index.next();
-    match GroupCommand::from_entry(append.entries.iter().next().filter(|_| append.entries.len() == 1)?)? {
+    if append.entries.len() > 1 {
+        return Some(format!("entries {index} to {}", append.previous.index.0 + append.entries.len() as u64));
+    }
+    match GroupCommand::from_entry(append.entries.iter().next()?)? {
         GroupCommand::Write { stamp, operation, .. } => {
             Some(format!("entry {index}: {operation}, timestamp {}", DisplayTimestamp(stamp)))
         }

@@ -43,11 +43,11 @@ pub(super) fn write_quorum(world: &World<Leaderless>, contact: NodeId) -> Option
     }
     let runs = |node: &NodeId| world.node(*node).is_some_and(|slot| slot.status() == NodeStatus::Up);
     let home: NodeSet = replica.preference_list(&key).iter().copied().filter(runs).collect();
-    let count = copies - usize::from(home.contains(contact)).min(copies);
-    Some(WriteQuorum {
+    // The estimate is for one round at this node. Another node may pass the write on, and a query first makes two rounds.
+    (home.contains(contact) && !world.protocol().queries_timestamp(&key)).then_some(WriteQuorum {
         coordinator: contact,
         responders: home.without(contact),
-        required: count,
+        required: copies.saturating_sub(1),
         kind: QuorumKind::Replicas(copies),
     })
 }

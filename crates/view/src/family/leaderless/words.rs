@@ -113,7 +113,7 @@ impl Describe for LeaderlessNote {
             Self::Wrote { request, key, content, .. } => {
                 let who = names.client(request.client);
                 let what = content.as_ref().map_or_else(|| format!("a change of {key}"), |it| format!("{key} = {it}"));
-                format!("takes {who}'s write, {what}, and sends it to the others")
+                format!("takes {who}'s write, {what}")
             }
             Self::Enough { request, acked, home } => {
                 let (who, missing) = (names.client(request.client), home.difference(*acked));

@@ -205,7 +205,7 @@ fn status_label(raft: &Raft, id: NodeId, look: DisplayRole, status: NodeStatus) 
 }
 
 /// The quorum that a node is collecting: acknowledgements of an entry, or votes.
-pub(super) fn pending_quorum(raft: &Raft, own: NodeId) -> Option<QuorumProgress> {
+pub(crate) fn pending_quorum(raft: &Raft, own: NodeId) -> Option<QuorumProgress> {
     let voters = raft.configuration().voters;
     let members = voters.len() as u8;
     let need = members / 2 + 1;

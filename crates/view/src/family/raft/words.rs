@@ -51,9 +51,9 @@ impl Describe for RaftMessage {
                 format!("vote request for term {term}, asked for by the leader itself, {}", describe_log_end(*last))
             }
             Self::Vote { term, granted: true, ballot: Ballot::Pre } => format!("pre-vote for term {term}"),
-            Self::Vote { term, granted: false, ballot: Ballot::Pre } => format!("no pre-vote: its term is {term}"),
+            Self::Vote { term, granted: false, ballot: Ballot::Pre } => format!("pre-vote denied, term {term}"),
             Self::Vote { term, granted: true, .. } => format!("vote for term {term}"),
-            Self::Vote { term, granted: false, .. } => format!("no vote: its term is {term}"),
+            Self::Vote { term, granted: false, .. } => format!("vote denied, term {term}"),
             Self::Append(append) => describe_append(append, names),
             Self::AppendReply { term, outcome, .. } => describe_append_reply(*term, *outcome),
             Self::InstallSnapshot(install) => {

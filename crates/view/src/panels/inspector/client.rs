@@ -37,7 +37,7 @@ pub(super) fn client_page<P: Vocabulary>(context: &InspectContext<'_, P>, client
 /// The section with the client's contact node, timeout, retries, session and workload.
 fn config_section<P: Vocabulary>(context: &InspectContext<'_, P>, view: &ClientView<'_>) -> InspectorSection {
     let mut section = InspectorSection::new("Client");
-    section.add_row("talks to", vec![context.endpoint_link(view.contact.into())]);
+    section.add_row("prefers", vec![context.endpoint_link(view.contact.into())]);
     section.add_text("waits for a reply", format!("at most {}", short_duration(view.config.timeout)));
     section.add_text(
         "tries",
@@ -46,7 +46,7 @@ fn config_section<P: Vocabulary>(context: &InspectContext<'_, P>, view: &ClientV
             attempts => format!("up to {attempts} times"),
         },
     );
-    section.add_text("session", if view.config.session { "yes: nodes recognise a retry" } else { "none" });
+    section.add_text("session", if view.config.session { "yes: its requests carry an ID" } else { "none" });
     match &view.config.workload {
         Some(workload) => {
             section.add_text(

@@ -200,9 +200,8 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
         if has_primary || first.is_committed || !winner.is_committed {
             return format!("{entries} {} with {leader}’s log.", if is_one { "conflicts" } else { "conflict" });
         }
-        let when = if frame.sides.is_empty() { "Soon" } else { "When the partition heals" };
         let (verb, them) = if is_one { ("isn’t", "it") } else { ("aren’t", "them") };
-        return format!("{entries} {verb} committed. {when}, {leader}’s entries overwrite {them}.");
+        return format!("{entries} {verb} committed. {leader}’s entries overwrite {them} once they reach {node}.");
     }
     if let Some(first) = own.iter().find(|entry| !entry.is_committed) {
         let verb = if first.index == last { "is" } else { "are" };

@@ -28,8 +28,8 @@ pub(super) fn operation_page<P: Vocabulary>(context: &InspectContext<'_, P>, op:
         }
         None => section.add_text("waits for", short_duration(context.now.since(op_span.invoked_at))),
     }
-    if !op_span.operation.update.is_read() {
-        section.add_row("actual outcome", actual_outcome(context, op_span));
+    if let Some(outcome) = actual_outcome(context, op_span).filter(|_| !op_span.operation.update.is_read()) {
+        section.add_row("actual outcome", outcome);
     }
     page.add_section(section);
     page.add_section(attempts_section(context, op_span));
@@ -59,33 +59,31 @@ fn attempts_section<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &Op
     section
 }
 
-/// What actually happened to a write, which the client may not know.
-fn actual_outcome<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> Vec<Inline> {
-    if let Some(committed) = op_span.committed.filter(|point| context.has_happened(point.record)) {
-        let words = match context.trace_index.is_abandoned(op_span) {
-            true => "skipped, because its client had given up by the time it was committed, at ",
-            false => "committed, at ",
-        };
-        return vec![Inline::Text(words.to_owned()), Inline::Moment(committed.at)];
-    }
+/// What actually happened to a write, which the client may not know. `None` if the trace says no more than the response.
+fn actual_outcome<P: Vocabulary>(context: &InspectContext<'_, P>, op_span: &OperationSpan) -> Option<Vec<Inline>> {
     let is_its =
         |request: Option<netsplit_sim::base::RequestId>| request.is_some_and(|request| request.op == op_span.op);
     let losses = context.trace_index.losses();
     let passed = &losses[..losses.partition_point(|loss| context.has_happened(loss.when.record))];
     let gone =
         passed.iter().rev().find(|loss| loss.entries.iter().any(|cell| is_its(cell.entry.request) && cell.is_gone));
-    if let Some(loss) = gone {
-        return vec![Inline::Text("gone from every log since ".to_owned()), Inline::Moment(loss.when.at)];
+    // A failover can discard what an old primary had committed.
+    if let Some(loss) = gone.filter(|loss| op_span.committed.is_none_or(|it| it < loss.when)) {
+        return Some(vec![Inline::Text("gone from every log since ".to_owned()), Inline::Moment(loss.when.at)]);
     }
-    // Leaderless systems have no commit point, so all that counts is whether the write was acknowledged.
+    if let Some(committed) = op_span.committed.filter(|point| context.has_happened(point.record)) {
+        let words = match context.trace_index.is_abandoned(op_span) {
+            true => "skipped, because its client had given up by the time it was committed, at ",
+            false => "committed, at ",
+        };
+        return Some(vec![Inline::Text(words.to_owned()), Inline::Moment(committed.at)]);
+    }
+    // Leaderless systems have no commit point, and an asynchronous primary reports none.
+    let reports_commits =
+        !context.trace_index.leadership_spans().is_empty() && !context.trace_index.is_primary_backup();
     let is_acknowledged = op_span.is_acknowledged()
         && op_span.ended.as_ref().is_some_and(|(point, _)| context.has_happened(point.record));
-    let words = match (context.trace_index.leadership_spans().is_empty(), is_acknowledged) {
-        (false, _) => "not committed",
-        (true, true) => "acknowledged",
-        (true, false) => "not acknowledged",
-    };
-    vec![Inline::Text(words.to_owned())]
+    (reports_commits && !is_acknowledged).then(|| vec![Inline::Text("not committed".to_owned())])
 }
 
 /// The section that explains why an operation's outcome is unknown.
@@ -95,11 +93,10 @@ fn unknown_outcome_section<P: Vocabulary>(
     ended: RecordId,
 ) -> InspectorSection {
     let mut section = InspectorSection::new("Why the outcome is unknown");
-    let patience = short_duration(context.names().timeout(op_span.client));
-    let text = format!(
-        "An attempt timed out after {patience} or lost its connection. The write may have taken effect, or \
-         may do so later."
-    );
+    let text = match op_span.operation.update.is_read() {
+        true => "The client got no definite answer.",
+        false => "The client got no definite answer, so it can’t tell whether the write took effect.",
+    };
     section.add_text("", text);
     let from = RecordId(ended.0.saturating_sub(RECORDS_SEARCHED));
     let near = context.world.trace().iter_from(from).take_while(|record| record.id <= ended);

@@ -70,7 +70,7 @@ impl PrimaryLimit {
         }
     }
 
-    /// The clause that follows "acknowledges writes".
+    /// The clause that follows "acknowledge writes".
     pub(super) fn clause(limit: Option<Self>) -> String {
         match limit {
             Some(Self::Lease | Self::LeaseExpired) => " until its lease expires".to_owned(),
@@ -151,21 +151,21 @@ impl fmt::Display for Forecast {
                 f.write_str("Two primaries can acknowledge writes. Only the new primary’s writes will survive.")
             }
             Self::LonePrimary { node, limit: None, election: Election::Certain } => {
-                write!(f, "{node} keeps acknowledging writes. Once the majority has a new primary, both do.")
+                write!(f, "{node} can still acknowledge writes. Once the majority has a new primary, both can.")
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::Lease), election: Election::Certain } => {
-                write!(
-                    f,
-                    "{node} acknowledges writes until its lease expires. Then the majority promotes a new primary."
-                )
+                write!(f, "{node} rejects writes once its lease expires. Then the majority promotes a new primary.")
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::LeaseExpired), election } => {
                 write!(f, "{node}’s lease has expired, so it rejects writes. {election}")
             }
-            Self::LonePrimary { node, limit, election } => {
-                write!(f, "{node} still acknowledges writes{}. {election}", PrimaryLimit::clause(*limit))
+            Self::LonePrimary { node, limit: Some(PrimaryLimit::SilentBackups), election } => {
+                write!(f, "{node} rejects writes once its backups have been silent too long. {election}")
             }
-            Self::NoLeader(election) => write!(f, "Writes wait for an election. {election}"),
+            Self::LonePrimary { node, limit, election } => {
+                write!(f, "{node} can still acknowledge writes{}. {election}", PrimaryLimit::clause(*limit))
+            }
+            Self::NoLeader(election) => write!(f, "Writes need an election first. {election}"),
             Self::RivalMajorities => {
                 f.write_str("The sides disagree on who the voters are, so each counts a majority and can go on.")
             }
@@ -182,7 +182,7 @@ impl fmt::Display for Forecast {
             Self::NoPrimary => f.write_str("No primary can take writes, and no side has the majority to elect one."),
             Self::SingleWriter { node, waits } => {
                 let but = if *waits { ", and they wait for replicas on the other side" } else { "" };
-                write!(f, "Only {node} accepts writes{but}. Any read on another side may be stale.")
+                write!(f, "Only {node} accepts writes{but}.")
             }
             Self::Quorums(sides) => f.write_str(&describe_sides(sides)),
         }

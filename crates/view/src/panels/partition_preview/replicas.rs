@@ -29,7 +29,7 @@ pub enum AvailabilityRule {
     },
     /// A majority of all voters.
     Majority,
-    /// One node takes all writes, and every node serves reads.
+    /// One node takes all writes.
     SingleWriter {
         node: NodeId,
         /// How many nodes, including the writer, must have a write before it is acknowledged.

@@ -102,9 +102,7 @@ fn wrong_response_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) -> Op
     let is_stale = |op_span: &&OperationSpan| parts.stale_reads.contains(&op_span.op);
     let first = || run.trace_index.operation(*parts.stale_reads.first()?);
     let (op_span, text) = match offender.filter(is_stale).or_else(first) {
-        Some(op_span) => {
-            (op_span, format!("Wrong response: {}, which had been replaced", describe_response(run, op_span)))
-        }
+        Some(op_span) => (op_span, format!("Stale read: {}", describe_response(run, op_span))),
         None => (offender?, "These responses aren't linearizable".to_owned()),
     };
     Some(Headline::new(HeadlineSeverity::WrongResponse, text, detail).with_moment(ended_at(op_span), Some(op_span.op)))
@@ -114,7 +112,7 @@ fn wrong_response_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) -> Op
 /// wrong.
 fn siblings_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Option<Headline> {
     let op_span = non_linearizable_operation(run, report)?;
-    let detail = "They were written concurrently, and no client has resolved the conflict yet.";
+    let detail = "They were written concurrently.";
     Some(
         Headline::new(HeadlineSeverity::Uncertain, describe_response(run, op_span), detail)
             .with_moment(ended_at(op_span), Some(op_span.op)),

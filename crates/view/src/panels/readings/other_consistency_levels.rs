@@ -72,7 +72,7 @@ impl GradeCache {
         let rest = known.unwrap_or_else(|| grade_window(run, &window));
         let mut all = rest.clone();
         self.last = Some((window.history, rest));
-        if has_update(run, is_register_write) {
+        if is_register(run) {
             let followed = RegisterGrader { run, registers };
             all.splice(0..0, [grade_atomic(report), followed.grade_regular(), followed.grade_freshness()]);
         }
@@ -102,9 +102,10 @@ fn has_update(run: &RunPrefix<'_>, is: fn(&Update) -> bool) -> bool {
     run.operations().iter().any(|op_span| is(&op_span.operation.update))
 }
 
-/// Whether an update replaces a key's whole value: a write, a compare-and-set or a delete.
-fn is_register_write(update: &Update) -> bool {
-    matches!(update, Update::Write(_) | Update::CompareAndSet { .. } | Update::Delete)
+/// Whether clients replace whole values. A shared counter is no register, even if a client writes back a total.
+fn is_register(run: &RunPrefix<'_>) -> bool {
+    run.scenario.counter.is_none()
+        && has_update(run, |update| matches!(update, Update::Write(_) | Update::CompareAndSet { .. } | Update::Delete))
 }
 
 /// Runs the non-incremental consistency checks (sequential, causal, set, counter, convergence) on the recent history.
@@ -112,7 +113,7 @@ fn grade_window(run: &RunPrefix<'_>, window: &HistoryWindow<'_>) -> Vec<Grade> {
     let setup = Setup { budget: STEP_BUDGET, ..checker_setup(run.scenario) };
     let grader = WindowGrader { run, window, setup };
     let mut out = Vec::new();
-    if has_update(run, is_register_write) {
+    if is_register(run) {
         out.extend((run.operations().len() <= MAX_SEQUENTIAL_OPS).then(|| grader.grade_sequential()));
         out.push(grader.grade_causal());
     }

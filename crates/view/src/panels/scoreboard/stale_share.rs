@@ -12,6 +12,10 @@ use crate::stage::map::{MapFrame, RoundTrips, quorum_latency};
 /// reader. `None` unless one client writes regularly and another reads from a single nearby replica.
 #[must_use]
 pub fn expected_stale_percent(scenario: &Scenario, map: &MapFrame, trips: &RoundTrips) -> Option<u64> {
+    // The clients of a shared counter take turns, so their reads don't fall at random between the writes.
+    if scenario.counter.is_some() {
+        return None;
+    }
     let clients = &scenario.world.clients;
     let one_way = |from: Endpoint, to: Endpoint| {
         if from == to { Some(0) } else { trips.between(from, to).map(|trip| trip.0 / 2) }

@@ -12,8 +12,6 @@ use crate::stage::locks::wording::granted_token;
 use crate::stage::{Hue, client_hue, locks};
 use crate::trace::index::OperationSpan;
 
-/// The least width of a bar, in pixels, unless widening it would make it overlap another.
-const MIN_WIDTH: f64 = 5.0;
 /// The space between a label and a bar or label beside it, in pixels.
 const PADDING: f64 = 3.0;
 /// The least space between a label and the ends of the bar that it is in, in pixels.
@@ -36,6 +34,11 @@ pub struct RequestBar {
     pub hue: Hue,
     /// `None` if there is no room for one.
     pub label: Option<BarLabel>,
+}
+
+impl RequestBar {
+    /// The least width of a bar, in pixels, unless widening it would make it overlap another.
+    pub const MIN_WIDTH: f64 = 5.0;
 }
 
 /// What a request was and how it ended, in or beside its bar.
@@ -152,7 +155,7 @@ fn widen(bars: &mut [RequestBar], requests: &[Request<'_>], width: f64) {
         let next =
             requests[at + 1..].iter().position(|(_, from, _)| from >= end).map(|after| bars[at + 1 + after].left);
         let limit = next.map_or(width, |left| left - 1.0);
-        bars[at].right = bars[at].right.max((bars[at].left + MIN_WIDTH).min(limit));
+        bars[at].right = bars[at].right.max((bars[at].left + RequestBar::MIN_WIDTH).min(limit));
     }
 }
 

@@ -3,7 +3,7 @@
 
 use std::mem::discriminant;
 
-use netsplit_sim::base::{NodeSet, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 use netsplit_sim::sim::Command;
 
 use super::bundle::StrandBundle;
@@ -41,9 +41,18 @@ const MAX_NOTES: usize = 12;
 const CONCURRENT: &str = "concurrent";
 
 /// The notes about partitions and their healing.
-fn partition_notes(periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
+fn partition_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
+    let has_cut_links = |period: &ConnectivityPeriod| {
+        input.trace_index.cut_links_at(period.record).iter().any(|(from, to)| from.node().and(to.node()).is_some())
+    };
+    let name = |at: usize, period: &ConnectivityPeriod| match period.groups.len() {
+        1 if has_cut_links(period) => "Reconnected",
+        1 => "Healed",
+        sides if at > 0 && sides < periods[at - 1].groups.len() => "Partly healed",
+        _ => "Partition",
+    };
     let changes = periods.iter().enumerate().filter(|(at, period)| *at > 0 || period.is_partitioned());
-    changes.map(|(_, it)| (it.from, if it.is_partitioned() { "Partition" } else { "Healed" }.to_owned())).collect()
+    changes.map(|(at, period)| (period.from, name(at, period).to_owned())).collect()
 }
 
 /// Says what the nodes of some outages do: "n1 crashes", "n1 and n2 crash", "3 nodes crash".
@@ -57,6 +66,13 @@ fn nodes_do<'a>(outages: impl Iterator<Item = &'a Outage>, singular: &str, plura
         count @ 3.. => format!("{count} nodes {plural}"),
         count => format!("{} {}", list(nodes.iter()), if count == 1 { singular } else { plural }),
     }
+}
+
+/// Whether a node's disk was erased at this time.
+fn is_wiped(index: &TraceIndex, node: NodeId, at: SimTime) -> bool {
+    let events = &index.key_events()[index.key_events().partition_point(|it| it.when.at < at)..];
+    let mut then = events.iter().take_while(|it| it.when.at == at);
+    then.any(|it| matches!(it.kind, KeyEventKind::Command(Command::Wipe(wiped)) if wiped == node))
 }
 
 /// The notes about stopped nodes, and about cut links that leave the sides of the network as they were.
@@ -78,6 +94,9 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
         let ended_with =
             || alike().filter(|it| it.until.filter(|end| input.is_visible(end)).map(|end| end.at) == until);
         let (began, ended) = match outage.fault {
+            OutageKind::Down(node) if is_wiped(input.trace_index, node, outage.from.at) => {
+                (format!("{node} wiped"), nodes_do(ended_with(), "restarts", "restart"))
+            }
             OutageKind::Down(_) => {
                 (nodes_do(began_with(), "crashes", "crash"), nodes_do(ended_with(), "restarts", "restart"))
             }
@@ -86,7 +105,10 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
             }
             OutageKind::Link { from, to } if !is_partition(outage.from.at) => {
                 let back = OutageKind::Link { from: to, to: from };
-                let is_both = recent.iter().any(|other| other.from.at == outage.from.at && other.fault == back);
+                let at = outage.from.at;
+                let is_both = recent
+                    .iter()
+                    .any(|it| it.fault == back && it.from.at <= at && it.until.is_none_or(|end| end.at > at));
                 (if is_both { "Link cut" } else { "One-way cut" }.to_owned(), "Link healed".to_owned())
             }
             OutageKind::Link { .. } | OutageKind::Partition(_) => continue,
@@ -110,14 +132,17 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
 
 /// The notes about changes of leader, moves on the map, paused clients and expired leases.
 fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
-    let (mut notes, mut has_had_leader) = (Vec::new(), false);
+    let (mut notes, mut leader) = (Vec::new(), None);
     for event in input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when)) {
         let text = match event.kind {
-            // The first leader is part of starting up.
-            KeyEventKind::Elected { .. } if !std::mem::replace(&mut has_had_leader, true) => continue,
-            KeyEventKind::Elected { node, .. } if input.trace_index.is_primary_backup() => format!("{node} promoted"),
-            KeyEventKind::Elected { node, .. } if input.window_at.is_some() => format!("{node} elected"),
-            KeyEventKind::Elected { node, term, .. } => format!("{node} elected, term {term}"),
+            KeyEventKind::Elected { node, term, .. } => match leader.replace(node) {
+                // The first leader is part of starting up.
+                None => continue,
+                Some(last) if last == node && input.trace_index.is_primary_backup() => format!("{node} leads again"),
+                Some(_) if input.trace_index.is_primary_backup() => format!("{node} promoted"),
+                Some(_) if input.window_at.is_some() => format!("{node} elected"),
+                Some(_) => format!("{node} elected, term {term}"),
+            },
             KeyEventKind::Command(Command::Move { who, .. }) => format!("{} moved", input.names.endpoint(who)),
             KeyEventKind::Command(Command::Sleep { client, .. }) => format!("{} pauses", input.names.client(client)),
             KeyEventKind::Command(Command::Wake(client)) => format!("{} resumes", input.names.client(client)),
@@ -157,7 +182,7 @@ pub(super) fn place_notes(
     let rows = |at: f64| {
         ROWS.into_iter().take(if periods[0].client_groups.len() > 2 || bundle.is_split_at(at) { 1 } else { 2 })
     };
-    let kinds = [partition_notes(periods), fault_notes(input, periods), event_notes(input)];
+    let kinds = [partition_notes(input, periods), fault_notes(input, periods), event_notes(input)];
     // In a window, the band shows where a partition began, so its name can make way for an election.
     let (order, shifts) = if input.window_at.is_some() { ([1, 2, 0], WINDOW_SHIFTS) } else { ([0, 1, 2], 1) };
     for (kind, (time, text)) in

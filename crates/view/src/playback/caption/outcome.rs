@@ -217,7 +217,7 @@ pub(super) fn reply_count_text(have: usize, need: u8) -> String {
 fn rejection_reason(op_span: &OperationSpan, refusal: Refusal, decision: Option<&KeyEventKind>) -> String {
     let contact = op_span.attempts.last().map_or_else(|| "the node".to_owned(), |last| last.to.to_string());
     match refusal {
-        Refusal::NotLeader { hint: Some(leader) } => format!("{contact} followed {leader}"),
+        Refusal::NotLeader { hint: Some(leader) } => format!("{contact} pointed to {leader}"),
         Refusal::NotLeader { hint: None } => format!("{contact} knew no leader"),
         Refusal::Down => format!("{contact} was down"),
         Refusal::Unavailable if decision.is_none() => format!("{contact} couldn't serve the request"),

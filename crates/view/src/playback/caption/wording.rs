@@ -335,7 +335,7 @@ impl CaptionWriter<'_> {
         let client = self.names.client(request.client);
         let text = match refusal {
             Refusal::NotLeader { hint: Some(leader) } => {
-                format!("{node} rejected {client}'s request, because it followed {leader}.")
+                format!("{node} rejected {client}'s request, and pointed to {leader}.")
             }
             Refusal::NotLeader { hint: None } => format!("{node} rejected {client}'s request: it knew no leader."),
             Refusal::Down => format!("{node} was down, so {client}'s request was rejected."),

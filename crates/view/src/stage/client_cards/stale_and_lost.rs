@@ -106,20 +106,25 @@ fn value_after(op_span: &OperationSpan) -> Option<Option<&Value>> {
     }
 }
 
-/// The acknowledged writes that have been lost or undone as of the playback position.
+/// The acknowledged writes that have been lost or undone as of the playback position. Every frame asks, so in a very long
+/// run the earliest are left out.
 pub fn lost_writes(playback: &Playback) -> Vec<OpId> {
-    lost_writes_since(playback, RecordId(0))
+    find_lost_writes(playback, RecordId(0), EVENTS_SEARCHED)
 }
 
 /// The acknowledged writes that were lost or undone between the trace record `since` and the playback position.
 pub fn lost_writes_since(playback: &Playback, since: RecordId) -> Vec<OpId> {
+    find_lost_writes(playback, since, usize::MAX)
+}
+
+fn find_lost_writes(playback: &Playback, since: RecordId, events_searched: usize) -> Vec<OpId> {
     let (trace_index, seen) = (playback.trace_index(), playback.records_at_cursor());
     let events = trace_index.key_events();
     let passed = &events[..events.partition_point(|event| event.when.record.0 < seen)];
     let stranded = trace_index.stranded_writes(seen).filter(|(_, from)| from.record >= since);
     let mut lost_ops: Vec<OpId> = stranded.map(|(op, _)| op).collect();
     let mut restored = Vec::new();
-    for event in passed.iter().rev().take(EVENTS_SEARCHED).take_while(|event| event.when.record >= since) {
+    for event in passed.iter().rev().take(events_searched).take_while(|event| event.when.record >= since) {
         match &event.kind {
             KeyEventKind::Replica(ReplicaEvent::Restored { op }) => restored.push(*op),
             KeyEventKind::Replica(event) => {

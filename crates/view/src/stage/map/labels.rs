@@ -128,7 +128,7 @@ impl MapFrame {
                 let is_read = |node: &NodeId| contacts.contains(&Contact::ReadsNear(*node));
                 let lag =
                     who.node().filter(is_read).and_then(|node| self.lag(node, trips)).filter(|lag| lag.0 >= 5_000);
-                let note = lag.filter(|_| !layout.is_tall).map(|lag| format!(" {} behind", format_whole_ms(lag)));
+                let note = lag.filter(|_| !layout.is_tall).map(|lag| format!(" ≥ {} behind", format_whole_ms(lag)));
                 let label = unplaced(LabelKind::Used, name.to_owned(), note.unwrap_or_default(), width);
                 let centres = around(thing, label.rect);
                 labels.add(label, &centres, 2.0);

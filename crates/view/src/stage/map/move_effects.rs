@@ -53,13 +53,15 @@ impl MapFrame {
         if let Some(node) = who.node().filter(|node| self.leader().is_some_and(|leader| leader != *node)) {
             compare(format!("{node}’s lag"), &|trips| self.lag(node, trips));
         }
-        for (id, _, quorum) in &self.write_quorums {
+        for (id, contact, quorum) in &self.write_quorums {
             let client = clients.iter().find(|client| Some(client.id) == *id);
             compare(client.map_or_else(|| "Writes".to_owned(), |it| format!("{}’s writes", it.name)), &|trips| {
-                let there = id.map_or(Some(SimDuration(0)), |id| trips.between(id.into(), quorum.coordinator.into()));
+                let there = id.map_or(Some(SimDuration(0)), |id| trips.through(id, *contact, quorum.coordinator));
                 Some(there? + quorum_latency(quorum, trips)?)
             });
         }
+        // A client of a deposed primary has no way to the new one, and may be answered all the same.
+        effects.retain(|it| it.before.or(it.after).is_some());
         while effects.len() > MAX_EFFECTS {
             effects.remove(effects.iter().rposition(|it| it.before == it.after).unwrap_or(effects.len() - 1));
         }

@@ -29,7 +29,7 @@ fn world() -> MapFrame {
     MapFrame {
         sites: ends.zip(sites).collect(),
         round_trips: trips([95, 172, 228, 172, 1]),
-        write_quorums: vec![(Some(BOB), NODES[2], quorum)],
+        write_quorums: vec![(Some(BOB), NODES[0], quorum)],
     }
 }
 
@@ -65,9 +65,18 @@ fn labels_name_places_and_round_trips_and_cover_nothing() {
             assert!(gap < 6.0, "Frankfurt is {gap} from its node at {width}");
         }
         if width > 800.0 {
-            assert_eq!(texts[2..6], ["Tokyo 86 ms behind", "95 ms", "172 ms", "228 ms"]);
+            assert_eq!(texts[2..6], ["Tokyo ≥ 86 ms behind", "95 ms", "172 ms", "228 ms"]);
         }
     }
+}
+
+#[test]
+fn a_forwarded_write_travels_by_way_of_the_clients_node() {
+    let mut map = MapFrame { round_trips: trips([95, 76, 24, 172, 230]), ..world() };
+    map.write_quorums[0].1 = NODES[2];
+    let effects = map.move_effects(BOB.into(), &world().round_trips, &[], &[]);
+    let ms = |time: Option<SimDuration>| time.map(|it| it.0 / 1_000);
+    assert_eq!([ms(effects[0].before), ms(effects[0].after)], [Some(230 + 76 + 76), Some(1 + 172 + 95)]);
 }
 
 #[test]

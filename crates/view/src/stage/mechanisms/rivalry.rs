@@ -4,7 +4,7 @@ use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::Now;
 use crate::family::run_view::view_of;
-use crate::stage::NodeFrame;
+use crate::stage::{DisplayRole, NodeFrame};
 use crate::trace::index::LeadershipRole;
 
 /// A leader or primary that has been superseded and doesn't know it.
@@ -57,17 +57,23 @@ impl Rivalry {
     }
 }
 
-/// The newest leader and the one before it, if both are running.
+/// The newest leader and an earlier one, if both are running: the latest that still acknowledges writes, or else the latest.
 pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let (new_term, new) = now.leaders().max()?;
-    let (old_term, old) = now.leaders().filter(|(_, node)| *node != new).max()?;
+    now.leaders().nth(1)?;
     let mut spans = now.index.leadership_spans().iter();
     let elected =
         spans.rfind(|it| it.node == new && it.role == LeadershipRole::Leader && now.has_passed(it.from))?.from;
+    let cluster = now.playback.session().cluster();
+    let still_writes = |node: NodeId| {
+        view_of(cluster).superseded_leader(node).can_acknowledge()
+            && now.acknowledged_write(NodeSet::EMPTY.with(node), elected).is_some()
+    };
+    let others = now.leaders().filter(|(_, node)| *node != new);
+    let (old_term, old) = others.max_by_key(|(term, node)| (still_writes(*node), *term, *node))?;
     let (old_only, new_only) = (NodeSet::EMPTY.with(old), NodeSet::EMPTY.with(new));
     let cut = now.last_cut(old_only, new_only).filter(|cut| cut.until.is_none_or(|until| until > elected));
     let apart_since = cut.map_or(elected, |cut| cut.from.min(elected));
-    let cluster = now.playback.session().cluster();
     let kind = view_of(cluster).superseded_leader(old);
     // A fenced primary also acknowledges writes after the cut, but it has stopped by the time that it is replaced.
     let since = if kind.can_acknowledge() { apart_since } else { elected };
@@ -88,6 +94,14 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let is_running = |node: NodeId| now.frame.node(node).is_some_and(NodeFrame::is_running);
     let is_ongoing = is_able && new_side.is_some() && is_running(old) && is_running(new);
     Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup(), is_ongoing })
+}
+
+/// What harm each superseded leader can do.
+pub(super) fn superseded_leaders(now: &Now<'_>, rivalry: Option<Rivalry>) -> Vec<(NodeId, RivalryKind)> {
+    let view = view_of(now.playback.session().cluster());
+    let stale = now.frame.nodes.iter().filter(|it| it.role == DisplayRole::StaleLeader);
+    let others = stale.map(|it| it.id).filter(|node| rivalry.is_none_or(|it| it.old != *node));
+    others.map(|node| (node, view.superseded_leader(node))).chain(rivalry.map(|it| (it.old, it.kind))).collect()
 }
 
 /// The leaders that have been replaced and can't acknowledge a write. They stay zombies if their successor, or some of the

@@ -1,11 +1,11 @@
 //! The colours of a shared counter's versions, and what each sibling is the sum of.
 
-use netsplit_sim::base::{ClientId, OpId};
+use netsplit_sim::base::{ClientId, NodeId, OpId};
 use netsplit_sim::protocol::Update;
 
 use super::{MergeCard, Now};
 use crate::stage::client_cards::Sibling;
-use crate::stage::held_sums::{adds_behind, adds_held_by};
+use crate::stage::held_sums::adds_held_by;
 use crate::stage::{Hue, NodeFrame, client_hue};
 use crate::trace::index::{AppliedAdd, SiblingRead, WriteBack};
 
@@ -18,8 +18,14 @@ fn hue_of(now: &Now<'_>, add: Option<&AppliedAdd>) -> Option<Hue> {
 /// is neutral unless it conflicts with another, or some side of a partition can't receive it.
 pub(super) fn version_hues(now: &Now<'_>, merge: Option<&MergeCard>) -> Vec<Vec<Hue>> {
     let is_merging = |add: &AppliedAdd| merge.is_some_and(|it| it.versions.iter().any(|it| it.op == Some(add.op)));
+    // A CRDT's add is found by its sum, and another side may have come to the same.
+    let is_elsewhere = |add: &AppliedAdd, node: NodeId| {
+        let side = now.frame.sides.iter().find(|it| it.nodes.contains(node) && !it.nodes.contains(add.node));
+        add.result().1.is_none() && side.and_then(|it| now.cut_off_at(it.nodes)).is_some_and(|cut| cut < add.when)
+    };
     let hues = |node: &NodeFrame| match &adds_held_by(now.playback, node.id)[..] {
         [Some(add)] if is_merging(add) => vec![hue_of(now, Some(add)).unwrap_or_default()],
+        [Some(add)] if is_elsewhere(add, node.id) => Vec::new(),
         [_] if now.frame.sides.is_empty() && matches!(node.disc.hue, Hue::Neutral | Hue::Stale) => Vec::new(),
         [add] => vec![add.map_or(Hue::Neutral, |add| now.frame.write_colours.hue_of(add.op))],
         siblings => siblings.iter().map(|add| hue_of(now, *add).unwrap_or_default()).collect(),
@@ -37,12 +43,11 @@ pub(super) fn read_siblings(now: &Now<'_>, read: &SiblingRead) -> Option<(Client
         Update::Add(amount) => Some(amount),
         _ => None,
     };
-    let sibling = |(option, hue): (&WriteBack, Option<Hue>)| Sibling {
+    let hue = |op: OpId| amount(&op).and(now.index.operation(op)).map(|add| client_hue(add.client));
+    let sibling = |option: &WriteBack| Sibling {
         value: option.value,
-        hue: hue.unwrap_or_default(),
+        hue: hue(option.builds_on).unwrap_or_default(),
         adds: disputed.iter().filter(|op| !option.dropped.contains(op)).filter_map(amount).collect(),
     };
-    let hues =
-        adds_behind(now.playback, options.iter().map(|option| option.value)).into_iter().map(|it| hue_of(now, it));
-    Some((now.index.operation(read.op)?.client, options.iter().zip(hues).map(sibling).collect()))
+    Some((now.index.operation(read.op)?.client, options.iter().map(sibling).collect()))
 }

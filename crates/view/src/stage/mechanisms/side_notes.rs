@@ -53,7 +53,7 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
                 Some(note(format!("{old} {state}"), String::new()))
             }
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
-                Some(note(format!("{new} was promoted when {old} went silent"), String::new()))
+                Some(note(format!("{new} has taken over"), String::new()))
             }
             _ if side.total_voters == 0 => {
                 let (size, all) = (side.nodes.len(), now.frame.nodes.len());

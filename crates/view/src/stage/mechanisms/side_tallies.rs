@@ -85,7 +85,7 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
             Some(config) => {
                 let reads_first = displayed_key(now.playback).is_some_and(|key| config.queries_timestamp(&key));
                 let needed = if reads_first { config.w.max(config.r) } else { config.w };
-                (running().filter(is_replica).count() as u8, config.n, needed)
+                (reach_of_replicas(now, running().filter(is_replica).map(|it| it.id).collect()), config.n, needed)
             }
             None => (side.reach, side.total_voters, side.majority_size()),
         };
@@ -104,6 +104,16 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         }
     };
     now.frame.sides.iter().map(tally).filter(|tally| tally.members > 0).collect()
+}
+
+/// The most of these replicas that one of them reaches directly. One that is catching up after losing its disk can store an
+/// add, but can't coordinate one.
+fn reach_of_replicas(now: &Now<'_>, replicas: NodeSet) -> u8 {
+    let world = now.playback.session().cluster().downcast::<Leaderless>();
+    let is_ready =
+        |node: &NodeId| world.and_then(|it| it.node(*node)?.process()).is_some_and(|it| !it.declines_reads());
+    let reach = |node: NodeId| 1 + now.frame.reached_by(node, replicas.without(node)).len() as u8;
+    replicas.iter().filter(is_ready).map(reach).max().unwrap_or(0)
 }
 
 /// Orders the nodes by how new their value is: by its LWW timestamp, or else by how much has led to it. Clients can

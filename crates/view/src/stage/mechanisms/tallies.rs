@@ -6,6 +6,7 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
 
 use super::{Now, Rivalry};
+use crate::family::run_view::view_of;
 use crate::playback::demo_start::demo_start;
 use crate::stage::nodes::{QuorumResponse, unabridged_operation};
 use crate::stage::values_on_discs::write_hue;
@@ -100,7 +101,10 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     let all = &all[..all.partition_point(|round| now.has_passed(round.from))];
     // What a primary acknowledged before it had to stop would read as what it still does.
     let stopped = rivalry.filter(|it| !it.kind.can_acknowledge()).map(|it| it.old);
-    let is_moot = |round: &QuorumRound| Some(round.node) == stopped && round.needed == 1;
+    let (view, system) = (view_of(now.playback.session().cluster()), &now.playback.session().scenario().system);
+    let writes_alone = matches!(system, System::Backup(it) if !it.has_in_sync_set());
+    let has_stopped = |node| Some(node) == stopped || writes_alone && !view.superseded_leader(node).can_acknowledge();
+    let is_moot = |round: &QuorumRound| round.needed == 1 && has_stopped(round.node);
     let rounds: Vec<&QuorumRound> =
         all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect();
     let (mut tallies, mut tags) = (Vec::new(), Vec::new());

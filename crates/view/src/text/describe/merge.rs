@@ -56,8 +56,8 @@ pub fn describe_note<V: Display>(note: &MergeNote<V>) -> String {
 fn describe_superseding<V: Display>(by: &[V]) -> String {
     match by {
         [] => "a later write, overwritten since then, had seen it".to_owned(),
-        [only] => format!("{only} was written by a client that had seen it"),
-        several => format!("{} were written by those who had seen it", list(several)),
+        [only] => format!("{only} supersedes it"),
+        several => format!("{} supersede it", list(several)),
     }
 }
 
@@ -100,10 +100,7 @@ mod tests {
         b.write(N2, "green");
         assert_eq!(
             describe_merge(&a.merge(&b)),
-            [
-                "dropped blue: green was written by a client that had seen it",
-                "kept both red and green: neither saw the other",
-            ]
+            ["dropped blue: green supersedes it", "kept both red and green: neither saw the other",]
         );
         let mut key: Siblings<&str> = Siblings::new();
         for value in ["a", "b", "c"] {

@@ -342,7 +342,7 @@ impl ReplicaTracker {
             let overwrites = over.filter(|earlier| *earlier < stamp);
             self.lww_writes.insert((key.clone(), stamp), LwwWrite { op, stamp, overwrites, has_copy });
             if overwrites == over {
-                adds::record_sum(op, (node, when), (std::slice::from_ref(content), [over, Some(stamp)]), tables);
+                adds::record_sum(op, (node, when), std::slice::from_ref(content), ([over, Some(stamp)], None), tables);
             }
             let earliest = self.earliest_stamps.get_or_insert_with(op, || stamp);
             *earliest = stamp.min(*earliest);

@@ -2,7 +2,7 @@
 //! it replaces siblings by one value.
 
 use netsplit_protocols::leaderless::node::VersionContent;
-use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::base::{NodeId, OpId, Wall};
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::Outcome;
@@ -21,6 +21,8 @@ pub(crate) struct AppliedAdd {
     pub(crate) values: [i64; 2],
     /// Their timestamps, under LWW. They tell apart two versions that have the same sum.
     stamps: [Option<LwwTimestamp>; 2],
+    /// The time that does the same for a sibling.
+    pub(crate) written_at: Option<Wall>,
 }
 
 impl AppliedAdd {
@@ -51,7 +53,7 @@ pub struct WriteBack {
     /// The adds that it leaves out.
     pub dropped: Vec<OpId>,
     /// The latest add that it includes.
-    pub(super) builds_on: OpId,
+    pub(crate) builds_on: OpId,
     /// The adds that it takes from other siblings than that one's.
     pub(crate) combined: Vec<OpId>,
 }
@@ -75,7 +77,8 @@ fn amount(tables: &Tables, op: OpId) -> Option<i64> {
 pub(super) fn record_sum(
     op: OpId,
     (node, when): (NodeId, TracePoint),
-    (contents, stamps): (&[VersionContent], [Option<LwwTimestamp>; 2]),
+    contents: &[VersionContent],
+    (stamps, written_at): ([Option<LwwTimestamp>; 2], Option<Wall>),
     tables: &mut Tables,
 ) {
     let is_known = tables.applied_adds.last().is_some_and(|last| (last.op, last.node) == (op, node));
@@ -83,7 +86,14 @@ pub(super) fn record_sum(
         && let [content] = contents
         && let Some(Value::Int(sum)) = content.value()
     {
-        tables.applied_adds.push(AppliedAdd { when, op, node, values: [sum.saturating_sub(amount), *sum], stamps });
+        tables.applied_adds.push(AppliedAdd {
+            when,
+            op,
+            node,
+            values: [sum.saturating_sub(amount), *sum],
+            stamps,
+            written_at,
+        });
     }
 }
 
@@ -106,7 +116,8 @@ impl ReplicaTracker {
 
     fn write_backs(&self, read: &OperationSpan, tables: &Tables) -> Option<Vec<WriteBack>> {
         let (_, Outcome::Ok { values, .. }) = read.ended.as_ref()? else { return None };
-        let tips = self.lineage.updates_behind(&read.operation.key, values).filter(|tips| tips.len() > 1)?;
+        let key = Some(&read.operation.key).filter(|_| values.len() > 1)?;
+        let tips = self.lineage.updates_behind(key, values, &self.states.all_held(key).collect::<Vec<_>>())?;
         let mut options = Vec::new();
         for (value, tip) in values.iter().zip(&tips) {
             let Value::Int(value) = *value else { return None };

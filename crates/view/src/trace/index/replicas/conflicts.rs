@@ -88,6 +88,11 @@ impl ReplicaStates {
         self.held.get(&(node, key.clone())).map(|held| &held.versions)
     }
 
+    /// The versions of a key that each node holds.
+    pub(super) fn all_held<'a>(&'a self, key: &'a Key) -> impl Iterator<Item = &'a Versions> {
+        self.held.iter().filter(move |((_, other), _)| other == key).map(|(_, held)| &held.versions)
+    }
+
     /// Merges a version into what a node holds. Returns what it held before.
     fn absorb(&mut self, node: NodeId, key: &Key, theirs: &WrittenVersion) -> Option<WrittenVersion> {
         let name = (node, key.clone());
@@ -138,10 +143,13 @@ impl ReplicaTracker {
                 self.sets.on_sent(request.op, key, versions);
                 // Under LWW, the coordinator sends the version that it holds, which may have beaten the write.
                 if !matches!(plain_versions(versions), Versions::Lww(_)) {
+                    let held = plain_versions(versions);
+                    let written_at = super::lineage::siblings(held).first().map(|it| it.at);
                     super::adds::record_sum(
                         request.op,
                         (from, when),
-                        (&plain_versions(versions).contents(), [None; 2]),
+                        &held.contents(),
+                        ([None; 2], written_at),
                         tables,
                     );
                 }

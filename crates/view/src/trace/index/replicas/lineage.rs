@@ -29,7 +29,7 @@ pub(super) struct Lineage {
 }
 
 /// The siblings that aren't tombstones. Empty if the key doesn't keep siblings.
-fn siblings(versions: &Versions) -> Vec<&SiblingValue> {
+pub(super) fn siblings(versions: &Versions) -> Vec<&SiblingValue> {
     match versions {
         Versions::Siblings(siblings) => siblings.values().filter(|it| it.content != VersionContent::Deleted).collect(),
         _ => Vec::new(),
@@ -74,7 +74,7 @@ impl Lineage {
         if self.greatest.get(key).is_none_or(|(greatest, _)| result >= greatest) {
             self.greatest.insert(key.clone(), (result.clone(), update.op));
         }
-        match (before, unsent.zip(parent)) {
+        let discarded = match (before, unsent.zip(parent)) {
             (Some(before), Some((unsent, parent))) => {
                 let received = siblings(before).into_iter().filter_map(|it| self.update_behind(key, it));
                 let tips: Vec<OpId> = received.chain([unsent]).collect();
@@ -82,7 +82,12 @@ impl Lineage {
             }
             (Some(before), None) if chosen.is_some() => self.not_chosen(key, before),
             _ => Vec::new(),
+        };
+        // A subtraction has replaced the greatest value by a smaller one.
+        if self.greatest.get(key).is_some_and(|(_, op)| parent == Some(*op) && *op != update.op) {
+            self.greatest.remove(key);
         }
+        discarded
     }
 
     /// Records the state that an update has led to.
@@ -127,12 +132,20 @@ impl Lineage {
         lost
     }
 
-    /// The update that led to each of a key's values. `None` unless each has one of its own.
-    pub(super) fn updates_behind(&self, key: &Key, values: &[Value]) -> Option<Vec<OpId>> {
+    /// The update that led to each of a key's values, which are among the `held` versions. `None` unless each has one of its
+    /// own.
+    pub(super) fn updates_behind(&self, key: &Key, values: &[Value], held: &[&Versions]) -> Option<Vec<OpId>> {
         let is_unique = |at: usize| !values[..at].contains(&values[at]);
-        (0..values.len())
-            .map(|at| self.by_value.get(&(key.clone(), values[at].clone())).copied().filter(|_| is_unique(at)))
-            .collect()
+        // Another side may have passed through the same sum later, so the value alone is the last resort.
+        let behind = |value: &Value| {
+            let holding = |versions: &&Versions| {
+                let sibling = siblings(versions).into_iter().find(|it| it.content.value() == Some(value))?;
+                Some((versions.count(), self.update_behind(key, sibling)?))
+            };
+            let found = held.iter().filter_map(holding).max_by_key(|(count, _)| *count).map(|(_, op)| op);
+            found.or_else(|| self.by_value.get(&(key.clone(), value.clone())).copied())
+        };
+        (0..values.len()).map(|at| behind(&values[at]).filter(|_| is_unique(at))).collect()
     }
 
     /// Records that a client has replaced a key's siblings by `result`, which includes the update `parent`, and `others`
