@@ -109,6 +109,8 @@ pub(crate) struct RunState {
     /// The user's latest move on the map, for as long as the stage shows what it changed.
     pub(crate) recent_move: RwSignal<Option<Arc<MapMove>>>,
     pub(crate) caption: RwSignal<Option<Caption>>,
+    /// How often the headline has changed. Parts that are redrawn less often catch up then, so that they don't contradict it.
+    pub(crate) headline_count: RwSignal<u32>,
     /// The user's progress through this run's story; `None` if it has no story.
     pub(crate) reader: RwSignal<Option<StoryProgress>>,
     pub(crate) dialog: RwSignal<Option<Dialog>>,
@@ -173,6 +175,7 @@ impl RunState {
             node_positions: RwSignal::new(Vec::new()),
             recent_move: RwSignal::new(None),
             caption: RwSignal::new(None),
+            headline_count: RwSignal::new(0),
             reader: RwSignal::new(None),
             dialog: RwSignal::new(None),
             notice: RwSignal::new(None),

@@ -62,7 +62,7 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
 /// changes.
 fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline>> {
     let timelines = RwSignal::new(Vec::<Timeline>::new());
-    let drawn = StoredValue::new((f64::MIN, 0_u32));
+    let drawn = StoredValue::new((f64::MIN, (0_u32, 0_u32)));
     let made_of = StoredValue::new(None);
     Effect::new(move |_| {
         let (clock, width) = (run_state.status.get(), slider.width.get());
@@ -79,14 +79,15 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         if width < 1.0 {
             return;
         }
+        let changes = (clock.revision, run_state.headline_count.get());
         slider.update(&clock, |playback, sight| {
             let (at, turn) = drawn.get_value();
-            let is_due = !clock.is_playing || is_other || turn != clock.revision || now() - at >= REDRAW_INTERVAL_MS;
+            let is_due = !clock.is_playing || is_other || turn != changes || now() - at >= REDRAW_INTERVAL_MS;
             let scale = || slider.scale.with_value(|it| it.following(clock.time, sight.end_time));
             if !is_due && let Some(scale) = scale().or_else(|| slider.compatible_scale(sight)) {
                 return scale;
             }
-            drawn.set_value((now(), clock.revision));
+            drawn.set_value((now(), changes));
             // A seek within the known run only moves the playhead, and laying out a long timeline costs more than the
             // seek itself.
             let (wrong, run) = (find_bad_responses(playback), playback.session().furthest().trace_hash());

@@ -7,6 +7,7 @@ use crate::ui::playground::run_state::RunState;
 /// Undoes the last change of settings or the last intervention.
 pub(crate) fn undo(run_state: RunState) {
     let run_state = run_state.main();
+    run_state.clear_notice();
     if run_state.undo_run() {
         return;
     }
@@ -26,6 +27,7 @@ pub(crate) fn undo(run_state: RunState) {
 /// Redoes what the last undo took back.
 pub(crate) fn redo(run_state: RunState) {
     let run_state = run_state.main();
+    run_state.clear_notice();
     if run_state.redo_run() {
         return;
     }

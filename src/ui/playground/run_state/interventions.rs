@@ -47,6 +47,7 @@ impl RunState {
             main.notice.set(Some(format!("That cannot be done: {error}")));
             return;
         }
+        main.clear_notice();
         main.redo_participants.update_value(Vec::clear);
         self.recent_move.set(None);
         let is_for_both = |comparison: &ComparisonRun| {
@@ -68,6 +69,13 @@ impl RunState {
             let name = run_label(given, now);
             main.notice
                 .set(Some(format!("This happened in one run only. The other one ({name}) cannot do it: {error}")));
+        }
+    }
+
+    /// Removes the notice, which may say what Undo does and so not hold after the user's next step.
+    pub(crate) fn clear_notice(self) {
+        if self.notice.read_untracked().is_some() {
+            self.notice.set(None);
         }
     }
 

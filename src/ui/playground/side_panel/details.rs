@@ -113,6 +113,8 @@ pub(crate) struct RenderTick {
     events: u64,
     /// How many key events have happened, such as responses and elections. 0 while the run is too fast to follow.
     key_events: usize,
+    /// A copy of [`RunState::headline_count`].
+    headlines: u32,
     time: SimTime,
 }
 
@@ -125,7 +127,7 @@ const MIN_KEY_EVENT_INTERVAL_MS: f64 = 100.0;
 /// Context: the run's metrics, shared by the scoreboard and the log.
 #[derive(Clone, Copy)]
 pub(crate) struct SharedMetrics {
-    tick: RwSignal<RenderTick>,
+    pub(crate) tick: RwSignal<RenderTick>,
     meters: Meters,
     pub(crate) readings: MetricsPair,
 }
@@ -138,8 +140,8 @@ impl SharedMetrics {
     }
 }
 
-/// A signal that changes when the tabs must re-render: immediately while paused and after interventions, soon after a
-/// key event, and otherwise at most once per `MIN_RENDER_INTERVAL_MS`.
+/// A signal that changes when the tabs must re-render: immediately while paused, after interventions and with a new
+/// headline, soon after a key event, and otherwise at most once per `MIN_RENDER_INTERVAL_MS`.
 fn throttled_tick(run_state: RunState) -> RwSignal<RenderTick> {
     let tick = RwSignal::new(RenderTick::default());
     let last = StoredValue::new(0.0_f64);
@@ -148,11 +150,13 @@ fn throttled_tick(run_state: RunState) -> RwSignal<RenderTick> {
         let key_events =
             run_state.with_playback(Playback::events_before_cursor).filter(|_| !run_state.is_too_fast_to_follow());
         let key_events = key_events.unwrap_or(0);
-        let fresh = RenderTick { revision: clock.revision, events: clock.events, key_events, time: clock.time };
+        let (revision, headlines) = (clock.revision, run_state.headline_count.get());
+        let fresh = RenderTick { revision, events: clock.events, key_events, headlines, time: clock.time };
         let shown = tick.get_untracked();
         let now = time_slice::now();
         let interval = if key_events == shown.key_events { MIN_RENDER_INTERVAL_MS } else { MIN_KEY_EVENT_INTERVAL_MS };
-        let waits = clock.is_playing && fresh.revision == shown.revision && now - last.get_value() < interval;
+        let is_urgent = (revision, headlines) != (shown.revision, shown.headlines);
+        let waits = clock.is_playing && !is_urgent && now - last.get_value() < interval;
         if fresh != shown && !waits {
             last.set_value(now);
             tick.set(fresh);

@@ -12,7 +12,8 @@ use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 
 /// The score, as often as the metrics are updated, or the reason why it is hidden.
 fn use_score(run_state: RunState) -> Memo<Result<Score, &'static str>> {
-    let readings = expect_context::<SharedMetrics>().readings.main;
+    let SharedMetrics { tick, readings, .. } = expect_context();
+    let readings = readings.main;
     Memo::new(move |_| {
         if run_state.guided.hides_outcomes.get() || run_state.hides_after().is_some() {
             return Err("The score is hidden until you have answered.");
@@ -20,6 +21,8 @@ fn use_score(run_state: RunState) -> Memo<Result<Score, &'static str>> {
         if run_state.seen_by.get() != SeenBy::Observer {
             return Err("Only the observer knows the score.");
         }
+        // A move on the map restarts the score without changing the readings.
+        tick.track();
         let readings = readings.read();
         let score = run_state.with_playback(|playback| Some(Score::at_cursor(playback, readings.as_ref()?)));
         // Blank until it is known.
@@ -97,10 +100,9 @@ fn figure(run_state: RunState, shown: Memo<Figure>, tone: &'static str, cause: O
 
 const LINEARIZABLE: &str = "the cluster has behaved like a single node. Every read saw all the writes that had been \
                             acknowledged before it began.";
-const UNSEEN_LOSS: &str = "an acknowledged write was lost, but no read happened to miss it. The responses in this run are \
+const UNSEEN_LOSS: &str = "an acknowledged write was lost or missed, but no answer shows it. The responses in this run are \
                            linearizable, although the system doesn’t guarantee that.";
-const NOT_LINEARIZABLE: &str =
-    "a single node couldn’t have given these answers. One wrong answer is enough, even if no write is lost.";
+const NOT_LINEARIZABLE: &str = "a single node that keeps its data couldn’t have given these answers. One wrong answer is enough, even if no write is lost.";
 
 /// The verdict, which explains its term. A bad one also leads to the request that made it so.
 fn verdict(run_state: RunState, score: Memo<Score>, place: &'static str) -> impl IntoView {

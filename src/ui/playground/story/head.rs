@@ -41,6 +41,13 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
         is_finished
     });
     Effect::new(move |_| track_story_progress(run_state));
+    Effect::new(move |before: Option<String>| {
+        let headline = told.read().headline.clone();
+        if before.is_some_and(|before| before != headline) {
+            run_state.headline_count.update(|count| *count += 1);
+        }
+        headline
+    });
     let class = move || {
         let told = told.read();
         let when = |is_so: bool, class: &'static str| if is_so { class } else { "" };

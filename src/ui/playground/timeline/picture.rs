@@ -1,6 +1,6 @@
 //! Draws a timeline. Its scale changes several times a second while a run plays, so its shapes are moved, not replaced.
 
-use netsplit_view::panels::timeline::{BarLabel, Overlap};
+use netsplit_view::panels::timeline::{BarLabel, Overlap, RequestBar};
 use netsplit_view::stage::client_cards::ResponseStatus;
 use std::sync::Arc;
 
@@ -98,7 +98,7 @@ fn note(timeline: Memo<Timeline>, at: usize) -> AnyView {
     view! { <text class="note" x=move || place().0 y=move || place().1>{text}</text> }.into_any()
 }
 
-/// The label of a bar, which is pale until the playhead reaches the bar.
+/// The label of a bar, which is pale until the playhead reaches the outcome that it names.
 fn label(timeline: Memo<Timeline>, playhead: Signal<f64>, at: usize) -> AnyView {
     let bar = Memo::new(move |_| timeline.read().bars.iter().filter(|bar| bar.label.is_some()).nth(at).cloned());
     let class = Memo::new(move |_| {
@@ -108,7 +108,7 @@ fn label(timeline: Memo<Timeline>, playhead: Signal<f64>, at: usize) -> AnyView 
             "answer {} {}{}",
             bar.status.class(),
             bar.hue.class(),
-            if bar.left > playhead + 1.0 { " is-ahead" } else { "" }
+            if bar.left > playhead + 1.0 || bar.right > playhead + RequestBar::MIN_WIDTH { " is-ahead" } else { "" }
         ))
     });
     let part =

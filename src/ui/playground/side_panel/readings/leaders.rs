@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 use netsplit_view::panels::readings::Leaders;
+use netsplit_view::stage::DisplayRole;
 
 use super::MetricSpec;
 use super::parts::figure;
@@ -22,7 +23,9 @@ fn render(run_state: RunState, it: &Leaders) -> AnyView {
     let has_primary = run_state.scenario().is_some_and(|scenario| scenario.system.capabilities().has_primary());
     let rows = it.current.iter().enumerate().map(|(at, (node, term, since))| {
         let node = *node;
-        let says = match (at, has_primary) {
+        // A leader stays replaced when its successor crashes.
+        let is_replaced = run_state.frame.read_untracked().node(node).is_some_and(|it| it.role == DisplayRole::StaleLeader);
+        let says = match (at + usize::from(is_replaced), has_primary) {
             (0, false) => " leads term ",
             (0, true) => " is the primary of epoch ",
             (_, false) => " thinks it leads term ",

@@ -77,7 +77,7 @@ fn rerun_notice(changed: &[String], left_out: &[String]) -> Option<String> {
     let lost = (!left_out.is_empty())
         .then(|| format!("Left out, because those nodes no longer exist: {}", left_out.join("; ")));
     let all: Vec<String> = changed.into_iter().chain(lost).collect();
-    let start = "Replayed with everything you did";
+    let start = if left_out.is_empty() { "Replayed with everything you did" } else { "Replayed" };
     (!all.is_empty()).then(|| format!("{start}. {}. Undo brings back the run before", all.join(". ")))
 }
 

@@ -70,7 +70,7 @@ fn quorum(
     followers_reject: bool,
 ) -> AnyView {
     let steps_down = |(is_on, after)| {
-        let effect = format!("A leader steps down after {} without a quorum.", format_duration(after));
+        let effect = format!("Makes a leader step down after {} without a quorum.", format_duration(after));
         switch(run_state, "CheckQuorum", effect, is_on, Change::CheckQuorum)
     };
     let forward = || {
