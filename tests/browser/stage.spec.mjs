@@ -189,7 +189,7 @@ test("a link's menu makes it one-way, slow, lossy and flapping", { tag: "@rare" 
   await open(page, "?scenario=explore");
   const wire = link(page, "n1", "n2");
   const deeds = [
-    ["Only from n1 to n2", /one way, only from n1 to n2/],
+    ["Cut only from n2 to n1", /one way, only from n1 to n2/],
     ["Heal", /up/],
     ["Delay 200 ms", /slow/],
     ["Drop 30% of messages", /lossy, 30 ?% lost/],

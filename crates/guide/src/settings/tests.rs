@@ -252,7 +252,7 @@ fn each_phrase_has_a_placeholder_per_value() {
         }
     }
     let ends = ["Delay, shortest", "Delay, longest"].map(|name| named(&scenario(), name).phrase());
-    assert_eq!(ends, [("A message takes ", " to "), ("", ".")]);
+    assert_eq!(ends, [("Off the map, a message between nodes takes ", " to "), ("", ".")]);
 }
 
 #[test]

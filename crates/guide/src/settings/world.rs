@@ -44,7 +44,7 @@ const NETWORK_SETTINGS: [Setting<Scenario>; 2] = [
     Setting {
         key: "network.between_nodes",
         name: "Delay",
-        phrase: "A message takes {} to {}.",
+        phrase: "Off the map, a message between nodes takes {} to {}.",
         sentence: "How long a message takes, one way.",
         value: SettingType::Span(
             NumberLimits { min: 0, ..NumberLimits::TIMER },
@@ -59,7 +59,7 @@ const NETWORK_SETTINGS: [Setting<Scenario>; 2] = [
     Setting {
         key: "",
         name: "Loss",
-        phrase: "{} of messages are lost.",
+        phrase: "Between nodes, {} of messages are lost.",
         sentence: "The chance that a message is lost.",
         value: SettingType::Number(
             NumberLimits { unit: Unit::PerCent, min: 0, max: 1_000_000 },

@@ -42,13 +42,18 @@ impl BrokenAssumption {
     #[must_use]
     pub fn of(session: &Session) -> Option<Self> {
         let uses_clocks = matches!(session.scenario().system, System::Clocked(_));
+        let has_lease = matches!(&session.scenario().system, System::Backup(it) if it.fencing && it.has_failover());
         session.active_branch().commands()[..session.applied()].iter().find_map(|(_, command)| match command {
             Command::Wipe(_) => Some(Self::Disks),
             Command::StepWall { .. } | Command::SetDrift { .. } if uses_clocks => Some(Self::Clocks),
+            Command::SetDrift { .. } if has_lease => Some(Self::Clocks),
             _ => None,
         })
     }
 }
+
+const EVERY_SIDE: &str = "In a partition, every side answers, so replicas diverge and have to merge later.";
+const SIDES_WITH_REPLICAS: &str = "Every side with enough replicas answers, so they diverge and have to merge later.";
 
 impl Cap {
     const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
@@ -62,6 +67,9 @@ impl Cap {
     /// The explanation, unless the user has broken an assumption that its promise depends on.
     #[must_use]
     pub fn explanation_despite(self, broken: Option<BrokenAssumption>) -> &'static str {
+        if self.explanation == EVERY_SIDE && broken == Some(BrokenAssumption::Disks) {
+            return SIDES_WITH_REPLICAS;
+        }
         match broken.filter(|_| self.mode == Some(Mode::Cp) && self.qualifier.is_empty()) {
             Some(BrokenAssumption::Disks) => {
                 "No read is stale as long as nodes keep their disks, but not all of them have."
@@ -149,9 +157,9 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
         // Only a CRDT can add to the counter on a node that doesn't hold it.
         let fallbacks_write = has_fallbacks && (scenario.counter.is_none() || config.conflicts == Conflicts::Counter);
         Cap::ap(if config.r.max(config.w) == 1 && (fallbacks_write || config.n == nodes) {
-            "In a partition, every side answers, so replicas diverge and have to merge later."
+            EVERY_SIDE
         } else {
-            "Every side with enough replicas answers, so they diverge and have to merge later."
+            SIDES_WITH_REPLICAS
         })
     } else if (config.is_linearizable() || config.n == 1 && scenario.counter.is_some()) && !has_fallbacks {
         Cap::cp(match scenario.counter {

@@ -194,9 +194,12 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
     let who: Vec<String> = adders.map(|(card, amount)| format!("{} adds {amount}", card.name)).collect();
     let key = manual_key(scenario);
     let leaderless = if let System::Leaderless(config) = &scenario.system { Some(config) } else { None };
-    let may_repeat = scenario.world.clients.iter().any(|client| client.retry.after_unknown && !client.session);
+    let retrying = || scenario.world.clients.iter().filter(|client| client.retry.after_unknown);
+    let uses_ids = scenario.system.has_sessions() && scenario.system.switched_off().is_empty();
     let how = match scenario.system.capabilities().conflict_rule(&key) {
-        _ if may_repeat => "A retry has no ID, so an add can count twice.",
+        _ if retrying().any(|client| !client.session) => "A retry has no ID, so an add can count twice.",
+        _ if retrying().next().is_some() && uses_ids => "A retry has an ID, so each add counts once.",
+        _ if retrying().next().is_some() => "A retried add can count twice.",
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
         Some(_) if leaderless.is_some_and(|it| it.queries_timestamp(&key)) => {
             "Each add queries R replicas, then writes the sum."

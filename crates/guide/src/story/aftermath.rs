@@ -69,8 +69,9 @@ impl Situation<'_> {
         if let Some(fault) = ClusterState::fault(self.frame).filter(|_| system.as_raft().is_none()) {
             return Some(StoryPanel::of(vec![Statement::HealedWithFault(fault)]));
         }
-        // A write that one replica discarded before the heal may only be gone from all of them now.
-        if merges && !ever_lost.is_empty() {
+        // A write that one replica discarded before the heal may only be gone from all of them now. And after a wipe, a
+        // leader may lack a write without any election to show it.
+        if merges && !ever_lost.is_empty() || self.has_wiped_disk() {
             return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]).offering(self.cut_offer()));
         }
         let has_zombies = system.as_raft().is_some_and(|raft| !raft.check_quorum);

@@ -5,7 +5,7 @@ use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, PrimaryLimit};
 use netsplit_view::panels::timeline::find_bad_responses;
 use netsplit_view::stage::{DisplayRole, NodeFrame};
 use netsplit_view::trace::sides::Side;
@@ -18,7 +18,8 @@ use crate::setup::{Mode, switch_position};
 impl Situation<'_> {
     /// The narration of a cluster on the map: what its PACELC class trades while there is no partition.
     pub(super) fn pacelc(&self) -> Option<StoryPanel> {
-        self.frame.map.as_ref()?;
+        // Every class assumes that nodes keep their disks.
+        self.frame.map.as_ref().filter(|_| !self.has_wiped_disk())?;
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
         let [strict, fast_reads, ..] = Class::ALL;
         // A class says nothing of a primary that isn't fenced, or of a wrong clock. Both lead to stale reads.
@@ -45,8 +46,11 @@ impl Situation<'_> {
         let raft = scenario.system.as_raft();
         let forecast = Forecast::of(self.frame, &AvailabilityRule::from_cluster(self.playback.session().cluster()));
         let has_quorum = self.frame.sides.iter().any(Side::has_quorum);
-        let may_stall =
-            forecast.as_ref().is_none_or(Forecast::may_stall) || scenario.system.has_leaders() && !has_quorum;
+        let may_reject =
+            matches!(forecast, Some(Forecast::LonePrimary { limit: Some(PrimaryLimit::SilentBackups), .. }));
+        let may_stall = may_reject
+            || forecast.as_ref().is_none_or(Forecast::may_stall)
+            || scenario.system.has_leaders() && !has_quorum;
         let both_write = self.frame.sides.len() == 2 && self.writing_sides(forecast.as_ref()) == 2;
         let can_lead =
             |it: &NodeFrame| it.role == DisplayRole::Leader && !it.is_paused && it.lease_end != Some(SimTime::ZERO);
@@ -89,7 +93,8 @@ impl Situation<'_> {
     fn replication_lag(&self) -> Option<ReplicationLag> {
         let map = self.frame.map.as_ref()?;
         let leader = Endpoint::Node(self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id);
-        let trips = self.frame.clients.iter().filter_map(|client| {
+        let is_member = |node| self.frame.node(node).is_some_and(|it| !it.is_removed);
+        let trips = self.frame.clients.iter().filter(|it| is_member(it.contact)).filter_map(|client| {
             Some((map.round_trips.between(leader, client.contact.into())?, client.id, client.contact))
         });
         let (mut lag, client, replica) = trips.max()?;

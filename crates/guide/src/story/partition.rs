@@ -5,12 +5,13 @@ use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, reaches_majority};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, has_forecast, reaches_majority};
 use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
 use netsplit_view::trace::index::OperationSpan;
+use netsplit_view::trace::sides::Side;
 
 use super::first_minute::has_clients_on_both_sides;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
@@ -60,7 +61,9 @@ impl Situation<'_> {
         let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
             .then_some(StoryAction::ReplayAsAvailable);
         let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
-        if !self.frame.nodes.iter().any(NodeFrame::is_running) {
+        if !self.frame.nodes.iter().any(NodeFrame::is_running)
+            || self.frame.has_counter && !has_forecast(self.scenario())
+        {
             let state = Statement::State(ClusterState::of(self.frame));
             return StoryPanel::of(vec![state]).offering(heal.map(StoryChoice::Optional));
         }
@@ -174,31 +177,60 @@ impl Situation<'_> {
         }
         let leader =
             self.frame.nodes.iter().find(|it| it.role == DisplayRole::Leader && reaches_majority(self.frame, it.id));
-        let has_shown = self.acknowledged().next().is_some()
-            || self.is_idle()
-            || self.playback.session().now().time.since(self.cut_at) > ANSWER_WAIT;
+        let is_recent = self.playback.session().now().time.since(self.cut_at) <= ANSWER_WAIT;
+        let has_shown = self.acknowledged().next().is_some() || self.is_idle() || !is_recent;
         // A primary that waits for its in-sync replicas can be stuck although it reaches a majority.
         let is_stuck = |leader: NodeId| {
             let has_written = self.acknowledged_writes().next().is_some() || self.is_idle();
             has_primary && self.frame.has_counter && !has_written
                 || self.frame.mechanisms.tallies.iter().any(|it| it.node == leader && it.state == TallyState::Stuck)
+                || self.has_failed_write(majority.nodes)
         };
         let Some(leader) =
             leader.filter(|leader| has_shown && !is_stuck(leader.id) && leader.lease_end != Some(SimTime::ZERO))
         else {
-            let statement = Statement::JustSplit { state: ClusterState::of(self.frame), quorum, voters, has_primary };
+            let state = ClusterState::of(self.frame);
+            let statement = match self.is_only_cut || is_recent {
+                true => Statement::JustSplit { state, quorum, voters, has_primary },
+                false => Statement::State(state),
+            };
             return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
         };
+        self.majority_goes_on(leader.id, majority).offering(next)
+    }
+
+    /// Whether the latest write that reached a side has failed, well after the partition began.
+    fn has_failed_write(&self, side: NodeSet) -> bool {
+        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        let late = &all[all.partition_point(|it| it.invoked_at < self.cut_at + ANSWER_WAIT)..];
+        let has_reached = |write: &&OperationSpan| {
+            let reached = self.frame.clients.iter().find(|it| it.id == write.client).map(|it| it.reachable_nodes);
+            write
+                .attempts
+                .last()
+                .zip(reached)
+                .is_some_and(|(last, reached)| reached.intersection(side).contains(last.to))
+        };
+        let ended = late.iter().filter(|it| it.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen));
+        let latest = ended.filter(|it| !it.operation.update.is_read()).rfind(has_reached);
+        // Without further requests, an old failure says nothing of the present.
+        self.frame.has_counter && !self.is_idle() && latest.is_some_and(|it| !it.is_acknowledged())
+    }
+
+    /// The narration of a partition in which `leader` commits writes with the `majority`.
+    fn majority_goes_on(&self, leader: NodeId, majority: &Side) -> StoryPanel {
+        let has_primary = self.scenario().system.capabilities().has_primary();
         let class = self.scenario().system.class(self.scenario().world.nodes);
         let minority_waits = class
             .is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait))
+            && self.frame.sides.iter().any(|it| !it.has_quorum() && it.size() > 0)
             && !self.has_rejected_outside(majority.nodes);
         // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
         let reason = match self.frame.has_counter {
             true if has_primary => Statement::AddNeedsBackups,
             true => Statement::AddNeedsQuorum,
             false => Statement::MinorityCommitsNothing {
-                leader: leader.id,
+                leader,
                 minority: self
                     .frame
                     .sides
@@ -207,9 +239,9 @@ impl Situation<'_> {
                     .flat_map(|it| it.nodes.iter())
                     .collect(),
                 zombie: self.frame.mechanisms.rivalry.map(|rivalry| rivalry.old),
-                quorum,
+                quorum: majority.majority_size(),
             },
         };
-        StoryPanel::of(vec![Statement::MajorityCommits { minority_waits }, reason]).offering(next)
+        StoryPanel::of(vec![Statement::MajorityCommits { minority_waits }, reason])
     }
 }

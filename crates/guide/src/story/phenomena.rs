@@ -13,7 +13,7 @@ use netsplit_view::trace::index::OperationSpan;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
 use super::state::cut_link_count;
-use super::statement::{LwwMerge, Statement};
+use super::statement::{LwwMerge, Rivals, Statement};
 
 /// How long playback goes on after a merge, so that the timeline shows the merged replicas.
 const MERGE_TAIL: SimDuration = SimDuration::from_millis(500);
@@ -31,7 +31,7 @@ impl Situation<'_> {
     fn merge(&self, merge: &MergeCard) -> Option<StoryPanel> {
         let statement = match &merge.rule {
             MergeRule::Lww { timestamps: [one, other] } => Statement::LwwMerge(self.lww_merge(merge, one.0 == other.0)),
-            MergeRule::Counter { .. } => Statement::CounterMerge { has_losses: !lost_writes(self.playback).is_empty() },
+            MergeRule::Counter { .. } => Statement::CounterMerge { has_losses: merge.has_losses },
             MergeRule::Set { .. } if merge.conflicts == Conflicts::Union => self.union_merge(merge),
             MergeRule::Set { .. } => Statement::SetMerge,
             MergeRule::Siblings if merge.conflicts == Conflicts::Highest => {
@@ -149,7 +149,8 @@ impl Situation<'_> {
         let nodes = self.frame.nodes.iter();
         let crowns =
             nodes.filter(|it| it.role == DisplayRole::Leader || self.frame.mechanisms.keeps_crown(it.id)).count();
-        StoryPanel::of(vec![Statement::Rivals { rivalry, doomed, is_healed, crowns }])
+        let has_losses = !lost_writes(self.playback).is_empty();
+        StoryPanel::of(vec![Statement::Rivals(Rivals { rivalry, doomed, is_healed, crowns, has_losses })])
             .offering(self.heal_action().map(choice))
     }
 

@@ -81,6 +81,12 @@ impl<'a> Situation<'a> {
             || self.scenario().world.schedule.iter().any(|(at, _)| *at > session.now().time)
     }
 
+    /// Whether a node's disk has been erased, which voids the protocol's guarantees.
+    pub(super) fn has_wiped_disk(&self) -> bool {
+        let session = self.playback.session();
+        session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+    }
+
     /// Whether no request is pending, and none will come unless the user makes one.
     pub(super) fn is_idle(&self) -> bool {
         let has_traffic = self.playback.session().cluster().clients().iter().any(|(_, client)| client.is_running);
@@ -177,6 +183,11 @@ impl<'a> Situation<'a> {
             let Some(restart) = crash.and_then(|it| it.until).filter(|it| it.at + FIRST_CONTACT < now) else {
                 return false;
             };
+            let mut commands = self.playback.session().active_branch().commands().iter();
+            let stopped = crash.map(|it| it.from.at)..=Some(restart.at);
+            if commands.any(|(moment, it)| *it == Command::Wipe(*node) && stopped.contains(&Some(moment.time))) {
+                return false;
+            }
             let mut since = index.commit_indexes().iter().rev().take_while(|(when, ..)| *when > restart);
             !since.any(|(when, other, _)| other == node && when.record.0 < seen)
                 && cluster.observation(*node).is_some_and(|it| it.applied_index < it.last_index)

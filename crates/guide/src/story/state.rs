@@ -24,8 +24,11 @@ pub enum ClusterState {
     },
     Down(NodeSet),
     Paused(NodeSet),
-    /// This many links are cut, but there is no partition.
-    LinksCut(usize),
+    /// This many links are cut, but there is no partition, unless it is a removed node that joins the sides.
+    LinksCut {
+        cut: usize,
+        has_removed_node: bool,
+    },
     /// There are this many nodes, and no fault.
     Connected(usize),
 }
@@ -49,7 +52,7 @@ impl ClusterState {
             _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => Self::Down(down),
             _ if let Some(paused) = nodes(|node| node.is_paused) => Self::Paused(paused),
             (_, 0) => Self::Connected(frame.nodes.len()),
-            (_, cut) => Self::LinksCut(cut),
+            (_, cut) => Self::LinksCut { cut, has_removed_node: frame.nodes.iter().any(|it| it.is_removed) },
         }
     }
 
@@ -74,11 +77,12 @@ impl fmt::Display for ClusterState {
             ),
             Self::Down(nodes) => are(nodes, "down", "Most nodes have stopped."),
             Self::Paused(nodes) => are(nodes, "paused", "Most nodes have stopped."),
-            Self::LinksCut(cut) => {
-                format!("{} cut, but there is no partition.", count(cut as u64, "link is", "links are"))
+            Self::LinksCut { cut, has_removed_node } => {
+                let but = if has_removed_node { "" } else { ", but there is no partition" };
+                format!("{} cut{but}.", count(cut as u64, "link is", "links are"))
             }
             Self::Connected(1) => "A single node.".to_owned(),
-            Self::Connected(nodes) => format!("{} nodes, all connected.", number_word(nodes)),
+            Self::Connected(nodes) => format!("{} nodes, all running.", number_word(nodes)),
         })
     }
 }

@@ -30,7 +30,7 @@ pub enum Statement {
     LastLink(NodeId, NodeId),
     /// This client's links to all nodes are cut.
     ClientCutOff(ClientId),
-    /// These Raft nodes have restarted, and have yet to learn how much of their logs is committed.
+    /// These Raft nodes have restarted with their disks, and have yet to learn how much of their logs is committed.
     LogsNotApplied(NodeSet),
     /// This node has a long queue, or several nodes have. The flag says whether it is the leader.
     Overloaded(Option<(NodeId, bool)>),
@@ -70,10 +70,8 @@ pub enum Statement {
     ClassInPartition(Class, InPartition),
     /// A side without a quorum has a follower that reads locally.
     FollowersServeReads,
-    /// Two nodes believe that they lead. In split brain, the old one will discard what it has acknowledged
-    /// when it hears of the new one; `doomed` is that write, if there is only one. `is_healed` says that no link is cut,
-    /// and `crowns` counts the nodes that are drawn as leaders.
-    Rivals { rivalry: Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize },
+    /// Two nodes believe that they lead.
+    Rivals(Rivals),
 
     /// Two versions have just met, and the later timestamp has won.
     LwwMerge(LwwMerge),
@@ -157,6 +155,20 @@ pub enum InPartition {
     OnlyMajorityCommits,
 }
 
+/// An old and a new leader. In split brain, the old one will discard what it has acknowledged when it hears of the new one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rivals {
+    pub rivalry: Rivalry,
+    /// The write that it will discard, if there is only one.
+    pub doomed: Option<OpId>,
+    /// Whether no link is cut.
+    pub is_healed: bool,
+    /// How many nodes are drawn as leaders.
+    pub crowns: usize,
+    /// Whether an acknowledged write has been lost, as it can be with wiped disks.
+    pub has_losses: bool,
+}
+
 /// The outcome of a last-writer-wins merge.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LwwMerge {
@@ -182,8 +194,8 @@ pub enum DeposedLog {
     Agrees,
     /// Some do, but the new leader's haven't arrived yet.
     Conflicts,
-    /// The entries of these requests are replaced.
-    Replaced { requests: Vec<OpId>, has_acknowledged: bool },
+    /// The entries of these writes are replaced. With `has_losses`, one of them was acknowledged, or another write is lost.
+    Replaced { requests: Vec<OpId>, has_losses: bool },
 }
 
 /// Why an acknowledged write is gone, if the trace shows it.

@@ -104,9 +104,7 @@ impl<'a> Wording<'a> {
             Statement::ReadAskedCutOffReplica(client) => self.read_asked_cut_off_replica(*client),
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
-            Statement::Rivals { rivalry, doomed, is_healed, crowns } => {
-                self.rivals(rivalry, *doomed, *is_healed, *crowns)
-            }
+            Statement::Rivals(rivals) => self.rivals(rivals),
             Statement::LwwMerge(merge) => self.lww_merge(merge),
             Statement::CounterMerge { has_losses } => merges::counter_merge(*has_losses),
             Statement::SetMerge => merges::set_merge(),

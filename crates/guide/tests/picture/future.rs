@@ -1,6 +1,6 @@
 //! What statements claim about who can acknowledge a write, now or later. A copy of the world runs on to find out.
 
-use netsplit_guide::story::statement::{InPartition, Statement};
+use netsplit_guide::story::statement::{InPartition, Rivals, Statement};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Role, Update};
@@ -179,7 +179,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             sides.iter().filter(|side| now(**side)).count() < 2
         }
         // An old leader that hears of a later term steps down, and may pass the add on.
-        Statement::Rivals { rivalry, .. }
+        Statement::Rivals(Rivals { rivalry, .. })
             if truth.running().contains(rivalry.old)
                 && !sides.iter().any(|it| {
                     it.contains(rivalry.old) && it.iter().any(|node| truth.term(node) >= Some(rivalry.new_term))

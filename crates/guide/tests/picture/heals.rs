@@ -54,8 +54,8 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
     while !follows(&next) && next.step_until(until) {}
     let last = |node: NodeId| truth.world.observation(node).map(|it| it.last_index);
     let is_reported = match log {
-        DeposedLog::Replaced { requests, has_acknowledged } => {
-            *has_acknowledged == requests.iter().any(|op| truth.request(*op).is_acknowledged())
+        DeposedLog::Replaced { requests, has_losses } => {
+            *has_losses || !requests.iter().any(|op| truth.request(*op).is_acknowledged())
         }
         DeposedLog::Agrees => last(node) <= last(leader),
         DeposedLog::Conflicts => truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index),

@@ -2,13 +2,14 @@
 //! doesn't compile until it has a rule.
 
 use netsplit_guide::story::ClusterState;
-use netsplit_guide::story::statement::{Activity, ReplicationLag, Statement};
+use netsplit_guide::story::statement::{Activity, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::{Command, NodeStatus, Outcome};
+use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::playback::caption::{Caption, Rank};
-use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind, Tally};
+use netsplit_view::stage::mechanisms::{RivalryKind, Tally};
 
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
@@ -61,6 +62,17 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if page.is_free_play {
         let evidence = || format!("“{text}”");
         checks.expect("every sentence comes from a statement", !page.told.statements.is_empty(), evidence)?;
+        if text.contains("no acknowledged write is lost") {
+            checks.expect("no write is lost if the narration says so", page.score.lost_writes.count == 0, evidence)?;
+        }
+        if text.contains("sides stay available") {
+            let is_strict = |it: &Statement| !matches!(it, Statement::Forecast(Forecast::Quorums(sides)) if sides.iter().any(|(_, able)| able.needs_fallbacks));
+            checks.expect(
+                "a side that stays available needs no fallback",
+                page.told.statements.iter().all(is_strict),
+                evidence,
+            )?;
+        }
         if text.contains("outcome was unknown") {
             let is_right = !text.contains("replicas") || page.truth.leaderless().is_some();
             checks.expect("only a coordinator gives up for lack of replicas", is_right, evidence)?;
@@ -86,7 +98,9 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
-        Statement::LogsNotApplied(nodes) => nodes.iter().all(|node| truth.has_unapplied_log(node)),
+        Statement::LogsNotApplied(nodes) => {
+            nodes.iter().all(|it| truth.has_unapplied_log(it) && has_kept_disk(page, it))
+        }
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
         Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
         Statement::Quorum { tally, client, is_at_leader } => quorum_holds(page, tally, *client, *is_at_leader),
@@ -113,9 +127,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
         }
         Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
-        Statement::Rivals { rivalry, doomed, is_healed, crowns } => {
-            rivals_hold(page, rivalry, *doomed, *is_healed, *crowns)
-        }
+        Statement::Rivals(rivals) => rivals_hold(page, rivals),
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
         Statement::CounterMerge { has_losses } => is_script || heals::counter_merge(page, *has_losses),
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
@@ -146,6 +158,14 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
     }
 }
 
+/// Whether a node's disk wasn't erased when it last stopped.
+fn has_kept_disk(page: &Page<'_>, node: NodeId) -> bool {
+    let session = page.playback.session();
+    let mut commands = session.active_branch().commands()[..session.applied()].iter().map(|(_, it)| it);
+    let stop = commands.rfind(|it| matches!(it, Command::Wipe(own) | Command::Crash { node: own, .. } if *own == node));
+    !matches!(stop, Some(Command::Wipe(_)))
+}
+
 /// Whether all links work and all nodes run.
 pub(super) fn is_calm(page: &Page<'_>) -> bool {
     page.truth.cut_links() == 0 && page.truth.running() == page.truth.all()
@@ -169,7 +189,8 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
         && partitions::tally_holds(page, tally)
 }
 
-fn rivals_hold(page: &Page<'_>, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize) -> bool {
+fn rivals_hold(page: &Page<'_>, rivals: &Rivals) -> bool {
+    let Rivals { ref rivalry, doomed, is_healed, crowns, .. } = *rivals;
     partitions::rivalry_holds(page, rivalry)
         && crowns <= page.truth.all().iter().filter(|node| page.truth.leads_in(*node).is_some()).count()
         && (rivalry.kind != RivalryKind::SplitBrain
@@ -226,7 +247,7 @@ fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
         }
         ClusterState::Down(nodes) => nodes == truth.with_status(NodeStatus::Down),
         ClusterState::Paused(nodes) => nodes == truth.with_status(NodeStatus::Paused),
-        ClusterState::LinksCut(cut) => cut == truth.cut_links() && of_running < 2,
+        ClusterState::LinksCut { cut, .. } => cut == truth.cut_links() && of_running < 2,
         ClusterState::Connected(nodes) => nodes == truth.running().len() && truth.cut_links() == 0,
     }
 }

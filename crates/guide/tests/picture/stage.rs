@@ -206,6 +206,9 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        if truth.status(tally.node) == Some(NodeStatus::Paused) {
+            checks.expect("a paused node's tally goes with its request", request.ended.is_none(), evidence)?;
+        }
         if !tally.has_leader && request.ended.is_some() {
             let waits = title.starts_with("Stuck") || tally.state == TallyState::Counting;
             checks.expect("a coordinator doesn't wait for a request that has ended", !waits, evidence)?;

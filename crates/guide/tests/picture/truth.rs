@@ -133,6 +133,7 @@ impl Truth<'_> {
         (self.waits_for_backups()
             && config.reads == ReadRouting::Primary
             && !config.shows_unconfirmed
+            && it.commit_index() > 0
             && it.store().next().is_some())
         .then_some(())?;
         let adds = it.log().iter().take(it.commit_index() as usize).filter_map(|entry| match entry.content {

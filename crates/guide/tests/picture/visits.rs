@@ -302,3 +302,20 @@ fn a_class_claims_no_more_than_its_quorums_and_conflict_rule_allow() {
         );
     }
 }
+
+#[test]
+fn what_wiped_nodes_have_lost_is_not_said_to_be_kept() {
+    use Action::{CutForMe, ToggleCrash, Watch, Wipe};
+    let wipe = |nodes: std::ops::Range<u8>| nodes.clone().map(Wipe).chain(nodes.map(ToggleCrash)).collect::<Vec<_>>();
+    let (visitor, _) = expect_no_contradiction(&[vec![CutForMe, Watch(40)], wipe(2..5), vec![Watch(3); 10]].concat());
+    assert!(visitor.score().lost_writes.count > 0 && visitor.frame().mechanisms.rivalry.is_some());
+    expect_no_contradiction(&[wipe(0..5), vec![Action::Step(5); 60]].concat());
+}
+
+#[test]
+fn a_paused_leader_does_not_go_on_counting_for_a_read_that_has_timed_out() {
+    use Action::{Read, ToggleCrash, TogglePause, Watch};
+    let actions = [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4), Read(0), Watch(1), TogglePause(0), Watch(40)];
+    let tallies = expect_no_contradiction(&actions).0.frame().mechanisms.tallies;
+    assert!(tallies.iter().all(|it| it.node != NodeId(1)), "{tallies:?}");
+}

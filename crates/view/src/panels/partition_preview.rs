@@ -9,7 +9,8 @@ pub use election::{Election, reaches_majority};
 pub use forecast::{Forecast, PrimaryLimit};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
-use netsplit_sim::base::{NodeId, NodeSet, sort_by_key};
+use netsplit_session::lesson::{Scenario, System};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime, sort_by_key};
 
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
@@ -65,6 +66,19 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
     }
 }
 
+/// Whether an [`AvailabilityRule`] tells what the sides of a scenario's cluster can do. None does with a broken safety rule,
+/// or where the nodes that elect a primary aren't those that a write waits for.
+#[must_use]
+pub fn has_forecast(scenario: &Scenario) -> bool {
+    let is_unusual = matches!(&scenario.system, System::Backup(it) if it.has_failover() && {
+        let waits_for_minority = it.semi_sync_timeout.is_none()
+            && !it.has_in_sync_set()
+            && (1..scenario.world.nodes / 2).contains(&it.wait_for_replica_count);
+        it.witness.is_some() || it.arbiters > 0 || waits_for_minority
+    });
+    scenario.system.switched_off().is_empty() && !is_unusual
+}
+
 /// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge
 /// one.
 fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
@@ -112,7 +126,11 @@ fn preview_by_majority(
         let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(frame, node));
         let run = here().filter(|node| node.is_running()).count();
         let (count, idle) = (here().count(), here().count() - run);
-        let primary = here().find(|node| node.is_running() && lone_primaries.contains(node.id)).map(|node| node.id);
+        let has_lease = |node: &&NodeFrame| node.lease_end != Some(SimTime::ZERO);
+        let primary = here()
+            .filter(has_lease)
+            .find(|node| node.is_running() && lone_primaries.contains(node.id))
+            .map(|node| node.id);
         let erased: NodeSet = here().filter(|node| node.is_running() && node.is_erased).map(|node| node.id).collect();
         let must_elect = run >= need && primary.is_none() && leaders(frame).intersection(*nodes).is_empty();
         let words = match () {

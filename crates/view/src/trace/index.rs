@@ -41,6 +41,7 @@ pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind}
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
+use netsplit_protocols::leaderless::node::Versions;
 use netsplit_session::session::AnyWorld;
 
 use crate::family::run_view::view_of;
@@ -291,6 +292,14 @@ impl TraceIndex {
     /// The meetings of concurrent versions at leaderless replicas.
     pub(crate) fn conflicts(&self) -> &[VersionConflict] {
         &self.tables.conflicts
+    }
+
+    /// Whether one of the siblings among the versions of an add's key includes it.
+    pub(crate) fn has_sibling_with(&self, versions: &Versions, add: &OperationSpan) -> bool {
+        self.position
+            .indexer
+            .as_ref()
+            .is_some_and(|it| it.replicas.has_sibling_with(&add.operation.key, versions, add.op))
     }
 
     /// The adds that leaderless coordinators have applied.

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use netsplit_guide::setup::Change;
 use netsplit_session::lesson::{Tool, regions};
+use netsplit_session::lesson::{one_way_delay, round_trip_between};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
@@ -317,6 +318,8 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
     let name = |end| endpoint_name(&frame, end);
     let network = run_state.scenario().map(|scenario| scenario.world.network.clone()).unwrap_or_default();
     let usual = if frame.link(from, to).is_some() { network.between_nodes } else { network.to_clients };
+    let sites = frame.map.as_ref().and_then(|map| map.site(from).zip(map.site(to)));
+    let usual_delay = sites.map_or(usual.delay, |(from, to)| one_way_delay(round_trip_between(from, to)));
     let both = LinkSpec::both(from, to);
     let set = |label: &str, wire, delay, loss_ppm| {
         let patch = LinkPatch { delay, loss_ppm, ..LinkPatch::default() };
@@ -324,8 +327,8 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
     };
     let delay = |label, ms| set(label, both, Some(Distribution::Constant(SimDuration::from_millis(ms))), None);
     let one_way = |from, to| {
-        let label = format!("Only from {} to {}", name(from), name(to));
-        command_entry(run_state, &label, Command::Cut(LinkSpec::one_way(to, from)))
+        let label = format!("Cut only from {} to {}", name(from), name(to));
+        command_entry(run_state, &label, Command::Cut(LinkSpec::one_way(from, to)))
     };
     // A link that drops every message still looks healthy to an operator.
     let mute = |from, to| {
@@ -347,7 +350,7 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
                 delay("Delay 50 ms", 50),
                 delay("Delay 200 ms", 200),
                 delay("Delay 1 s", 1_000),
-                set("Restore delay and loss", both, Some(usual.delay), Some(usual.loss_ppm)),
+                set("Restore delay and loss", both, Some(usual_delay), Some(usual.loss_ppm)),
                 set("Drop 5% of messages", both, None, Some(50_000)),
                 set("Drop 30% of messages", both, None, Some(300_000)),
                 mute(from, to),

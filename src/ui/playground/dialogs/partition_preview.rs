@@ -31,6 +31,7 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
     let members = suggested_assignments(&run_state.frame.get_untracked());
     let picker = side_picker(members.clone());
     let chosen = members.clone();
+    let has_forecast = run_state.scenario().is_some_and(|it| partition_preview::has_forecast(&it));
     let preview = move || {
         let rules = run_state
             .with_playback(|playback| AvailabilityRule::from_cluster(playback.session().cluster()))
@@ -43,7 +44,7 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
         {picker}
         <div role="status">
             // In a lesson, this may be the answer to the next question.
-            {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
+            {(has_forecast && run_state.guided.allowed_tools.read_untracked().is_none()).then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
         </div>
         <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Partition the network"</button>
     }

@@ -2,14 +2,14 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::Class;
-use netsplit_view::stage::mechanisms::{Rivalry, RivalryKind};
+use netsplit_view::stage::mechanisms::RivalryKind;
 use netsplit_view::text::describe::list;
 
 use super::{Wording, Words, number_word};
 use crate::story::state::ClusterState;
-use crate::story::statement::InPartition;
+use crate::story::statement::{InPartition, Rivals};
 
 pub(super) fn minority(leader: NodeId, minority: NodeSet, zombie: Option<NodeId>, quorum: u8) -> Words {
     let minority = match zombie {
@@ -72,17 +72,20 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
 impl Wording<'_> {
     pub(super) fn read_asked_cut_off_replica(&self, client: ClientId) -> Words {
         let name = self.name(client);
-        Words::detail(&format!("{name}’s side has enough replicas, but the last read waited for one outside it."))
+        Words::detail(&format!(
+            "{name}’s side has enough replicas, but the last read waited for one that didn’t reply."
+        ))
     }
 
-    pub(super) fn rivals(&self, rivalry: &Rivalry, doomed: Option<OpId>, is_healed: bool, crowns: usize) -> Words {
+    pub(super) fn rivals(&self, rivals: &Rivals) -> Words {
+        let Rivals { rivalry, doomed, is_healed, crowns, has_losses } = *rivals;
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
         let (role, roles) = if has_primary { ("primary", "primaries") } else { ("leader", "leaders") };
         let headline = |of_two: String| match crowns {
             ..3 => of_two,
-            _ => format!("{} nodes each act as the {role}.", number_word(crowns)),
+            _ => format!("{} nodes each claim to be the {role}.", number_word(crowns)),
         };
         match rivalry.kind {
             RivalryKind::SplitBrain => {
@@ -109,7 +112,7 @@ impl Wording<'_> {
                 ),
             ),
             RivalryKind::Zombie => {
-                let detail = if has_primary || !system.switched_off().is_empty() {
+                let detail = if has_primary || has_losses || !system.switched_off().is_empty() {
                     format!(
                         "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
                     )
@@ -167,11 +170,14 @@ pub(super) fn majority_commits(minority_waits: bool) -> Words {
 }
 
 pub(super) fn healed(replicas_differ: bool) -> Words {
-    let detail =
-        if replicas_differ { "The nodes don’t all hold the same value yet." } else { "No link is cut any more." };
+    let detail = if replicas_differ {
+        "The nodes don’t all hold the same value yet."
+    } else {
+        "No link between nodes is cut any more."
+    };
     Words::new("The partition has healed.", detail)
 }
 
 pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
-    Words::new("The partition has healed.", &format!("No link is cut any more. {fault}"))
+    Words::new("The partition has healed.", &format!("No link between nodes is cut any more. {fault}"))
 }

@@ -45,6 +45,10 @@ impl Wording<'_> {
             false => usual,
         };
         match tally.state {
+            TallyState::Counting if tally.is_over => Words::new(
+                &headline(format!("Quorum: {needs}"), "waits"),
+                &format!("{who} has counted {counted}. {client} has stopped waiting."),
+            ),
             TallyState::Counting => {
                 let more = match usize::from(needed).saturating_sub(tally.counted.len()) {
                     0 | 1 => format!("one more {reply}"),

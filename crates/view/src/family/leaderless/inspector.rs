@@ -91,7 +91,7 @@ fn describe_catch_up(replica: &Leaderless, it: &CatchingUp) -> String {
     let config = replica.config();
     let need = config.n + 1 - config.w.min(config.n);
     format!(
-        "its disk was erased, and with it writes that it had acknowledged. It serves no requests until it has \
+        "its disk was erased, and with it writes that it had acknowledged. It serves no reads until it has \
          fetched everything from {need} of a key's other replicas (N-W+1), or from all of them if fewer have \
          kept their disks. It has heard from {heard}"
     )

@@ -233,15 +233,16 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
     if able.iter().all(|able| able.total_keys == 0) {
         return "No key is in use yet.".to_owned();
     }
-    let fallbacks = if able.iter().any(|able| able.needs_fallbacks) {
-        " Fallback nodes fill in once the partition is detected."
-    } else {
-        ""
-    };
     if able.iter().all(|able| able.writable_keys == able.total_keys && able.readable_keys == able.total_keys) {
         let (all, rest) = if able.len() == 2 { ("Both", "other") } else { ("All", "others") };
+        if able.iter().any(|able| able.needs_fallbacks) {
+            let all = all.to_lowercase();
+            return format!(
+                "Once the partition is detected, fallback nodes fill in, and {all} sides can read and write."
+            );
+        }
         return format!(
-            "{all} sides stay available: each acknowledges writes and serves reads without hearing from the {rest}.{fallbacks}"
+            "{all} sides stay available: each acknowledges writes and serves reads without hearing from the {rest}."
         );
     }
     let sentence = |(running, able): &(NodeSet, SideAvailability)| {
@@ -257,9 +258,10 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
                 format!("can read {} and write {}", able.describe_key_count(reads), able.describe_key_count(writes))
             }
         };
-        (!running.is_empty()).then(|| format!("{} {can}", list(running.iter())))
+        let when = if able.needs_fallbacks { " once fallback nodes fill in" } else { "" };
+        (!running.is_empty()).then(|| format!("{} {can}{when}", list(running.iter())))
     };
-    format!("{}.{fallbacks}", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
+    format!("{}.", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
 }
 
 #[cfg(test)]

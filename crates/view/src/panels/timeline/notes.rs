@@ -3,7 +3,7 @@
 
 use std::mem::discriminant;
 
-use netsplit_sim::base::{NodeId, NodeSet, SimTime};
+use netsplit_sim::base::{NodeSet, SimTime};
 use netsplit_sim::sim::Command;
 
 use super::bundle::StrandBundle;
@@ -68,11 +68,14 @@ fn nodes_do<'a>(outages: impl Iterator<Item = &'a Outage>, singular: &str, plura
     }
 }
 
-/// Whether a node's disk was erased at this time.
-fn is_wiped(index: &TraceIndex, node: NodeId, at: SimTime) -> bool {
+/// Whether an outage began with the erasure of its node's disk.
+fn is_wipe(index: &TraceIndex, outage: &Outage) -> bool {
+    let at = outage.from.at;
     let events = &index.key_events()[index.key_events().partition_point(|it| it.when.at < at)..];
     let mut then = events.iter().take_while(|it| it.when.at == at);
-    then.any(|it| matches!(it.kind, KeyEventKind::Command(Command::Wipe(wiped)) if wiped == node))
+    then.any(
+        |it| matches!(it.kind, KeyEventKind::Command(Command::Wipe(wiped)) if outage.fault == OutageKind::Down(wiped)),
+    )
 }
 
 /// The notes about stopped nodes, and about cut links that leave the sides of the network as they were.
@@ -94,8 +97,9 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
         let ended_with =
             || alike().filter(|it| it.until.filter(|end| input.is_visible(end)).map(|end| end.at) == until);
         let (began, ended) = match outage.fault {
-            OutageKind::Down(node) if is_wiped(input.trace_index, node, outage.from.at) => {
-                (format!("{node} wiped"), nodes_do(ended_with(), "restarts", "restart"))
+            OutageKind::Down(_) if is_wipe(input.trace_index, outage) => {
+                let wiped = began_with().filter(|it| is_wipe(input.trace_index, it));
+                (nodes_do(wiped, "wiped", "wiped"), nodes_do(ended_with(), "restarts", "restart"))
             }
             OutageKind::Down(_) => {
                 (nodes_do(began_with(), "crashes", "crash"), nodes_do(ended_with(), "restarts", "restart"))

@@ -382,17 +382,17 @@ fn behind_client_text(node: NodeId, who: &str, missing: &[Key]) -> String {
     ])
 }
 
-/// The caption for a replica that has lost its disk and serves no requests until it has caught up.
+/// The caption for a replica that has lost its disk and serves no reads until it has caught up.
 fn catch_up_started_text(node: NodeId) -> String {
     first_fitting(&[
-        format!("{node} lost its disk, and stopped serving requests in order to catch up."),
-        format!("{node} lost its disk and stopped serving requests."),
+        format!("{node} lost its disk, and stopped serving reads in order to catch up."),
+        format!("{node} lost its disk and stopped serving reads."),
     ])
 }
 
 /// The caption for a wiped replica that has recovered its data from the nodes in `with`.
 fn caught_up_text(node: NodeId, with: NodeSet) -> String {
-    format!("{node} caught up with {} and resumed serving requests.", list(with.iter()))
+    format!("{node} caught up with {} and resumed serving reads.", list(with.iter()))
 }
 
 /// The caption for a replica that receives a newer version of a key, by the mechanism `way`, such as read repair.

@@ -11,7 +11,7 @@ use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
 use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
-    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, StepDownCause, TraceIndex, TracePoint,
 };
 use crate::trace::sides::Side;
 
@@ -63,6 +63,12 @@ impl CaptionWriter<'_> {
         let when = event.when;
         match &event.kind {
             KeyEventKind::Command(it) => self.command_caption(it, when),
+            // A link that has also been cut stays down.
+            KeyEventKind::LinkFlapped { from, to, is_up: true }
+                if self.trace_index.cut_links_at(when.record).contains(&(*from, *to)) =>
+            {
+                None
+            }
             KeyEventKind::LinkFlapped { from, to, is_up } => self.flap_caption((*from, *to), *is_up),
             // The candidacy that immediately follows has its own caption.
             KeyEventKind::ElectionTimeout { .. } => None,
@@ -76,6 +82,14 @@ impl CaptionWriter<'_> {
                     new_leader_caption((*node, *term), *votes, *voters, *rival)
                 })
             }
+            // A primary whose handover has failed gives up its own epoch.
+            KeyEventKind::StepsDown {
+                node,
+                was: LeadershipRole::Leader,
+                was_term,
+                term,
+                why: StepDownCause::NewerTerm(_),
+            } if term == was_term => Some((Rank::Leader, format!("{node} stepped down."))),
             KeyEventKind::StepsDown { node, was, term, why, .. } => {
                 Some(step_down_caption(self.trace_index, *node, *was, *term, *why))
             }
@@ -120,7 +134,7 @@ impl CaptionWriter<'_> {
                 Some((Rank::Quorum, format!("The cluster lost its majority: {best} of {of} at best, not {need}.")))
             }
             KeyEventKind::QuorumRegained { best, of } => {
-                Some((Rank::Quorum, format!("The cluster regained a majority: {best} of {of}.")))
+                Some((Rank::Quorum, format!("The running nodes formed a majority: {best} of {of}.")))
             }
             KeyEventKind::EntriesLost(at) => Some(self.lost_entries_caption(self.trace_index.losses().get(*at)?)),
             KeyEventKind::Replica(it) => self.replica_caption(it),

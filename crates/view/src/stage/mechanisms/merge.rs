@@ -9,6 +9,7 @@ use netsplit_sim::protocol::{Element, Update, Value};
 use super::merge_words::excerpt;
 use super::{NodeTag, Now};
 use crate::playback::Playback;
+use crate::stage::client_cards::lost_writes;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
 use crate::stage::{Hue, StageFrame, client_hue};
@@ -43,6 +44,8 @@ pub struct MergeCard {
     pub former_sides: Vec<NodeSet>,
     /// Whether the network is still partitioned, so that a client's side may hold yet another version.
     pub is_partitioned: bool,
+    /// Whether the run has lost an acknowledged write, here or earlier.
+    pub has_losses: bool,
 }
 
 /// One of the two versions of a merge.
@@ -170,6 +173,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
         is_partitioned: !now.frame.sides.is_empty(),
+        has_losses: !lost_writes(now.playback).is_empty(),
     })
 }
 

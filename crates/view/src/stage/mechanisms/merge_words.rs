@@ -41,7 +41,8 @@ impl MergeCard {
     /// The line under its table.
     #[must_use]
     pub fn verdict(&self) -> String {
-        self.conclusion() + if matches!(self.rule, MergeRule::Counter { .. }) { ", nothing lost" } else { "" }
+        self.conclusion()
+            + if matches!(self.rule, MergeRule::Counter { .. }) && !self.has_losses { ", nothing lost" } else { "" }
     }
 
     /// The value of the version at `side`, in a few characters.

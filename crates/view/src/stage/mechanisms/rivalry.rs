@@ -5,7 +5,7 @@ use netsplit_sim::base::{NodeId, NodeSet};
 use super::Now;
 use crate::family::run_view::view_of;
 use crate::stage::{DisplayRole, NodeFrame};
-use crate::trace::index::LeadershipRole;
+use crate::trace::index::{LeadershipRole, LeadershipSpan};
 
 /// A leader or primary that has been superseded and doesn't know it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -57,13 +57,16 @@ impl Rivalry {
     }
 }
 
+/// The periods in which nodes have led, the latest first.
+fn elections<'a>(now: &'a Now<'_>) -> impl Iterator<Item = &'a LeadershipSpan> {
+    now.index.leadership_spans().iter().rev().filter(|it| it.role == LeadershipRole::Leader && now.has_passed(it.from))
+}
+
 /// The newest leader and an earlier one, if both are running: the latest that still acknowledges writes, or else the latest.
 pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     let (new_term, new) = now.leaders().max()?;
     now.leaders().nth(1)?;
-    let mut spans = now.index.leadership_spans().iter();
-    let elected =
-        spans.rfind(|it| it.node == new && it.role == LeadershipRole::Leader && now.has_passed(it.from))?.from;
+    let elected = elections(now).find(|it| it.node == new)?.from;
     let cluster = now.playback.session().cluster();
     let still_writes = |node: NodeId| {
         view_of(cluster).superseded_leader(node).can_acknowledge()
@@ -71,6 +74,10 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     };
     let others = now.leaders().filter(|(_, node)| *node != new);
     let (old_term, old) = others.max_by_key(|(term, node)| (still_writes(*node), *term, *node))?;
+    // Wiped nodes count terms from 1 again, so the lower term may be the later one.
+    if old_term < new_term && elections(now).take_while(|it| it.from > elected).any(|it| it.node == old) {
+        return None;
+    }
     let (old_only, new_only) = (NodeSet::EMPTY.with(old), NodeSet::EMPTY.with(new));
     let cut = now.last_cut(old_only, new_only).filter(|cut| cut.until.is_none_or(|until| until > elected));
     let apart_since = cut.map_or(elected, |cut| cut.from.min(elected));
@@ -107,13 +114,12 @@ pub(super) fn superseded_leaders(now: &Now<'_>, rivalry: Option<Rivalry>) -> Vec
 /// The leaders that have been replaced and can't acknowledge a write. They stay zombies if their successor, or some of the
 /// nodes that elected it, have crashed since.
 pub(super) fn zombies(now: &Now<'_>, rivalry: Option<Rivalry>) -> NodeSet {
-    let spans = now.index.leadership_spans().iter().rev();
-    let newest =
-        spans.filter(|it| it.role == LeadershipRole::Leader && now.has_passed(it.from)).map(|it| it.term).max();
+    let is_replaced =
+        |(term, node): &(u64, NodeId)| elections(now).take_while(|it| it.node != *node).any(|it| it.term > *term);
     let view = view_of(now.playback.session().cluster());
     let is_zombie = |node: &NodeId| match rivalry {
         Some(rivalry) if rivalry.old == *node => rivalry.kind == RivalryKind::Zombie,
         _ => view.superseded_leader(*node) == RivalryKind::Zombie,
     };
-    now.leaders().filter(|(term, _)| Some(*term) < newest).map(|(_, node)| node).filter(is_zombie).collect()
+    now.leaders().filter(is_replaced).map(|(_, node)| node).filter(is_zombie).collect()
 }

@@ -149,8 +149,11 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
         .rev()
         .take_while(|outage| outage.from > round.from)
         .any(|outage| outage.fault == OutageKind::Down(round.node));
+    let has_ended = |op: &OperationSpan| op.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end));
+    let is_frozen = node.is_paused && now.index.operation(round.request.op).is_some_and(has_ended);
     let is_outdated = now.seen_by == SeenBy::Observer
-        && (end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)))
+        && (is_frozen
+            || end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)))
             || is_given_up(now, round)
             || end.is_none() && is_committed_by_a_successor(now, round));
     // The requests that set up a demonstration are no part of it.
@@ -335,9 +338,9 @@ fn member_tags(now: &Now<'_>, round: &QuorumRound, tally: &Tally) -> Vec<NodeTag
             _ if is_read && read.contains(node.id) => ("In the ", "read quorum"),
             _ if is_read && written.contains(node.id) => ("In the ", "write quorum"),
             _ if is_read || node.id == round.node || !round.members.contains(node.id) => return None,
+            _ if matches!(node.role, DisplayRole::Down | DisplayRole::Arbiter) => return None,
             _ if tally.late.contains(&node.id) => ("Stored, ", "ack not needed"),
             Some(MemberProgress::Counted) => ("Stored, ", "ack counted"),
-            _ if matches!(node.role, DisplayRole::Down | DisplayRole::Arbiter) => return None,
             Some(MemberProgress::Answered) => ("Stored, ", "ack on its way"),
             Some(MemberProgress::AnswerLost) => ("Stored, ", "ack lost"),
             Some(MemberProgress::Received) => ("Writing to disk", ""),

@@ -46,7 +46,7 @@ fn describe(command: &Command, names: &Names<'_>, tense: Tense<'_>) -> String {
         Command::Restart(node) => format!("{node} {is} started"),
         Command::Wipe(node) => format!("{node} {is} stopped and its disk {is} erased"),
         Command::Pause(node) => {
-            format!("{node} {}", tense("freezes: it keeps its role, and its messages wait", "froze, but kept its role"))
+            format!("{node} {}", tense("freezes: it keeps its role, and its messages wait", "froze"))
         }
         Command::Resume(node) => format!("{node} {}", tense("goes on", "resumed")),
         Command::SetService { node, service } => describe_service(*node, service, tense),

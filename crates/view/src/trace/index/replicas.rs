@@ -359,7 +359,7 @@ impl ReplicaTracker {
             };
             dropped.iter().for_each(|lost| self.report_dropped_update(*lost, when, tables));
             if !dropped.is_empty() || !combined.is_empty() {
-                tables.client_merges.push(adds::ClientMerge { when, op, dropped, combined });
+                tables.client_merges.push(adds::ClientMerge { when, op, dropped });
             }
         }
         self.restore_ancestors(op, key, when, tables);

@@ -1,13 +1,14 @@
 //! Follows the adds to a number at leaderless replicas: the sums that they lead to, and which of them a client drops when
 //! it replaces siblings by one value.
 
-use netsplit_protocols::leaderless::node::VersionContent;
+use netsplit_protocols::leaderless::node::{VersionContent, Versions};
 use netsplit_sim::base::{NodeId, OpId, Wall};
 use netsplit_sim::data::LwwTimestamp;
-use netsplit_sim::protocol::{Update, Value};
+use netsplit_sim::protocol::{Key, Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::ReplicaTracker;
+use super::lineage::siblings;
 use crate::trace::index::tables::Tables;
 use crate::trace::index::{OperationSpan, TracePoint};
 
@@ -55,7 +56,7 @@ pub struct WriteBack {
     /// The latest add that it includes.
     pub(crate) builds_on: OpId,
     /// The adds that it takes from other siblings than that one's.
-    pub(crate) combined: Vec<OpId>,
+    pub(super) combined: Vec<OpId>,
 }
 
 /// A client's request has replaced siblings by a value that lacks some of their adds, or combines them all.
@@ -64,8 +65,6 @@ pub struct ClientMerge {
     pub when: TracePoint,
     pub op: OpId,
     pub dropped: Vec<OpId>,
-    /// The adds that it takes from other siblings than the greatest.
-    pub(crate) combined: Vec<OpId>,
 }
 
 /// What an operation adds, if it is an add.
@@ -107,6 +106,11 @@ pub(super) fn chosen_option<'a>(write: &OperationSpan, tables: &'a Tables) -> Op
 }
 
 impl ReplicaTracker {
+    /// Whether one of the siblings among a key's versions includes an add.
+    pub(in super::super) fn has_sibling_with(&self, key: &Key, versions: &Versions, add: OpId) -> bool {
+        siblings(versions).into_iter().any(|sibling| self.lineage.includes(key, sibling, add))
+    }
+
     /// Records what a client could write back, if the operation that has ended read siblings that are sums.
     pub(in super::super) fn record_sibling_read(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
         if let Some(options) = tables.operation(op).and_then(|read| self.write_backs(read, tables)) {

@@ -92,8 +92,14 @@ impl Lineage {
 
     /// Records the state that an update has led to.
     pub(super) fn on_sent(&mut self, op: OpId, key: &Key, versions: &Versions) {
+        let all = siblings(versions);
+        // A write-back stays beside any sibling that its client hadn't read.
+        let is_own = |it: &&SiblingValue| {
+            let latest = it.content.value().and_then(|value| self.by_value.get(&(key.clone(), value.clone())));
+            all.len() == 1 || latest == Some(&op) && !self.by_sibling.contains_key(&(key.clone(), (*it).clone()))
+        };
         if self.parents.contains_key(&op)
-            && let [sibling] = siblings(versions)[..]
+            && let Some(sibling) = all.iter().copied().find(is_own)
         {
             self.by_sibling.insert((key.clone(), sibling.clone()), op);
             if let Some(value) = sibling.content.value() {
@@ -180,6 +186,13 @@ impl Lineage {
     fn update_behind(&self, key: &Key, sibling: &SiblingValue) -> Option<OpId> {
         let sent = self.by_sibling.get(&(key.clone(), sibling.clone()));
         sent.or_else(|| self.unsent.get(&(key.clone(), sibling.content.value()?.clone()))).copied()
+    }
+
+    /// Whether a sibling of a key includes an update.
+    pub(super) fn includes(&self, key: &Key, sibling: &SiblingValue, update: OpId) -> bool {
+        let mut ancestors = self.update_behind(key, sibling).into_iter().flat_map(|op| self.ancestors(op));
+        let depth = self.depth(update);
+        ancestors.find(|(deeper, op)| *op == update || *deeper < depth).is_some_and(|(_, op)| op == update)
     }
 
     /// Whether a write replaced siblings by a value that includes some of their adds.
