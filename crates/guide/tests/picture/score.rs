@@ -91,7 +91,11 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     }
     if let Some(Statement::ClientMerged { dropped, .. }) = page.told.statements.first() {
         let struck = dropped.iter().filter(|add| page.marked.contains(add)).count();
-        let is_held = page.truth.held().iter().filter(|values| values.len() > 1).count() + 1 == page.truth.all().len();
+        let held = page.truth.held();
+        // Siblings that include the merged value belong to a later conflict.
+        let is_unmerged =
+            |values: &&Vec<_>| values.len() > 1 && held.iter().all(|it| it.len() != 1 || !values.contains(&it[0]));
+        let is_held = held.iter().filter(is_unmerged).count() + 1 == page.truth.all().len();
         let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
         checks.expect(
             "a dropped add is only at risk while its sibling is held",

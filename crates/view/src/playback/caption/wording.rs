@@ -134,7 +134,7 @@ impl CaptionWriter<'_> {
                 Some((Rank::Quorum, format!("The cluster lost its majority: {best} of {of} at best, not {need}.")))
             }
             KeyEventKind::QuorumRegained { best, of } => {
-                Some((Rank::Quorum, format!("The running nodes formed a majority: {best} of {of}.")))
+                Some((Rank::Quorum, format!("Running nodes formed a majority: {best} of {of}.")))
             }
             KeyEventKind::EntriesLost(at) => Some(self.lost_entries_caption(self.trace_index.losses().get(*at)?)),
             KeyEventKind::Replica(it) => self.replica_caption(it),
