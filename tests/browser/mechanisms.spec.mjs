@@ -45,7 +45,7 @@ test("a write made by hand fills a tally up to its quorum", async ({ page }) => 
   await expect(tally.locator(".counted").first()).toHaveText("n1");
   await expect(tally.locator(".quorum-pips > :nth-child(3)")).toHaveClass("counted last");
   await expect(tally.locator(".late")).toHaveCount(2, SLOW);
-  await expect(spoken(page)).toContainText("Quorum at n1");
+  await expect(spoken(page)).toContainText("Tally at n1");
 });
 
 test("a leader that is cut off becomes a zombie, which is no split brain", async ({ page }) => {

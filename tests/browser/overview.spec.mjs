@@ -34,7 +34,7 @@ test("the whole is described whenever it is asked for", { tag: "@rare" }, async 
     await page.evaluate(() => (window.heard = 0));
     await spoken.evaluate((element) => new MutationObserver(() => (window.heard += 1)).observe(element, { childList: true, characterData: true, subtree: true }));
     await page.getByRole("button", { name: "Describe now" }).click();
-    await expect(spoken).toHaveText("5 nodes, 10 links. No leader has a majority.");
+    await expect(spoken).toHaveText("5 nodes, 10 links. There is no current leader.");
     expect(await page.evaluate(() => window.heard), "a reader hears it each time").toBeGreaterThan(0);
   }
   await page.getByRole("button", { name: "n2", exact: true }).last().click();

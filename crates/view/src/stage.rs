@@ -139,6 +139,7 @@ impl StageFrame {
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
         frame.has_counter = playback.session().scenario().counter.is_some();
+        frame.add_forecast_to_summary(playback);
         show_overlap(&mut frame, playback);
         let data = &playback.session().scenario().world.data;
         frame.write_colours =
@@ -181,19 +182,23 @@ impl StageFrame {
         let links = links::link_frames(world, seen_by, map.as_ref());
         let clients = clients::client_frames(world, seen_by);
         let sides = if seen_by == SeenBy::Observer { partition::find_sides(world) } else { Vec::new() };
-        let summary = screen_reader_summary::summarize_stage(&nodes, &links, &sides);
+        let summary = screen_reader_summary::summarize_stage(&nodes, &links, &sides, P::terms(world));
         let mut frame = Self { nodes, links, clients, sides, map, summary, ..Self::default() };
         frame.add_locations_to_names();
-        // Working out which keys a side can serve reads every key, so only do it during a partition. For majority-based
-        // systems, the summary already covers it.
-        if !frame.sides.is_empty()
-            && let rules = P::partition_rules(world)
-            && rules != partition_preview::AvailabilityRule::Majority
-            && let Some(forecast) = partition_preview::Forecast::of(&frame, &rules)
-        {
-            frame.summary += &format!(" {forecast}");
-        }
         frame
+    }
+
+    /// Appends what the sides of a partition can do. For majority-based systems, the summary already covers it.
+    fn add_forecast_to_summary(&mut self, playback: &Playback) {
+        // Working out which keys a side can serve reads every key, so only do it during a partition.
+        if !self.sides.is_empty()
+            && partition_preview::has_forecast(playback.session().scenario())
+            && let rules = partition_preview::AvailabilityRule::from_cluster(playback.session().cluster())
+            && rules != partition_preview::AvailabilityRule::Majority
+            && let Some(forecast) = partition_preview::Forecast::of(self, &rules)
+        {
+            self.summary += &format!(" {forecast}");
+        }
     }
 
     /// Appends each node's location, if known, to its accessible name.

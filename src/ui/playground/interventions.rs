@@ -100,7 +100,9 @@ pub(crate) fn write_kind(run_state: RunState) -> WriteKind {
 
 /// Writes the suggested value as a client, through the node that the client itself contacts.
 pub(crate) fn client_writes(run_state: RunState, client: ClientId) {
-    write(run_state, client.into(), &suggested_value(run_state));
+    let amount =
+        run_state.frame.read_untracked().cards.iter().find(|it| it.client == client).and_then(|it| it.counter_amount);
+    write(run_state, client.into(), &amount.map_or_else(|| suggested_value(run_state), |it| it.to_string()));
 }
 
 /// Resolves concurrent versions of a key: a client writes one value, which replaces all versions, since it has read

@@ -221,9 +221,12 @@ impl Situation<'_> {
     fn majority_goes_on(&self, leader: NodeId, majority: &Side) -> StoryPanel {
         let has_primary = self.scenario().system.capabilities().has_primary();
         let class = self.scenario().system.class(self.scenario().world.nodes);
+        let has_client = |side: &Side| {
+            !self.frame.has_counter || self.frame.clients.iter().any(|it| side.nodes.contains(it.contact))
+        };
         let minority_waits = class
             .is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait))
-            && self.frame.sides.iter().any(|it| !it.has_quorum() && it.size() > 0)
+            && self.frame.sides.iter().any(|it| !it.has_quorum() && it.size() > 0 && has_client(it))
             && !self.has_rejected_outside(majority.nodes);
         // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
         let reason = match self.frame.has_counter {

@@ -163,7 +163,9 @@ impl<'a> Situation<'a> {
         let recent = all[..all.partition_point(|it| it.record.0 < seen)].iter().rev().take(REQUESTS_SEARCHED);
         let adds: Vec<_> = recent.filter(|it| !it.operation.update.is_read()).filter(is_late).map(|it| it.op).collect();
         let is_raft = self.scenario().system.as_raft().is_some();
-        (self.frame.has_counter && is_raft && !adds.is_empty()).then_some(Statement::CommittedAfterTimeout(adds))
+        // After a wipe, an index can be committed for the second time, which isn't recorded.
+        (self.frame.has_counter && is_raft && !adds.is_empty() && !self.has_wiped_disk())
+            .then_some(Statement::CommittedAfterTimeout(adds))
     }
 
     /// A client of the shared counter that reaches no node. It has no side of its own on the stage.

@@ -65,6 +65,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         if text.contains("no acknowledged write is lost") {
             checks.expect("no write is lost if the narration says so", page.score.lost_writes.count == 0, evidence)?;
         }
+        if let Some(Statement::Forecast(it @ Forecast::Quorums(_))) = page.told.statements.get(1) {
+            let summary = &page.frame.summary;
+            checks.expect("the summary has the narration's forecast", summary.contains(&it.to_string()), || {
+                summary.clone()
+            })?;
+        }
         if text.contains("sides stay available") {
             let is_strict = |it: &Statement| !matches!(it, Statement::Forecast(Forecast::Quorums(sides)) if sides.iter().any(|(_, able)| able.needs_fallbacks));
             checks.expect(

@@ -95,7 +95,7 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         // Siblings that include the merged value belong to a later conflict.
         let is_unmerged =
             |values: &&Vec<_>| values.len() > 1 && held.iter().all(|it| it.len() != 1 || !values.contains(&it[0]));
-        let is_held = held.iter().filter(is_unmerged).count() + 1 == page.truth.all().len();
+        let is_held = held.iter().filter(is_unmerged).count() + 1 == held.len();
         let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
         checks.expect(
             "a dropped add is only at risk while its sibling is held",
@@ -133,6 +133,7 @@ fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
     // A node that has just restarted has yet to apply its log.
     let is_behind = |node| truth.world.observation(node).is_some_and(|it| it.applied_index < it.last_index);
     let is_calm = is_calm
+        && page.frame.nodes.iter().all(|it| it.queued == 0)
         && !truth.all().iter().any(is_behind)
         && truth.has_one_version()
         && !truth.requests.iter().rev().take(8).any(is_fresh);

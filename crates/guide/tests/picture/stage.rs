@@ -95,7 +95,8 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("a pre-candidate isn't called a candidate", is_right, evidence)?;
         }
         if node.role == DisplayRole::Follower {
-            let zombies = page.frame.summary.split_once("has moved on: ").and_then(|(_, rest)| rest.split('.').next());
+            let zombies =
+                page.frame.summary.split_once("hasn’t stepped down: ").and_then(|(_, rest)| rest.split('.').next());
             let is_named = zombies.is_some_and(|names| names.contains(&node.id.to_string()));
             checks.expect("the summary doesn't call a follower a zombie", !is_named, || page.frame.summary.clone())?;
             let leads = node.role_label.contains("leader") || node.accessible_name.contains("says: leader");
@@ -174,6 +175,11 @@ fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
 fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let truth = &page.truth;
     if truth.world.downcast::<Backup>().is_some_and(|it| it.protocol().has_in_sync_set()) {
+        for tally in page.frame.mechanisms.tallies.iter().filter(|it| it.needs_no_quorum()) {
+            let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
+            let is_alone = primary.is_some_and(|it| it.in_sync().len() == 1);
+            checks.expect("only a lone in-sync replica needs no quorum", is_alone, || format!("{tally:?}"))?;
+        }
         let mut reached = page.frame.mechanisms.tallies.iter().filter(|it| it.state == TallyState::Reached);
         let short = reached.find(|it| it.is_short());
         checks

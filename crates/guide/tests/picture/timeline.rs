@@ -2,9 +2,9 @@
 
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::timeline::{
-    RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
+    RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods, slider_value_text,
 };
-use netsplit_view::stage::SeenBy;
+use netsplit_view::stage::{DisplayRole, SeenBy};
 
 use super::page::{Checks, Page, Verdict};
 use super::stage::names_unknown;
@@ -44,6 +44,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("the timeline has the stage's sides", sides == page.frame.sides.len().max(1), || {
             format!("{sides} beside {:?}", page.frame.sides)
         })?;
+    }
+    let now = page.playback.session().now().time;
+    let slider = slider_value_text(page.playback.trace_index(), now, page.playback.records_at_cursor());
+    for node in page.frame.nodes.iter().filter(|it| it.role == DisplayRole::StaleLeader && !page.has_wiped_disk()) {
+        let is_right = !page.is_free_play || !slider.contains(&format!("{} leads", node.id));
+        checks.expect("the slider doesn't say that a replaced leader leads", is_right, || slider.clone())?;
     }
     let commands = page.playback.session().active_branch().commands();
     for note in timeline.notes.iter().filter(|note| page.is_free_play && note.text.ends_with(" resumes")) {

@@ -319,3 +319,10 @@ fn a_paused_leader_does_not_go_on_counting_for_a_read_that_has_timed_out() {
     let tallies = expect_no_contradiction(&actions).0.frame().mechanisms.tallies;
     assert!(tallies.iter().all(|it| it.node != NodeId(1)), "{tallies:?}");
 }
+
+#[test]
+fn a_new_kafka_leader_is_not_said_to_need_no_quorum() {
+    let failover = [vec![database("kafka"), Action::Watch(2), Action::Isolate(0)], vec![Action::WatchSlowly(4); 60]];
+    let (visitor, _) = expect_no_contradiction(&failover.concat());
+    assert!(visitor.has_late_acknowledgement());
+}

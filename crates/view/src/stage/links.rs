@@ -51,6 +51,17 @@ pub enum LinkState {
     Slow,
 }
 
+/// What is said of a link in a node's or client's view, in place of its state.
+const UNKNOWN: &str = "state unknown";
+
+impl LinkFrame {
+    /// Its state in a word or two, as far as the viewer can know it.
+    #[must_use]
+    pub fn state_label(&self) -> &'static str {
+        if self.is_hidden { UNKNOWN } else { self.state.label() }
+    }
+}
+
 impl LinkState {
     #[must_use]
     pub fn label(self) -> &'static str {
@@ -113,8 +124,8 @@ fn link_frame(
     let passes = |link: &Link| link.health() == LinkHealth::Up || is_hidden;
     let state = if is_hidden { LinkState::Up } else { classify_link(there, back, usual) };
     let delay = format_delay(&there.settings().delay);
-    let loss = there.settings().loss_ppm.max(back.settings().loss_ppm);
-    let mut name = format!("Link {from}–{to}, {}", state.label());
+    let loss = if is_hidden { 0 } else { there.settings().loss_ppm.max(back.settings().loss_ppm) };
+    let mut name = format!("Link {from}–{to}, {}", if is_hidden { UNKNOWN } else { state.label() });
     if state == LinkState::OneWay {
         let (from, to) = if passes(there) { (from, to) } else { (to, from) };
         name += &format!(", only from {from} to {to}");

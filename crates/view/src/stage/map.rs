@@ -70,20 +70,20 @@ impl MapFrame {
     }
 
     /// The responses that a client's write waits for, and the client's round-trip time to the node that waits.
-    fn write_path(&self, client: Option<ClientId>, trips: &RoundTrips) -> Option<(&WriteQuorum, Option<SimDuration>)> {
-        let own = self.write_quorums.iter().find(|(of, ..)| client.is_some() && *of == client);
-        let (_, contact, awaited) = own.or(self.write_quorums.first())?;
-        Some((awaited, client.and_then(|client| trips.through(client, *contact, awaited.coordinator))))
+    fn write_path(&self, client: ClientId, trips: &RoundTrips) -> Option<(&WriteQuorum, SimDuration)> {
+        let (_, contact, awaited) = self.write_quorums.iter().find(|(of, ..)| *of == Some(client))?;
+        Some((awaited, trips.through(client, *contact, awaited.coordinator)?))
     }
 
-    /// The round-trip times from a node or client to each node, and the write latency, for screen readers.
+    /// The round-trip times from a node or client to each node, and a client's write latency, for screen readers.
     #[must_use]
     pub fn accessible_summary(&self, who: Endpoint, trips: &RoundTrips) -> String {
         let nodes = self.sites.iter().filter(|(end, _)| end.node().is_some() && *end != who);
         let far = nodes.filter_map(|(end, _)| Some(format!("{} to {end}", format_whole_ms(trips.between(who, *end)?))));
-        let write = self
-            .write_path(who.client(), trips)
-            .map(|(quorum, client_rtt)| format!(". {}", describe_latency(quorum, trips, client_rtt)))
+        let write = who
+            .client()
+            .and_then(|client| self.write_path(client, trips))
+            .map(|(quorum, client_rtt)| format!(". {}", describe_latency(quorum, trips, Some(client_rtt))))
             .unwrap_or_default();
         far.collect::<Vec<_>>().join(", ") + &write
     }

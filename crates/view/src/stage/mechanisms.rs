@@ -175,7 +175,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
         {
             card.siblings = read;
         }
-        let summarize = |frame: &StageFrame| summarize_stage(&frame.nodes, &frame.links, &frame.sides);
+        let summarize = |frame: &StageFrame| summarize_stage(&frame.nodes, &frame.links, &frame.sides, frame.terms);
         let before = (shown.step_down.is_some() || !zombies.is_empty()).then(|| summarize(frame));
         colour_counter(frame, &shown, &hues, zombies);
         if let Some(before) = before {
@@ -211,8 +211,10 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hue>], zombies: NodeSet) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
     for (node, versions) in frame.nodes.iter_mut().zip(versions) {
-        if zombies.contains(node.id) {
-            node.role = DisplayRole::StaleLeader;
+        if zombies.contains(node.id) && node.role == DisplayRole::Leader {
+            let label = format!("{}, replaced", node.role_label);
+            node.accessible_name = node.accessible_name.replacen(&node.role_label, &label, 1);
+            (node.role, node.role_label) = (DisplayRole::StaleLeader, label);
         }
         node.disc.items.iter_mut().zip(versions).for_each(|(item, hue)| item.hue = *hue);
         let hue = match (&shown.step_down, &versions[..]) {

@@ -271,7 +271,11 @@ pub(crate) fn cut_links_suffix<P: Protocol>(world: &World<P>, id: NodeId, seen_b
         return String::new();
     }
     let own = || world.links().filter(|(from, to, _)| *from == id.into() && to.node().is_some_and(|to| to != id));
-    let cut = own().filter(|(_, _, link)| link.health() != LinkHealth::Up).count();
+    let cut_ends = world.links().filter(|(_, _, link)| link.health() == LinkHealth::Cut).filter_map(|(from, to, _)| {
+        let (from, to) = (from.node()?, to.node()?);
+        if from == id { Some(to) } else { (to == id).then_some(from) }
+    });
+    let cut = cut_ends.collect::<NodeSet>().without(id).len();
     if cut == 0 { String::new() } else { format!(", {cut} of {} links cut", own().count()) }
 }
 

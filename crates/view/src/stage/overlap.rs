@@ -5,7 +5,6 @@ use netsplit_sim::base::NodeSet;
 use netsplit_sim::protocol::Key;
 
 use super::StageFrame;
-use super::versions::ParticipationStatus;
 use crate::playback::Playback;
 
 /// How many recent acknowledged writes are searched for a key's last one.
@@ -19,12 +18,7 @@ pub fn show_overlap(frame: &mut StageFrame, playback: &Playback) {
     for node in frame.nodes.iter_mut().filter(|node| !node.is_hidden && acked.contains(node.id)) {
         let Some(key_state) = node.key_state.as_mut() else { continue };
         key_state.in_write_quorum = true;
-        node.accessible_name +=
-            if key_state.participation.is_some_and(|part| part.status == ParticipationStatus::Responded) {
-                ", in both quorums: of the last acknowledged write and of this read"
-            } else {
-                ", acknowledged the last successful write"
-            };
+        node.accessible_name += ", acknowledged the last successful write";
     }
 }
 

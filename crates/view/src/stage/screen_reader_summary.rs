@@ -4,7 +4,9 @@ use super::StageFrame;
 use super::links::{LinkFrame, LinkState};
 use super::nodes::{DisplayRole, NodeFrame};
 use super::partition::{side_label, side_name};
+use crate::playback::caption::wording::capitalize;
 use crate::text::describe::{count, list};
+use crate::text::terms::Terms;
 use crate::trace::sides::Side;
 
 impl StageFrame {
@@ -13,12 +15,12 @@ impl StageFrame {
     #[must_use]
     pub fn summary_without_spoilers(&self) -> String {
         let sides: Vec<Side> = self.sides.iter().map(|side| Side { total_voters: 0, ..*side }).collect();
-        summarize_stage(&self.nodes, &self.links, &sides)
+        summarize_stage(&self.nodes, &self.links, &sides, self.terms)
     }
 }
 
 /// A summary for screen readers: "5 nodes, 10 links, 2 cut. Leader: n4."
-pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side]) -> String {
+pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side], terms: Terms) -> String {
     let cut = links.iter().filter(|link| matches!(link.state, LinkState::Cut | LinkState::OneWay)).count();
     let number = |many: usize, one: &str, several: &str| match many {
         0 => format!("no {several}"),
@@ -28,7 +30,10 @@ pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &
     if cut > 0 {
         text += &format!(", {cut} cut");
     }
-    let with = |role: DisplayRole| nodes.iter().filter(move |node| node.role == role).map(|node| node.id);
+    let with = |role: DisplayRole| {
+        let is_idle = move |node: &NodeFrame| node.is_paused && role == DisplayRole::Candidate;
+        nodes.iter().filter(move |node| node.role == role && !is_idle(node)).map(|node| node.id)
+    };
     let named = |role: DisplayRole, words: &str| {
         let mut all = with(role).peekable();
         all.peek().is_some().then(|| format!(" {words}: {}.", list(with(role))))
@@ -38,18 +43,22 @@ pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &
         let can = if side.total_voters > 0 { format!(": {}", side_label(side)) } else { String::new() };
         text += &format!(" One side has {}{can}.", side_name(side.nodes));
     }
+    let leader = capitalize(terms.leader);
     let groups = [
-        (DisplayRole::Leader, "Leader"),
-        (DisplayRole::StaleLeader, "Thinks it is the leader, but a majority has moved on"),
+        (DisplayRole::Leader, leader.as_str()),
+        (DisplayRole::StaleLeader, "Replaced, but hasn’t stepped down"),
         (DisplayRole::Candidate, "Asking for votes"),
         (DisplayRole::Down, "Down"),
     ];
     text.extend(groups.into_iter().filter_map(|(role, words)| named(role, words)));
+    if nodes.iter().any(|node| node.is_paused) {
+        text += &format!(" Paused: {}.", list(nodes.iter().filter(|node| node.is_paused).map(|node| node.id)));
+    }
     // A single node's view doesn't show whether there is a leader.
     let is_known = [DisplayRole::Replica, DisplayRole::Unknown].into_iter().all(|role| with(role).next().is_none());
     let has_running = nodes.iter().any(|node| node.role != DisplayRole::Down);
     if is_known && has_running && with(DisplayRole::Leader).next().is_none() {
-        text += " No leader has a majority.";
+        text += &format!(" There is no current {}.", terms.leader);
     }
     text
 }

@@ -40,7 +40,8 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
 fn broker_row(broker: &BrokerLog) -> AnyView {
     let role = broker.role;
     let records = broker.records.iter().map(|(text, is_committed)| {
-        let (class, state) = if *is_committed { ("entry committed", "") } else { ("entry", ", not committed") };
+        let (class, state) =
+            if *is_committed { ("entry committed", "") } else { ("entry", ", not known to be committed") };
         view! { <span class=class role="img" aria-label=format!("{text}{state}")>{text.clone()}</span> }
     });
     view! { <tr class=role><th scope="row">{format!("{} {role}", broker.node)}</th><td><div>{records.collect_view()}</div></td></tr> }.into_any()

@@ -219,7 +219,7 @@ fn link_choices(run_state: RunState, gestures: Gestures, node: NodeId) -> Vec<Me
     let own = frame.links.iter().filter(|link| link.from == node.into() || link.to == node.into());
     own.map(|link| {
         let (label, on) =
-            (format!("{}–{}, {}", link.from, link.to, link.state.label()), Selected::Link(link.from, link.to));
+            (format!("{}–{}, {}", link.from, link.to, link.state_label()), Selected::Link(link.from, link.to));
         entry(&label, move || gestures.open_menu(on)).view_only()
     })
     .collect()

@@ -9,6 +9,7 @@ use netsplit_sim::base::SimTime;
 use netsplit_view::panels::timeline::{TimeScale, TimelineInput, connectivity_periods, slider_value_text};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
+use netsplit_view::text::terms::Terms;
 use web_sys::MouseEvent;
 
 use crate::ui::kit::element_size::use_size;
@@ -90,12 +91,13 @@ impl Slider {
             }
             let now = clock.time.0 / 1_000;
             if !clock.is_playing || now.abs_diff(self.aria.read_untracked().now_ms) >= 1_000 {
-                let words = match seen_by {
-                    SeenBy::Observer => {
-                        slider_value_text(playback.trace_index(), clock.time, playback.records_on_stage())
-                    }
-                    SeenBy::Node(_) | SeenBy::Client(_) => time_labels::format_time(clock.time),
-                };
+                let words =
+                    match seen_by {
+                        SeenBy::Observer => Terms::of(&playback.session().scenario().system).reword(
+                            &slider_value_text(playback.trace_index(), clock.time, playback.records_on_stage()),
+                        ),
+                        SeenBy::Node(_) | SeenBy::Client(_) => time_labels::format_time(clock.time),
+                    };
                 let new = AriaValues { now_ms: now, max_ms: clock.furthest.0 / 1_000, text: words };
                 if *self.aria.read_untracked() != new {
                     self.aria.set(new);

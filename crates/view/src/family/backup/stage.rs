@@ -31,7 +31,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     let look = appearance(world, it, seen_by);
     let is_paused = slot.status() == NodeStatus::Paused;
     let says = status_label(world, (it, slot), look, seen_by);
-    let says = if is_paused { format!("frozen {says}") } else { says };
+    let says = if is_paused { format!("paused {says}") } else { says };
     let (clock, waits) = (visible_skew(world, id, seen_by), pending_quorum(it, id));
     let mut name = format!("{id}, {says}");
     if let Some(tally) = waits {
@@ -138,7 +138,8 @@ fn status_label(
 
 /// How many entries, or Kafka records, on the current primary's disk a backup is missing. `None` if it is up to date.
 fn replication_lag(world: &World<Backup>, it: &Backup) -> Option<usize> {
-    let primary = newest_primary(world).and_then(Backup::primary).or(it.primary())?;
+    let newest = newest_primary(world).filter(|newest| newest.epoch() >= it.epoch());
+    let primary = newest.and_then(Backup::primary).or(it.primary())?;
     let log = &world.node(primary)?.disk().durable().log;
     // Trailing entries from a different epoch diverge from the primary's log.
     let has =
@@ -194,7 +195,8 @@ fn pending_quorum(it: &Backup, own: NodeId) -> Option<QuorumProgress> {
     let have = holders().filter(|backup| backup.known >= index).count() as u8;
     let of = holders().count() as u8;
     let own = u8::from(it.durable_index() >= index);
-    let in_sync = it.awaited_backups().filter(|_| it.config().has_in_sync_set()).map(|awaited| awaited.len() as u8);
+    // Until a new primary's in-sync set is agreed, it commits nothing.
+    let in_sync = if it.config().has_in_sync_set() { Some(it.awaited_backups()?.len() as u8) } else { None };
     let need =
         if leadership.is_async_fallback() { 1 } else { 1 + in_sync.unwrap_or(it.config().wait_for_replica_count) };
     (last > 0 && have < of).then_some(QuorumProgress::of_request(QuorumResponse::Stored, have + own, of + 1, need))

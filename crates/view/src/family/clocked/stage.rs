@@ -66,7 +66,7 @@ fn node_frame(world: &World<Clocked>, id: NodeId, slot: &NodeSlot<Clocked>, seen
         says += ", no lease";
     }
     let is_paused = slot.status() == NodeStatus::Paused;
-    let says = if is_paused { format!("frozen, {says}") } else { says };
+    let says = if is_paused { format!("paused, {says}") } else { says };
     let name = format!("{id}, {says}{}", cut_links_suffix(world, id, seen_by));
     // A node that syncs with the time master does not use its own wall clock.
     let clock = visible_skew(world, id, seen_by).filter(|_| it.time_master().is_none_or(|master| master == id));

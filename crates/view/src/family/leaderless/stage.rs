@@ -84,7 +84,7 @@ fn node_frame(
         None => short_data_label(replica, &all),
     };
     if is_paused {
-        says = format!("frozen, {says}");
+        says = format!("paused, {says}");
     }
     let waits = pending_quorum(replica);
     let mut odd: Vec<String> = hints_label(replica).into_iter().collect();
@@ -92,7 +92,7 @@ fn node_frame(
     let clock = visible_skew(world, id, seen_by);
     odd.extend(machine_anomalies(slot, clock));
     odd.extend(suspicions_label(replica));
-    let mut name = format!("{id}, replica, {}{all}", if is_paused { "frozen, " } else { "" });
+    let mut name = format!("{id}, replica, {}{all}", if is_paused { "paused, " } else { "" });
     if let Some(tally) = waits {
         name += &format!(", {}", tally.label());
     }

@@ -183,7 +183,7 @@ pub(super) fn keeps_quorum(world: &World<Raft>, node: NodeId) -> bool {
     leader.configuration().quorum().is_reached_by(leader.configuration().voters.iter().filter(is_loyal).collect())
 }
 
-/// The label under a node in the cluster diagram: "leader, term 3", "frozen follower, term 2".
+/// The label under a node in the cluster diagram: "leader, term 3", "paused follower, term 2".
 fn status_label(raft: &Raft, id: NodeId, look: DisplayRole, status: NodeStatus) -> String {
     let is_member = raft.configuration().members().contains(id);
     let role = match look {
@@ -200,8 +200,8 @@ fn status_label(raft: &Raft, id: NodeId, look: DisplayRole, status: NodeStatus) 
         | DisplayRole::Down
         | DisplayRole::Unknown => "follower",
     };
-    let frozen = if status == NodeStatus::Paused { "frozen " } else { "" };
-    format!("{frozen}{role}, term {}", raft.term())
+    let paused = if status == NodeStatus::Paused { "paused " } else { "" };
+    format!("{paused}{role}, term {}", raft.term())
 }
 
 /// The quorum that a node is collecting: acknowledgements of an entry, or votes.

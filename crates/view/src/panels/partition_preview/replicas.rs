@@ -249,17 +249,21 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
         let keys = |count| {
             if count == able.total_keys { String::new() } else { format!(" {}", able.describe_key_count(count)) }
         };
+        let when = if able.needs_fallbacks { " once fallback nodes fill in" } else { "" };
         let can = match (able.writable_keys, able.readable_keys) {
             (0, 0) => "can’t read or write".to_owned(),
-            (0, reads) => format!("can read{}, but not write", keys(reads)),
-            (writes, 0) => format!("can write{}, but not read", keys(writes)),
-            (writes, reads) if writes == reads => format!("can read and write{}", keys(writes)),
+            (0, reads) => format!("can read{}{when}, but not write", keys(reads)),
+            (writes, 0) => format!("can write{}{when}, but not read", keys(writes)),
+            (writes, reads) if writes == reads => format!("can read and write{}{when}", keys(writes)),
             (writes, reads) => {
-                format!("can read {} and write {}", able.describe_key_count(reads), able.describe_key_count(writes))
+                format!(
+                    "can read {} and write {}{when}",
+                    able.describe_key_count(reads),
+                    able.describe_key_count(writes)
+                )
             }
         };
-        let when = if able.needs_fallbacks { " once fallback nodes fill in" } else { "" };
-        (!running.is_empty()).then(|| format!("{} {can}{when}", list(running.iter())))
+        (!running.is_empty()).then(|| format!("{} {can}", list(running.iter())))
     };
     format!("{}.", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
 }

@@ -240,14 +240,15 @@ pub fn slider_value_text(trace_index: &TraceIndex, time: SimTime, seen: u64) -> 
     let mut leaders: Vec<&LeadershipSpan> = trace_index.leadership_spans()[..begun].iter().filter(lasts).collect();
     netsplit_sim::base::sort_by_key(&mut leaders, |role_span| std::cmp::Reverse(role_span.term));
     let mut labels = format_time(time);
-    match leaders.split_first() {
-        None => labels += ", nobody leads",
-        Some((first, rest)) => {
-            labels += &format!(", {} leads term {}", first.node, first.term);
-            for role_span in rest {
-                labels += &format!(", {} still claims term {}", role_span.node, role_span.term);
-            }
-        }
+    // A primary that can't be replaced was never elected.
+    if leaders.is_empty() && (begun > 0 || !trace_index.is_primary_backup()) {
+        labels += ", nobody leads";
+    }
+    for leader in leaders {
+        let mut later = trace_index.leadership_spans()[..begun].iter().rev().take_while(|it| it.from > leader.from);
+        let is_replaced = later.any(|it| it.role == LeadershipRole::Leader && it.term > leader.term);
+        let verb = if is_replaced { "still claims" } else { "leads" };
+        labels += &format!(", {} {verb} {} {}", leader.node, trace_index.term_name(), leader.term);
     }
     labels
 }

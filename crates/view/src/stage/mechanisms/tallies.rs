@@ -1,6 +1,7 @@
 //! Chooses the counts towards a quorum that the stage shows: those of requests that were made on purpose or are stuck,
 //! of elections, and of what each side of a partition can reach.
 
+use netsplit_protocols::backup::node::Backup;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
@@ -104,7 +105,8 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     let (view, system) = (view_of(now.playback.session().cluster()), &now.playback.session().scenario().system);
     let writes_alone = matches!(system, System::Backup(it) if !it.has_in_sync_set());
     let has_stopped = |node| Some(node) == stopped || writes_alone && !view.superseded_leader(node).can_acknowledge();
-    let is_moot = |round: &QuorumRound| round.needed == 1 && has_stopped(round.node);
+    let is_moot =
+        |round: &QuorumRound| round.needed == 1 && (has_stopped(round.node) || awaits_in_sync_set(now, round.node));
     let rounds: Vec<&QuorumRound> =
         all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect();
     let (mut tallies, mut tags) = (Vec::new(), Vec::new());
@@ -126,6 +128,13 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     }
     tallies.truncate(MAX_TALLIES);
     (tallies, tags)
+}
+
+/// Whether a primary waits for other in-sync replicas. A write that it took before it knew its in-sync set has a round that
+/// names none.
+fn awaits_in_sync_set(now: &Now<'_>, node: NodeId) -> bool {
+    let process = now.playback.session().cluster().downcast::<Backup>().and_then(|it| it.node(node)?.process());
+    process.is_some_and(|it| it.config().has_in_sync_set() && it.awaited_backups() != Some(NodeSet::EMPTY))
 }
 
 /// Whether a round still says something about the cluster: its node is visible and in the same role, and it hasn't

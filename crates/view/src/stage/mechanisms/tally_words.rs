@@ -142,6 +142,6 @@ impl Tally {
     pub(super) fn summary(&self) -> String {
         let (title, detail, _) = self.words();
         let late = if self.late.is_empty() { String::new() } else { format!(" {} answered later.", list(&self.late)) };
-        format!("Quorum at {}, counting {}: {title}, {detail}.{late}", self.node, list(&self.counted))
+        format!("Tally at {}, counting {}: {title}, {detail}.{late}", self.node, list(&self.counted))
     }
 }

@@ -118,7 +118,8 @@ fn client_row(run_state: RunState, shown: FrameSnapshot, client: ClientId) -> im
         Some((asked, _)) => format!("{asked}, waiting"),
         None => "idle".to_owned(),
     };
-    let label = format!("Write as {called}");
+    let verb = interventions::write_kind(run_state).label();
+    let label = format!("{verb} as {called}");
     view! {
         <li>
             {select_button(run_state, Selected::Client(client), called)}
@@ -130,7 +131,7 @@ fn client_row(run_state: RunState, shown: FrameSnapshot, client: ClientId) -> im
                 aria-label=label
                 on:click=move |_| interventions::client_writes(run_state, client)
             >
-                "Write"
+                {verb}
             </button>
         </li>
     }
@@ -165,7 +166,7 @@ fn link_row(run_state: RunState, shown: FrameSnapshot, from: Endpoint, to: Endpo
 
 /// A link's state in words, followed by any delay and loss rate unless it is cut.
 fn link_description(link: &LinkFrame) -> String {
-    let mut words = link.state.label().to_owned();
+    let mut words = link.state_label().to_owned();
     for more in [&link.delay, &link.loss] {
         if !more.is_empty() && link.state != LinkState::Cut {
             words += &format!(", {more}");
