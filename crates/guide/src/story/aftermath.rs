@@ -95,7 +95,8 @@ impl Situation<'_> {
         let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
         let losses = index.losses().iter().filter(|loss| !loss.by_crash && loss.when.record.0 < seen);
         if losses.flat_map(|loss| loss.entries.iter()).any(|it| it.entry.request.is_some_and(|it| it.op == write.op)) {
-            return Some(LossCause::Overwritten);
+            // A node of the winning side may have had the write until its disk was erased.
+            return (!self.has_wiped_disk()).then_some(LossCause::Overwritten);
         }
         let rule = self.scenario().system.capabilities().conflict_rule(&write.operation.key);
         let mut merges = index.merges().iter().take_while(|merge| merge.when.record.0 < seen);

@@ -45,7 +45,7 @@ impl Situation<'_> {
                     .collect::<BTreeSet<OpId>>()
                     .into_iter()
                     .collect(),
-                has_losses: logs.requests.iter().any(is_acknowledged) || !lost_writes(self.playback).is_empty(),
+                may_have_losses: logs.requests.iter().any(is_acknowledged) || self.may_have_losses(),
             },
             None if step.has_conflict => DeposedLog::Conflicts,
             None => DeposedLog::Agrees,

@@ -149,8 +149,8 @@ impl Situation<'_> {
         let nodes = self.frame.nodes.iter();
         let crowns =
             nodes.filter(|it| it.role == DisplayRole::Leader || self.frame.mechanisms.keeps_crown(it.id)).count();
-        let has_losses = !lost_writes(self.playback).is_empty();
-        StoryPanel::of(vec![Statement::Rivals(Rivals { rivalry, doomed, is_healed, crowns, has_losses })])
+        let may_have_losses = self.may_have_losses();
+        StoryPanel::of(vec![Statement::Rivals(Rivals { rivalry, doomed, is_healed, crowns, may_have_losses })])
             .offering(self.heal_action().map(choice))
     }
 

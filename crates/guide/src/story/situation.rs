@@ -5,6 +5,7 @@ use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::playback::Playback;
+use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::TallyState;
 use netsplit_view::stage::{NodeFrame, StageFrame};
@@ -85,6 +86,11 @@ impl<'a> Situation<'a> {
     pub(super) fn has_wiped_disk(&self) -> bool {
         let session = self.playback.session();
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+    }
+
+    /// Whether an acknowledged write has been lost, or a wiped disk may have doomed one.
+    pub(super) fn may_have_losses(&self) -> bool {
+        self.has_wiped_disk() || !lost_writes(self.playback).is_empty()
     }
 
     /// Whether no request is pending, and none will come unless the user makes one.

@@ -165,8 +165,8 @@ pub struct Rivals {
     pub is_healed: bool,
     /// How many nodes are drawn as leaders.
     pub crowns: usize,
-    /// Whether an acknowledged write has been lost, as it can be with wiped disks.
-    pub has_losses: bool,
+    /// Whether an acknowledged write has been lost, or a wiped disk may have doomed one.
+    pub may_have_losses: bool,
 }
 
 /// The outcome of a last-writer-wins merge.
@@ -194,8 +194,8 @@ pub enum DeposedLog {
     Agrees,
     /// Some do, but the new leader's haven't arrived yet.
     Conflicts,
-    /// The entries of these writes are replaced. With `has_losses`, one of them was acknowledged, or another write is lost.
-    Replaced { requests: Vec<OpId>, has_losses: bool },
+    /// The entries of these writes are replaced. With `may_have_losses`, one was acknowledged, or another may be lost.
+    Replaced { requests: Vec<OpId>, may_have_losses: bool },
 }
 
 /// Why an acknowledged write is gone, if the trace shows it.

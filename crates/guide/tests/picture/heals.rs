@@ -54,8 +54,8 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
     while !follows(&next) && next.step_until(until) {}
     let last = |node: NodeId| truth.world.observation(node).map(|it| it.last_index);
     let is_reported = match log {
-        DeposedLog::Replaced { requests, has_losses } => {
-            *has_losses || !requests.iter().any(|op| truth.request(*op).is_acknowledged())
+        DeposedLog::Replaced { requests, may_have_losses } => {
+            *may_have_losses || !requests.iter().any(|op| truth.request(*op).is_acknowledged())
         }
         DeposedLog::Agrees => last(node) <= last(leader),
         DeposedLog::Conflicts => truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index),
@@ -112,7 +112,9 @@ pub(super) fn is_possible(page: &Page<'_>, cause: Option<LossCause>, count: usiz
     (!page.is_free_play || page.score.is_since_move || count == page.score.lost_writes.count)
         && cause.is_none_or(|cause| match cause {
             LossCause::LaterTimestamp => has_rule(page, Conflicts::LastWriterWins),
-            LossCause::Overwritten => page.playback.session().scenario().system.has_leaders(),
+            LossCause::Overwritten => {
+                page.playback.session().scenario().system.has_leaders() && !page.has_wiped_by_now()
+            }
         })
 }
 

@@ -63,7 +63,11 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let evidence = || format!("“{text}”");
         checks.expect("every sentence comes from a statement", !page.told.statements.is_empty(), evidence)?;
         if text.contains("no acknowledged write is lost") {
-            checks.expect("no write is lost if the narration says so", page.score.lost_writes.count == 0, evidence)?;
+            checks.expect(
+                "no write is lost if the narration says so",
+                page.score.lost_writes.count == 0 && !page.has_wiped_by_now(),
+                evidence,
+            )?;
         }
         if let Some(Statement::Forecast(it @ Forecast::Quorums(_))) = page.told.statements.get(1) {
             let summary = &page.frame.summary;
@@ -274,7 +278,7 @@ fn is_last_link(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
 fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
     let now = page.playback.session().now().time;
     if caption.rank == Rank::Invariant {
-        return page.playback.violations().any(|it| it.at.time == caption.at);
+        return !caption.text.contains("never lost") && page.playback.violations().any(|it| it.at.time == caption.at);
     }
     let is_present = |word: &str| PRESENT_TENSE.contains(&word.trim_end_matches([',', '.', ':']));
     // The reason after a colon may quote a node's response.

@@ -87,6 +87,12 @@ impl Page<'_> {
         self.playback.session().active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }
 
+    /// The same, leaving out the commands that lie ahead after a seek.
+    pub(super) fn has_wiped_by_now(&self) -> bool {
+        let session = self.playback.session();
+        session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+    }
+
     /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes. In a script, some may not vote.
     pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
         let (voting, nodes) = (usize::from(voters), self.truth.all().len());

@@ -326,3 +326,23 @@ fn a_new_kafka_leader_is_not_said_to_need_no_quorum() {
     let (visitor, _) = expect_no_contradiction(&failover.concat());
     assert!(visitor.has_late_acknowledgement());
 }
+
+#[test]
+fn reads_that_miss_an_add_at_risk_stay_stale_after_its_primary_crashes() {
+    use Action::{Auto, CutForMe, ToggleCrash, Watch};
+    let split = [Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(55), Auto(0, false), Watch(2)];
+    let score = |rest: &[Action]| expect_no_contradiction(&[&split[..], rest].concat()).0.score();
+    let (running, crashed) = (score(&[Watch(45)]), score(&[ToggleCrash(0), Watch(45)]));
+    assert!(crashed.writes_at_risk > 0 && crashed.stale_reads.count > score(&[]).stale_reads.count);
+    assert_eq!(crashed.stale_reads.count, running.stale_reads.count);
+}
+
+#[test]
+fn a_write_that_a_wiped_node_had_is_neither_safe_nor_said_to_be_missed_by_its_side() {
+    use Action::{Auto, Cut, HealAll, PressButton, Send, ToggleCrash, Watch, Wipe};
+    let commit = [Auto(0, false), Auto(1, false), Watch(10), Cut(3, 0), Send(0, 1), Watch(3)];
+    let forget = [Wipe(2), ToggleCrash(2), HealAll, Cut(2, 0), Watch(30), Send(1, 5), Watch(5)];
+    let heal = [HealAll, Watch(40), PressButton, Watch(20)];
+    let (_, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal].concat());
+    assert!(checks.has_seen("Rivals") && checks.has_seen("LostAfterHeal"));
+}

@@ -19,9 +19,9 @@ impl<'a> Wording<'a> {
                 format!("{leader} leads term {term}. Their logs don’t conflict, so {node} only has to catch up.")
             }
             DeposedLog::Conflicts => format!("{leader} leads term {term}, and its log lacks {node}’s latest entries."),
-            DeposedLog::Replaced { requests, has_losses } => match (requests.len(), self.whose_adds(requests)) {
+            DeposedLog::Replaced { requests, may_have_losses } => match (requests.len(), self.whose_adds(requests)) {
                 (0, _) => format!("{leader}’s entries replace its own, none of which is an add."),
-                (_, adds) if *has_losses => format!("{leader}’s entries replace {adds}."),
+                (_, adds) if *may_have_losses => format!("{leader}’s entries replace {adds}."),
                 (1, add) => {
                     format!(
                         "{leader}’s entries replace {add}. It wasn’t acknowledged, so no acknowledged write is lost."

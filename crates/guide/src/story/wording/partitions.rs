@@ -78,7 +78,7 @@ impl Wording<'_> {
     }
 
     pub(super) fn rivals(&self, rivals: &Rivals) -> Words {
-        let Rivals { rivalry, doomed, is_healed, crowns, has_losses } = *rivals;
+        let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses } = *rivals;
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
@@ -112,7 +112,7 @@ impl Wording<'_> {
                 ),
             ),
             RivalryKind::Zombie => {
-                let detail = if has_primary || has_losses || !system.switched_off().is_empty() {
+                let detail = if has_primary || may_have_losses || !system.switched_off().is_empty() {
                     format!(
                         "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
                     )

@@ -5,14 +5,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use netsplit_session::lesson::Scenario;
+use netsplit_protocols::backup::node::ReadRouting;
+use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::{OpId, RecordId};
 use netsplit_sim::protocol::{Key, Update, Value};
 use netsplit_sim::sim::Outcome;
 
 use super::reported_loss;
 use crate::trace::index::{
-    KeyEventKind, MessageOutcome, MessageSpan, OperationSpan, OutageKind, ReplicaEvent, TraceIndex,
+    KeyEventKind, MessageOutcome, MessageSpan, OperationSpan, OutageKind, ReplicaEvent, TraceIndex, TracePoint,
 };
 
 /// How many requests before a read are searched for an add that it lacks.
@@ -40,9 +41,15 @@ impl RunningSums {
 }
 
 /// The acknowledged writes that are lost after this many records, each with the record of its loss.
-fn lost_writes(index: &TraceIndex, records: u64) -> BTreeMap<OpId, RecordId> {
-    let mut lost: BTreeMap<OpId, RecordId> =
-        index.stranded_writes(records).map(|(op, from)| (op, from.record)).collect();
+fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMap<OpId, RecordId> {
+    // While a backup that is cut off goes on serving a stranded write, that is only at risk.
+    let backups_serve = matches!(&scenario.system, System::Backup(it) if it.reads != ReadRouting::Primary);
+    let mut whole_again: BTreeMap<RecordId, Option<RecordId>> = BTreeMap::new();
+    let given_up = |(op, from): (OpId, TracePoint)| match backups_serve && scenario.counter.is_some() {
+        true => whole_again.entry(from.record).or_insert_with(|| first_whole(index, from, records)).map(|at| (op, at)),
+        false => Some((op, from.record)),
+    };
+    let mut lost: BTreeMap<OpId, RecordId> = index.stranded_writes(records).filter_map(given_up).collect();
     for event in index.key_events().iter().take_while(|event| event.when.record.0 < records) {
         let mut add = |op: OpId| _ = lost.entry(op).or_insert(event.when.record);
         match &event.kind {
@@ -56,6 +63,13 @@ fn lost_writes(index: &TraceIndex, records: u64) -> BTreeMap<OpId, RecordId> {
         }
     }
     lost
+}
+
+/// The first of so many records, from a point on, at which there is no partition.
+fn first_whole(index: &TraceIndex, from: TracePoint, records: u64) -> Option<RecordId> {
+    let ends = index.outages().iter().filter_map(|it| it.until).filter(|it| *it > from && it.record.0 < records);
+    let candidates: BTreeSet<RecordId> = ends.chain([from]).map(|it| it.record).collect();
+    candidates.into_iter().find(|record| index.sides_at(*record).len() < 2)
 }
 
 /// The amount that a request adds to a key, if it is such an add.
@@ -218,7 +232,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
     let initial = number(scenario.world.data.iter().find(|(other, _)| other == key).map(|(_, value)| value));
     let (mut begun, mut acknowledged, mut reads) = (Vec::new(), Vec::new(), Vec::new());
-    let lost = lost_writes(index, records);
+    let lost = lost_writes(index, scenario, records);
     let implied = implied_by_the_log(index, &lost, records);
     // Until when only messages carry adds between nodes. With a single log, its order says it all.
     let has_one_log = !index.commits().is_empty() && !index.is_primary_backup();

@@ -1,6 +1,7 @@
 //! The text of captions. Each says in the past tense what happened and why, so it stays true. If a wording is too long,
 //! a shorter alternative is used.
 
+use netsplit_check::Invariant;
 use netsplit_check::InvariantBroken;
 use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
@@ -32,7 +33,11 @@ pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
     let forms = [
         format!("Rule {} was broken: {}.", broken.invariant.id(), broken.seen),
         format!("{}.", capitalize(&broken.seen)),
-        format!("A rule was broken: {}, {}.", broken.invariant.id(), broken.invariant.name()),
+        match broken.invariant {
+            // Some nodes may still have the entry, which the rule's name would seem to deny.
+            Invariant::CommittedNeverLost => "Rule R6 was broken: a majority lacked a committed entry.".to_owned(),
+            other => format!("A rule was broken: {}, {}.", other.id(), other.name()),
+        },
     ];
     Caption {
         rank: Rank::Invariant,
