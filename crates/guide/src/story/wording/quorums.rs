@@ -1,7 +1,7 @@
 //! The words for a cluster without a partition: the quorum of a request, and what a PACELC class trades.
 
 use netsplit_session::lesson::System;
-use netsplit_sim::base::ClientId;
+use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Class, Otherwise};
 use netsplit_view::stage::map::format_whole_ms;
 use netsplit_view::stage::mechanisms::{Tally, TallyState, TallySubject};
@@ -9,6 +9,18 @@ use netsplit_view::text::describe::list;
 
 use super::{Wording, Words};
 use crate::story::statement::ReplicationLag;
+
+/// The words for a request that one replica answers alone.
+fn one_replica(node: NodeId, client: &str, is_write: bool) -> Words {
+    let (risk, why) = match is_write {
+        true => ("writes can be lost", "Until the write spreads, reads can be stale and one disk failure loses it"),
+        false => ("reads can be stale", "That replica may have missed the latest write"),
+    };
+    Words::new(
+        &format!("No quorum: fast, but {risk}."),
+        &format!("{node} needs only one replica to answer {client}. {why}."),
+    )
+}
 
 impl Wording<'_> {
     pub(super) fn quorum(&self, tally: &Tally, client: ClientId, is_at_leader: bool) -> Words {
@@ -22,14 +34,7 @@ impl Wording<'_> {
         let value = if tally.value.is_empty() { request } else { &tally.value };
         let commits = is_write && self.scenario().system.has_leaders();
         if needed <= 1 {
-            let (risk, why) = match is_write {
-                true => {
-                    ("writes can be lost", "Until the write spreads, reads can be stale and one disk failure loses it")
-                }
-                false => ("reads can be stale", "That replica may have missed the latest write"),
-            };
-            let detail = format!("{node} needs only one replica to answer {client}. {why}.");
-            return Words::new(&format!("No quorum: fast, but {risk}."), &detail);
+            return one_replica(node, &client, is_write);
         }
         let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
         let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));

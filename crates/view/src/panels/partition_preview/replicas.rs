@@ -355,7 +355,7 @@ mod tests {
         assert_eq!(describe(false), "n1 and n2 can read and write; n3, n4 and n5 can’t read or write.");
         assert_eq!(
             describe(true),
-            "Both sides stay available: each acknowledges writes and serves reads without hearing from the other. Fallback nodes fill in once the partition is detected."
+            "Once the partition is detected, fallback nodes fill in, and both sides can read and write."
         );
     }
 }

@@ -52,12 +52,14 @@ pub(super) fn step_down_caption(
     index: &TraceIndex,
     node: NodeId,
     was: LeadershipRole,
-    term: u64,
+    [was_term, term]: [u64; 2],
     why: StepDownCause,
 ) -> (Rank, String) {
     let (era, led) = (index.term_name(), was == LeadershipRole::Leader);
     let did = if led { "stepped down" } else { "stopped campaigning" };
     let text = match why {
+        // A primary whose handover has failed gives up its own epoch.
+        StepDownCause::NewerTerm(_) if led && term == was_term => format!("{node} stepped down."),
         StepDownCause::NewerTerm(Some(from)) if led => {
             format!("{node} heard of {era} {term} from {from} and stepped down.")
         }

@@ -12,7 +12,7 @@ use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
 use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
-    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, StepDownCause, TraceIndex, TracePoint,
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
 };
 use crate::trace::sides::Side;
 
@@ -68,13 +68,7 @@ impl CaptionWriter<'_> {
         let when = event.when;
         match &event.kind {
             KeyEventKind::Command(it) => self.command_caption(it, when),
-            // A link that has also been cut stays down.
-            KeyEventKind::LinkFlapped { from, to, is_up: true }
-                if self.trace_index.cut_links_at(when.record).contains(&(*from, *to)) =>
-            {
-                None
-            }
-            KeyEventKind::LinkFlapped { from, to, is_up } => self.flap_caption((*from, *to), *is_up),
+            KeyEventKind::LinkFlapped { from, to, is_up } => self.flap_caption((*from, *to), *is_up, when),
             // The candidacy that immediately follows has its own caption.
             KeyEventKind::ElectionTimeout { .. } => None,
             KeyEventKind::Campaigns { node, term, role, is_transfer } => {
@@ -87,16 +81,8 @@ impl CaptionWriter<'_> {
                     new_leader_caption((*node, *term), *votes, *voters, *rival)
                 })
             }
-            // A primary whose handover has failed gives up its own epoch.
-            KeyEventKind::StepsDown {
-                node,
-                was: LeadershipRole::Leader,
-                was_term,
-                term,
-                why: StepDownCause::NewerTerm(_),
-            } if term == was_term => Some((Rank::Leader, format!("{node} stepped down."))),
-            KeyEventKind::StepsDown { node, was, term, why, .. } => {
-                Some(step_down_caption(self.trace_index, *node, *was, *term, *why))
+            KeyEventKind::StepsDown { node, was, was_term, term, why } => {
+                Some(step_down_caption(self.trace_index, *node, *was, [*was_term, *term], *why))
             }
             KeyEventKind::Clock { node, what } => {
                 Some((Rank::Quorum, first_fitting(&[what.caption(*node, self.names)?])))
@@ -307,7 +293,11 @@ impl CaptionWriter<'_> {
     }
 
     /// The caption for a flapping link that goes up or down.
-    fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool) -> RankedText {
+    fn flap_caption(&self, (from, to): (Endpoint, Endpoint), is_up: bool, when: TracePoint) -> RankedText {
+        // A link that has also been cut stays down.
+        if is_up && self.trace_index.cut_links_at(when.record).contains(&(from, to)) {
+            return None;
+        }
         let (from, to) = (self.names.endpoint(from), self.names.endpoint(to));
         let way = if is_up { "up" } else { "down" };
         Some((Rank::Minor, format!("The flapping link from {from} to {to} went {way}.")))
