@@ -133,7 +133,6 @@ fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
     // A node that has just restarted has yet to apply its log.
     let is_behind = |node| truth.world.observation(node).is_some_and(|it| it.applied_index < it.last_index);
     let is_calm = is_calm
-        && page.frame.nodes.iter().all(|it| it.queued == 0)
         && !truth.all().iter().any(is_behind)
         && truth.has_one_version()
         && !truth.requests.iter().rev().take(8).any(is_fresh);
