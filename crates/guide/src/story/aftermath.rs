@@ -59,9 +59,9 @@ impl Situation<'_> {
             return Some(StoryPanel::of(vec![Statement::SiblingsHeld(versions)]));
         }
         let replicas_differ = self.replicas_differ();
-        // Hinted handoff can take many seconds to bring two versions together.
         let merges = self.frame.has_counter && !system.has_leaders();
         let has_written = self.acknowledged_writes().any(|it| it.invoked_at >= healed.at);
+        // Hinted handoff can take many seconds to bring two versions together.
         let awaits_merge = merges && replicas_differ && (self.is_idle() || !has_written);
         if since < CATCH_UP || !lost.is_empty() || awaits_merge || writes_at_risk(self.playback) > 0 {
             return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]));

@@ -94,7 +94,7 @@ pub enum Statement {
     /// `node` has just learned that `leader` leads a later term.
     SteppedDown { node: NodeId, leader: NodeId, term: u64, log: DeposedLog },
 
-    /// All links have only just been healed, or a write that was discarded since is still held somewhere.
+    /// All links have been healed, and it is too early to say what was lost, or earlier losses or a wipe leave that open.
     Healed { replicas_differ: bool },
     /// All links have been healed, but nodes have stopped. They may hold a write's only copy, so no verdict is given.
     HealedWithFault(ClusterState),

@@ -291,15 +291,16 @@ fn the_timeline_follows_a_partition_through_partial_heals_and_a_crashed_bridge()
 
 #[test]
 fn a_class_claims_no_more_than_its_quorums_and_conflict_rule_allow() {
-    use Action::{CutForMe, Quorums, Watch};
+    use Action::{Cut, Quorums, Watch};
     let change = |change| vec![Action::Change(change)];
     let crdt = [change(Change::Conflicts(Conflicts::Counter)), vec![Quorums(5, 1, 2)]].concat();
     let halves = [change(Change::Nodes(4)), vec![Quorums(4, 1, 2)]].concat();
     for settings in [crdt, halves] {
-        let cut = vec![Watch(5), CutForMe, Watch(30)];
-        expect_no_contradiction(
-            &[change(Change::Mode(Mode::Ap)), settings, change(Change::Mode(Mode::Pacelc)), cut].concat(),
-        );
+        let cut = vec![Watch(5), Cut(2, 0), Watch(40), Watch(20)];
+        let actions = [change(Change::Mode(Mode::Ap)), settings, change(Change::Mode(Mode::Pacelc)), cut].concat();
+        let (visitor, checks) = expect_no_contradiction(&actions);
+        assert!(visitor.frame().map.is_some() && checks.has_seen("SidesDiverge"), "{:?}", visitor.statements());
+        assert!(!checks.has_seen("ClassInPartition"));
     }
 }
 

@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_guide::setup::Change;
-use netsplit_session::lesson::{Tool, regions};
-use netsplit_session::lesson::{one_way_delay, round_trip_between};
+use netsplit_session::lesson::{Tool, one_way_delay, regions, round_trip_between};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};

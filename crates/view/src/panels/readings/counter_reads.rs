@@ -44,9 +44,9 @@ impl RunningSums {
 fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMap<OpId, RecordId> {
     // While a backup that is cut off goes on serving a stranded write, that is only at risk.
     let backups_serve = matches!(&scenario.system, System::Backup(it) if it.reads != ReadRouting::Primary);
-    let mut whole_again: BTreeMap<RecordId, Option<RecordId>> = BTreeMap::new();
+    let mut heals: BTreeMap<RecordId, Option<RecordId>> = BTreeMap::new();
     let given_up = |(op, from): (OpId, TracePoint)| match backups_serve && scenario.counter.is_some() {
-        true => whole_again.entry(from.record).or_insert_with(|| first_whole(index, from, records)).map(|at| (op, at)),
+        true => heals.entry(from.record).or_insert_with(|| end_of_partition(index, from, records)).map(|at| (op, at)),
         false => Some((op, from.record)),
     };
     let mut lost: BTreeMap<OpId, RecordId> = index.stranded_writes(records).filter_map(given_up).collect();
@@ -65,8 +65,8 @@ fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMa
     lost
 }
 
-/// The first of so many records, from a point on, at which there is no partition.
-fn first_whole(index: &TraceIndex, from: TracePoint, records: u64) -> Option<RecordId> {
+/// The first record from `from` on at which the network isn't partitioned. `None` if that isn't among the first `records`.
+fn end_of_partition(index: &TraceIndex, from: TracePoint, records: u64) -> Option<RecordId> {
     let ends = index.outages().iter().filter_map(|it| it.until).filter(|it| *it > from && it.record.0 < records);
     let candidates: BTreeSet<RecordId> = ends.chain([from]).map(|it| it.record).collect();
     candidates.into_iter().find(|record| index.sides_at(*record).len() < 2)

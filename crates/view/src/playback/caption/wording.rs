@@ -1,8 +1,7 @@
 //! The text of captions. Each says in the past tense what happened and why, so it stays true. If a wording is too long,
 //! a shorter alternative is used.
 
-use netsplit_check::Invariant;
-use netsplit_check::InvariantBroken;
+use netsplit_check::{Invariant, InvariantBroken};
 use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
 use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};

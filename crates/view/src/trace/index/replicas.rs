@@ -350,15 +350,15 @@ impl ReplicaTracker {
                 self.versions.on_received(node, key, stamp, when.at);
             }
         } else if let (Some(update), Some(result)) = (tables.operation(op), content.value()) {
-            let (dropped, combined) = match adds::chosen_option(update, tables) {
+            let dropped = match adds::chosen_option(update, tables) {
                 Some(option) => {
                     self.lineage.on_written_back(update, (option.builds_on, &option.combined), result);
-                    (option.dropped.clone(), option.combined.clone())
+                    option.dropped.clone()
                 }
-                None => (self.lineage.on_applied((node, update), self.states.held_by(node, key), result), Vec::new()),
+                None => self.lineage.on_applied((node, update), self.states.held_by(node, key), result),
             };
             dropped.iter().for_each(|lost| self.report_dropped_update(*lost, when, tables));
-            if !dropped.is_empty() || !combined.is_empty() {
+            if !dropped.is_empty() {
                 tables.client_merges.push(adds::ClientMerge { when, op, dropped });
             }
         }

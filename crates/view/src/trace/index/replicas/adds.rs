@@ -59,7 +59,7 @@ pub struct WriteBack {
     pub(super) combined: Vec<OpId>,
 }
 
-/// A client's request has replaced siblings by a value that lacks some of their adds, or combines them all.
+/// A client's request has replaced siblings by a value that lacks some of their adds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClientMerge {
     pub when: TracePoint,
