@@ -192,7 +192,7 @@ impl StageFrame {
     fn add_forecast_to_summary(&mut self, playback: &Playback) {
         // Working out which keys a side can serve reads every key, so only do it during a partition.
         if !self.sides.is_empty()
-            && partition_preview::has_forecast(playback.session().scenario())
+            && partition_preview::has_forecast(playback)
             && let rules = partition_preview::AvailabilityRule::from_cluster(playback.session().cluster())
             && rules != partition_preview::AvailabilityRule::Majority
             && let Some(forecast) = partition_preview::Forecast::of(self, &rules)

@@ -14,6 +14,7 @@ use netsplit_view::text::describe::count;
 
 use super::load::{can_take_load, load_of};
 use super::members::CLIENT_NAMES;
+use super::systems::resize_system;
 use super::{Cap, Mode, cap, switch_position};
 
 /// How many of the latest requests are searched for one that a follower rejected.
@@ -158,7 +159,8 @@ impl Setup {
         }
     }
 
-    /// Whether a scenario runs with exactly the settings of a known database.
+    /// Whether a scenario runs with exactly the settings of a known database, or waits for more backups because
+    /// it has more nodes.
     #[must_use]
     pub fn runs_database(scenario: &Scenario, known: &KnownSystem) -> bool {
         let comparable = |mut system: System| {
@@ -168,8 +170,11 @@ impl Setup {
             }
             system
         };
-        (known.nodes > 1 || scenario.world.nodes == 1)
-            && comparable(known.system.clone()) == comparable(scenario.system.clone())
+        let (own, mut resized) = (comparable(scenario.system.clone()), known.system.clone());
+        if scenario.world.nodes > known.nodes && matches!(resized, System::Backup(_)) {
+            resize_system(&mut resized, known.nodes, scenario.world.nodes);
+        }
+        (known.nodes > 1 || scenario.world.nodes == 1) && [known.system.clone(), resized].map(comparable).contains(&own)
     }
 
     /// How a known database is set up. Its description counts its own nodes, and the user may have another number.
@@ -179,7 +184,13 @@ impl Setup {
             nodes if nodes == known.nodes => known.setup.clone(),
             nodes => {
                 let usual = count(known.nodes.into(), "node", "nodes");
-                format!("{} That is the usual setup of {usual}; this cluster has {nodes}.", known.setup)
+                let scaled = match &scenario.system {
+                    System::Backup(it) if known.system != scenario.system => {
+                        format!(", and waits for {} backups", it.wait_for_replica_count)
+                    }
+                    _ => String::new(),
+                };
+                format!("{} That is the usual setup of {usual}; this cluster has {nodes}{scaled}.", known.setup)
             }
         }
     }

@@ -1,15 +1,14 @@
 //! What to say just after a heal: what was lost, or else what became of the logs.
 
-use std::collections::BTreeSet;
-
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{OpId, RecordId, SimDuration};
+use netsplit_sim::base::{RecordId, SimDuration};
 use netsplit_view::panels::scoreboard::writes_at_risk;
-use netsplit_view::stage::client_cards::{is_still_served, lost_writes_since};
+use netsplit_view::stage::client_cards::lost_writes_since;
 use netsplit_view::trace::index::{KeyEventKind, LeadershipRole, OperationSpan, TracePoint};
 
 use super::demo::Demo;
+use super::news::gone_writes;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::{NEWS_LASTS, Situation};
 use super::state::{ClusterState, cut_link_count};
@@ -36,20 +35,16 @@ impl Situation<'_> {
             return Some(panel);
         }
         let [ever_lost, lost] = [RecordId(0), healed.record].map(|since| lost_writes_since(self.playback, since));
-        let gone =
-            lost.iter().filter_map(|op| index.operation(*op)).filter(|write| !is_still_served(self.playback, write));
-        let count = gone.clone().map(|write| write.op).collect::<BTreeSet<_>>().len();
-        if let Some(write) = gone.max_by_key(|write| write.record) {
+        let gone = gone_writes(self.playback, healed.record);
+        if let Some(write) = gone.last().and_then(|op| index.operation(*op)) {
             let has_later_write = write.invoked_at < healed.at
                 && self.acknowledged_writes().any(|it| it.client == write.client && it.invoked_at >= healed.at);
             let fencing = matches!(system, System::Backup(config) if fencing_switch(config) == Some(false))
                 .then_some(StoryAction::ReplayWithFencing);
             // The first minute also ends here if a write was under way at the merge, and the loss came after its card.
             let next = fencing.or((self.is_home() && !system.has_leaders()).then_some(StoryAction::AskDatabase));
-            let is_gone = |op: &OpId| index.operation(*op).is_some_and(|it| !is_still_served(self.playback, it));
-            let earlier: BTreeSet<OpId> =
-                ever_lost.into_iter().filter(|op| !lost.contains(op) && is_gone(op)).collect();
-            let (cause, earlier) = (self.cause_of_loss(write), earlier.len());
+            let (cause, count) = (self.cause_of_loss(write), gone.len());
+            let earlier = gone_writes(self.playback, RecordId(0)).difference(&gone).count();
             let statement = Statement::LostAfterHeal { write: write.op, has_later_write, cause, count, earlier };
             return Some(StoryPanel::of(vec![statement]).offering(next.map(StoryChoice::Main)));
         }
@@ -71,7 +66,7 @@ impl Situation<'_> {
         }
         // A write that one replica discarded before the heal may only be gone from all of them now. And after a wipe, a
         // leader may lack a write without any election to show it.
-        if merges && !ever_lost.is_empty() || self.has_wiped_disk() {
+        if merges && !(ever_lost.is_empty() && system.switched_off().is_empty()) || self.has_wiped_disk() {
             return Some(StoryPanel::of(vec![Statement::Healed { replicas_differ }]).offering(self.cut_offer()));
         }
         let has_zombies = system.as_raft().is_some_and(|raft| !raft.check_quorum);
@@ -85,7 +80,7 @@ impl Situation<'_> {
 
     /// Whether two running replicas hold different values.
     fn replicas_differ(&self) -> bool {
-        let running = self.frame.nodes.iter().filter(|node| node.is_running());
+        let running = self.frame.nodes.iter().filter(|node| node.is_running() && node.disc.is_committed);
         let mut held = running.map(|node| &node.disc.items).filter(|items| !items.is_empty());
         let first = held.next().map_or(&[][..], Vec::as_slice);
         held.any(|items| !items.iter().map(|it| &it.text).eq(first.iter().map(|it| &it.text)))

@@ -1,12 +1,14 @@
 //! The latest turning point or consequence that still matters. Repeated events are counted rather than announced again.
 
-use netsplit_sim::base::{ClientId, SimTime};
+use std::collections::BTreeSet;
+
+use netsplit_sim::base::{ClientId, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Update};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::readings::{LossKind, reported_loss};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event};
-use netsplit_view::stage::client_cards::{is_stale_read, is_still_served, lost_writes};
+use netsplit_view::stage::client_cards::{is_stale_read, is_still_served, lost_writes, lost_writes_since};
 use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
 
@@ -37,6 +39,12 @@ pub(super) fn latest_news(
         conflict.filter(|_| run.is_heal_without_voters(news)).map(|it| Statement::ValuesMeet(it.map(str::to_owned)));
     let specific = meeting.or_else(|| run.for_client(news)).or_else(|| run.removal(news));
     Some(specific.unwrap_or_else(|| Statement::Event(news.clone())))
+}
+
+/// The acknowledged writes that were lost since a record, and that no replica serves any more.
+pub(super) fn gone_writes(playback: &Playback, since: RecordId) -> BTreeSet<OpId> {
+    let is_gone = |op: &OpId| playback.trace_index().operation(*op).is_some_and(|it| !is_still_served(playback, it));
+    lost_writes_since(playback, since).into_iter().filter(is_gone).collect()
 }
 
 /// Whether an event's caption counts the nodes that can reach each other, which any further fault may change.
@@ -164,10 +172,12 @@ impl<'a> StoryNarrator<'a> {
             Update::Exclude(_) => how == LossKind::Undone,
             _ => false,
         };
+        let has_counter = self.playback.session().scenario().counter.is_some();
         has_value.then(|| Statement::WriteLost {
             write: op,
             how,
             is_still_served: is_still_served(self.playback, write),
+            total: if has_counter { gone_writes(self.playback, RecordId(0)).len() } else { 0 },
         })
     }
 

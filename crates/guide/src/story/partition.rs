@@ -52,7 +52,8 @@ impl Situation<'_> {
         let answers =
             |node: NodeId| !recovering.contains(node) && self.frame.node(node).is_some_and(NodeFrame::is_running);
         let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(answers));
-        self.pacelc_in_partition(self.describe_sides(&rules, is_available), is_available)
+        let panel = self.describe_sides(&rules, is_available);
+        if self.has_forked() { panel } else { self.pacelc_in_partition(panel, is_available) }
     }
 
     /// What the sides of a partition can do. `is_available` says whether every node answers on its own.
@@ -61,8 +62,7 @@ impl Situation<'_> {
         let what_if = (self.is_home() && heal == Some(StoryAction::Heal) && has_clients_on_both_sides(self.frame))
             .then_some(StoryAction::ReplayAsAvailable);
         let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
-        if !self.frame.nodes.iter().any(NodeFrame::is_running)
-            || self.frame.has_counter && !has_forecast(self.scenario())
+        if !self.frame.nodes.iter().any(NodeFrame::is_running) || self.frame.has_counter && !has_forecast(self.playback)
         {
             let state = Statement::State(ClusterState::of(self.frame));
             return StoryPanel::of(vec![state]).offering(heal.map(StoryChoice::Optional));
@@ -227,6 +227,7 @@ impl Situation<'_> {
         let minority_waits = class
             .is_some_and(|it| (it.when_cut, it.otherwise) == (OnPartition::Refuse, Otherwise::Wait))
             && self.frame.sides.iter().any(|it| !it.has_quorum() && it.size() > 0 && has_client(it))
+            && has_client(majority)
             && !self.has_rejected_outside(majority.nodes);
         // With a counter, the badges and the sides' tallies already say who leads and who has a quorum.
         let reason = match self.frame.has_counter {

@@ -150,8 +150,11 @@ impl Situation<'_> {
         let crowns =
             nodes.filter(|it| it.role == DisplayRole::Leader || self.frame.mechanisms.keeps_crown(it.id)).count();
         let may_have_losses = self.may_have_losses();
-        StoryPanel::of(vec![Statement::Rivals(Rivals { rivalry, doomed, is_healed, crowns, may_have_losses })])
-            .offering(self.heal_action().map(choice))
+        let has_voted_twice = rivalry.old_term == rivalry.new_term
+            && self.has_wiped_disk()
+            && self.scenario().system.switched_off().is_empty();
+        let rivals = Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_voted_twice };
+        StoryPanel::of(vec![Statement::Rivals(rivals)]).offering(self.heal_action().map(choice))
     }
 
     /// The tally of the latest read or write on the stage.

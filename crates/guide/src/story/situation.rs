@@ -88,6 +88,11 @@ impl<'a> Situation<'a> {
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }
 
+    /// Whether a wipe has let the Raft nodes of a shared counter disagree on what was committed.
+    pub(super) fn has_forked(&self) -> bool {
+        self.frame.has_counter && self.playback.trace_index().has_forked(self.playback.records_at_cursor())
+    }
+
     /// Whether an acknowledged write has been lost, or a wiped disk may have doomed one.
     pub(super) fn may_have_losses(&self) -> bool {
         self.has_wiped_disk() || !lost_writes(self.playback).is_empty()
@@ -137,6 +142,8 @@ impl<'a> Situation<'a> {
             panel.statements.extend(self.frame.last_link.map(|(one, other)| Statement::LastLink(one, other)));
             panel.statements.extend(self.late_commits());
             panel.statements.extend(self.cut_off_client().or_else(|| self.unapplied_logs()));
+            let is_plain = matches!(panel.statements.first(), Some(Statement::State(_) | Statement::Healed { .. }));
+            panel.statements.extend((is_plain && self.has_forked()).then_some(Statement::LogsForked));
         }
         if !only_adds(self.playback.session()) {
             let crdt = StoryAction::ReplayWithCrdt;
@@ -169,9 +176,7 @@ impl<'a> Situation<'a> {
         let recent = all[..all.partition_point(|it| it.record.0 < seen)].iter().rev().take(REQUESTS_SEARCHED);
         let adds: Vec<_> = recent.filter(|it| !it.operation.update.is_read()).filter(is_late).map(|it| it.op).collect();
         let is_raft = self.scenario().system.as_raft().is_some();
-        // After a wipe, an index can be committed for the second time, which isn't recorded.
-        (self.frame.has_counter && is_raft && !adds.is_empty() && !self.has_wiped_disk())
-            .then_some(Statement::CommittedAfterTimeout(adds))
+        (self.frame.has_counter && is_raft && !adds.is_empty()).then_some(Statement::CommittedAfterTimeout(adds))
     }
 
     /// A client of the shared counter that reaches no node. It has no side of its own on the stage.
@@ -207,6 +212,13 @@ impl<'a> Situation<'a> {
     /// The offer to partition a cluster that can be partitioned, unless a replay is about to.
     pub(super) fn cut_offer(&self) -> Option<StoryChoice> {
         (self.frame.nodes.len() > 1 && !self.has_commands_ahead()).then_some(StoryChoice::Main(StoryAction::Partition))
+    }
+
+    /// Whether the cluster has links to cut, and nothing else is wrong with it.
+    fn is_inviting(&self) -> bool {
+        self.frame.nodes.len() > 1
+            && !self.has_wiped_disk()
+            && self.scenario().world.network.between_nodes.loss_ppm == 0
     }
 
     /// The narration while there is no partition: the latest request or event, or else how the cluster stands.
@@ -255,7 +267,7 @@ impl<'a> Situation<'a> {
             Some(news) => vec![news, state],
             None if fault.is_some() => vec![state],
             // A replay is about to cut the links itself.
-            None if self.is_home() && self.has_commands_ahead() => {
+            None if self.is_home() && self.has_commands_ahead() || is_playground(scenario) && !self.is_inviting() => {
                 vec![state, introduce_cluster(self.playback, self.frame)]
             }
             None if is_playground(scenario) => {

@@ -32,6 +32,8 @@ pub enum Statement {
     ClientCutOff(ClientId),
     /// These Raft nodes have restarted with their disks, and have yet to learn how much of their logs is committed.
     LogsNotApplied(NodeSet),
+    /// After a wipe, Raft nodes have disagreed on what was committed.
+    LogsForked,
     /// This node has a long queue, or several nodes have. The flag says whether it is the leader.
     Overloaded(Option<(NodeId, bool)>),
     /// Several clients believe that they hold the lock. The text names them.
@@ -112,8 +114,9 @@ pub enum Statement {
     ValuesMeet([String; 2]),
     /// This node is no longer a member, which leaves so many voters.
     Removed { node: NodeId, voters: usize },
-    /// This acknowledged write was lost, although a replica may not have heard of that yet.
-    WriteLost { write: OpId, how: LossKind, is_still_served: bool },
+    /// This acknowledged write was lost, although a replica may not have heard of that yet. `total` counts all that a
+    /// shared counter has lost, and is 0 in other runs.
+    WriteLost { write: OpId, how: LossKind, is_still_served: bool, total: usize },
     /// The client's last `count` requests all timed out, or were all rejected.
     RequestsFailed { client: ClientId, count: usize, timed_out: bool },
     /// This is its client's latest read, and the last of `count` stale ones.
@@ -167,6 +170,8 @@ pub struct Rivals {
     pub crowns: usize,
     /// Whether an acknowledged write has been lost, or a wiped disk may have doomed one.
     pub may_have_losses: bool,
+    /// Whether both were elected in one term, because a wiped node forgot its vote.
+    pub has_voted_twice: bool,
 }
 
 /// The outcome of a last-writer-wins merge.
@@ -238,6 +243,7 @@ impl Statement {
                 | Self::ReadAskedCutOffReplica(_)
                 | Self::ClientCutOff(_)
                 | Self::LogsNotApplied(_)
+                | Self::LogsForked
         )
     }
 }

@@ -16,6 +16,8 @@ use netsplit_view::trace::index::OperationSpan;
 use super::panel::{StoryPanel, fits};
 use super::statement::{Activity, Statement};
 
+const LOGS_FORKED: &str = "After a wipe, nodes disagreed on what was committed. Raft’s guarantees no longer hold.";
+
 /// A statement's part of the headline, of the line under it, and of what a phone shows in that line's place. Any of
 /// them may be empty.
 #[derive(Default)]
@@ -80,6 +82,7 @@ impl<'a> Wording<'a> {
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
+            Statement::LogsForked => Words::detail(LOGS_FORKED),
             Statement::Overloaded(node) => overloaded(*node),
             Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
             Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
@@ -131,7 +134,9 @@ impl<'a> Wording<'a> {
             Statement::Removed { node, voters } => {
                 Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
             }
-            Statement::WriteLost { write, how, is_still_served } => self.write_lost(*write, *how, *is_still_served),
+            Statement::WriteLost { write, how, is_still_served: is_served, total } => {
+                self.write_lost(*write, *how, *is_served, *total)
+            }
             Statement::RequestsFailed { client, count, timed_out } => self.requests_failed(*client, *count, *timed_out),
             Statement::StaleRead { read, count } => self.stale_read(*read, *count),
         }

@@ -34,6 +34,8 @@ pub(super) enum Action {
     /// Makes a node slow, or fast again.
     ToggleSlow(u8),
     Wipe(u8),
+    /// Wipes and restarts some consecutive nodes: the first of them, and how many.
+    Reinstall(u8, u8),
     Isolate(u8),
     /// Puts a client on a side of its own in the Partition dialog.
     IsolateClient(u8),
@@ -116,6 +118,15 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
                 (_, 0) => Action::Read(below(6)),
                 _ => Action::PressButton,
             };
+        }
+    }
+    // Nor would they wipe a whole side, after which the nodes disagree in ways that no protocol expects.
+    if matches!(seed % 12, 6 | 8) {
+        for at in (4..count).step_by(8) {
+            (actions[at - 2], actions[at]) = (Action::CutForMe, Action::Reinstall(below(9), 1 + below(4)));
+            if let Some(later) = actions.get_mut(at + 2).filter(|_| below(3) > 0) {
+                *later = Action::HealAll;
+            }
         }
     }
     actions

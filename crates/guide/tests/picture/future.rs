@@ -1,12 +1,13 @@
 //! What statements claim about who can acknowledge a write, now or later. A copy of the world runs on to find out.
 
 use netsplit_guide::story::statement::{InPartition, Rivals, Statement};
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Role, Update};
 use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
 use netsplit_view::panels::partition_preview::{
-    AvailabilityRule, Election, Forecast, PrimaryLimit, SideAvailability, preview,
+    AvailabilityRule, Election, Forecast, PrimaryLimit, SideAvailability, has_forecast, preview,
 };
 use netsplit_view::stage::mechanisms::RivalryKind;
 
@@ -66,6 +67,16 @@ impl<'a> Trial<'a> {
         (0..200).any(|_| self.acknowledges(nodes))
     }
 
+    /// Whether a replica that declines reads stops doing so by itself.
+    fn is_recovering(mut self) -> bool {
+        let (key, waiting) = (&self.page.truth.key, self.page.truth.catching_up());
+        if !waiting.is_empty() {
+            self.world.advance(self.world.now().time + PATIENCE);
+        }
+        let replica = |node: NodeId| self.world.downcast::<Leaderless>()?.node(node)?.process();
+        waiting.iter().filter_map(replica).any(|it| it.can_serve_reads(key))
+    }
+
     fn settled(mut self) -> Self {
         self.world.advance(self.world.now().time + SETTLED);
         self
@@ -82,7 +93,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let evidence = || format!("“{} {}” from {statement:?}", page.told.headline, page.told.detail);
         checks.expect(rule_of(statement), is_true, evidence)?;
     }
-    check_dialog(page, checks)
+    if has_forecast(page.playback) { check_dialog(page, checks) } else { Ok(()) }
 }
 
 /// What the Partition dialog says of the sides that exist. It assumes that all links work within a side, and none between.
@@ -159,6 +170,8 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             let writer = NodeSet::EMPTY.with(*node);
             now(writer) != *waits && !now(all.difference(writer))
         }
+        // A wiped replica may be about to catch up.
+        Statement::Forecast(Forecast::Quorums(_)) if Trial::new(page).is_recovering() => return None,
         Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(side, able)| is_as_able(page, *side, able)),
         Statement::Forecast(Forecast::NoMajority { .. } | Forecast::NoPrimary)
         | Statement::NoMajorityRunning

@@ -112,9 +112,7 @@ pub(super) fn is_possible(page: &Page<'_>, cause: Option<LossCause>, count: usiz
     (!page.is_free_play || page.score.is_since_move || count == page.score.lost_writes.count)
         && cause.is_none_or(|cause| match cause {
             LossCause::LaterTimestamp => has_rule(page, Conflicts::LastWriterWins),
-            LossCause::Overwritten => {
-                page.playback.session().scenario().system.has_leaders() && !page.has_wiped_by_now()
-            }
+            LossCause::Overwritten => page.playback.session().scenario().system.has_leaders() && !page.has_wiped_disk(),
         })
 }
 
@@ -126,5 +124,6 @@ pub(super) fn committed_late(page: &Page<'_>, adds: &[OpId]) -> bool {
     adds.iter().all(|op| matches!(truth.request(*op).ended, Some((.., Outcome::Unknown))))
         && (truth.running() != truth.all()
             || truth.has_subtraction()
+            || page.has_wiped_disk()
             || truth.held().concat().iter().any(|it| matches!(it, Value::Int(total) if Some(*total) >= least)))
 }

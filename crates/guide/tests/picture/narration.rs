@@ -65,7 +65,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         if text.contains("no acknowledged write is lost") {
             checks.expect(
                 "no write is lost if the narration says so",
-                page.score.lost_writes.count == 0 && !page.has_wiped_by_now(),
+                page.score.lost_writes.count == 0 && !page.has_wiped_disk(),
                 evidence,
             )?;
         }
@@ -108,6 +108,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
+        Statement::LogsForked => page.has_wiped_disk() && page.playback.session().scenario().system.as_raft().is_some(),
         Statement::LogsNotApplied(nodes) => {
             nodes.iter().all(|it| truth.has_unapplied_log(it) && has_kept_disk(page, it))
         }
@@ -160,8 +161,9 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Event(caption) => is_script || event_holds(page, caption),
         Statement::ValuesMeet([one, other]) => one != other && truth.held().windows(2).any(|it| it[0] != it[1]),
         Statement::Removed { node, voters } => truth.all().contains(*node) && *voters < truth.all().len(),
-        Statement::WriteLost { write, is_still_served, .. } => {
-            *is_still_served && truth.request(*write).is_acknowledged() || heals::lost(page, *write, false)
+        Statement::WriteLost { write, is_still_served: true, .. } => truth.request(*write).is_acknowledged(),
+        Statement::WriteLost { write, total, .. } => {
+            heals::lost(page, *write, false) && (*total == 0 || heals::is_possible(page, None, *total))
         }
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
@@ -200,12 +202,13 @@ fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: 
 }
 
 fn rivals_hold(page: &Page<'_>, rivals: &Rivals) -> bool {
-    let Rivals { ref rivalry, doomed, is_healed, crowns, .. } = *rivals;
+    let Rivals { ref rivalry, doomed, is_healed, crowns, has_voted_twice, .. } = *rivals;
     partitions::rivalry_holds(page, rivalry)
         && crowns <= page.truth.all().iter().filter(|node| page.truth.leads_in(*node).is_some()).count()
         && (rivalry.kind != RivalryKind::SplitBrain
             || !page.is_free_play
             || page.score.writes_at_risk + page.score.lost_writes.count > 0)
+        && (!has_voted_twice || rivalry.old_term == rivalry.new_term && page.has_wiped_disk())
         && is_healed == (page.truth.cut_links() == 0)
         && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged() && page.score.writes_at_risk < 2)
 }

@@ -84,11 +84,6 @@ impl Page<'_> {
 
     /// Whether a node has lost its disk. It has then forgotten its term, and Raft's guarantees don't hold.
     pub(super) fn has_wiped_disk(&self) -> bool {
-        self.playback.session().active_branch().commands().iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
-    }
-
-    /// The same, leaving out the commands that lie ahead after a seek.
-    pub(super) fn has_wiped_by_now(&self) -> bool {
         let session = self.playback.session();
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }

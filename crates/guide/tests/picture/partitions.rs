@@ -163,8 +163,9 @@ pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
     let both_lead = [(rivalry.old, rivalry.old_term), (rivalry.new, rivalry.new_term)]
         .into_iter()
         .all(|(node, term)| truth.leads_in(node) == Some(term));
-    // Only a broken rule lets two nodes lead the same term.
-    let is_replaced = truth.is_superseded(rivalry.old) || !page.is_free_play && rivalry.kind != RivalryKind::Zombie;
+    // Only a broken rule or a wiped disk lets two nodes lead the same term.
+    let may_share_term = !page.is_free_play || page.has_wiped_disk();
+    let is_replaced = truth.is_superseded(rivalry.old) || may_share_term && rivalry.kind != RivalryKind::Zombie;
     let is_raft =
         page.is_free_play && page.playback.session().scenario().system.as_raft().is_some() && !page.has_wiped_disk();
     let is_crowned = page.frame.node(rivalry.old).is_some_and(|node| node.role == DisplayRole::Leader);

@@ -3,12 +3,14 @@
 use netsplit_guide::setup::{BrokenAssumption, Controls, Mode, Setup};
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::Invariants;
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::start_world;
 use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::Value;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
 use netsplit_view::stage::mechanisms::RivalryKind;
 
+use super::narration::has_rule;
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
 
@@ -51,8 +53,8 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
     for read in requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };
-        let is_latest =
-            score.lost_writes.count + score.writes_at_risk == 0 && read.op == requests[requests.len() - 1].op;
+        let at_risk = if has_rule(page, Conflicts::LastWriterWins) { 0 } else { score.writes_at_risk };
+        let is_latest = score.lost_writes.count + at_risk == 0 && read.op == requests[requests.len() - 1].op;
         if stale(read) || is_latest {
             // The history doesn't always say which of the adds with an unknown outcome a value includes.
             let (sum, (down, up)) =
@@ -136,6 +138,8 @@ fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
         && !truth.all().iter().any(is_behind)
         && truth.has_one_version()
         && !truth.requests.iter().rev().take(8).any(is_fresh);
+    // After a wipe, a follower may keep a total that its leader never had.
+    let is_calm = is_calm && (truth.leaderless().is_some() || held.len() == truth.all().len());
     let [first, ..] = &held[..] else { return Ok(()) };
     let ([Value::Int(total)], true) = (&first[..], is_calm && held.iter().all(|values| values == first)) else {
         return Ok(());

@@ -98,6 +98,12 @@ impl Visitor {
                 self.playback.enable_invariants();
             }
             Action::Setting(name, value) => self.change_setting(name, value, checks)?,
+            Action::Reinstall(first, count) => {
+                let nodes = *first..first + (*count).min(frame.nodes.len() as u8);
+                for step in nodes.clone().map(Action::Wipe).chain(nodes.map(Action::ToggleCrash)) {
+                    self.act(&step, checks)?;
+                }
+            }
             // There may be nothing to undo.
             Action::Undo => drop(self.playback.undo()),
             _ => {

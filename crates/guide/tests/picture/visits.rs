@@ -1,6 +1,7 @@
 //! Visits that lead to a state which the swarm seldom reaches, and in which the picture was once wrong.
 
 use netsplit_guide::setup::{Change, Mode, Protocol};
+use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
@@ -306,11 +307,11 @@ fn a_class_claims_no_more_than_its_quorums_and_conflict_rule_allow() {
 
 #[test]
 fn what_wiped_nodes_have_lost_is_not_said_to_be_kept() {
-    use Action::{CutForMe, ToggleCrash, Watch, Wipe};
-    let wipe = |nodes: std::ops::Range<u8>| nodes.clone().map(Wipe).chain(nodes.map(ToggleCrash)).collect::<Vec<_>>();
-    let (visitor, _) = expect_no_contradiction(&[vec![CutForMe, Watch(40)], wipe(2..5), vec![Watch(3); 10]].concat());
+    use Action::{CutForMe, Reinstall, Watch};
+    let (visitor, _) =
+        expect_no_contradiction(&[vec![CutForMe, Watch(40), Reinstall(2, 3)], vec![Watch(3); 10]].concat());
     assert!(visitor.score().lost_writes.count > 0 && visitor.frame().mechanisms.rivalry.is_some());
-    expect_no_contradiction(&[wipe(0..5), vec![Action::Step(5); 60]].concat());
+    expect_no_contradiction(&[vec![Reinstall(0, 5)], vec![Action::Step(5); 60]].concat());
 }
 
 #[test]
@@ -346,4 +347,35 @@ fn a_write_that_a_wiped_node_had_is_neither_safe_nor_said_to_be_missed_by_its_si
     let heal = [HealAll, Watch(40), PressButton, Watch(20)];
     let (_, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal].concat());
     assert!(checks.has_seen("Rivals") && checks.has_seen("LostAfterHeal"));
+}
+
+#[test]
+fn an_overwritten_add_is_lost_while_its_copy_waits_in_a_slow_nodes_queue() {
+    use Action::{CutForMe, CutOneWay, HealAll, Isolate, ToggleSlow, Watch};
+    let partition = [Action::Change(Change::Mode(Mode::Ap)), Watch(32), CutForMe, Watch(10), CutOneWay(0, 1)];
+    let slow = [Watch(18), Isolate(7), Watch(34), ToggleSlow(5), Watch(38), HealAll, Watch(39)];
+    let (_, checks) = expect_no_contradiction(&[&partition[..], &slow].concat());
+    assert!(checks.has_seen("the total accounts for every add"));
+}
+
+#[test]
+fn a_read_that_lacks_an_add_which_a_cut_off_replica_still_counts_is_stale() {
+    use Action::{Cut, Read, ToggleLink, Watch};
+    // Only n5 keeps Bob's add, once Alice's later one has reached n3 and n4.
+    let meet = [Cut(4, 0), Watch(2), ToggleLink(0, 2), ToggleLink(0, 3), Watch(40)];
+    let diverge = [quiet_partition(Conflicts::LastWriterWins), adds(&[(1, 5), (0, 1)]), meet.to_vec()].concat();
+    let score = expect_no_contradiction(&[diverge, vec![Read(0), Watch(3)]].concat()).0.score();
+    assert_eq!((score.writes_at_risk, score.lost_writes.count, score.stale_reads.count), (1, 0, 1));
+}
+
+#[test]
+fn two_leaders_in_one_term_fork_the_logs_and_lose_adds() {
+    use Action::{Auto, CutForMe, HealAll, Reinstall, Watch};
+    let rivals = [vec![Watch(40), CutForMe, Reinstall(2, 3)], vec![Watch(10); 6]].concat();
+    let (visitor, _) = expect_no_contradiction(&rivals);
+    let rivalry = visitor.frame().mechanisms.rivalry.expect("both lead");
+    assert_eq!((rivalry.old, rivalry.old_term), (NodeId(1), rivalry.new_term));
+    let heal = [HealAll, Watch(40), Auto(0, false), Auto(1, false), Watch(20)];
+    let (visitor, _) = expect_no_contradiction(&[&rivals[..], &heal].concat());
+    assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
 }

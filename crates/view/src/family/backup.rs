@@ -80,13 +80,15 @@ impl ProtocolView for Backup {
                     .collect()
                 }
             };
+            let leadership = newest_primary(world).and_then(Backup::leadership);
+            let still_waits = config.semi_sync_timeout.filter(|_| !leadership.is_some_and(|it| it.is_async_fallback()));
             let is_alone = copies == 1 && !waits && !primaries.is_empty();
             return if is_alone {
                 AvailabilityRule::LonePrimary {
                     primaries,
                     has_lease: config.fencing,
                     backups_in_touch: config.least_in_touch,
-                    semi_sync: config.semi_sync_timeout.map(|wait| (config.wait_for_replica_count, wait)),
+                    semi_sync: still_waits.map(|wait| (config.wait_for_replica_count, wait)),
                 }
             } else {
                 AvailabilityRule::Majority

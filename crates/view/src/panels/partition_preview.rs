@@ -9,9 +9,10 @@ pub use election::{Election, reaches_majority};
 pub use forecast::{Forecast, PrimaryLimit};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
-use netsplit_session::lesson::{Scenario, System};
+use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet, SimTime, sort_by_key};
 
+use crate::playback::Playback;
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
 use election::leaders;
@@ -67,23 +68,26 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
 }
 
 /// Whether an [`AvailabilityRule`] tells what the sides of a scenario's cluster can do. None does with a broken safety rule,
-/// or where the nodes that elect a primary aren't those that a write waits for.
+/// after logs have forked, or where the nodes that elect a primary aren't those that a write waits for.
 #[must_use]
-pub fn has_forecast(scenario: &Scenario) -> bool {
+pub fn has_forecast(playback: &Playback) -> bool {
+    let scenario = playback.session().scenario();
     let is_unusual = matches!(&scenario.system, System::Backup(it) if it.has_failover() && {
         let waits_for_minority = it.semi_sync_timeout.is_none()
             && !it.has_in_sync_set()
             && (1..scenario.world.nodes / 2).contains(&it.wait_for_replica_count);
         it.witness.is_some() || it.arbiters > 0 || waits_for_minority
     });
-    scenario.system.switched_off().is_empty() && !is_unusual
+    scenario.system.switched_off().is_empty()
+        && !is_unusual
+        && !playback.trace_index().has_forked(playback.records_at_cursor())
 }
 
 /// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge
 /// one.
 fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
     let here = frame.nodes.iter().filter(|node| side.contains(node.id) && node.is_running()).count();
-    match frame.node(writer).is_some_and(NodeFrame::is_running) {
+    match frame.node(writer).is_some_and(|it| it.is_running() && !it.is_erased) {
         true if side.contains(writer) && here < copies => {
             format!("writes to {writer} wait for replicas on another side")
         }

@@ -24,6 +24,7 @@ pub use availability::{AvailabilityReport, OutcomeCounts, PendingOperation, Unre
 pub use costs::{CostMetric, CostReport, CostSamples, ReadStaleness, RequestCosts, compare_with_tolerance};
 pub(crate) use counter_reads::stale_counter_reads;
 pub use duration_stats::DurationStats;
+pub(crate) use guarantees::RETRIES_COUNT_TWICE;
 pub use headline::{Headline, HeadlineSeverity};
 pub(crate) use incidents::is_incident;
 pub use incidents::{DirtyRead, RunIncidents};

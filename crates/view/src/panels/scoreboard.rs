@@ -13,7 +13,7 @@ use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{Command, Outcome};
 
 use crate::family::run_view::view_of;
-use crate::panels::readings::{DurationStats, LinearizabilityResult, Readings};
+use crate::panels::readings::{DurationStats, LinearizabilityResult, RETRIES_COUNT_TWICE, Readings};
 use crate::playback::Playback;
 use crate::stage::client_cards::{is_still_served, lost_writes};
 use crate::trace::index::{KeyEventKind, OperationSpan};
@@ -77,6 +77,8 @@ pub struct Score {
     /// Whether it was violated by a read of the shared counter that returned less than an earlier one, with no
     /// stale read or lost write to explain it.
     pub has_read_gone_back: bool,
+    /// Whether nothing else explains the violation, and clients retry requests that have no ID.
+    pub may_count_twice: bool,
 }
 
 impl Score {
@@ -124,6 +126,7 @@ impl Score {
         {
             score.is_verdict_older = index.operation(op).is_some_and(|it| it.invoked_at < since);
             score.has_read_gone_back = goes_back(playback, op);
+            score.may_count_twice = readings.consistency.missing_guarantees.contains(&RETRIES_COUNT_TWICE);
         }
         score
     }
@@ -145,6 +148,7 @@ impl Score {
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),
             _ if is_wrong && self.stale_reads.count > 0 => "a read was stale".to_owned(),
             _ if self.has_read_gone_back => "a read went backwards".to_owned(),
+            _ if self.may_count_twice => "retries can count twice".to_owned(),
             _ if is_wrong => "answers conflict".to_owned(),
             _ => return None,
         })

@@ -254,6 +254,12 @@ impl<'a> Now<'a> {
         Self { frame, playback, index: playback.trace_index(), records: playback.records_at_cursor(), seen_by }
     }
 
+    /// Whether the user has switched off a safety rule or forked the logs, so that a side's size doesn't say what it can do.
+    fn is_protocol_broken(&self) -> bool {
+        let is_rule_off = !self.playback.session().scenario().system.switched_off().is_empty();
+        self.frame.has_counter && (is_rule_off || self.index.has_forked(self.records))
+    }
+
     /// Whether a point in the trace lies before the playback cursor.
     fn has_passed(&self, point: TracePoint) -> bool {
         point.record.0 < self.records

@@ -167,6 +167,20 @@ impl TraceIndex {
         open.map(|write| (write.op, write.from))
     }
 
+    /// The discarded adds that a replica still held when a read ended before a record. Each comes with the end of the
+    /// first read at which none did, if there has been one.
+    pub(crate) fn held_adds(&self, before: u64) -> impl Iterator<Item = (OpId, Option<RecordId>)> {
+        let begun = self.tables.held_adds.iter().take_while(move |add| add.from.record.0 < before);
+        begun.map(move |add| (add.op, add.until.map(|it| it.record).filter(|it| it.0 < before)))
+    }
+
+    /// Whether Raft nodes have disagreed on what was committed, before a record. A node's commit index can then lie beyond
+    /// its log, so that nothing follows from who reaches a quorum.
+    #[must_use]
+    pub fn has_forked(&self, before: u64) -> bool {
+        self.tables.fork.is_some_and(|fork| fork.record.0 < before)
+    }
+
     /// The protocol's word for a leader's period in office: "term", or "epoch" in primary/backup replication.
     #[must_use]
     pub fn term_name(&self) -> &'static str {

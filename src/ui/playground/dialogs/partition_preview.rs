@@ -31,7 +31,7 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
     let members = suggested_assignments(&run_state.frame.get_untracked());
     let picker = side_picker(members.clone());
     let chosen = members.clone();
-    let has_forecast = run_state.scenario().is_some_and(|it| partition_preview::has_forecast(&it));
+    let has_forecast = run_state.with_playback(partition_preview::has_forecast) == Some(true);
     let preview = move || {
         let rules = run_state
             .with_playback(|playback| AvailabilityRule::from_cluster(playback.session().cluster()))

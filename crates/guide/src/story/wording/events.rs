@@ -96,10 +96,10 @@ impl<'a> Wording<'a> {
             .with_gist(&format!("{whose} committed after timing out."))
     }
 
-    pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool) -> Words {
+    pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool, total: usize) -> Words {
         let write = self.request(write);
         let (who, thing) = (self.name(write.client), self.thing(write));
-        Words::headline(&match &write.operation.update {
+        let headline = match &write.operation.update {
             Update::Write(value) if is_still_served => format!("{who}’s {thing} {value} lost to a later timestamp."),
             Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
             Update::Add(amount) if is_still_served => format!("{who}’s acknowledged {amount:+} is at risk."),
@@ -109,7 +109,11 @@ impl<'a> Wording<'a> {
             }
             Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
             _ => format!("{who}’s acknowledged write is lost."),
-        })
+        };
+        match total {
+            2.. if !is_still_served => Words::new(&headline, &format!("In all, {total} acknowledged writes are lost.")),
+            _ => Words::headline(&headline),
+        }
     }
 
     pub(super) fn stale_read(&self, read: OpId, count: usize) -> Words {

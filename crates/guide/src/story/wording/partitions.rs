@@ -78,7 +78,7 @@ impl Wording<'_> {
     }
 
     pub(super) fn rivals(&self, rivals: &Rivals) -> Words {
-        let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses } = *rivals;
+        let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_voted_twice } = *rivals;
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
@@ -88,6 +88,10 @@ impl Wording<'_> {
             _ => format!("{} nodes each claim to be the {role}.", number_word(crowns)),
         };
         match rivalry.kind {
+            _ if has_voted_twice => Words::new(
+                &headline(format!("{old} and {new} both claim to lead {term}.")),
+                "A wiped node forgot its vote and voted again. The protocol’s guarantees no longer hold.",
+            ),
             RivalryKind::SplitBrain => {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
                 let cause = if is_unfenced { "Nothing fences" } else { "Nothing has stopped" };
@@ -99,12 +103,18 @@ impl Wording<'_> {
                     &format!("{cause} the old {role}. When {when}, {term} wins and {doomed} will be lost."),
                 )
             }
-            RivalryKind::TwoPrimaries => Words::new(
-                &headline(format!("Two {roles}: {old} doesn’t know it was replaced.")),
-                &format!(
-                    "{new} has taken over in {term}, but nothing fences {old}. If both acknowledge a write, that is split brain."
-                ),
-            ),
+            RivalryKind::TwoPrimaries => {
+                let cause = match system.switched_off().is_empty() {
+                    true => format!("nothing fences {old}"),
+                    false => "a safety rule is off".to_owned(),
+                };
+                Words::new(
+                    &headline(format!("Two {roles}: {old} doesn’t know it was replaced.")),
+                    &format!(
+                        "{new} has taken over in {term}, but {cause}. If both acknowledge a write, that is split brain."
+                    ),
+                )
+            }
             RivalryKind::Fenced => Words::new(
                 &format!("{old} is fenced, so there is no split brain."),
                 &format!(
@@ -171,7 +181,7 @@ pub(super) fn majority_commits(minority_waits: bool) -> Words {
 
 pub(super) fn healed(replicas_differ: bool) -> Words {
     let detail = if replicas_differ {
-        "The nodes don’t all hold the same value yet."
+        "The nodes don’t all hold the same value."
     } else {
         "No link between nodes is cut any more."
     };

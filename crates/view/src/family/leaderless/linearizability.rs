@@ -2,7 +2,6 @@
 //! settings or the operations so far. None claims to be the cause of a particular anomaly.
 
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig, ReadRepair};
-use netsplit_session::lesson::Scenario;
 use netsplit_sim::protocol::{Key, Update};
 
 use crate::panels::readings::RunPrefix;
@@ -35,12 +34,6 @@ pub(super) fn caveats(config: &LeaderlessConfig, seen: &RunPrefix<'_>, key: &Key
         (by_stamps && !has_owner && of_key().any(changes), "of two concurrent writes, one is discarded"),
         (!by_stamps, "concurrent writes have no order"),
         (of_key().any(is_forgotten), "deletions are forgotten after a while"),
-        (retries_unknown_writes(seen.scenario), "a retried write may count twice"),
     ];
     all.into_iter().filter_map(|(is_so, clause)| is_so.then_some(clause)).collect()
-}
-
-/// Whether some client retries a write whose outcome is unknown.
-fn retries_unknown_writes(scenario: &Scenario) -> bool {
-    scenario.world.clients.iter().any(|client| client.retry.after_unknown)
 }

@@ -211,9 +211,14 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
         );
     }
     let (one, many) = numbering.unit();
-    match entries_of(logs, leader).last().map_or(0, |entry| entry.index.saturating_sub(last)) {
+    let end = entries_of(logs, leader).last().map_or(0, |entry| entry.index);
+    match end.saturating_sub(last) {
+        // Offsets leave out a new leader's first entry, so no conflict shows until it has a record.
+        0 if numbering == Numbering::Offsets && last > end => {
+            format!("{leader}’s log lacks {node}’s last {}.", if last == end + 1 { one } else { many })
+        }
         0 => format!("Every {one} in {node}’s log is committed."),
         1 => format!("{node} is one {one} behind {leader}."),
-        count => format!("{node} is {count} {many} behind {leader}."),
+        count => format!("{node} is {count} {many} behind {leader}, whose log ends at {}.", numbering.name(end)),
     }
 }

@@ -110,6 +110,7 @@ impl Forecast {
                 None => Self::NoPrimary,
             },
             AvailabilityRule::SingleWriter { node, required_replicas } => {
+                frame.node(*node).filter(|it| !it.is_erased)?;
                 let side = sides.iter().find(|side| side.nodes.intersection(running).contains(*node))?;
                 Self::SingleWriter { node: *node, waits: side.nodes.intersection(running).len() < *required_replicas }
             }
@@ -160,7 +161,7 @@ impl fmt::Display for Forecast {
                 write!(f, "{node}’s lease has expired, so it rejects writes. {election}")
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::SilentBackups), election } => {
-                write!(f, "{node} rejects writes once its backups have been silent too long. {election}")
+                write!(f, "{node} takes writes only while it hears from its backups. {election}")
             }
             Self::LonePrimary { node, limit, election } => {
                 write!(f, "{node} can still acknowledge writes{}. {election}", PrimaryLimit::clause(*limit))

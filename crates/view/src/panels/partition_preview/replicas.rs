@@ -123,7 +123,9 @@ impl QuorumSetup {
                 *replica_sets.entry((home, writer)).or_insert(0) += 1;
             }
         }
-        let is_silent = |slot: &NodeSlot<Leaderless>| slot.process().is_some_and(Leaderless::declines_reads);
+        let is_silent = |slot: &NodeSlot<Leaderless>| {
+            slot.process().is_some_and(|it| keys.iter().any(|key| !it.can_serve_reads(key)))
+        };
         let silent = world.nodes().filter(|(_, slot)| is_silent(slot)).map(|(node, _)| node).collect();
         let writes_read_first = keys.iter().any(|key| config.queries_timestamp(key));
         Self { recovering: silent, writes_read_first, ..Self::new(config, replica_sets) }

@@ -62,6 +62,13 @@ fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMa
             _ => {}
         }
     }
+    // So is an add that one replica has discarded, while another still counts it.
+    for (op, until) in index.held_adds(records).filter(|_| scenario.counter.is_some()) {
+        match (until, lost.get_mut(&op)) {
+            (Some(read), Some(at)) => *at = RecordId(read.0 - 1).max(*at),
+            _ => _ = lost.remove(&op),
+        }
+    }
     lost
 }
 

@@ -8,9 +8,16 @@ use netsplit_sim::sim::Command;
 use super::RunPrefix;
 use crate::family::run_view::view_of;
 
+pub(crate) const RETRIES_COUNT_TWICE: &str = "a retried write may count twice";
+
 /// The reasons why linearizability isn't guaranteed for a key, each as a clause. Empty if it is guaranteed.
 pub(super) fn missing_guarantees_for(run: &RunPrefix<'_>, key: &Key) -> Vec<&'static str> {
-    view_of(run.cluster).linearizability_caveats(run, key)
+    let mut caveats = view_of(run.cluster).linearizability_caveats(run, key);
+    let (clients, has_sessions) = (&run.scenario.world.clients, run.scenario.system.has_sessions());
+    if clients.iter().any(|client| client.retry.after_unknown && !(client.session && has_sessions)) {
+        caveats.push(RETRIES_COUNT_TWICE);
+    }
+    caveats
 }
 
 /// Whether a command skews a wall clock.

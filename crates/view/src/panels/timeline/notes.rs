@@ -102,7 +102,8 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
                 (nodes_do(wiped, "wiped", "wiped"), nodes_do(ended_with(), "restarts", "restart"))
             }
             OutageKind::Down(_) => {
-                (nodes_do(began_with(), "crashes", "crash"), nodes_do(ended_with(), "restarts", "restart"))
+                let crashed = began_with().filter(|it| !is_wipe(input.trace_index, it));
+                (nodes_do(crashed, "crashes", "crash"), nodes_do(ended_with(), "restarts", "restart"))
             }
             OutageKind::Paused(_) => {
                 (nodes_do(began_with(), "pauses", "pause"), nodes_do(ended_with(), "resumes", "resume"))
@@ -124,7 +125,7 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
         };
         let is_renewed =
             |time: SimTime| recent.iter().any(|it| it.from > outage.from && follows(&it.fault) && it.from.at == time);
-        if until != Some(outage.from.at) {
+        if until != Some(outage.from.at) || is_wipe(input.trace_index, outage) {
             add((outage.from.at, began));
         }
         if let Some(until) = until.filter(|until| !is_partition(*until) && !is_renewed(*until)) {

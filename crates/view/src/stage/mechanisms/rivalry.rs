@@ -6,6 +6,7 @@ use super::Now;
 use crate::family::run_view::view_of;
 use crate::stage::{DisplayRole, NodeFrame};
 use crate::trace::index::{LeadershipRole, LeadershipSpan};
+use crate::trace::sides::Side;
 
 /// A leader or primary that has been superseded and doesn't know it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -64,9 +65,11 @@ fn elections<'a>(now: &'a Now<'_>) -> impl Iterator<Item = &'a LeadershipSpan> {
 
 /// The newest leader and an earlier one, if both are running: the latest that still acknowledges writes, or else the latest.
 pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
-    let (new_term, new) = now.leaders().max()?;
     now.leaders().nth(1)?;
-    let elected = elections(now).find(|it| it.node == new)?.from;
+    let elected_at = |node: NodeId| elections(now).find(|it| it.node == node).map(|it| it.from);
+    // Wiped nodes can elect a second leader in the same term.
+    let (new_term, new) = now.leaders().max_by_key(|(term, node)| (*term, elected_at(*node)))?;
+    let elected = elected_at(new)?;
     let cluster = now.playback.session().cluster();
     let still_writes = |node: NodeId| {
         view_of(cluster).superseded_leader(node).can_acknowledge()
@@ -85,10 +88,13 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     // A fenced primary also acknowledges writes after the cut, but it has stopped by the time that it is replaced.
     let since = if kind.can_acknowledge() { apart_since } else { elected };
     let has_old_acknowledged = now.acknowledged_write(old_only, since).is_some();
-    // A follower may forward a write to the new leader.
-    let new_side = now.frame.sides.iter().map(|side| side.nodes).find(|side| side.contains(new) && !side.contains(old));
+    let side_of_new =
+        |sides: &[Side]| sides.iter().map(|side| side.nodes).find(|side| side.contains(new) && !side.contains(old));
+    let new_side = side_of_new(&now.frame.sides);
+    // A follower may have forwarded a write to the new leader, and that still counts after a heal.
+    let followers = new_side.or_else(|| side_of_new(&now.index.sides_at(elected.record))).unwrap_or(new_only);
     let is_able = kind.can_acknowledge() || old_term == new_term;
-    let kind = if has_old_acknowledged && now.acknowledged_write(new_side.unwrap_or(new_only), elected).is_some() {
+    let kind = if has_old_acknowledged && now.acknowledged_write(followers, elected).is_some() {
         RivalryKind::SplitBrain
     } else if kind != RivalryKind::Fenced && is_able {
         RivalryKind::TwoPrimaries

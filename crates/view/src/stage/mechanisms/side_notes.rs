@@ -55,6 +55,9 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
                 Some(note(format!("{new} has taken over"), String::new()))
             }
+            _ if now.is_protocol_broken() => {
+                Some(note(format!("{} of {}", side.nodes.len(), now.frame.nodes.len()), " nodes".to_owned()))
+            }
             _ if side.total_voters == 0 => {
                 let (size, all) = (side.nodes.len(), now.frame.nodes.len());
                 let short = Some((format!("{size} of {all}"), " nodes"));

@@ -72,7 +72,7 @@ impl SideTally {
 pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTally> {
     let config = now.playback.session().cluster().downcast::<Leaderless>().map(|world| world.protocol());
     if now.index.is_primary_backup()
-        || !now.playback.session().scenario().system.switched_off().is_empty()
+        || now.is_protocol_broken()
         || config.is_some_and(|it| it.one_owner || it.sloppy && usize::from(it.n) < now.frame.nodes.len())
     {
         return Vec::new();
@@ -110,8 +110,11 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
 /// add, but can't coordinate one.
 fn reach_of_replicas(now: &Now<'_>, replicas: NodeSet) -> u8 {
     let world = now.playback.session().cluster().downcast::<Leaderless>();
-    let is_ready =
-        |node: &NodeId| world.and_then(|it| it.node(*node)?.process()).is_some_and(|it| !it.declines_reads());
+    let key = displayed_key(now.playback);
+    let is_ready = |node: &NodeId| {
+        let replica = world.and_then(|it| it.node(*node)?.process());
+        replica.zip(key.as_ref()).is_some_and(|(it, key)| it.can_serve_reads(key))
+    };
     let reach = |node: NodeId| 1 + now.frame.reached_by(node, replicas.without(node)).len() as u8;
     replicas.iter().filter(is_ready).map(reach).max().unwrap_or(0)
 }
@@ -164,10 +167,7 @@ fn latest_values(now: &Now<'_>, side: &Side, running: NodeSet) -> Option<Vec<i64
 /// `None` if its protocol has no log that would tell.
 fn committed_adds(now: &Now<'_>, node: NodeId, since: TracePoint) -> Option<Vec<i64>> {
     let adds = adds_applied_by(now.playback, node)?.into_iter();
-    // After a wipe, an old leader can commit an index for the second time, which isn't recorded as a commit.
-    let is_new = |(op, _): &(_, i64)| {
-        now.index.operation(*op).is_some_and(|it| it.committed.or(it.ended.as_ref().map(|end| end.0)) > Some(since))
-    };
+    let is_new = |(op, _): &(_, i64)| now.index.operation(*op).is_some_and(|it| it.committed > Some(since));
     let has_counted = |(op, _): &(_, i64)| now.index.operation(*op).is_some_and(|it| !now.index.is_abandoned(it));
     Some(adds.take_while(is_new).filter(has_counted).map(|(_, amount)| amount).collect())
 }

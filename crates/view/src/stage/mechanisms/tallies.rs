@@ -121,7 +121,7 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
         }
         let can_elect = sides.get(at).is_none_or(Side::has_quorum);
         let elections = if can_elect { election_tallies(now, *group) } else { Vec::new() };
-        if elections.is_empty() && sides.len() == MAX_TALLIES {
+        if elections.is_empty() && sides.len() == MAX_TALLIES && !now.is_protocol_broken() {
             tallies.extend(reach_tally(now, &sides[at]));
         }
         tallies.extend(elections.into_iter().take(if groups.len() == 1 { MAX_TALLIES } else { 1 }));
@@ -172,7 +172,7 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
 }
 
 /// Whether a round that hasn't succeeded is history: a retry has succeeded, or else its client has stopped waiting, and a
-/// fault has ended since it began, or a later request like it has succeeded in a cluster without a partition.
+/// fault has ended since it began, or a later request like it has succeeded on its side.
 fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end));
     let Some(request) = now.index.operation(round.request.op).filter(has_ended) else { return false };
@@ -181,12 +181,15 @@ fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     }
     let mut recoveries = now.outages().iter().rev().take(64).filter_map(|outage| outage.until);
     let is_alike = |it: &OperationSpan| {
-        it.client == request.client && it.operation.update.is_read() == request.operation.update.is_read()
+        let is_here =
+            |node| now.frame.sides.iter().all(|side| side.nodes.contains(node) == side.nodes.contains(round.node));
+        it.client == request.client
+            && it.operation.update.is_read() == request.operation.update.is_read()
+            && it.attempts.last().is_some_and(|last| is_here(last.to))
     };
     now.is_acknowledged(request) && request.attempts.len() > usize::from(round.request.attempt)
         || recoveries.any(|point| point > round.from && now.has_passed(point))
         || now.frame.has_counter
-            && now.frame.sides.is_empty()
             && now.operations_since(round.from).iter().any(|it| is_alike(it) && now.is_acknowledged(it))
 }
 

@@ -25,7 +25,7 @@ pub(super) struct FaultTracker {
     flapping: BTreeSet<DirectedLink>,
     /// The flapping links that are currently down.
     flapped_down: BTreeSet<DirectedLink>,
-    down: NodeSet,
+    pub(super) down: NodeSet,
     paused: NodeSet,
     /// For each faulty link, the index of its open outage. The next three fields do the same for other faults.
     link_outages: BTreeMap<DirectedLink, usize>,

@@ -43,6 +43,8 @@ pub(super) struct Indexer {
     pub(super) latest_leader: Option<NodeId>,
     /// The highest index that any leader has committed.
     pub(super) committed: u64,
+    /// Whether a disk has been erased. From then on, different entries can have the same index and term.
+    pub(super) has_wiped_disk: bool,
     /// The membership with which every new process starts.
     initial_members: NodeSet,
     /// Whether the nodes are a primary and its backups.
@@ -154,11 +156,14 @@ impl Indexer {
             Kind::Ended { op, outcome } => {
                 on_operation_ended(op, outcome.clone(), when, tables);
                 self.replicas.record_sibling_read(op, when, tables);
+                self.replicas.track_held_adds(op, self.faults.down, when, tables);
                 self.find_late_stranded_write(op, when, tables);
                 if let Some(more) =
                     tables.operation(op).and_then(|op_span| self.replicas.on_operation_ended(op_span, &outcome))
                 {
                     tables.push_event(when, KeyEventKind::Replica(more));
+                } else if self.has_wiped_disk {
+                    self.replicas.report_if_wiped(op, when, tables);
                 }
             }
             Kind::Flapped { from, to, is_up } => {
@@ -245,7 +250,7 @@ impl Indexer {
                 let taken = state.log.wipe();
                 state.is_wiping = true;
                 self.record_crash_loss(*node, taken, when, tables);
-                wiped = Some(*node);
+                (wiped, self.has_wiped_disk) = (Some(*node), true);
             }
             Command::Move { who, to, .. } => {
                 let others = tables.locations.last().into_iter().flat_map(|places| places.sites.iter());

@@ -4,7 +4,7 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use netsplit_sim::base::{PersistToken, SharedVec};
+use netsplit_sim::base::{PersistToken, RequestId, SharedVec};
 
 use super::spans::TracedEntry;
 
@@ -59,9 +59,10 @@ impl LogModel {
         self.in_memory.term_at(index)
     }
 
-    /// Whether it holds this entry, or a snapshot that covers its index.
-    pub(super) fn covers(&self, index: u64, term: u64) -> bool {
-        index <= self.in_memory.base.0 || self.in_memory.term_at(index) == Some(term)
+    /// Whether it holds this entry, or a snapshot that covers its index. After a wipe, a term can be used twice, so the
+    /// request is compared too.
+    pub(super) fn covers(&self, index: u64, term: u64, request: Option<RequestId>) -> bool {
+        index <= self.in_memory.base.0 || self.get(index).is_some_and(|it| (it.term, it.request) == (term, request))
     }
 
     /// The last index that the disk has reported as durable.

@@ -6,10 +6,11 @@ use std::sync::Arc;
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 
 use super::OutageKind;
-use super::indexer::Indexer;
+use super::indexer::{IndexedNode, Indexer};
 use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
 use super::locks::{LockEvent, index_storage_note};
+use super::logs::LogModel;
 use super::spans::{
     Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, TermChange,
     TracePoint, TracedCommand, TracedEntry,
@@ -94,6 +95,10 @@ impl Indexer {
         if let Some((was, was_term)) = self.end_leadership_span(node, when, tables) {
             let why = why.with_sender(self.current_sender(tables));
             tables.push_event(when, KeyEventKind::StepsDown { node, was, was_term, term, why });
+            // After a wipe, entries of the same term can conflict without being truncated.
+            if self.has_wiped_disk && was == LeadershipRole::Leader && self.has_leader() {
+                self.find_stranded_writes(when, tables);
+            }
         }
     }
 
@@ -155,6 +160,7 @@ impl Indexer {
         let role_spans = self.nodes.iter().filter_map(|state| Some(tables.leadership_spans[state.leadership_span?]));
         let rival = role_spans.filter(|role_span| role_span.role == LeadershipRole::Leader && role_span.node != node);
         let rival = rival.map(|role_span| (role_span.term, role_span.node)).max().map(|(term, node)| (node, term));
+        self.check_fork(node, when, tables);
         let state = self.node(node);
         let (voters, learners) = (state.voters, state.learners);
         tables.push_event(when, KeyEventKind::Elected { node, term, votes, voters: voters.len() as u8, rival });
@@ -162,6 +168,23 @@ impl Indexer {
             (self.latest_term, self.latest_leader) = (term, Some(node));
             self.find_stranded_writes(when, tables);
             self.adopt_membership((voters, learners), when, tables);
+        }
+    }
+
+    /// Records a fork if a wipe has let a Raft leader do without the latest committed entry, while another node has
+    /// kept a different log.
+    fn check_fork(&self, leader: NodeId, when: TracePoint, tables: &mut Tables) {
+        let Some(last) = tables.commits.last().filter(|_| self.has_wiped_disk && !self.is_primary_backup) else {
+            return;
+        };
+        let lacks = |state: &IndexedNode| !state.log.covers(last.index, last.term, last.request);
+        let has_others = |state: &IndexedNode| {
+            let own = &self.nodes[leader.slot()].log;
+            state.log.base().0 > own.base().0
+                || state.log.entries().iter().any(|it| !own.covers(it.index, it.term, it.request))
+        };
+        if tables.fork.is_none() && lacks(&self.nodes[leader.slot()]) && self.nodes.iter().any(has_others) {
+            tables.fork = Some(when);
         }
     }
 
@@ -232,20 +255,25 @@ impl Indexer {
         }
     }
 
+    /// Whether some node's log has a committed entry.
+    pub(super) fn is_in_a_log(&self, commit: &Commit) -> bool {
+        self.nodes.iter().any(|state| state.log.covers(commit.index, commit.term, commit.request))
+    }
+
     /// Determines whether a dropped entry was acknowledged, and whether it survives in some log.
     fn classify_lost_entry(&self, entry: Arc<TracedEntry>, tables: &Tables) -> LostEntry {
         let op_span = entry.request.and_then(|request| tables.operation(request.op));
-        let is_held = |index, term| self.nodes.iter().any(|state| state.log.covers(index, term));
         let survives_as_retry = op_span.is_some_and(|op_span| {
             let Some(committed) = op_span.committed else { return false };
             let first = tables.commits.partition_point(|commit| commit.when < committed);
             let known = tables.commits[first..].iter().take_while(|commit| commit.when == committed);
             let mut own = known.filter(|commit| commit.request.is_some_and(|request| request.op == op_span.op));
-            own.any(|commit| is_held(commit.index, commit.term))
+            own.any(|commit| self.is_in_a_log(commit))
         });
         LostEntry {
             was_acknowledged: op_span.is_some_and(|it| it.is_acknowledged() && !it.operation.update.is_read()),
-            is_gone: !is_held(entry.index, entry.term) && !survives_as_retry,
+            is_gone: !self.nodes.iter().any(|state| state.log.covers(entry.index, entry.term, entry.request))
+                && !survives_as_retry,
             entry,
         }
     }
@@ -255,12 +283,18 @@ impl Indexer {
         tables.commit_indexes.push((when, node, index));
         let is_leader = self.node(node).leadership_span.is_some();
         // A follower that is ahead of its leader has applied an entry too early. Backups report no commits.
-        if index <= self.committed || !(is_leader || self.is_primary_backup) {
+        if !(is_leader || self.is_primary_backup) {
             return;
         }
-        let first = self.committed + 1;
-        self.committed = index;
         let log = self.node(node).log.clone();
+        let known = self.committed.min(index);
+        let again = (self.has_wiped_disk && !self.is_primary_backup).then(|| first_uncommitted(&log, known, tables));
+        let first = again.flatten().unwrap_or(known + 1);
+        if first > index {
+            return;
+        }
+        self.check_fork(node, when, tables);
+        self.committed = self.committed.max(index);
         let mut last_request = None;
         for index in first..=index {
             let Some(entry) = log.get(index) else { continue };
@@ -305,6 +339,14 @@ impl Indexer {
             self.adopt_membership((voters, learners), when, tables);
         }
     }
+}
+
+/// The first of the requests at the end of a log, up to `last`, that have never been committed. After a wipe, a leader can
+/// commit them at indexes where another has committed different entries.
+fn first_uncommitted(log: &LogModel, last: u64, tables: &Tables) -> Option<u64> {
+    let entries = (1..=last).rev().map_while(|index| log.get(index));
+    let requests = entries.filter_map(|entry| Some((entry.index, tables.operation(entry.request?.op)?)));
+    requests.take_while(|(_, request)| request.committed.is_none()).last().map(|(index, _)| index)
 }
 
 /// Marks a committed entry as having no effect. Only the node that commits it first counts, and it applies the entry in the

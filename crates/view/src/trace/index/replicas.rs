@@ -4,6 +4,7 @@
 pub(super) mod adds;
 mod ancestry;
 pub(super) mod conflicts;
+pub(super) mod held_adds;
 mod holders;
 mod lineage;
 mod losses;
@@ -59,6 +60,8 @@ pub(super) struct ReplicaTracker {
     dropped_updates: SharedMap<OpId, ()>,
     /// The write that a coordinator applied last.
     last_applied: Option<OpId>,
+    /// When the latest read ended.
+    last_read_end: Option<TracePoint>,
     versions: VersionTracker,
     holders: WriteHolders,
     sets: SetUpdates,

@@ -7,7 +7,7 @@ use netsplit_sim::base::{NodeId, OpId, RequestId};
 use netsplit_sim::sim::Outcome;
 
 use super::indexer::{IndexedNode, Indexer};
-use super::spans::{LeadershipRole, OperationSpan, TracePoint};
+use super::spans::{LeadershipRole, OperationSpan, TracePoint, TracedEntry};
 use super::tables::Tables;
 
 /// An acknowledged write that the newest leader lacks, and that no other leader still serves.
@@ -51,7 +51,7 @@ impl Indexer {
         };
         let since = &tables.commits[tables.commits.partition_point(|commit| commit.when < committed)..];
         let mut own = since.iter().filter(|commit| commit.request.is_some_and(|request| request.op == write.op));
-        own.all(|commit| !self.nodes.iter().any(|state| state.log.covers(commit.index, commit.term)))
+        !own.any(|commit| self.is_in_a_log(commit))
     }
 
     /// Updates the stranded writes after an election, a crash or a truncation.
@@ -62,8 +62,12 @@ impl Indexer {
         };
         let (mut missing, mut served) = (BTreeSet::new(), BTreeSet::new());
         for state in &self.nodes {
-            let diverged = state.log.entries().iter_back().take_while(|entry| !leader.covers(entry.index, entry.term));
-            let ops = diverged.filter_map(|entry| entry.request).map(|request| request.op);
+            let is_diverged = |entry: &TracedEntry| !leader.covers(entry.index, entry.term, entry.request);
+            // Logs that agree on an entry agree on all earlier ones, unless a disk was erased.
+            let searched =
+                state.log.entries().iter_back().take_while(|entry| self.has_wiped_disk || is_diverged(entry));
+            let ops =
+                searched.filter(|entry| is_diverged(entry)).filter_map(|entry| entry.request).map(|request| request.op);
             if is_leading(state) { &mut served } else { &mut missing }.extend(ops);
         }
         let is_write = |op_span: &OperationSpan| {

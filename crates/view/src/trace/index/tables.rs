@@ -6,6 +6,7 @@ use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
 use super::replicas::conflicts::VersionConflict;
+use super::replicas::held_adds::HeldAdd;
 use super::rounds::{QuorumRound, ROUNDS_FOLLOWED};
 use super::spans::{
     Commit, LeadershipSpan, Locations, LogLoss, MembershipChange, Merge, MessageSpan, OperationSpan, Outage,
@@ -25,6 +26,9 @@ pub(super) struct Tables {
     /// Entries dropped from nodes' logs.
     pub(super) losses: Vec<LogLoss>,
     pub(super) stranded: Vec<StrandedWrite>,
+    pub(super) held_adds: Vec<HeldAdd>,
+    /// When Raft nodes first disagreed on what was committed, after a wipe.
+    pub(super) fork: Option<TracePoint>,
     pub(super) commits: Vec<Commit>,
     pub(super) commit_indexes: Vec<(TracePoint, NodeId, u64)>,
     pub(super) key_events: Vec<KeyEvent>,
@@ -108,6 +112,11 @@ impl Tables {
         for write in &mut self.stranded {
             write.until = write.until.filter(|until| !is_new(until));
         }
+        self.held_adds.truncate(self.held_adds.partition_point(|add| !is_new(&add.from)));
+        for add in &mut self.held_adds {
+            add.until = add.until.filter(|until| !is_new(until));
+        }
+        self.fork = self.fork.filter(|fork| !is_new(fork));
         self.commits.truncate(self.commits.partition_point(|commit| !is_new(&commit.when)));
         self.commit_indexes.truncate(self.commit_indexes.partition_point(|(when, ..)| !is_new(when)));
         self.memberships.truncate(self.memberships.partition_point(|membership| !is_new(&membership.from)));

@@ -20,7 +20,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
 fn render(run_state: RunState, all: &Readings) -> AnyView {
     let it = &all.violations;
     let by_rule = all.convergence.as_ref().map(|replicas| replicas.lost_writes.as_slice()).unwrap_or_default();
-    let count = it.client_visible_count() + by_rule.len();
+    let count = it.client_visible_count() + by_rule.len() + it.invariants.len();
     let is_empty = it.is_empty() && by_rule.is_empty();
     let class = if count > 0 { "broken" } else { "" };
     let lost = it.lost_writes.iter().chain(by_rule).map(|lost| {

@@ -20,14 +20,18 @@ pub(super) struct Offers {
     pub(super) crdt: bool,
 }
 
+/// What a switch says in place of its effect while a safety rule is switched off.
+const NO_PROMISE: &str = "Without a safety rule, this may not work.";
+
 /// Renders the lower part of the Setup tab: the PACELC class selector, or the main settings of the running protocol.
 pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {
+    let promise = |text: String| if setup.has_broken_rule { NO_PROMISE.to_owned() } else { text };
     match setup.controls {
         Controls::Classes(current) => classes(run_state, current, setup.nodes),
         Controls::Quorum { check_quorum, followers_reject: [writes, reads] } => {
-            quorum(run_state, setup.nodes, check_quorum, reads || writes && offers.forwarding)
+            quorum(run_state, setup.nodes, check_quorum, reads || writes && offers.forwarding, &promise)
         }
-        Controls::Backup { fencing, waits_for, timeout } => backup(run_state, fencing, waits_for, timeout),
+        Controls::Backup { fencing, waits_for, timeout } => backup(run_state, fencing, waits_for, timeout, &promise),
         Controls::Leaderless { n, r, w, has_fallbacks, conflicts } => {
             let overlap = (!setup.has_broken_rule).then(|| overlap([n, r, w], has_fallbacks));
             view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
@@ -68,10 +72,11 @@ fn quorum(
     nodes: u8,
     check_quorum: Option<(bool, SimDuration)>,
     followers_reject: bool,
+    promise: &dyn Fn(String) -> String,
 ) -> AnyView {
     let steps_down = |(is_on, after)| {
         let effect = format!("Makes a leader step down after {} without a quorum.", format_duration(after));
-        switch(run_state, "CheckQuorum", effect, is_on, Change::CheckQuorum)
+        switch(run_state, "CheckQuorum", promise(effect), is_on, Change::CheckQuorum)
     };
     let forward = || {
         let offer = button(run_state, "Forward them", "", None, Some(Change::ForwardRequests));
@@ -85,14 +90,20 @@ fn quorum(
 }
 
 /// The two remedies for split brain and lost writes.
-fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>, timeout: Option<SimDuration>) -> AnyView {
+fn backup(
+    run_state: RunState,
+    fencing: Option<bool>,
+    waits_for: Option<u8>,
+    timeout: Option<SimDuration>,
+    promise: &dyn Fn(String) -> String,
+) -> AnyView {
     let fence = |is_on: bool| {
         let effect =
             "It rejects writes once its lease expires, and only then is it replaced. This prevents split brain.";
         let replay = if is_on { "Replay without fencing" } else { "Replay with fencing" };
         view! {
             <div class="setup-card" class:advised=!is_on>
-                {switch(run_state, "Fence the old primary", effect.to_owned(), is_on, Change::Fencing)}
+                {switch(run_state, "Fence the old primary", promise(effect.to_owned()), is_on, Change::Fencing)}
                 {button(run_state, replay, "", None, Some(Change::Fencing(!is_on)))}
             </div>
         }
@@ -110,7 +121,7 @@ fn backup(run_state: RunState, fencing: Option<bool>, waits_for: Option<u8>, tim
         <div class="setup-slot">
             {fencing.map(fence)}
             <div class="setup-card minor">
-                {switch(run_state, "Synchronous replication", effect, waits_for != Some(0), Change::Synchronous)}
+                {switch(run_state, "Synchronous replication", promise(effect), waits_for != Some(0), Change::Synchronous)}
             </div>
         </div>
     }

@@ -73,10 +73,13 @@ impl ReplicaTracker {
         tables: &mut Tables,
     ) {
         let chain = |from: LwwTimestamp| self.overwrite_chain(key, self.lww_writes.get(&(key.clone(), from)));
+        let stored = || self.nodes.iter().map(|node| self.versions.held_by(node, key));
+        // A message can wait in a slow node's queue for long. It saves nothing if every node has a later version.
+        let oldest_stored = stored().min().flatten();
         let existing = || {
             let carried = self.versions_in_flight.values().flat_map(|carried| carried.iter());
-            let stored = self.nodes.iter().filter_map(|node| self.versions.held_by(node, key));
-            stored.chain(carried.filter(|(other, _)| other == key).map(|(_, stamp)| *stamp))
+            let carried = carried.filter(|(other, stamp)| other == key && Some(*stamp) > oldest_stored);
+            stored().flatten().chain(carried.map(|(_, stamp)| *stamp))
         };
         let mut gone = Vec::new();
         for &LwwWrite { op, stamp, .. } in chain(stamp) {
@@ -93,6 +96,14 @@ impl ReplicaTracker {
         }
         for (op, event) in gone.into_iter().rev() {
             self.report_loss(op, event, when, tables);
+        }
+    }
+
+    /// Reports an LWW write whose replicas were wiped while its acknowledgement was on its way.
+    pub(in super::super) fn report_if_wiped(&mut self, op: OpId, when: TracePoint, tables: &mut Tables) {
+        let key = tables.operation(op).filter(|it| it.is_acknowledged()).map(|it| it.operation.key.clone());
+        if let Some((key, stamp)) = key.zip(self.earliest_stamps.get(&op).copied()) {
+            self.report_if_last_copy(&key, stamp, when, tables);
         }
     }
 
