@@ -44,7 +44,7 @@ test("the readings say what people were told, and lead to what they are about", 
   await readings(page);
   await expect(reading(page, "So far").locator(".headline.unknown")).toContainText(/requests? by Alice had an unknown outcome/);
   await expect(reading(page, "Requests with an unknown outcome")).toContainText("Alice");
-  await expect(reading(page, "Guarantees violated")).toContainText("No acknowledged write was lost");
+  await expect(reading(page, "Losses and violations")).toContainText("No acknowledged write was lost");
   await reading(page, "Requests with an unknown outcome").getByRole("button").click();
   await expect(tab(page, "Inspect")).toHaveAttribute("aria-selected", "true");
   await expect(page.locator("#inspected")).toContainText("write x");
@@ -104,7 +104,7 @@ test("readings are only of what a system has", { tag: "@rare" }, async ({ page }
   const shown = async (scenario) => {
     await at(page, scenario, 2);
     await details(page);
-    await expect(reading(page, "Guarantees violated")).toBeVisible();
+    await expect(reading(page, "Losses and violations")).toBeVisible();
     const titles = await page.locator(".reading:not([hidden]) h2").allTextContents();
     return own.filter((title) => titles.includes(title));
   };

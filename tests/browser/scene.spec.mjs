@@ -97,7 +97,7 @@ test("panels: notes, history, metrics and log are there if they are asked for", 
   const { frame } = await scene(`${HOME}&panels=history,metrics`);
   await expect(frame.locator("#node-n1"), "the stage stays in sight").toBeInViewport();
   await expect(frame.locator(".lanes")).toBeInViewport();
-  await expect(frame.getByRole("heading", { name: "Guarantees violated" })).toBeInViewport();
+  await expect(frame.getByRole("heading", { name: "Losses and violations" })).toBeInViewport();
   const log = await scene(`${HOME}&panels=log`);
   await expect(log.frame.locator(".log-lines li").first()).toBeVisible();
   const bare = await scene("lesson=the-cut&panels=diagram");

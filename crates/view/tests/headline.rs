@@ -151,8 +151,8 @@ fn the_node_to_promote_is_named() {
     for (seconds, case) in [(3, "n1 is down"), (6, "n3 was told to lead, and n2 refuses")] {
         let Readings { headline, leaders, .. } = at(seconds);
         assert_eq!(leaders.failover_candidate, Some(NodeId(2)), "{case}");
-        assert!(headline.text.starts_with("There is no leader"), "{case}: {headline:?}");
-        assert!(headline.detail.contains("Click n2") && headline.detail.contains("Make it the leader"), "{headline:?}");
+        assert!(headline.text.starts_with("There is no primary"), "{case}: {headline:?}");
+        assert!(headline.detail.contains("Click n2") && headline.detail.contains("Make primary"), "{headline:?}");
     }
     for seconds in [1, 9] {
         assert_eq!(at(seconds).leaders.failover_candidate, None, "somebody leads");

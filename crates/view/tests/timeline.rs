@@ -141,6 +141,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
             bad_responses: &[],
             has_future_partition: false,
             window_at: None,
+            has_counter: false,
             selected: None,
             planned: &[],
         };
@@ -189,6 +190,7 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 bad_responses: &[],
                 has_future_partition: false,
                 window_at: None,
+                has_counter: false,
                 selected: None,
                 planned: &[],
             };

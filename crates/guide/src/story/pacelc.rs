@@ -21,7 +21,11 @@ impl Situation<'_> {
         // Every class assumes that nodes keep their disks.
         self.frame.map.as_ref().filter(|_| !self.has_wiped_disk())?;
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
-        let [strict, fast_reads, ..] = Class::ALL;
+        let [strict, fast_reads, available, _] = Class::ALL;
+        // A failover can lose a write without any partition.
+        if class == available && self.may_have_losses() {
+            return None;
+        }
         // A class says nothing of a primary that isn't fenced, or of a wrong clock. Both lead to stale reads.
         if class == strict
             && self.scenario().system.as_raft().is_none()

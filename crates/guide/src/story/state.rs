@@ -112,7 +112,11 @@ impl Situation<'_> {
         let (nodes, system) = (&self.frame.nodes, &self.scenario().system);
         let are_voters = self.playback.trace_index().memberships().len() <= 1 && system.switched_off().is_empty();
         let down = nodes.iter().filter(|node| node.role == DisplayRole::Down).count();
-        self.frame.has_counter && system.as_raft().is_some() && are_voters && 2 * down >= nodes.len()
+        self.frame.has_counter
+            && system.as_raft().is_some()
+            && are_voters
+            && !self.has_forked()
+            && 2 * down >= nodes.len()
     }
 }
 

@@ -16,7 +16,7 @@ use netsplit_view::trace::index::OperationSpan;
 use super::panel::{StoryPanel, fits};
 use super::statement::{Activity, Statement};
 
-const LOGS_FORKED: &str = "After a wipe, nodes disagreed on what was committed. Raft’s guarantees no longer hold.";
+const LOGS_FORKED: &str = "After a wipe, nodes disagreed on what was committed, so nothing is guaranteed any more.";
 
 /// A statement's part of the headline, of the line under it, and of what a phone shows in that line's place. Any of
 /// them may be empty.

@@ -108,7 +108,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
-        Statement::LogsForked => page.has_wiped_disk() && page.playback.session().scenario().system.as_raft().is_some(),
+        Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
         Statement::LogsNotApplied(nodes) => {
             nodes.iter().all(|it| truth.has_unapplied_log(it) && has_kept_disk(page, it))
         }

@@ -138,8 +138,9 @@ fn check_total(page: &Page<'_>, kept: i64, checks: &mut Checks) -> Verdict {
         && !truth.all().iter().any(is_behind)
         && truth.has_one_version()
         && !truth.requests.iter().rev().take(8).any(is_fresh);
-    // After a wipe, a follower may keep a total that its leader never had.
-    let is_calm = is_calm && (truth.leaderless().is_some() || held.len() == truth.all().len());
+    // After a wipe, a follower may keep a total that its leader never had, or skip adds that it takes for duplicates.
+    let has_forked = page.playback.trace_index().has_forked(page.playback.records_at_cursor());
+    let is_calm = is_calm && !has_forked && (truth.leaderless().is_some() || held.len() == truth.all().len());
     let [first, ..] = &held[..] else { return Ok(()) };
     let ([Value::Int(total)], true) = (&first[..], is_calm && held.iter().all(|values| values == first)) else {
         return Ok(());

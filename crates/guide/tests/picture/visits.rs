@@ -310,7 +310,7 @@ fn what_wiped_nodes_have_lost_is_not_said_to_be_kept() {
     use Action::{CutForMe, Reinstall, Watch};
     let (visitor, _) =
         expect_no_contradiction(&[vec![CutForMe, Watch(40), Reinstall(2, 3)], vec![Watch(3); 10]].concat());
-    assert!(visitor.score().lost_writes.count > 0 && visitor.frame().mechanisms.rivalry.is_some());
+    assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
     expect_no_contradiction(&[vec![Reinstall(0, 5)], vec![Action::Step(5); 60]].concat());
 }
 
@@ -346,7 +346,7 @@ fn a_write_that_a_wiped_node_had_is_neither_safe_nor_said_to_be_missed_by_its_si
     let forget = [Wipe(2), ToggleCrash(2), HealAll, Cut(2, 0), Watch(30), Send(1, 5), Watch(5)];
     let heal = [HealAll, Watch(40), PressButton, Watch(20)];
     let (_, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal].concat());
-    assert!(checks.has_seen("Rivals") && checks.has_seen("LostAfterHeal"));
+    assert!(checks.has_seen("LogsForked") && checks.has_seen("LostAfterHeal"));
 }
 
 #[test]
@@ -378,4 +378,14 @@ fn two_leaders_in_one_term_fork_the_logs_and_lose_adds() {
     let heal = [HealAll, Watch(40), Auto(0, false), Auto(1, false), Watch(20)];
     let (visitor, _) = expect_no_contradiction(&[&rivals[..], &heal].concat());
     assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
+}
+
+#[test]
+fn wipes_of_a_whole_side_show_no_contradiction() {
+    use Action::{CutForMe, HealAll, PressButton, Reinstall, Watch};
+    // A message that is under way brings the wiped entries back.
+    let diverge = [CutForMe, Watch(15), Watch(30), Reinstall(1, 1), Watch(27), PressButton, Watch(10), CutForMe];
+    expect_no_contradiction(&[&diverge[..], &[Watch(35), Reinstall(2, 4), HealAll, Watch(35)]].concat());
+    // A key's owner coordinates nothing until it has caught up.
+    expect_no_contradiction(&[database("pnuts"), CutForMe, Reinstall(1, 4)]);
 }

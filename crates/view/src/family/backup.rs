@@ -14,7 +14,7 @@ use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
-use netsplit_sim::sim::{NodeSlot, World};
+use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
 
 use crate::family::protocol_view::ProtocolView;
 use crate::panels::inspector::{InspectContext, InspectorPage};
@@ -102,7 +102,8 @@ impl ProtocolView for Backup {
     fn write_quorum(world: &World<Self>, _: NodeId) -> Option<WriteQuorum> {
         let at = newest_primary(world)?.primary()?;
         let config = world.protocol();
-        let from = config.data_nodes(NodeSet::first(world.config().nodes)).without(at);
+        let up = world.nodes().filter(|(_, slot)| slot.status() == NodeStatus::Up).map(|(node, _)| node).collect();
+        let from = config.data_nodes(NodeSet::first(world.config().nodes)).intersection(up).without(at);
         let in_sync = world.node(at).and_then(|slot| slot.process()?.awaited_backups());
         let in_sync = in_sync.filter(|_| config.has_in_sync_set()).map(NodeSet::len);
         let count = in_sync.unwrap_or(usize::from(config.wait_for_replica_count));

@@ -43,6 +43,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 use netsplit_sim::sim::Outcome;
 
+use crate::panels::scoreboard::writes_at_risk;
 use crate::playback::Playback;
 use crate::stage::client_cards::is_still_served;
 use crate::text::describe::{Names, describe_operation, describe_outcome, short_outcome};
@@ -63,8 +64,9 @@ pub struct Readings {
     pub consistency: LinearizabilityReport,
     /// The reads that missed an acknowledged write.
     pub stale_reads: Vec<OpId>,
-    /// How many writes some node has given up on while another still serves them. They don't count as lost yet.
-    pub still_served: usize,
+    /// How many writes the newest primary lacks, or some node has given up on, while another still serves them. They don't
+    /// count as lost yet.
+    pub writes_at_risk: usize,
     /// Whether any read could have revealed a problem.
     pub read_coverage: ReadCoverage,
     /// How many operations got a response in time.
@@ -121,6 +123,7 @@ impl ReadingsTracker {
             lost.retain(|it| !run.trace_index.operation(it.op).is_some_and(|write| is_still_served(playback, write)));
             still_served -= lost.len();
         }
+        let writes_at_risk = still_served + writes_at_risk(playback);
         let untold = availability::unresolved_operations(&run);
         let leaders = traffic::current_leaders(&run);
         let by_rule = replicas.iter().flat_map(|replicas| &replicas.lost_writes);
@@ -140,12 +143,13 @@ impl ReadingsTracker {
             unresolved: &untold,
             leaders: &leaders,
             stale_reads: &stale_reads,
+            has_writes_at_risk: writes_at_risk > 0,
         };
         Readings {
             now: run.now,
             headline: headline::choose_headline(&run, &parts),
             stale_reads,
-            still_served,
+            writes_at_risk,
             read_coverage: readers,
             availability: availability::measure_availability(&run),
             unresolved: untold,

@@ -115,7 +115,7 @@ impl Score {
         for write in readings.violations.lost_writes.iter().chain(discarded) {
             score.lost_writes.add(write.at, write.op, since);
         }
-        score.writes_at_risk = writes_at_risk(playback) + readings.still_served;
+        score.writes_at_risk = readings.writes_at_risk;
         score.verdict = match &readings.consistency.verdict {
             LinearizabilityResult::NoOperations => Verdict::NoRequests,
             LinearizabilityResult::Linearizable => Verdict::Linearizable,
@@ -126,7 +126,9 @@ impl Score {
         {
             score.is_verdict_older = index.operation(op).is_some_and(|it| it.invoked_at < since);
             score.has_read_gone_back = goes_back(playback, op);
-            score.may_count_twice = readings.consistency.missing_guarantees.contains(&RETRIES_COUNT_TWICE);
+            let mut requests = index.operations().iter().take_while(|it| it.record.0 < seen);
+            score.may_count_twice = readings.consistency.missing_guarantees.contains(&RETRIES_COUNT_TWICE)
+                && requests.any(|it| !it.operation.update.is_read() && it.attempts.len() > 1);
         }
         score
     }

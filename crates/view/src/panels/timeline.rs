@@ -51,6 +51,8 @@ pub struct TimelineInput<'a> {
     pub has_future_partition: bool,
     /// The cursor, if the timeline shows only the seconds around it. Steady traffic would crowd a whole run.
     pub window_at: Option<SimTime>,
+    /// Whether the clients share a counter.
+    pub has_counter: bool,
     /// The client that the user has selected, which gets a lane of its own.
     pub selected: Option<ClientId>,
     /// What the script will do next, while a question about it is open.
@@ -121,6 +123,7 @@ impl<'a> TimelineInput<'a> {
             has_future_partition: is_cut_to_come,
             window_at: (session.scenario().counter.is_some() && demo_index(session.scenario()).is_none())
                 .then_some(session.now().time),
+            has_counter: session.scenario().counter.is_some(),
             selected: None,
             planned: &[],
         }

@@ -227,7 +227,9 @@ fn counter_entries(frame: &StageFrame, system: &System) -> Vec<LegendEntry> {
     if has_rings && (is_whole || discs().any(|disc| disc.pending_hue.is_some())) {
         entries.push((Mark::Pending, "Holds uncommitted adds. Select a node to see its log.".to_owned()));
     }
-    for card in frame.cards.iter().filter(|card| !system.has_elections() && is_drawn(card.hue)) {
+    for card in
+        frame.cards.iter().filter(|card| !system.has_elections() && card.hue != Hue::Overflow && is_drawn(card.hue))
+    {
         let text = format!("{}’s version{}", card.name, sum_of_sibling(frame, card.hue));
         entries.push((Mark::Value(card.hue), text));
     }

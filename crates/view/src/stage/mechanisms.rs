@@ -254,10 +254,15 @@ impl<'a> Now<'a> {
         Self { frame, playback, index: playback.trace_index(), records: playback.records_at_cursor(), seen_by }
     }
 
+    /// Whether a wipe has let the Raft nodes of a shared counter disagree on what was committed.
+    fn has_forked(&self) -> bool {
+        self.frame.has_counter && self.index.has_forked(self.records)
+    }
+
     /// Whether the user has switched off a safety rule or forked the logs, so that a side's size doesn't say what it can do.
     fn is_protocol_broken(&self) -> bool {
         let is_rule_off = !self.playback.session().scenario().system.switched_off().is_empty();
-        self.frame.has_counter && (is_rule_off || self.index.has_forked(self.records))
+        self.frame.has_counter && is_rule_off || self.has_forked()
     }
 
     /// Whether a point in the trace lies before the playback cursor.

@@ -257,7 +257,7 @@ impl TraceIndex {
         &self.tables.losses
     }
 
-    /// The first commit of each log index.
+    /// The first commit of each entry, in order of time. After a wipe, an index can occur again.
     #[must_use]
     pub fn commits(&self) -> &[Commit] {
         &self.tables.commits

@@ -134,9 +134,9 @@ impl LogTable {
         let mut note = note(&logs, frame, selected, (has_primary, numbering));
         let commits = playback.trace_index().commits();
         let is_skipped = |entry: &&LogCell| {
-            let commit = commits.get(commits.partition_point(|it| it.index < entry.index));
-            entry.is_committed
-                && commit.is_some_and(|it| it.is_skipped && (it.index, it.term) == (entry.index, entry.term))
+            let mut passed = commits.iter().filter(|it| it.when.record.0 < playback.records_at_cursor());
+            let commit = passed.rfind(|it| (it.index, it.term) == (entry.index, entry.term));
+            entry.is_committed && commit.is_some_and(|it| it.is_skipped)
         };
         let shown = entries_of(&logs, selected).iter().filter(|entry| indexes.contains(&entry.index));
         let skipped: Vec<String> = shown.filter(is_skipped).map(|entry| format!("#{}", entry.index)).collect();
@@ -191,13 +191,16 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
     let own = entries_of(logs, node);
     let Some(last) = own.last().map(|entry| entry.index) else { return String::new() };
     let leads = |it: &&NodeFrame| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader);
-    let leader = frame.nodes.iter().filter(leads).max_by_key(|it| it.term).map_or(node, |it| it.id);
+    let newest = frame.nodes.iter().filter(leads).max_by_key(|it| it.term).map_or(node, |it| it.id);
+    let leader = frame.mechanisms.rivalry.map_or(newest, |it| it.new);
+    // After a wipe, different entries can have the same term.
+    let differs = |one: &LogCell, other: &LogCell| (one.term, &one.text) != (other.term, &other.text);
     let theirs = |entry: &LogCell| entries_of(logs, leader).iter().find(|other| other.index == entry.index);
-    let conflict = own.iter().find_map(|entry| Some((entry, theirs(entry).filter(|it| it.term != entry.term)?)));
+    let conflict = own.iter().find_map(|entry| Some((entry, theirs(entry).filter(|it| differs(it, entry))?)));
     if let Some((first, winner)) = conflict {
         let (entries, is_one) = (numbering.name_range(first.index, last), first.index == last);
         // Only a committed entry is sure to win: until then, a later leader could still restore the other.
-        if has_primary || first.is_committed || !winner.is_committed {
+        if has_primary || first.is_committed || !winner.is_committed || first.term == winner.term {
             return format!("{entries} {} with {leader}’s log.", if is_one { "conflicts" } else { "conflict" });
         }
         let (verb, them) = if is_one { ("isn’t", "it") } else { ("aren’t", "them") };

@@ -159,7 +159,7 @@ impl QuorumSetup {
                 WriteCoordinator::AnyNode => ready.intersection(serving),
                 WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => serving,
                 WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => ready.intersection(*home),
-                WriteCoordinator::Owner(owner) => running.intersection(NodeSet::EMPTY.with(*owner)),
+                WriteCoordinator::Owner(owner) => ready.intersection(NodeSet::EMPTY.with(*owner)),
             };
             let writers = max_reachable(connectivity, coordinators, *home);
             let readers = max_reachable(connectivity, serving, home.difference(self.recovering));

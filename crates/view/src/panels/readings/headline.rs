@@ -10,6 +10,7 @@ use super::{
     Leaders, MEASUREMENT_WINDOW, ReplicaConvergence, RunPrefix, UnresolvedOperations, Violations, describe_with_outcome,
 };
 use crate::text::describe::{count, format_values, list};
+use crate::text::terms::Terms;
 use crate::trace::index::OperationSpan;
 
 /// A sentence about the worst thing that has happened in the run so far.
@@ -58,6 +59,7 @@ pub(super) struct HeadlineInput<'a> {
     pub(super) leaders: &'a Leaders,
     /// The reads that missed an acknowledged write. Each is wrong on its own.
     pub(super) stale_reads: &'a [OpId],
+    pub(super) has_writes_at_risk: bool,
 }
 
 /// The headline for the worst thing that has happened so far.
@@ -67,9 +69,9 @@ pub(super) fn choose_headline(run: &RunPrefix<'_>, parts: &HeadlineInput<'_>) ->
         .or_else(|| invariant_headline(parts.violations, wrong.as_ref()))
         .or(wrong)
         .or_else(|| siblings_headline(run, parts.consistency))
-        .or_else(|| parts.leaders.failover_candidate.map(manual_failover_headline))
+        .or_else(|| parts.leaders.failover_candidate.map(|to| manual_failover_headline(run, to)))
         .or_else(|| unresolved_headline(run, parts.unresolved))
-        .unwrap_or_else(|| default_headline(run, parts.consistency))
+        .unwrap_or_else(|| default_headline(run, parts.consistency, parts.has_writes_at_risk))
 }
 
 /// The headline for the most recently lost acknowledged write, if there is one.
@@ -152,10 +154,10 @@ fn describe_response(run: &RunPrefix<'_>, op_span: &OperationSpan) -> String {
 
 /// The headline for a cluster that has no leader and is waiting for a manual failover. It quotes the entry in each
 /// node's context menu.
-fn manual_failover_headline(to: NodeId) -> Headline {
-    let detail =
-        format!("Failover is manual. Click {to}, which has the latest log, and choose \"Make it the leader\".");
-    Headline::new(HeadlineSeverity::Uncertain, "There is no leader, and failover is manual", detail)
+fn manual_failover_headline(run: &RunPrefix<'_>, to: NodeId) -> Headline {
+    let role = Terms::of(&run.scenario.system).leader;
+    let detail = format!("Failover is manual. Click {to}, which has the latest log, and choose “Make {role}”.");
+    Headline::new(HeadlineSeverity::Uncertain, format!("There is no {role}, and failover is manual"), detail)
 }
 
 /// The headline for overdue requests and unknown outcomes, if there are any.
@@ -182,7 +184,7 @@ fn unresolved_headline(run: &RunPrefix<'_>, unresolved: &UnresolvedOperations) -
 }
 
 /// The headline when nothing has gone wrong.
-fn default_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Headline {
+fn default_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport, has_writes_at_risk: bool) -> Headline {
     let (mut reads, mut changes, mut refused) = (0, 0, 0);
     let ended =
         |op_span: &'_ OperationSpan| op_span.ended.as_ref().is_some_and(|(point, _)| run.contains(point.record));
@@ -197,6 +199,7 @@ fn default_headline(run: &RunPrefix<'_>, report: &LinearizabilityReport) -> Head
         }
     }
     let kept = match changes {
+        _ if has_writes_at_risk => String::new(),
         0 => String::new(),
         1 => "The one acknowledged write is intact.".to_owned(),
         2 => "Both acknowledged writes are intact.".to_owned(),

@@ -28,7 +28,7 @@ pub(super) fn current_leaders(run: &RunPrefix<'_>) -> Leaders {
         led().filter(lasts).map(|role_span| (role_span.node, role_span.term, role_span.from.at)).collect();
     netsplit_sim::base::sort_by_key(&mut now, |(node, term, _)| (std::cmp::Reverse(*term), *node));
     Leaders {
-        changes: led().count().saturating_sub(1),
+        changes: led().zip(led().skip(1)).filter(|(earlier, later)| earlier.node != later.node).count(),
         current: now,
         failover_candidate: failover_candidate(run.cluster),
     }

@@ -63,11 +63,8 @@ fn period_starting_at(input: &TimelineInput<'_>, change: TracePoint) -> Connecti
     let passes = |from: Endpoint, to: Endpoint| !cut.contains(&(from, to));
     // A link that works in one direction doesn't separate its nodes.
     let touch = |one: NodeId, other: NodeId| passes(one.into(), other.into()) || passes(other.into(), one.into());
-    // The playground's window shows the same sides as its stage.
-    let found = match input.window_at {
-        Some(_) => input.trace_index.sides_at(change.record),
-        None => sides(all, all, all, touch),
-    };
+    // The playground's timeline shows the same sides as its stage.
+    let found = if input.has_counter { input.trace_index.sides_at(change.record) } else { sides(all, all, all, touch) };
     let mut groups: Vec<NodeSet> = found.into_iter().map(|side| side.nodes).collect();
     netsplit_sim::base::sort_by_key(&mut groups, |group| group.iter().next());
     let home = |client: usize, groups: &[NodeSet]| -> usize {

@@ -49,10 +49,13 @@ impl StrandColours {
             (periods.len().saturating_sub(MAX_PERIODS)..periods.len()).filter(|_| input.seen_by == SeenBy::Observer)
         {
             let (period, end) = (&periods[at], periods.get(at + 1).map_or(input.record_count, |next| next.record.0));
-            if at > 0 && !period.is_partitioned() {
-                colours.reconcile(input, &periods[at - 1], &rivals, (period.record, end));
-            }
-            rivals = colours.colour_writes(input, period, end);
+            let before = periods[..at].last().filter(|it| it.is_partitioned() || !period.is_partitioned());
+            let reconcile =
+                |group: &NodeSet| colours.reconcile(input, (before?, *group), &rivals, (period.record, end));
+            let winners: Vec<Option<OpId>> = period.groups.iter().map(reconcile).collect();
+            let acknowledged = colours.colour_writes(input, period, end);
+            let latest = |(new, old): (Option<OpId>, Option<OpId>)| new.or(old.filter(|_| period.is_partitioned()));
+            rivals = acknowledged.into_iter().zip(winners).map(latest).collect();
         }
         // What the nodes will hold after the end of the run so far is not known.
         NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
@@ -151,38 +154,46 @@ impl StrandColours {
         }
     }
 
-    /// Colours the strands after the `partition` has healed, between two records. A node keeps its colour until data
-    /// from another side reaches it. It then takes the colour of the only one of the `rivals` that survives, if there
-    /// is one, and otherwise none.
+    /// Colours the strands of a `group` in which sides of the `partition` have joined, between two records. A node keeps
+    /// its colour until data from another side reaches it. It then takes the colour of the only one of the `rivals` that
+    /// survives, which is returned, or else none.
     fn reconcile(
         &mut self,
         input: &TimelineInput<'_>,
-        partition: &ConnectivityPeriod,
+        (partition, group): (&ConnectivityPeriod, NodeSet),
         rivals: &[Option<OpId>],
         (from, end): (RecordId, u64),
-    ) {
+    ) -> Option<OpId> {
         let is_lost = |op: OpId| {
             let mut merges = input.trace_index.merges().iter().take_while(|merge| merge.when.record.0 < end);
             let losses = input.trace_index.losses().iter().filter(|loss| loss.when.record.0 < end);
             let mut dropped = losses.flat_map(|loss| loss.entries.iter()).filter_map(|lost| lost.entry.request);
             merges.any(|merge| merge.undoes.contains(&op)) || dropped.any(|request| request.op == op)
         };
-        let mut survivors = rivals.iter().zip(&partition.groups).filter(|(op, _)| op.is_some_and(|op| !is_lost(op)));
-        let (hue, mut settled) = match (survivors.next(), survivors.next()) {
-            (Some((Some(op), side)), None) => (self.hue_of_write(*op), *side),
-            _ => (Hue::Neutral, NodeSet::EMPTY),
+        let has_joined = |side: &NodeSet| !side.intersection(group).is_empty();
+        let sides = rivals.iter().zip(&partition.groups).filter(|(_, side)| has_joined(side));
+        let mut survivors = sides.filter(|(op, _)| op.is_some_and(|op| !is_lost(op)));
+        let (winner, mut settled) = match (survivors.next(), survivors.next()) {
+            (Some((op, side)), None) => (*op, side.intersection(group)),
+            _ => (None, NodeSet::EMPTY),
         };
-        for (sender, receiver, message) in replication(input, from, end) {
+        if partition.is_partitioned() && partition.groups.iter().any(|side| group.difference(*side).is_empty()) {
+            return winner;
+        }
+        let hue = winner.map_or(Hue::Neutral, |op| self.hue_of_write(op));
+        let within = replication(input, from, end).filter(|(from, to, _)| group.contains(*from) && group.contains(*to));
+        for (sender, receiver, message) in within {
             let is_other_side = !partition.groups.iter().any(|side| side.contains(sender) && side.contains(receiver));
             let is_news = settled.contains(sender) || (is_other_side && hue == Hue::Neutral);
             if let Some(at) = arrival(message, end).filter(|_| is_news && !settled.contains(receiver)) {
                 settled.insert(receiver);
                 self.paint(receiver, at, hue, true);
             }
-            if settled.len() == self.nodes.len() {
+            if settled == group {
                 break;
             }
         }
+        winner
     }
 
     /// The colour changes along a node's timeline line, in order.

@@ -134,7 +134,12 @@ fn explain_partition(
         1 => format!("1 message to or from {name} was lost"),
         count => format!("{count} messages to or from {name} were lost"),
     };
-    let cut =
-        ExplanationStep { is_partition: true, ..new_step("The network was partitioned".to_owned(), from.at, who) };
+    let is_partition = trace_index.sides_at(end.record).len() > 1;
+    let words = if is_partition {
+        "The network was partitioned".to_owned()
+    } else {
+        format!("{name}’s link to {node} was cut")
+    };
+    let cut = ExplanationStep { is_partition, ..new_step(words, from.at, who) };
     Some(vec![cut, new_step(text, lost.last().copied().unwrap_or(end.at), who)])
 }

@@ -98,8 +98,8 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
         RivalryKind::SplitBrain
     } else if kind != RivalryKind::Fenced && is_able {
         RivalryKind::TwoPrimaries
-    } else if kind == RivalryKind::Zombie && has_old_acknowledged {
-        // It has been stopped too late to say that it did no harm.
+    } else if kind == RivalryKind::Zombie && (has_old_acknowledged || now.has_forked()) {
+        // It has been stopped too late to say that it did no harm, or may yet acknowledge without a quorum.
         return None;
     } else {
         kind

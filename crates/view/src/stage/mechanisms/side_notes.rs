@@ -5,7 +5,7 @@ use netsplit_sim::base::NodeSet;
 
 use super::{Mechanisms, Now, Rivalry, RivalryKind, TallySubject};
 use crate::panels::partition_preview::Election;
-use crate::stage::{DisplayRole, Hue, client_hue, side_size};
+use crate::stage::{DisplayRole, Hue, NodeFrame, client_hue, side_size};
 use crate::trace::sides::Side;
 
 /// From this many nodes, each side says how large it is.
@@ -56,7 +56,8 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
                 Some(note(format!("{new} has taken over"), String::new()))
             }
             _ if now.is_protocol_broken() => {
-                Some(note(format!("{} of {}", side.nodes.len(), now.frame.nodes.len()), " nodes".to_owned()))
+                let running = side.nodes.intersection(now.frame.nodes_where(NodeFrame::is_running)).len();
+                (running > 0).then(|| note(format!("{running} of {}", now.frame.nodes.len()), " nodes".to_owned()))
             }
             _ if side.total_voters == 0 => {
                 let (size, all) = (side.nodes.len(), now.frame.nodes.len());

@@ -98,7 +98,7 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
         Some(Rivalry { old, new, .. }) => vec![NodeSet::EMPTY.with(new), NodeSet::EMPTY.with(old)],
         None => vec![now.all_nodes()],
     };
-    let all = now.index.rounds();
+    let all = if now.has_forked() { &[] } else { now.index.rounds() };
     let all = &all[..all.partition_point(|round| now.has_passed(round.from))];
     // What a primary acknowledged before it had to stop would read as what it still does.
     let stopped = rivalry.filter(|it| !it.kind.can_acknowledge()).map(|it| it.old);

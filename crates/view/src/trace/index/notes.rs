@@ -15,6 +15,7 @@ use super::spans::{
     Commit, LeadershipRole, LeadershipSpan, LogLoss, LostEntry, MembershipChange, MessageOutcome, TermChange,
     TracePoint, TracedCommand, TracedEntry,
 };
+use super::stranded::StrandedWrite;
 use super::summary::{NoteSummary, StepDownSummary, WaitFor};
 use super::tables::Tables;
 
@@ -172,18 +173,22 @@ impl Indexer {
     }
 
     /// Records a fork if a wipe has let a Raft leader do without the latest committed entry, while another node has
-    /// kept a different log.
+    /// kept entries that were committed.
     fn check_fork(&self, leader: NodeId, when: TracePoint, tables: &mut Tables) {
         let Some(last) = tables.commits.last().filter(|_| self.has_wiped_disk && !self.is_primary_backup) else {
             return;
         };
-        let lacks = |state: &IndexedNode| !state.log.covers(last.index, last.term, last.request);
-        let has_others = |state: &IndexedNode| {
-            let own = &self.nodes[leader.slot()].log;
-            state.log.base().0 > own.base().0
-                || state.log.entries().iter().any(|it| !own.covers(it.index, it.term, it.request))
+        let own = &self.nodes[leader.slot()].log;
+        let is_other_commit = |entry: &Arc<TracedEntry>| {
+            let request = entry.request.and_then(|it| tables.operation(it.op));
+            request.is_some_and(|it| it.committed.is_some()) && !own.covers(entry.index, entry.term, entry.request)
         };
-        if tables.fork.is_none() && lacks(&self.nodes[leader.slot()]) && self.nodes.iter().any(has_others) {
+        let has_others =
+            |state: &IndexedNode| state.log.base().0 > own.base().0 || state.log.entries().iter().any(is_other_commit);
+        if tables.fork.is_none()
+            && !own.covers(last.index, last.term, last.request)
+            && self.nodes.iter().any(has_others)
+        {
             tables.fork = Some(when);
         }
     }
@@ -248,7 +253,18 @@ impl Indexer {
         when: TracePoint,
         tables: &mut Tables,
     ) {
-        let entries: Vec<LostEntry> = taken.into_iter().map(|entry| self.classify_lost_entry(entry, tables)).collect();
+        let mut entries: Vec<LostEntry> =
+            taken.into_iter().map(|entry| self.classify_lost_entry(entry, tables)).collect();
+        // A message may still bring a wiped entry to a node that is then elected.
+        for lost in entries.iter_mut().filter(|it| self.has_wiped_disk && it.is_lost_acked_write()) {
+            let is_carried = self.entries_in_flight.values().any(|carried| carried.contains(&lost.entry));
+            if let Some(op) = lost.entry.request.map(|it| it.op).filter(|_| is_carried) {
+                lost.is_gone = false;
+                if !tables.stranded.iter().any(|it| it.op == op && it.until.is_none()) {
+                    tables.stranded.push(StrandedWrite { op, from: when, until: None });
+                }
+            }
+        }
         if entries.iter().any(LostEntry::is_lost_acked_write) {
             tables.losses.push(LogLoss { by_crash: true, when, node, entries });
             tables.push_event(when, KeyEventKind::EntriesLost(tables.losses.len() - 1));

@@ -2,6 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_sim::base::{OpId, SimTime};
+use netsplit_view::panels::scoreboard::seek_to_incident;
 
 use crate::ui::kit::time_labels::format_time;
 use crate::ui::playground::run_state::{RunState, Selected};
@@ -28,8 +29,12 @@ pub(super) fn seek_button(run_state: RunState, words: String, at: SimTime, op: O
             type="button"
             class="link"
             on:click=move |_| {
-                pause_at(run_state.main(), at);
-                if let Some(op) = op.filter(|_| run_state.id_prefix.is_empty()) {
+                let op = op.filter(|_| run_state.id_prefix.is_empty());
+                match op.filter(|_| !run_state.guided.is_confined.get_untracked()) {
+                    Some(op) => _ = run_state.update(|playback| seek_to_incident(playback, at, op)),
+                    None => pause_at(run_state.main(), at),
+                }
+                if let Some(op) = op {
                     run_state.selected.set(Some(Selected::Operation(op)));
                 }
             }

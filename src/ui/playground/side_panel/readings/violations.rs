@@ -10,7 +10,7 @@ use crate::ui::playground::run_state::RunState;
 
 /// The metrics panel's section on violated guarantees: lost writes, wrong responses and broken invariants.
 pub(super) const METRIC: MetricSpec = MetricSpec {
-    title: "Guarantees violated",
+    title: "Losses and violations",
     selectors: &[(Asked::Consistency, any_system)],
     has_value: |all| all.has_operations() || !all.violations.is_empty(),
     view: |shown| shown.render(render),

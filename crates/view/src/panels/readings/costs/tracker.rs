@@ -61,7 +61,8 @@ impl CostTracker {
                 None => self.pending.push(at),
             }
         }
-        let reads = reads.before(run.record_count);
+        // A counter is only a register until its first add, and the scoreboard counts its stale reads.
+        let reads = if run.scenario.counter.is_some() { &[] } else { reads.before(run.record_count) };
         for read in &reads[self.reads_counted..] {
             self.samples[read.client.slot()].add_register_read(read.missed);
         }

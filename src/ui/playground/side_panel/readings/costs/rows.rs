@@ -41,7 +41,7 @@ const MEASURES: [(&str, CostMetric); 6] = [
     ("Stale reads", CostMetric::StaleRate),
     ("Behind by", CostMetric::StaleLag),
     ("Rejected", CostMetric::RejectionRate),
-    ("Timed out", CostMetric::TimeoutRate),
+    ("Outcome unknown", CostMetric::TimeoutRate),
 ];
 
 /// The rows of the request cost table for one or two runs. Measures without data are left out, and so is everything but
