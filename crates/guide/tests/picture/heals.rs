@@ -58,7 +58,9 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
             *may_have_losses || !requests.iter().any(|op| truth.request(*op).is_acknowledged())
         }
         DeposedLog::Agrees => last(node) <= last(leader),
-        DeposedLog::Conflicts => truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index),
+        DeposedLog::Conflicts => {
+            page.has_wiped_disk() || truth.world.observation(node).is_some_and(|it| it.last_index > it.commit_index)
+        }
     };
     let logs = page.frame.mechanisms.step_down.as_ref().and_then(|step| step.logs.as_ref());
     let is_drawn =

@@ -1,8 +1,13 @@
 //! What the timeline's bars claim: when each request ran, which requests overlapped, and how each ended.
 
+use std::cell::LazyCell;
+
+use netsplit_session::session::Session;
+use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::timeline::{
-    RequestBar, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods, slider_value_text,
+    RequestBar, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
+    slider_value_text,
 };
 use netsplit_view::stage::{DisplayRole, SeenBy};
 
@@ -45,6 +50,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             format!("{sides} beside {:?}", page.frame.sides)
         })?;
     }
+    check_strands(page, &input, checks)?;
     let now = page.playback.session().now().time;
     let slider = slider_value_text(page.playback.trace_index(), now, page.playback.records_at_cursor());
     for node in page.frame.nodes.iter().filter(|it| it.role == DisplayRole::StaleLeader && !page.has_wiped_disk()) {
@@ -56,6 +62,31 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_meant =
             |(_, it): &(_, Command)| matches!(it, Command::Resume(node) if note.text.starts_with(&format!("{node} ")));
         checks.expect("a node that resumes was resumed", commands.iter().any(is_meant), || format!("{note:?}"))?;
+    }
+    Ok(())
+}
+
+/// A Raft node's strand is dashed at the playhead only if the node holds an entry that it doesn't know to be committed.
+fn check_strands(page: &Page<'_>, input: &TimelineInput<'_>, checks: &mut Checks) -> Verdict {
+    let session = page.playback.session();
+    if !page.is_free_play || session.scenario().system.as_raft().is_none() || page.has_wiped_disk() {
+        return Ok(());
+    }
+    let colours = StrandColours::compute(input, &connectivity_periods(input));
+    // The strand ends at the playhead, so it can't show what has happened at that very instant.
+    let before = LazyCell::new(|| {
+        let mut earlier = session.clone();
+        earlier.seek(SimTime(session.now().time.0.saturating_sub(1)));
+        earlier
+    });
+    for node in page.truth.running().iter() {
+        let stop = colours.stops_of(node).iter().rfind(|stop| stop.from < session.now().time);
+        if stop.is_some_and(|it| !it.is_acknowledged) {
+            let holds_open =
+                |it: &Session| it.cluster().observation(node).is_none_or(|it| it.last_index > it.commit_index);
+            let is_open = holds_open(session) || holds_open(&before);
+            checks.expect("a dashed strand has an uncommitted entry", is_open, || format!("{node}: {stop:?}"))?;
+        }
     }
     Ok(())
 }

@@ -389,3 +389,13 @@ fn wipes_of_a_whole_side_show_no_contradiction() {
     // A key's owner coordinates nothing until it has caught up.
     expect_no_contradiction(&[database("pnuts"), CutForMe, Reinstall(1, 4)]);
 }
+
+#[test]
+fn strands_stop_being_dashed_when_a_new_leader_settles_their_entries() {
+    use Action::{ChangeSides, CutForMe, Step, Watch};
+    for wait in 20..26 {
+        let drag = [CutForMe, Watch(wait), Step(5), ChangeSides(2)];
+        let (_, checks) = expect_no_contradiction(&[&drag[..], &vec![Watch(3); 8]].concat());
+        assert!(checks.has_seen("a dashed strand has an uncommitted entry"));
+    }
+}

@@ -146,9 +146,10 @@ impl LogTable {
                 crate::text::describe::list(skipped)
             );
         }
+        let term_prefix = if has_primary && frame.terms.reword("epoch") == "epoch" { 'e' } else { 't' };
         let corner = if numbering == Numbering::Offsets { "Offset" } else { "Log" };
         let headings = [corner.to_owned()].into_iter().chain(indexes.iter().map(|it| numbering.name(*it))).collect();
-        Some(Self { note, headings, term_prefix: if has_primary { 'e' } else { 't' }, rows })
+        Some(Self { note, headings, term_prefix, rows })
     }
 }
 

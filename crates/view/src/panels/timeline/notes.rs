@@ -204,7 +204,11 @@ pub(super) fn place_notes(
         let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
         let inside = match kind {
             0 if is_heal => vec![beside[1]],
-            0 => (1..=shifts).map(|times| at + f64::from(times) * MAX_SHIFT).collect(),
+            // Beyond the playhead, the partition would seem to lie ahead.
+            0 => (1..=shifts)
+                .map(|times| at + f64::from(times) * MAX_SHIFT)
+                .filter(|left| input.window_at.is_none_or(|now| *time > now || *left < x(now)))
+                .collect(),
             _ => beside.to_vec(),
         };
         let fits =

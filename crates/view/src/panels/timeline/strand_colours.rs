@@ -150,6 +150,8 @@ impl StrandColours {
             self.paint(node, from, open_hue, false);
             if let Some(known) = known_committed(input, entry, node) {
                 self.paint(node, known.at.max(from), if known.record.0 < end { hue } else { Hue::Neutral }, true);
+            } else if let Some(at) = settled_by_successor(input, entry, (node, from)) {
+                self.paint(node, at, Hue::Neutral, true);
             }
         }
     }
@@ -273,6 +275,21 @@ fn known_committed(input: &TimelineInput<'_>, (round, index): (&QuorumRound, u64
         later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0.max(first))
     };
     known.filter(|when| input.is_visible(when))
+}
+
+/// When a node, which has stored a round's entry since a time, dropped it or heard that its index is committed. This is how
+/// an entry ends whose own leader never committed it.
+fn settled_by_successor(
+    input: &TimelineInput<'_>,
+    (round, index): (&QuorumRound, u64),
+    (node, stored): (NodeId, SimTime),
+) -> Option<SimTime> {
+    let (all, losses) = (input.trace_index.commit_indexes(), input.trace_index.losses());
+    let mut later = all[all.partition_point(|(when, ..)| *when < round.from)..].iter();
+    let committed = later.find(|it| it.1 == node && it.2 >= index).map(|it| it.0);
+    let mut own = losses.iter().filter(|loss| loss.node == node && loss.when > round.from);
+    let dropped = own.find(|loss| loss.entries.iter().any(|it| it.entry.index == index)).map(|loss| loss.when);
+    committed.into_iter().chain(dropped).filter(|when| input.is_visible(when)).min().map(|when| when.at.max(stored))
 }
 
 /// When a backup first heard from its primary after a commit. Backups leave no record of the commit index that every
