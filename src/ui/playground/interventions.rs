@@ -9,15 +9,15 @@ use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, LinkSpec, Site};
 use netsplit_view::stage::client_cards::{WriteKind, form_key};
-use netsplit_view::stage::network_edits::is_broken;
+use netsplit_view::stage::network_edits;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
 
 use super::run_state::{MapMove, RunState};
 
 /// Cuts a link. One that is cut, one-way or flapping is healed instead.
 pub(crate) fn toggle_link(run_state: RunState, from: Endpoint, to: Endpoint) {
-    let (link, is_broken) = (LinkSpec::both(from, to), is_broken(&run_state.frame.read_untracked(), from, to));
-    run_state.apply(&if is_broken { Command::Heal(link) } else { Command::Cut(link) });
+    let command = network_edits::toggle_link(&run_state.frame.read_untracked(), from, to);
+    run_state.apply(&command);
 }
 
 /// Heals every link that is cut or flaps.
@@ -25,16 +25,15 @@ pub(crate) fn heal_all(run_state: RunState) {
     run_state.apply(&Command::HealAll);
 }
 
-/// Heals every link of a node or client with one command. Other links stay as they are.
+/// Heals every link of a node or client with one command.
 pub(crate) fn reconnect(run_state: RunState, end: Endpoint) {
     let frame = run_state.frame.get_untracked();
     let nodes = frame.nodes.iter().map(|node| Endpoint::Node(node.id));
     let clients = frame.clients.iter().map(|client| Endpoint::Client(client.id));
     // Clients have no links to each other.
     let is_link = |other: &Endpoint| *other != end && (end.node().is_some() || other.node().is_some());
-    run_state.apply(&Command::HealMany(
-        nodes.chain(clients).filter(is_link).map(|other| LinkSpec::both(end, other)).collect(),
-    ));
+    let links = nodes.chain(clients).filter(is_link).map(|other| LinkSpec::both(end, other)).collect();
+    run_state.apply(&network_edits::heal_links(&frame, links));
 }
 
 /// Partitions the cluster into groups.

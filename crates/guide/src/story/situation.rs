@@ -8,8 +8,9 @@ use netsplit_view::playback::Playback;
 use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::TallyState;
-use netsplit_view::stage::{NodeFrame, StageFrame};
+use netsplit_view::stage::{DisplayRole, NodeFrame, StageFrame};
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, OutageKind, TracePoint};
+use netsplit_view::trace::sides::Side;
 
 use super::demo::{Demo, is_home, is_playground};
 use super::first_minute::START_TIME;
@@ -141,7 +142,9 @@ impl<'a> Situation<'a> {
         if self.frame.mechanisms.merge.is_none() && !self.frame.mechanisms.is_for_one_instant() {
             panel.statements.extend(self.frame.last_link.map(|(one, other)| Statement::LastLink(one, other)));
             panel.statements.extend(self.late_commits());
-            panel.statements.extend(self.cut_off_client().or_else(|| self.unapplied_logs()));
+            panel
+                .statements
+                .extend(self.cut_off_client().or_else(|| self.unreachable_leader()).or_else(|| self.unapplied_logs()));
             let is_plain = matches!(panel.statements.first(), Some(Statement::State(_) | Statement::Healed { .. }));
             panel.statements.extend((is_plain && self.has_forked()).then_some(Statement::LogsForked));
         }
@@ -185,6 +188,23 @@ impl<'a> Situation<'a> {
         Some(Statement::ClientCutOff(client.id))
     }
 
+    /// A client of the shared counter whose writes fail, and that lacks a link to the leader of its own side.
+    fn unreachable_leader(&self) -> Option<Statement> {
+        let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        let leaders = self.frame.nodes_where(|node| node.role == DisplayRole::Leader);
+        self.frame.clients.iter().filter(|_| self.frame.has_counter).find_map(|client| {
+            let is_own = |side: &&Side| !side.nodes.intersection(client.reachable_nodes).is_empty();
+            let is_beside = |node: &NodeId| {
+                self.frame.sides.is_empty() || self.frame.sides.iter().filter(is_own).any(|it| it.nodes.contains(*node))
+            };
+            let leader = leaders.difference(client.reachable_nodes).iter().find(is_beside)?;
+            let has_ended = |it: &OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
+            let last =
+                all.iter().rfind(|it| it.client == client.id && !it.operation.update.is_read() && has_ended(it))?;
+            (!last.is_acknowledged()).then_some(Statement::LeaderUnreachable(client.id, leader))
+        })
+    }
+
     /// The Raft nodes that show an old value because no leader has reached them since their restart.
     fn unapplied_logs(&self) -> Option<Statement> {
         self.scenario().system.as_raft().filter(|_| self.frame.has_counter)?;
@@ -217,7 +237,7 @@ impl<'a> Situation<'a> {
     /// Whether the cluster has links to cut, and nothing else is wrong with it.
     fn is_inviting(&self) -> bool {
         self.frame.nodes.len() > 1
-            && !self.has_wiped_disk()
+            && !self.may_have_losses()
             && self.scenario().world.network.between_nodes.loss_ppm == 0
     }
 

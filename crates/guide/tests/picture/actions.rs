@@ -39,6 +39,8 @@ pub(super) enum Action {
     Isolate(u8),
     /// Puts a client on a side of its own in the Partition dialog.
     IsolateClient(u8),
+    /// Clicks on the wire between a client and a node.
+    ToggleWire(u8, u8),
     CutOneWay(u8, u8),
     /// Drags a node to one of the map's sites.
     Move(u8, u8),

@@ -17,13 +17,14 @@ use netsplit_view::layout::{Point, StageSize};
 use netsplit_view::panels::partition_preview::suggested_sides;
 use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::panels::scoreboard::Score;
+use netsplit_view::panels::timeline::{StrandColours, TimelineInput, connectivity_periods};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::stage::client_cards::form_key;
 use netsplit_view::stage::layout_input::LayoutInput;
-use netsplit_view::stage::network_edits::{cut_along, is_broken, join_side};
+use netsplit_view::stage::network_edits::{cut_along, join_side, toggle_link};
 use netsplit_view::stage::nodes::slow_command;
-use netsplit_view::stage::{DisplayRole, SeenBy, StageFrame};
+use netsplit_view::stage::{DisplayRole, Hue, SeenBy, StageFrame};
 
 use super::actions::Action;
 use super::page::{Checks, Observer, Verdict};
@@ -143,6 +144,14 @@ impl Visitor {
         sections(&scenario.system).into_iter().flat_map(|(_, fields)| fields).flat_map(changes).collect()
     }
 
+    /// The colour of each node's strand just before the playhead.
+    pub(super) fn strand_hues(&self) -> Vec<Hue> {
+        let input = TimelineInput::from_playback(&self.playback, SeenBy::Observer, true);
+        let colours = StrandColours::compute(&input, &connectivity_periods(&input));
+        let hue = |node: NodeId| colours.stops_of(node).iter().rfind(|it| it.from < input.end_time).map(|it| it.hue);
+        self.playback.session().cluster().nodes().into_iter().filter_map(hue).collect()
+    }
+
     /// The scoreboard as it is now.
     pub(super) fn score(&self) -> Score {
         Score::at_cursor(&self.playback, &ReadingsTracker::default().at_cursor(&self.playback))
@@ -175,8 +184,7 @@ impl Visitor {
                 cut_along(frame, &layout, &[at(top, 0.0), at(bottom, STAGE.height)], true)?
             }
             Action::ToggleLink(one, other) if node(one) != node(other) => {
-                let link = LinkSpec::both(node(one), node(other));
-                if is_broken(frame, link.from, link.to) { Command::Heal(link) } else { Command::Cut(link) }
+                toggle_link(frame, node(one).into(), node(other).into())
             }
             Action::Cut(size, by) => {
                 let ends = frame.nodes.iter().map(|it| it.id.into()).chain(frame.clients.iter().map(|it| it.id.into()));
@@ -184,6 +192,7 @@ impl Visitor {
                 let (one, other) = ends.partition(is_cut_off);
                 Command::Partition { groups: vec![one, other] }
             }
+            Action::ToggleWire(by, to) => toggle_link(frame, client(by).into(), node(to).into()),
             Action::HealAll => Command::HealAll,
             Action::ChangeSides(moved) => {
                 let target = frame.sides.iter().find(|side| !side.nodes.contains(node(moved)))?;

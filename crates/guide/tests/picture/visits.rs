@@ -399,3 +399,25 @@ fn strands_stop_being_dashed_when_a_new_leader_settles_their_entries() {
         assert!(checks.has_seen("a dashed strand has an uncommitted entry"));
     }
 }
+
+#[test]
+fn healing_links_one_by_one_lets_a_client_reach_the_new_primary() {
+    use Action::{Auto, CutForMe, ToggleLink, ToggleWire, Watch};
+    let failover = [database("postgresql"), Auto(1, false), CutForMe];
+    let heal = [vec![Watch(40); 12], vec![ToggleLink(0, 1), ToggleLink(0, 2), Watch(40), Watch(40)]].concat();
+    let (visitor, _) = expect_no_contradiction(&[&failover[..], &heal].concat());
+    assert!(visitor.has_late_acknowledgement());
+    let (_, checks) = expect_no_contradiction(&[database("postgresql"), ToggleWire(1, 0), Watch(40), Watch(40)]);
+    assert!(checks.has_seen("LeaderUnreachable"));
+}
+
+#[test]
+fn a_crdt_that_one_side_has_added_nothing_to_has_one_colour_on_stage_and_timeline() {
+    for amounts in [[1, 0], [0, 5], [0, 0], [1, 5]] {
+        let diverge = [quiet_partition(Conflicts::Counter), adds(&[(0, amounts[0]), (1, amounts[1])])].concat();
+        let (visitor, _) =
+            expect_no_contradiction(&[diverge, vec![Action::HealAll], vec![Action::Watch(20); 3]].concat());
+        let discs: Vec<_> = visitor.frame().nodes.iter().map(|node| node.disc.hue).collect();
+        assert_eq!(visitor.strand_hues(), discs, "{amounts:?}");
+    }
+}

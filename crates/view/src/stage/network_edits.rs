@@ -82,13 +82,39 @@ pub fn heal_between(frame: &StageFrame, [one, other]: [NodeSet; 2]) -> Command {
     if frame.sides.len() <= 2 {
         return Command::HealAll;
     }
-    let mut links: Vec<LinkSpec> =
-        one.iter().flat_map(|from| other.iter().map(move |to| LinkSpec::both(from, to))).collect();
-    let both = one.union(other);
-    for client in frame.clients.iter().filter(|client| !client.reachable_nodes.intersection(both).is_empty()) {
-        links.extend(both.difference(client.reachable_nodes).iter().map(|node| LinkSpec::both(client.id, node)));
+    heal_links(frame, one.iter().flat_map(|from| other.iter().map(move |to| LinkSpec::both(from, to))).collect())
+}
+
+/// The command for a click on a link: it cuts a link that works, and heals any other.
+#[must_use]
+pub fn toggle_link(frame: &StageFrame, from: Endpoint, to: Endpoint) -> Command {
+    let link = LinkSpec::both(from, to);
+    if is_broken(frame, from, to) { heal_links(frame, vec![link]) } else { Command::Cut(link) }
+}
+
+/// The command that heals these links. Where that joins two sides, their clients reach the other's nodes again. The
+/// partition cut those links too, and they aren't drawn, so the user couldn't heal them.
+#[must_use]
+pub fn heal_links(frame: &StageFrame, mut links: Vec<LinkSpec>) -> Command {
+    let groups = groups_after_cut(frame, &[]);
+    let ends = |link: &LinkSpec| Some(side_of(&groups, link.from.node())?.union(side_of(&groups, link.to.node())?));
+    let bridges: Vec<NodeSet> = links.iter().filter_map(ends).collect();
+    let join =
+        |nodes: NodeSet, more: &NodeSet| if more.intersection(nodes).is_empty() { nodes } else { nodes.union(*more) };
+    for client in &frame.clients {
+        let own = groups.iter().fold(client.reachable_nodes, join);
+        // The second pass reaches the sides that are joined only through a third.
+        let joined = bridges.iter().chain(&bridges).fold(own, join);
+        for link in joined.difference(own).iter().map(|node| LinkSpec::both(client.id, node)) {
+            if !links.contains(&LinkSpec::both(link.to, link.from)) {
+                links.push(link);
+            }
+        }
     }
-    Command::HealMany(links)
+    match links[..] {
+        [link] => Command::Heal(link),
+        _ => Command::HealMany(links),
+    }
 }
 
 /// A partition into `groups`, with each client on the side of its node in `homes`.

@@ -66,7 +66,8 @@ impl Wording<'_> {
                 Words::new(&headline(format!("Quorum: {needs}"), "waits"), &detail)
             }
             TallyState::Stuck if tally.is_over && !tally.has_leader => Words::new(
-                &format!("No quorum: {needs}"),
+                // Enough replicas may be up all the same, if it asked one that isn't.
+                &format!("A {request} missed its quorum of {needed} {nodes}."),
                 &format!("{who} had counted only {counted}, so it didn’t acknowledge {client}’s {request}."),
             ),
             TallyState::Stuck => Words::new(

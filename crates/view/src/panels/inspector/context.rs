@@ -140,7 +140,7 @@ pub(crate) fn short_duration(length: SimDuration) -> String {
     match length.0 {
         us @ 0..1_000 => format!("{us} µs"),
         us @ 1_000..10_000 => format!("{}.{} ms", us / 1_000, us / 100 % 10),
-        us @ 10_000..1_000_000 => format!("{} ms", us / 1_000),
+        us @ 10_000..1_000_000 => format!("{} ms", (us + 500) / 1_000),
         us => format!("{}.{:02} s", us / 1_000_000, us / 10_000 % 100),
     }
 }

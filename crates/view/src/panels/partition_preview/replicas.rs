@@ -156,6 +156,8 @@ impl QuorumSetup {
             let forwards = self.forwards_to_replica && !ready.intersection(*home).is_empty();
             let serving = if forwards { ready.intersection(*home) } else { running };
             let coordinators = match writer {
+                // The others pass an add on to the replicas that they reach, which decline it.
+                WriteCoordinator::AnyNode if !self.is_sloppy && ready.intersection(*home).is_empty() => NodeSet::EMPTY,
                 WriteCoordinator::AnyNode => ready.intersection(serving),
                 WriteCoordinator::ReplicaForAdds if !connectivity.only_adds => serving,
                 WriteCoordinator::ReplicaForAdds | WriteCoordinator::Replica => ready.intersection(*home),

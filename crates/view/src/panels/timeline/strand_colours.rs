@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, TimelineInput};
@@ -126,7 +127,8 @@ impl StrandColours {
                 period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
             }
         }
-        acked
+        let adds = writes.iter().filter(|write| write.2.is_some()).map(|write| (write.0, write.1));
+        if has_counter && is_crdt(input) { without_zero_sums(acked, adds) } else { acked }
     }
 
     /// Colours the strands of the `nodes` that store a write before the record `end`: dashed in `open_hue` until each
@@ -209,6 +211,27 @@ impl StrandColours {
     pub fn hue_of_write(&self, op: OpId) -> Hue {
         self.writes.get(&op).copied().unwrap_or_default()
     }
+}
+
+/// Whether the adds go to a counter CRDT, whose sums have no timestamps.
+fn is_crdt(input: &TimelineInput<'_>) -> bool {
+    input.trace_index.applied_adds().first().is_some_and(|add| add.result().1.is_none() && add.written_at.is_none())
+}
+
+/// Each side's last add, unless its `adds` come to nothing. The merged sum is then the other side's, and has its colour on
+/// the stage. If all come to nothing, it has that of the latest.
+fn without_zero_sums<'a>(
+    last: Vec<Option<OpId>>,
+    adds: impl Iterator<Item = (usize, &'a OperationSpan)>,
+) -> Vec<Option<OpId>> {
+    let mut sums = vec![0_i64; last.len()];
+    for (side, add) in adds {
+        if let Update::Add(amount) = add.operation.update {
+            sums[side] = sums[side].saturating_add(amount);
+        }
+    }
+    let latest = last.iter().max().copied().flatten().filter(|_| sums.iter().all(|sum| *sum == 0));
+    last.into_iter().zip(sums).map(|(op, sum)| op.filter(|op| sum != 0 || Some(*op) == latest)).collect()
 }
 
 /// A write's place among the others: its LWW timestamp if it is an add that has one, and otherwise when it was sent.
