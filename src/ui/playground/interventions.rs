@@ -25,15 +25,10 @@ pub(crate) fn heal_all(run_state: RunState) {
     run_state.apply(&Command::HealAll);
 }
 
-/// Heals every link of a node or client with one command.
+/// Heals the links of a node or client with one command.
 pub(crate) fn reconnect(run_state: RunState, end: Endpoint) {
-    let frame = run_state.frame.get_untracked();
-    let nodes = frame.nodes.iter().map(|node| Endpoint::Node(node.id));
-    let clients = frame.clients.iter().map(|client| Endpoint::Client(client.id));
-    // Clients have no links to each other.
-    let is_link = |other: &Endpoint| *other != end && (end.node().is_some() || other.node().is_some());
-    let links = nodes.chain(clients).filter(is_link).map(|other| LinkSpec::both(end, other)).collect();
-    run_state.apply(&network_edits::heal_links(&frame, links));
+    let command = network_edits::reconnect(&run_state.frame.read_untracked(), end);
+    run_state.apply(&command);
 }
 
 /// Partitions the cluster into groups.

@@ -3,7 +3,7 @@
 
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, current_sites, move_command};
-use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration, SimTime};
+use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::sim::{ClientConfig, Command, Contact, LinkSpec, Mix, Pace, Workload};
 use netsplit_view::layout::nearest_node_index;
 
@@ -78,6 +78,15 @@ impl Draft<'_> {
         let contact = if let Contact::ReadsNear(_) = last.contact { Contact::ReadsNear } else { Contact::Near }(home);
         world.clients.push(ClientConfig { name: name.to_owned(), contact, workload, holder: None, ..last });
 
+        // A heal that has let other clients reach its node again does the same for it, on both of the joined sides.
+        self.edit_commands(&mut |_, command| {
+            if let Command::HealMany(links) = command {
+                let wires = links.iter().filter(|link| link.from.client().or(link.to.client()).is_some());
+                let nodes: NodeSet = wires.filter_map(|link| link.from.node().or(link.to.node())).collect();
+                links.extend(nodes.iter().filter(|_| nodes.contains(home)).map(|node| LinkSpec::both(id, node)));
+            }
+            true
+        });
         self.replace_endpoints(&|end| if end == home.into() { vec![end, id.into()] } else { vec![end] });
     }
 
@@ -125,6 +134,7 @@ impl Draft<'_> {
         };
         let has_node = |ends: &[Endpoint]| ends.iter().any(|end| end.node().is_some());
         let joins_nodes = |links: &[LinkSpec]| links.iter().any(|it| it.from.node().and(it.to.node()).is_some());
+        let mut has_cut = false;
         self.edit_commands(&mut |_, command| {
             match command {
                 Command::Partition { groups } => {
@@ -134,7 +144,12 @@ impl Draft<'_> {
                         *group = group.iter().flat_map(|end| replace(*end)).collect();
                         !group.is_empty() && has_node(group) == had_nodes
                     });
-                    return groups.len() > 1;
+                    // With one side left, it still heals what was cut before.
+                    match groups.len() {
+                        2.. => {}
+                        _ if has_cut => *command = Command::HealAll,
+                        _ => return false,
+                    }
                 }
                 Command::Heal(link) if replace_links(&[*link]) != [*link] => {
                     *command = Command::HealMany(replace_links(&[*link]));
@@ -143,6 +158,7 @@ impl Draft<'_> {
                 Command::CutMany(links) | Command::HealMany(links) => *links = replace_links(links),
                 _ => {}
             }
+            has_cut = *command != Command::HealAll && (has_cut || command.cuts_links());
             !matches!(command, Command::CutMany(links) | Command::HealMany(links) if links.is_empty())
         });
         let (regions, is_global) = (self.scenario.world.regions.clone(), spans_the_globe(&self.scenario));

@@ -10,7 +10,6 @@ use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::TallyState;
 use netsplit_view::stage::{DisplayRole, NodeFrame, StageFrame};
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, OutageKind, TracePoint};
-use netsplit_view::trace::sides::Side;
 
 use super::demo::{Demo, is_home, is_playground};
 use super::first_minute::START_TIME;
@@ -144,7 +143,7 @@ impl<'a> Situation<'a> {
             panel.statements.extend(self.late_commits());
             panel
                 .statements
-                .extend(self.cut_off_client().or_else(|| self.unreachable_leader()).or_else(|| self.unapplied_logs()));
+                .extend(self.cut_off_client().or_else(|| self.cut_client_link()).or_else(|| self.unapplied_logs()));
             let is_plain = matches!(panel.statements.first(), Some(Statement::State(_) | Statement::Healed { .. }));
             panel.statements.extend((is_plain && self.has_forked()).then_some(Statement::LogsForked));
         }
@@ -188,20 +187,21 @@ impl<'a> Situation<'a> {
         Some(Statement::ClientCutOff(client.id))
     }
 
-    /// A client of the shared counter whose writes fail, and that lacks a link to the leader of its own side.
-    fn unreachable_leader(&self) -> Option<Statement> {
+    /// A client of the shared counter that lacks a link to a node of its own side, preferably to the leader. During a
+    /// partition, that is only worth the line if its last write has failed.
+    fn cut_client_link(&self) -> Option<Statement> {
         let (all, seen) = (self.playback.trace_index().operations(), self.playback.records_at_cursor());
+        let (sides, running) = (&self.frame.sides, self.frame.nodes_where(NodeFrame::is_running));
         let leaders = self.frame.nodes_where(|node| node.role == DisplayRole::Leader);
         self.frame.clients.iter().filter(|_| self.frame.has_counter).find_map(|client| {
-            let is_own = |side: &&Side| !side.nodes.intersection(client.reachable_nodes).is_empty();
-            let is_beside = |node: &NodeId| {
-                self.frame.sides.is_empty() || self.frame.sides.iter().filter(is_own).any(|it| it.nodes.contains(*node))
-            };
-            let leader = leaders.difference(client.reachable_nodes).iter().find(is_beside)?;
+            let is_beside =
+                |node: &NodeId| sides.iter().all(|it| it.nodes.contains(*node) == it.nodes.contains(client.contact));
+            let missed = running.difference(client.reachable_nodes).iter().filter(is_beside);
+            let node = missed.min_by_key(|node| !leaders.contains(*node))?;
             let has_ended = |it: &OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen);
-            let last =
-                all.iter().rfind(|it| it.client == client.id && !it.operation.update.is_read() && has_ended(it))?;
-            (!last.is_acknowledged()).then_some(Statement::LeaderUnreachable(client.id, leader))
+            let last = all.iter().rfind(|it| it.client == client.id && !it.operation.update.is_read() && has_ended(it));
+            let has_failed = last.is_some_and(|it| !it.is_acknowledged()) && !client.is_cut_off;
+            (sides.is_empty() || has_failed).then_some(Statement::ClientLinkCut(client.id, node))
         })
     }
 

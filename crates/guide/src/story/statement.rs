@@ -30,8 +30,8 @@ pub enum Statement {
     LastLink(NodeId, NodeId),
     /// This client's links to all nodes are cut.
     ClientCutOff(ClientId),
-    /// A client's last write has failed, and its link to this leader on its own side is cut. That link isn't drawn.
-    LeaderUnreachable(ClientId, NodeId),
+    /// A client's link to this node on its own side is cut. That link isn't drawn.
+    ClientLinkCut(ClientId, NodeId),
     /// These Raft nodes have restarted with their disks, and have yet to learn how much of their logs is committed.
     LogsNotApplied(NodeSet),
     /// After a wipe, Raft nodes have disagreed on what was committed.
@@ -244,7 +244,7 @@ impl Statement {
                 | Self::CommittedAfterTimeout(_)
                 | Self::ReadAskedCutOffReplica(_)
                 | Self::ClientCutOff(_)
-                | Self::LeaderUnreachable(..)
+                | Self::ClientLinkCut(..)
                 | Self::LogsNotApplied(_)
                 | Self::LogsForked
         )

@@ -81,7 +81,7 @@ impl<'a> Wording<'a> {
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
-            Statement::LeaderUnreachable(client, leader) => self.leader_unreachable(*client, *leader),
+            Statement::ClientLinkCut(client, node) => self.client_link_cut(*client, *node),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
             Statement::LogsForked => Words::detail(LOGS_FORKED),
             Statement::Overloaded(node) => overloaded(*node),
@@ -147,8 +147,8 @@ impl<'a> Wording<'a> {
         Words::detail(&format!("{} is cut off from every node, and gets no answers.", self.name(client)))
     }
 
-    fn leader_unreachable(&self, client: ClientId, leader: NodeId) -> Words {
-        Words::detail(&format!("{}’s own link to {leader} is cut. “Heal all” repairs it.", self.name(client)))
+    fn client_link_cut(&self, client: ClientId, node: NodeId) -> Words {
+        Words::detail(&format!("{}’s own link to {node} is cut. “Heal all” repairs it.", self.name(client)))
     }
 
     fn title(&self) -> Words {

@@ -42,8 +42,7 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 5] =
-        ["Overloaded", "ReadAskedCutOffReplica", "ClientCutOff", "LeaderUnreachable", "LogsNotApplied"];
+    const RARE: [&str; 5] = ["Overloaded", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
     kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
@@ -109,9 +108,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
-        Statement::LeaderUnreachable(client, node) => {
-            truth.leads_in(*node).is_some() && !truth.exchanges_messages(*client, *node)
-        }
+        Statement::ClientLinkCut(client, node) => !truth.exchanges_messages(*client, *node),
         Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
         Statement::LogsNotApplied(nodes) => {
             nodes.iter().all(|it| truth.has_unapplied_log(it) && has_kept_disk(page, it))

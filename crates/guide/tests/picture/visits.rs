@@ -408,7 +408,7 @@ fn healing_links_one_by_one_lets_a_client_reach_the_new_primary() {
     let (visitor, _) = expect_no_contradiction(&[&failover[..], &heal].concat());
     assert!(visitor.has_late_acknowledgement());
     let (_, checks) = expect_no_contradiction(&[database("postgresql"), ToggleWire(1, 0), Watch(40), Watch(40)]);
-    assert!(checks.has_seen("LeaderUnreachable"));
+    assert!(checks.has_seen("ClientLinkCut"));
 }
 
 #[test]
@@ -420,4 +420,16 @@ fn a_crdt_that_one_side_has_added_nothing_to_has_one_colour_on_stage_and_timelin
         let discs: Vec<_> = visitor.frame().nodes.iter().map(|node| node.disc.hue).collect();
         assert_eq!(visitor.strand_hues(), discs, "{amounts:?}");
     }
+}
+
+#[test]
+fn clicks_on_links_leave_each_client_with_the_links_of_its_side() {
+    use Action::{CutForMe, IsolateClient, ToggleLink, ToggleWire, Watch};
+    let reached = |actions: &[Action]| -> Vec<usize> {
+        let frame = expect_no_contradiction(&[actions, &[Watch(5)]].concat()).0.frame();
+        frame.clients.iter().map(|client| client.reachable_nodes.len()).collect()
+    };
+    assert_eq!(reached(&[CutForMe, ToggleLink(1, 2), ToggleLink(1, 2)]), [2, 3]);
+    assert_eq!(reached(&[CutForMe, ToggleLink(0, 3), Action::Change(Change::AddClient)]), [5, 5, 5]);
+    assert_eq!(reached(&[CutForMe, IsolateClient(0), ToggleWire(0, 0)]), [2, 3]);
 }

@@ -1,6 +1,7 @@
 //! The command that a gesture on the stage stands for: a stroke across links, a node dropped on another side of a
 //! partition, or a click on a tear. Each gesture is one command, so that one undo takes it back.
 
+use crate::layout::nearest_node_index;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{Command, LinkSpec};
 
@@ -89,13 +90,45 @@ pub fn heal_between(frame: &StageFrame, [one, other]: [NodeSet; 2]) -> Command {
 #[must_use]
 pub fn toggle_link(frame: &StageFrame, from: Endpoint, to: Endpoint) -> Command {
     let link = LinkSpec::both(from, to);
-    if is_broken(frame, from, to) { heal_links(frame, vec![link]) } else { Command::Cut(link) }
+    if is_broken(frame, from, to) {
+        return heal_links(frame, vec![link]);
+    }
+    let (groups, mut links) = (groups_after_cut(frame, &[link]), vec![link]);
+    // As after a stroke, the clients of a shared counter stay on their own side of a new partition.
+    if frame.has_counter && groups.len() > groups_after_cut(frame, &[]).len() {
+        for client in &frame.clients {
+            let away = client.reachable_nodes.difference(own_side(frame, &groups, client));
+            links.extend(away.iter().map(|node| LinkSpec::both(client.id, node)));
+        }
+    }
+    if links.len() > 1 { Command::CutMany(links) } else { Command::Cut(link) }
+}
+
+/// The command that heals every link of a node, or those between a client and its own side.
+#[must_use]
+pub fn reconnect(frame: &StageFrame, end: Endpoint) -> Command {
+    let all: NodeSet = frame.nodes.iter().map(|node| node.id).collect();
+    let others: Vec<Endpoint> = match frame.clients.iter().find(|client| end == client.id.into()) {
+        Some(client) => own_side(frame, &groups_after_cut(frame, &[]), client).iter().map(Endpoint::Node).collect(),
+        None => all.iter().map(Endpoint::Node).chain(frame.clients.iter().map(|client| client.id.into())).collect(),
+    };
+    heal_links(
+        frame,
+        others.into_iter().filter(|other| *other != end).map(|other| LinkSpec::both(end, other)).collect(),
+    )
+}
+
+/// The group with the node that a client is bound to, or else with the nearest that it reaches.
+fn own_side(frame: &StageFrame, groups: &[NodeSet], client: &ClientFrame) -> NodeSet {
+    let usual = nearest_node_index(client.id.slot(), frame.nodes.len()).unwrap_or(0);
+    let nearest = client.reachable_nodes.iter().min_by_key(|node| node.slot().abs_diff(usual));
+    let home = client.pinned_node.or(nearest).unwrap_or(NodeId::from_slot(usual));
+    side_of(groups, Some(home)).unwrap_or(client.reachable_nodes)
 }
 
 /// The command that heals these links. Where that joins two sides, their clients reach the other's nodes again. The
 /// partition cut those links too, and they aren't drawn, so the user couldn't heal them.
-#[must_use]
-pub fn heal_links(frame: &StageFrame, mut links: Vec<LinkSpec>) -> Command {
+fn heal_links(frame: &StageFrame, mut links: Vec<LinkSpec>) -> Command {
     let groups = groups_after_cut(frame, &[]);
     let ends = |link: &LinkSpec| Some(side_of(&groups, link.from.node())?.union(side_of(&groups, link.to.node())?));
     let bridges: Vec<NodeSet> = links.iter().filter_map(ends).collect();
@@ -103,10 +136,13 @@ pub fn heal_links(frame: &StageFrame, mut links: Vec<LinkSpec>) -> Command {
         |nodes: NodeSet, more: &NodeSet| if more.intersection(nodes).is_empty() { nodes } else { nodes.union(*more) };
     for client in &frame.clients {
         let own = groups.iter().fold(client.reachable_nodes, join);
+        // An isolated client has only one wire to click on.
+        let wire = links.first().filter(|link| own.is_empty() && link.from == client.id.into());
+        let rejoined = wire.and_then(|link| side_of(&groups, link.to.node())).unwrap_or(own);
         // The second pass reaches the sides that are joined only through a third.
-        let joined = bridges.iter().chain(&bridges).fold(own, join);
+        let joined = bridges.iter().chain(&bridges).fold(rejoined, join);
         for link in joined.difference(own).iter().map(|node| LinkSpec::both(client.id, node)) {
-            if !links.contains(&LinkSpec::both(link.to, link.from)) {
+            if !links.contains(&link) && !links.contains(&LinkSpec::both(link.to, link.from)) {
                 links.push(link);
             }
         }
