@@ -4,6 +4,7 @@ use std::fmt;
 
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
+use netsplit_view::stage::layout_input::partition_groups;
 use netsplit_view::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 use netsplit_view::text::describe::{count, list};
 use netsplit_view::trace::sides::Side;
@@ -18,6 +19,8 @@ use super::wording::number_word;
 pub enum ClusterState {
     /// There are this many sides, and more than two.
     Partitions(usize),
+    /// The same, but the stage shows fewer tears: a stopped node or a one-way link joins some of the sides.
+    Groups(usize),
     CutOff {
         smaller: NodeSet,
         larger: NodeSet,
@@ -48,6 +51,7 @@ impl ClusterState {
             ([larger, smaller], _) => {
                 Self::CutOff { smaller: without_bridges(smaller, larger), larger: without_bridges(larger, smaller) }
             }
+            ([_, ..], _) if partition_groups(frame).len() < frame.sides.len() => Self::Groups(frame.sides.len()),
             ([_, ..], _) => Self::Partitions(frame.sides.len()),
             _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => Self::Down(down),
             _ if let Some(paused) = nodes(|node| node.is_paused) => Self::Paused(paused),
@@ -70,6 +74,7 @@ impl fmt::Display for ClusterState {
         };
         f.write_str(&match *self {
             Self::Partitions(sides) => format!("The network is split into {sides} partitions."),
+            Self::Groups(sides) => format!("The nodes work as {sides} separate groups."),
             Self::CutOff { smaller, larger } => are(
                 smaller,
                 &format!("cut off from {}", list(larger.iter())),

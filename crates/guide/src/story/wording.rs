@@ -132,9 +132,7 @@ impl<'a> Wording<'a> {
             Statement::ValuesMeet([one, other]) => {
                 Words::headline(&format!("The partition has healed. Now {one} meets {other}."))
             }
-            Statement::Removed { node, voters } => {
-                Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
-            }
+            Statement::Removed { node, voters } => removed(*node, *voters),
             Statement::WriteLost { write, how, is_still_served: is_served, total } => {
                 self.write_lost(*write, *how, *is_served, *total)
             }
@@ -216,6 +214,10 @@ impl<'a> Wording<'a> {
             None => format!("{} adds", number_word(ops.len()).to_lowercase()),
         }
     }
+}
+
+fn removed(node: NodeId, voters: usize) -> Words {
+    Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
 }
 
 fn logs_not_applied(nodes: NodeSet) -> Words {

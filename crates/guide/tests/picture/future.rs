@@ -68,7 +68,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Whether a replica that declines reads stops doing so by itself.
-    fn is_recovering(mut self) -> bool {
+    fn recovers(mut self) -> bool {
         let (key, waiting) = (&self.page.truth.key, self.page.truth.catching_up());
         if !waiting.is_empty() {
             self.world.advance(self.world.now().time + PATIENCE);
@@ -141,7 +141,16 @@ fn is_as_able(page: &Page<'_>, side: NodeSet, able: &SideAvailability) -> bool {
     [(Update::Add(1), able.writable_keys), (Update::Read, able.readable_keys)].into_iter().all(|(update, keys)| {
         let mut trial = Trial { update, ..Trial::new(page) };
         if keys > 0 { trial.will_acknowledge(side) } else { !trial.acknowledges(side) }
-    })
+    }) && named_replicas_write(page, side, able)
+}
+
+/// Where links within a side are cut, each replica that is said to write must do so itself.
+fn named_replicas_write(page: &Page<'_>, side: NodeSet, able: &SideAvailability) -> bool {
+    let truth = &page.truth;
+    let named = side.intersection(truth.replicas()).difference(able.poorly_linked).difference(truth.catching_up());
+    able.writable_keys == 0
+        || side.iter().all(|node| truth.neighbours(node) == side)
+        || named.iter().all(|node| Trial::new(page).will_acknowledge(NodeSet::EMPTY.with(node)))
 }
 
 /// Whether writes fare as a statement says. `None` if it says nothing about that.
@@ -171,7 +180,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             now(writer) != *waits && !now(all.difference(writer))
         }
         // A wiped replica may be about to catch up.
-        Statement::Forecast(Forecast::Quorums(_)) if Trial::new(page).is_recovering() => return None,
+        Statement::Forecast(Forecast::Quorums(_)) if Trial::new(page).recovers() => return None,
         Statement::Forecast(Forecast::Quorums(sides)) => sides.iter().all(|(side, able)| is_as_able(page, *side, able)),
         Statement::Forecast(Forecast::NoMajority { .. } | Forecast::NoPrimary)
         | Statement::NoMajorityRunning

@@ -163,12 +163,15 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::ValuesMeet([one, other]) => one != other && truth.held().windows(2).any(|it| it[0] != it[1]),
         Statement::Removed { node, voters } => truth.all().contains(*node) && *voters < truth.all().len(),
         Statement::WriteLost { write, is_still_served: true, .. } => truth.request(*write).is_acknowledged(),
-        Statement::WriteLost { write, total, .. } => {
-            heals::lost(page, *write, false) && (*total == 0 || heals::is_possible(page, None, *total))
-        }
+        Statement::WriteLost { write, total, .. } => heals::lost(page, *write, false) && is_total(page, *total),
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
     }
+}
+
+/// Whether a total of lost writes is the scoreboard's, if one is given.
+fn is_total(page: &Page<'_>, total: usize) -> bool {
+    total == 0 || heals::is_possible(page, None, total)
 }
 
 /// Whether a node's disk wasn't erased when it last stopped.
@@ -254,7 +257,9 @@ fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
     let truth = &page.truth;
     let (of_all, of_running) = (truth.groups(truth.all()).len(), truth.groups(truth.running()).len());
     match state {
-        ClusterState::Partitions(sides) => (of_all.min(of_running)..=of_all + of_running).contains(&sides) && sides > 2,
+        ClusterState::Partitions(sides) | ClusterState::Groups(sides) => {
+            (of_all.min(of_running)..=of_all + of_running).contains(&sides) && sides > 2
+        }
         ClusterState::CutOff { smaller, larger } => {
             truth.running().difference(smaller.union(larger)).is_empty()
                 && smaller.iter().all(|one| larger.iter().all(|other| !truth.is_linked(one, other)))

@@ -1,6 +1,7 @@
 //! Visits that lead to a state which the swarm seldom reaches, and in which the picture was once wrong.
 
 use netsplit_guide::setup::{Change, Mode, Protocol};
+use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::NodeId;
@@ -432,4 +433,15 @@ fn clicks_on_links_leave_each_client_with_the_links_of_its_side() {
     assert_eq!(reached(&[CutForMe, ToggleLink(1, 2), ToggleLink(1, 2)]), [2, 3]);
     assert_eq!(reached(&[CutForMe, ToggleLink(0, 3), Action::Change(Change::AddClient)]), [5, 5, 5]);
     assert_eq!(reached(&[CutForMe, IsolateClient(0), ToggleWire(0, 0)]), [2, 3]);
+}
+
+#[test]
+fn replicas_that_lack_links_within_their_side_are_not_said_to_write() {
+    use Action::{CutForMe, Quorums, ToggleLink, TogglePause, Watch};
+    let cut = [Action::Change(Change::Mode(Mode::Ap)), Quorums(5, 1, 3), CutForMe, ToggleLink(3, 4), Watch(30)];
+    let told = expect_no_contradiction(&cut).0.statements();
+    let Some(Statement::Forecast(forecast)) = told.get(1) else { panic!("{told:?}") };
+    assert!(forecast.to_string().starts_with("n3 can read and write; n4 and n5 reach too few replicas;"), "{forecast}");
+    let told = expect_no_contradiction(&[&cut[..], &[TogglePause(2)]].concat()).0.statements();
+    assert_eq!(told[0], Statement::State(ClusterState::Groups(3)));
 }

@@ -90,13 +90,15 @@ pub(super) struct SideConnectivity<'a> {
 }
 
 /// The number of keys that one side of a partition can write and read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct SideAvailability {
     pub writable_keys: u64,
     pub readable_keys: u64,
     pub total_keys: u64,
     /// Whether some of these keys only reach a quorum through fallback nodes.
     pub needs_fallbacks: bool,
+    /// The replicas that can't do what the side as a whole can, because links within it are cut.
+    pub poorly_linked: NodeSet,
 }
 
 impl QuorumSetup {
@@ -150,7 +152,7 @@ impl QuorumSetup {
 
     /// Counts the keys that a side can write and read.
     pub(super) fn availability(&self, connectivity: &SideConnectivity<'_>) -> SideAvailability {
-        let mut able = SideAvailability { writable_keys: 0, readable_keys: 0, total_keys: 0, needs_fallbacks: false };
+        let mut able = SideAvailability::default();
         for ((home, writer), keys) in &self.key_counts {
             let (running, ready) = (connectivity.running, connectivity.running.difference(self.recovering));
             let forwards = self.forwards_to_replica && !ready.intersection(*home).is_empty();
@@ -174,6 +176,19 @@ impl QuorumSetup {
                 can(self.write_quorum, writers, coordinators, NodeSet::EMPTY) && (reads || !self.writes_read_first);
             let holders = max_reachable(connectivity, serving, *home);
             let reads = reads && (!self.reads_write_back || can(self.write_quorum, holders, serving, NodeSet::EMPTY));
+            // An owner coordinates every write, so another replica only needs a link to it.
+            let owner = if let WriteCoordinator::Owner(owner) = writer { Some(*owner) } else { None };
+            let falls_short = |node: &NodeId| {
+                let own = NodeSet::EMPTY.with(*node);
+                let reaches = |need: usize| can(need, max_reachable(connectivity, own, *home), own, NodeSet::EMPTY);
+                let can_write = match owner {
+                    Some(owner) => owner == *node || (connectivity.are_linked)(*node, owner),
+                    None => reaches(self.write_quorum),
+                };
+                writes && !can_write || reads && !reaches(self.read_quorum)
+            };
+            let short: NodeSet = ready.intersection(*home).iter().filter(falls_short).collect();
+            able.poorly_linked = able.poorly_linked.union(short);
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };
@@ -237,7 +252,10 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
     if able.iter().all(|able| able.total_keys == 0) {
         return "No key is in use yet.".to_owned();
     }
-    if able.iter().all(|able| able.writable_keys == able.total_keys && able.readable_keys == able.total_keys) {
+    let is_available = |able: &SideAvailability| {
+        able.writable_keys == able.total_keys && able.readable_keys == able.total_keys && able.poorly_linked.is_empty()
+    };
+    if able.iter().all(is_available) {
         let (all, rest) = if able.len() == 2 { ("Both", "other") } else { ("All", "others") };
         if able.iter().any(|able| able.needs_fallbacks) {
             let all = all.to_lowercase();
@@ -267,7 +285,13 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
                 )
             }
         };
-        (!running.is_empty()).then(|| format!("{} {can}", list(running.iter())))
+        let (linked, short) = (running.difference(able.poorly_linked), able.poorly_linked);
+        let but = match short.len() {
+            0 => String::new(),
+            1 => format!("; {} reaches too few replicas", list(short.iter())),
+            _ => format!("; {} reach too few replicas", list(short.iter())),
+        };
+        (!linked.is_empty()).then(|| format!("{} {can}{but}", list(linked.iter())))
     };
     format!("{}.", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
 }

@@ -204,11 +204,7 @@ pub(super) fn place_notes(
         let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
         let inside = match kind {
             0 if is_heal => vec![beside[1]],
-            // Beyond the playhead, the partition would seem to lie ahead.
-            0 => (1..=shifts)
-                .map(|times| at + f64::from(times) * MAX_SHIFT)
-                .filter(|left| input.window_at.is_none_or(|now| *time > now || *left < x(now)))
-                .collect(),
+            0 => shifted_places(at, shifts, input.window_at.filter(|now| time <= now).map(&x)),
             _ => beside.to_vec(),
         };
         let fits =
@@ -232,6 +228,12 @@ pub(super) fn place_notes(
         add(CONCURRENT, &places.into_iter().rev().collect::<Vec<_>>(), None, None);
     }
     notes
+}
+
+/// Where the name of a partition that began at `at` may start. Beyond the `playhead`, it would seem to lie ahead.
+fn shifted_places(at: f64, shifts: u8, playhead: Option<f64>) -> Vec<f64> {
+    let places = (1..=shifts).map(|times| at + f64::from(times) * MAX_SHIFT);
+    places.filter(|left| playhead.is_none_or(|playhead| *left < playhead)).collect()
 }
 
 /// Describes a moment, after `seen` trace records, for screen reader users of the timeline's slider: "7.412 s, n4 leads

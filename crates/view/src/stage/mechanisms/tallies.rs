@@ -172,7 +172,7 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
 }
 
 /// Whether a round that hasn't succeeded is history: a retry has succeeded, or else its client has stopped waiting, and a
-/// fault has ended since it began, or a later request like it has succeeded on its side.
+/// fault has ended since it began, or a later request has succeeded on its side. For a write, that takes a write.
 fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     let has_ended = |it: &&OperationSpan| it.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end));
     let Some(request) = now.index.operation(round.request.op).filter(has_ended) else { return false };
@@ -184,7 +184,7 @@ fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
         let is_here =
             |node| now.frame.sides.iter().all(|side| side.nodes.contains(node) == side.nodes.contains(round.node));
         it.client == request.client
-            && it.operation.update.is_read() == request.operation.update.is_read()
+            && (request.operation.update.is_read() || !it.operation.update.is_read())
             && it.attempts.last().is_some_and(|last| is_here(last.to))
     };
     now.is_acknowledged(request) && request.attempts.len() > usize::from(round.request.attempt)
