@@ -83,7 +83,7 @@ impl<'a> Wording<'a> {
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
             Statement::ClientLinkCut(client, node) => self.client_link_cut(*client, *node),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
-            Statement::LogsForked => Words::detail(LOGS_FORKED),
+            Statement::LogsForked => Words::detail(LOGS_FORKED).with_gist("After the wipe, nothing is guaranteed."),
             Statement::Overloaded(node) => overloaded(*node),
             Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
             Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
@@ -146,7 +146,8 @@ impl<'a> Wording<'a> {
     }
 
     fn client_link_cut(&self, client: ClientId, node: NodeId) -> Words {
-        Words::detail(&format!("{}’s own link to {node} is cut. “Heal all” repairs it.", self.name(client)))
+        let gist = format!("{}’s own link to {node} is cut.", self.name(client));
+        Words::detail(&format!("{gist} “Heal all” repairs it.")).with_gist(&gist)
     }
 
     fn title(&self) -> Words {
