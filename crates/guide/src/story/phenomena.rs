@@ -150,7 +150,9 @@ impl Situation<'_> {
         let crowns =
             nodes.filter(|it| it.role == DisplayRole::Leader || self.frame.mechanisms.keeps_crown(it.id)).count();
         let may_have_losses = self.may_have_losses();
+        // A primary may have been promoted without any vote.
         let has_voted_twice = rivalry.old_term == rivalry.new_term
+            && !rivalry.has_primary
             && self.has_wiped_disk()
             && self.scenario().system.switched_off().is_empty();
         let rivals = Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_voted_twice };

@@ -77,8 +77,8 @@ fn availability_holds(page: &Page<'_>, running: NodeSet, able: &SideAvailability
     let Some(config) = page.truth.leaderless() else { return false };
     let members = if able.needs_fallbacks { page.truth.all() } else { page.truth.replicas() };
     let replicas = running.intersection(page.truth.replicas()).difference(page.truth.catching_up());
-    let coordinators =
-        if config.coordinator == Coordinator::Replica && !replicas.is_empty() { replicas } else { running };
+    let has_replica = !running.intersection(page.truth.replicas()).is_empty();
+    let coordinators = if config.coordinator == Coordinator::Replica && has_replica { replicas } else { running };
     let reach =
         |among: NodeSet| coordinators.iter().map(|node| page.truth.neighbours(node).intersection(among).len()).max();
     let (reached, readable) =

@@ -361,9 +361,9 @@ fn an_overwritten_add_is_lost_while_its_copy_waits_in_a_slow_nodes_queue() {
 
 #[test]
 fn a_read_that_lacks_an_add_which_a_cut_off_replica_still_counts_is_stale() {
-    use Action::{Cut, Read, ToggleLink, Watch};
+    use Action::{Cut, Read, Watch};
     // Only n5 keeps Bob's add, once Alice's later one has reached n3 and n4.
-    let meet = [Cut(4, 0), Watch(2), ToggleLink(0, 2), ToggleLink(0, 3), Watch(40)];
+    let meet = [Cut(4, 0), Watch(40)];
     let diverge = [quiet_partition(Conflicts::LastWriterWins), adds(&[(1, 5), (0, 1)]), meet.to_vec()].concat();
     let score = expect_no_contradiction(&[diverge, vec![Read(0), Watch(3)]].concat()).0.score();
     assert_eq!((score.writes_at_risk, score.lost_writes.count, score.stale_reads.count), (1, 0, 1));
@@ -389,6 +389,9 @@ fn wipes_of_a_whole_side_show_no_contradiction() {
     expect_no_contradiction(&[&diverge[..], &[Watch(35), Reinstall(2, 4), HealAll, Watch(35)]].concat());
     // A key's owner coordinates nothing until it has caught up.
     expect_no_contradiction(&[database("pnuts"), CutForMe, Reinstall(1, 4)]);
+    // Nor do fallback nodes fill in for replicas that are up, but decline what is forwarded to them.
+    let fast = Action::Change(Change::Class(Class::ALL[3]));
+    expect_no_contradiction(&[Reinstall(1, 4), database("riak"), fast, CutForMe]);
 }
 
 #[test]

@@ -109,14 +109,18 @@ pub(crate) fn describe_pending_request<P: Protocol>(
     Some(format!("no reply for {}", format_tenths(world.now().time.since(oldest.invoked_at))))
 }
 
+/// Which of some `nodes` is nearest to a client, in a cluster of `count`.
+pub(super) fn nearest_among(nodes: NodeSet, client: ClientId, count: usize) -> Option<NodeId> {
+    let home = nearest_node_index(client.slot(), count).unwrap_or(0);
+    nodes.iter().min_by_key(|node| node.slot().abs_diff(home))
+}
+
 /// Leaves no client's wire hanging without a reason. A client that waits for a node across a cut says so. Any other is
 /// wired to the nearest node that it reaches, where its next request will go.
 pub(super) fn explain_cut_wires(frame: &mut StageFrame) {
     let count = frame.nodes.len();
     for (client, card) in frame.clients.iter_mut().zip(&mut frame.cards) {
-        let home = nearest_node_index(client.id.slot(), count).unwrap_or(0);
-        let nearest = client.reachable_nodes.iter().min_by_key(|node| node.slot().abs_diff(home));
-        match nearest {
+        match nearest_among(client.reachable_nodes, client.id, count) {
             _ if client.reachable_nodes.contains(client.contact) => {}
             Some(node) if !card.is_pending && client.pinned_node.is_none() => client.contact = node,
             _ if card.is_pending => card.response = format!("{} unreachable", client.contact),

@@ -1,10 +1,10 @@
 //! The command that a gesture on the stage stands for: a stroke across links, a node dropped on another side of a
 //! partition, or a click on a tear. Each gesture is one command, so that one undo takes it back.
 
-use crate::layout::nearest_node_index;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{Command, LinkSpec};
 
+use super::clients::nearest_among;
 use crate::layout::{Layout, Point};
 use crate::stage::{ClientFrame, LinkState, StageFrame};
 use crate::trace::sides::sides;
@@ -120,10 +120,9 @@ pub fn reconnect(frame: &StageFrame, end: Endpoint) -> Command {
 
 /// The group with the node that a client is bound to, or else with the nearest that it reaches.
 fn own_side(frame: &StageFrame, groups: &[NodeSet], client: &ClientFrame) -> NodeSet {
-    let usual = nearest_node_index(client.id.slot(), frame.nodes.len()).unwrap_or(0);
-    let nearest = client.reachable_nodes.iter().min_by_key(|node| node.slot().abs_diff(usual));
-    let home = client.pinned_node.or(nearest).unwrap_or(NodeId::from_slot(usual));
-    side_of(groups, Some(home)).unwrap_or(client.reachable_nodes)
+    let nearest = |nodes: NodeSet| nearest_among(nodes, client.id, frame.nodes.len());
+    let home = client.pinned_node.or(nearest(client.reachable_nodes)).or(nearest(frame.nodes_where(|_| true)));
+    side_of(groups, home).unwrap_or(client.reachable_nodes)
 }
 
 /// The command that heals these links. Where that joins two sides, their clients reach the other's nodes again. The

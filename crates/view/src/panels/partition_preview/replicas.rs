@@ -155,7 +155,7 @@ impl QuorumSetup {
         let mut able = SideAvailability::default();
         for ((home, writer), keys) in &self.key_counts {
             let (running, ready) = (connectivity.running, connectivity.running.difference(self.recovering));
-            let forwards = self.forwards_to_replica && !ready.intersection(*home).is_empty();
+            let forwards = self.forwards_to_replica && !running.intersection(*home).is_empty();
             let serving = if forwards { ready.intersection(*home) } else { running };
             let coordinators = match writer {
                 // The others pass an add on to the replicas that they reach, which decline it.

@@ -128,7 +128,8 @@ impl StrandColours {
             }
         }
         let adds = writes.iter().filter(|write| write.2.is_some()).map(|write| (write.0, write.1));
-        if has_counter && is_crdt(input) { without_zero_sums(acked, adds) } else { acked }
+        let is_crdt = input.trace_index.applied_adds().first().is_some_and(|add| add.is_crdt());
+        if has_counter && is_crdt { without_zero_sums(acked, adds) } else { acked }
     }
 
     /// Colours the strands of the `nodes` that store a write before the record `end`: dashed in `open_hue` until each
@@ -211,11 +212,6 @@ impl StrandColours {
     pub fn hue_of_write(&self, op: OpId) -> Hue {
         self.writes.get(&op).copied().unwrap_or_default()
     }
-}
-
-/// Whether the adds go to a counter CRDT, whose sums have no timestamps.
-fn is_crdt(input: &TimelineInput<'_>) -> bool {
-    input.trace_index.applied_adds().first().is_some_and(|add| add.result().1.is_none() && add.written_at.is_none())
 }
 
 /// Each side's last add, unless its `adds` come to nothing. The merged sum is then the other side's, and has its colour on

@@ -21,8 +21,7 @@ pub(super) fn version_hues(now: &Now<'_>, merge: Option<&MergeCard>) -> Vec<Vec<
     // A CRDT's add is found by its sum, and another side may have come to the same.
     let is_elsewhere = |add: &AppliedAdd, node: NodeId| {
         let side = now.frame.sides.iter().find(|it| it.nodes.contains(node) && !it.nodes.contains(add.node));
-        let is_crdt = add.result().1.is_none() && add.written_at.is_none();
-        is_crdt && side.and_then(|it| now.cut_off_at(it.nodes)).is_some_and(|cut| cut < add.when)
+        add.is_crdt() && side.and_then(|it| now.cut_off_at(it.nodes)).is_some_and(|cut| cut < add.when)
     };
     let hues = |node: &NodeFrame| match &adds_held_by(now.playback, node.id)[..] {
         [Some(add)] if is_merging(add) => vec![hue_of(now, Some(add)).unwrap_or_default()],
