@@ -144,6 +144,11 @@ impl<'a> Situation<'a> {
             panel
                 .statements
                 .extend(self.cut_off_client().or_else(|| self.cut_client_link()).or_else(|| self.unapplied_logs()));
+            // With the offer to cut, a phone has no room to name the link.
+            if panel.statements.iter().any(|it| matches!(it, Statement::ClientLinkCut(..))) {
+                let cuts = panel.choices.iter_mut().filter(|it| **it == StoryChoice::Main(StoryAction::Partition));
+                cuts.for_each(|choice| *choice = StoryChoice::Main(StoryAction::HealAll));
+            }
             let is_plain = matches!(panel.statements.first(), Some(Statement::State(_) | Statement::Healed { .. }));
             panel.statements.extend((is_plain && self.has_forked()).then_some(Statement::LogsForked));
         }

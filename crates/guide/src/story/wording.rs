@@ -146,8 +146,8 @@ impl<'a> Wording<'a> {
     }
 
     fn client_link_cut(&self, client: ClientId, node: NodeId) -> Words {
-        let gist = format!("{}’s own link to {node} is cut.", self.name(client));
-        Words::detail(&format!("{gist} “Heal all” repairs it.")).with_gist(&gist)
+        let text = format!("{}’s own link to {node} is cut.", self.name(client));
+        Words::detail(&text).with_gist(&text)
     }
 
     fn title(&self) -> Words {

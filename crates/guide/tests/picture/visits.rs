@@ -413,6 +413,8 @@ fn healing_links_one_by_one_lets_a_client_reach_the_new_primary() {
     assert!(visitor.has_late_acknowledgement());
     let (_, checks) = expect_no_contradiction(&[database("postgresql"), ToggleWire(1, 0), Watch(40), Watch(40)]);
     assert!(checks.has_seen("ClientLinkCut"));
+    let (visitor, _) = expect_no_contradiction(&[ToggleWire(1, 0), Watch(40), Watch(40), Action::PressButton]);
+    assert!(visitor.frame().clients.iter().all(|client| client.reachable_nodes.len() == 5), "the button heals it");
 }
 
 #[test]
