@@ -259,8 +259,19 @@ fn arrival(message: &MessageSpan, end: u64) -> Option<SimTime> {
 fn stored_at(input: &TimelineInput<'_>, write: &OperationSpan, node: NodeId, end: u64) -> Option<SimTime> {
     let carriers = replication(input, write.record, end).take(MESSAGES_SEARCHED);
     carriers.filter(|(.., it)| it.carried_write == Some(write.op)).find_map(|(sender, receiver, it)| {
-        if sender == node { Some(it.sent_at) } else { arrival(it, end).filter(|_| receiver == node) }
+        match sender == node {
+            true => Some(it.sent_at),
+            false => arrival(it, end).filter(|_| receiver == node && !is_rejected(input, it)),
+        }
     })
+}
+
+/// Whether a message's receiver has rejected it, as a follower does with entries that don't follow on from its log.
+fn is_rejected(input: &TimelineInput<'_>, message: &MessageSpan) -> bool {
+    let (all, Some(end)) = (input.trace_index.messages(), message.end) else { return false };
+    let later = all[all.partition_point(|it| it.message < end.record)..].iter().take(MESSAGES_SEARCHED);
+    let mut replies = later.filter(|it| (it.from, it.to) == (message.to, message.from) && it.kind.is_reply());
+    replies.next().is_some_and(|reply| reply.is_rejection)
 }
 
 /// The round in which a leader or primary replicated a write before the record `end`, and the index of its entry. Of
