@@ -5,7 +5,7 @@ use std::fmt;
 
 use netsplit_guide::story::{Audience, StoryPanel};
 use netsplit_session::session::BranchId;
-use netsplit_sim::base::OpId;
+use netsplit_sim::base::{OpId, SimTime};
 use netsplit_sim::sim::Command;
 use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::panels::scoreboard::Score;
@@ -70,6 +70,8 @@ pub(super) struct Page<'a> {
     pub(super) score: Score,
     /// The reads that the timeline calls stale, and the writes that it strikes out.
     pub(super) marked: Vec<OpId>,
+    /// Since when the scoreboard has shown the same lost writes, and none at risk.
+    pub(super) losses_settled_at: SimTime,
     /// Whether a visitor drives the run. Otherwise it follows its author's script.
     pub(super) is_free_play: bool,
     pub(super) truth: Truth<'a>,
@@ -103,6 +105,8 @@ pub(super) struct Observer {
     requests: Requests,
     /// The branch that `requests` were read from.
     branch: Option<BranchId>,
+    /// The number of lost writes while none is at risk, and when it was first seen.
+    settled_losses: Option<(usize, SimTime)>,
 }
 
 impl Observer {
@@ -112,21 +116,27 @@ impl Observer {
 
     pub(super) fn of_script(audience: Audience<'static>) -> Self {
         let (readings, requests) = (ReadingsTracker::default(), Requests::default());
-        Self { is_free_play: false, audience, readings, requests, branch: None }
+        Self { is_free_play: false, audience, readings, requests, branch: None, settled_losses: None }
     }
 
     fn look<'a>(&'a mut self, playback: &'a Playback) -> Page<'a> {
         let (world, branch) = (playback.session().cluster(), playback.session().active_branch().id());
         if self.branch.replace(branch) != Some(branch) {
-            self.requests = Requests::default();
+            (self.requests, self.settled_losses) = (Requests::default(), None);
         }
         let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
         let key = displayed_key(playback).unwrap_or_else(|| "x".into());
+        let (score, now) = (Score::at_cursor(playback, &self.readings.at_cursor(playback)), world.now().time);
+        let lost = score.lost_writes.count;
+        let settled =
+            self.settled_losses.filter(|(count, since)| *count == lost && *since <= now).unwrap_or((lost, now));
+        self.settled_losses = Some(settled).filter(|_| score.writes_at_risk == 0);
         Page {
             playback,
             told: StoryPanel::at_cursor(playback, &frame, self.audience),
             frame,
-            score: Score::at_cursor(playback, &self.readings.at_cursor(playback)),
+            score,
+            losses_settled_at: self.settled_losses.map_or(now, |(_, since)| since),
             marked: find_bad_responses(playback),
             is_free_play: self.is_free_play,
             truth: Truth {

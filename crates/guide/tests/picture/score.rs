@@ -3,14 +3,13 @@
 use netsplit_guide::setup::{BrokenAssumption, Controls, Mode, Setup};
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::Invariants;
-use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::session::start_world;
 use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::Value;
+use netsplit_sim::sim::Command;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
 use netsplit_view::stage::mechanisms::RivalryKind;
 
-use super::narration::has_rule;
 use super::page::{Checks, Page, Verdict};
 use super::truth::Request;
 
@@ -51,29 +50,41 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("an add that no log has is lost", adds == score.lost_writes.count, evidence)?;
     }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
-    for read in requests {
+    let lost_sum = requests.iter().filter(|it| lost(it)).map(Request::amount).sum::<i64>();
+    check_reads(page, start, lost_sum, checks)?;
+    check_total(page, start + page.truth.added().0 - lost_sum, checks)
+}
+
+/// Which reads are called stale, of a counter that began at `start` and has lost adds that come to `lost_sum`.
+fn check_reads(page: &Page<'_>, start: i64, lost_sum: i64, checks: &mut Checks) -> Verdict {
+    let (truth, score) = (&page.truth, &page.score);
+    // A restart can bring back an add that counted as lost during the last read.
+    let mut commands = page.playback.session().active_branch().commands().iter();
+    let last = truth.requests.last().map(|it| it.began.1);
+    let has_restart = commands.any(|(at, it)| matches!(it, Command::Restart(_)) && Some(at.time) >= last);
+    let at_risk = if truth.leaderless().is_some() && !has_restart { 0 } else { score.writes_at_risk };
+    for read in truth.requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };
-        let at_risk = if has_rule(page, Conflicts::LastWriterWins) { 0 } else { score.writes_at_risk };
-        let is_latest = score.lost_writes.count + at_risk == 0 && read.op == requests[requests.len() - 1].op;
-        if stale(read) || is_latest {
-            // The history doesn't always say which of the adds with an unknown outcome a value includes.
-            let (sum, (down, up)) =
-                (start + page.truth.acknowledged_before(read.began.0), page.truth.unsettled_before(read));
-            let is_right = match (stale(read), page.truth.has_subtraction()) {
-                (true, false) => *value < sum + up,
-                // The adds that it misses may cancel out.
-                (true, true) => continue,
-                (false, false) => *value >= sum.max(page.truth.least_after_earlier_reads(read)),
-                (false, true) => (sum + down..=sum + up).contains(value),
-            };
-            checks.expect("a read is stale if it misses an add", is_right, || format!("{read:?} {}", evidence()))?;
+        let (is_stale, is_last) = (page.marked.contains(&read.op), read.op.0 as usize == truth.requests.len());
+        if !(is_stale || is_last && score.lost_writes.count + at_risk == 0) {
+            continue;
+        }
+        let evidence = || format!("{read:?} with {score:?}, and the nodes hold {:?}", truth.held());
+        // The history doesn't always say which of the adds with an unknown outcome a value includes.
+        let (sum, (down, up)) = (start + truth.acknowledged_before(read.began.0), truth.unsettled_before(read));
+        let is_right = match (is_stale, truth.has_subtraction()) {
+            (true, false) => *value < sum + up,
+            // The adds that it misses may cancel out.
+            (true, true) => continue,
+            (false, false) => *value >= sum.max(truth.least_after_earlier_reads(read)),
+            (false, true) => (sum + down..=sum + up).contains(value),
+        };
+        checks.expect("a read is stale if it misses an add", is_right, evidence)?;
+        if is_stale && lost_sum > 0 && read.began.1 > page.losses_settled_at && truth.leaderless().is_some() {
+            checks.expect("a read that lacks only lost adds isn't stale", *value < sum + up - lost_sum, evidence)?;
         }
     }
-    check_total(
-        page,
-        start + page.truth.added().0 - requests.iter().filter(|it| lost(it)).map(Request::amount).sum::<i64>(),
-        checks,
-    )
+    Ok(())
 }
 
 /// The adds that a client's merge has dropped are at risk until their sibling is gone, and then lost.

@@ -361,12 +361,31 @@ fn an_overwritten_add_is_lost_while_its_copy_waits_in_a_slow_nodes_queue() {
 
 #[test]
 fn a_read_that_lacks_an_add_which_a_cut_off_replica_still_counts_is_stale() {
-    use Action::{Cut, Read, Watch};
-    // Only n5 keeps Bob's add, once Alice's later one has reached n3 and n4.
-    let meet = [Cut(4, 0), Watch(40)];
-    let diverge = [quiet_partition(Conflicts::LastWriterWins), adds(&[(1, 5), (0, 1)]), meet.to_vec()].concat();
-    let score = expect_no_contradiction(&[diverge, vec![Read(0), Watch(3)]].concat()).0.score();
-    assert_eq!((score.writes_at_risk, score.lost_writes.count, score.stale_reads.count), (1, 0, 1));
+    use Action::{Cut, Read, ToggleCrash, Watch};
+    for rule in [Conflicts::LastWriterWins, Conflicts::Siblings] {
+        // Only n5 keeps Bob's add, once Alice's later and greater one has reached n3 and n4, and she has built on it.
+        let meet = vec![Cut(4, 0), Watch(40), Watch(40)];
+        let diverge = [quiet_partition(rule), adds(&[(1, 5), (0, 7)]), meet, adds(&[(0, 1)])].concat();
+        let counts = |rest: &[Action]| {
+            let score = expect_no_contradiction(&[&diverge[..], rest, &[Read(0), Watch(3)]].concat()).0.score();
+            (score.writes_at_risk, score.lost_writes.count, score.stale_reads.count)
+        };
+        assert_eq!(counts(&[]), (1, 0, 1), "{rule:?}");
+        assert_eq!(counts(&[ToggleCrash(4), Read(0), Watch(3), ToggleCrash(4)]), (1, 0, 2), "{rule:?} after a restart");
+    }
+}
+
+#[test]
+fn reads_stop_being_stale_once_the_fallback_nodes_have_handed_off_a_discarded_add() {
+    use Action::{Cut, HealAll, Watch};
+    for (id, size) in [("riak", 2), ("riak", 3), ("dynamo", 2), ("dynamo", 3)] {
+        let healed =
+            [vec![database(id), Cut(size, 0)], vec![Watch(40); 4], vec![HealAll], vec![Watch(40); 10]].concat();
+        let score = |rest: &[Action]| expect_no_contradiction(&[&healed[..], rest].concat()).0.score();
+        let (before, after) = (score(&[]), score(&[Watch(40)]));
+        assert!(before.lost_writes.count > 0 && before.writes_at_risk == 0, "{id}, {size}: {before:?}");
+        assert_eq!(after.stale_reads.count, before.stale_reads.count, "{id}, {size}");
+    }
 }
 
 #[test]
@@ -402,6 +421,16 @@ fn strands_stop_being_dashed_when_a_new_leader_settles_their_entries() {
         let (_, checks) = expect_no_contradiction(&[&drag[..], &vec![Watch(3); 8]].concat());
         assert!(checks.has_seen("a dashed strand has an uncommitted entry"));
     }
+}
+
+#[test]
+fn a_strand_is_not_dashed_for_entries_that_its_node_has_rejected() {
+    use Action::{HealAll, PressButton, Step, Watch};
+    let cut =
+        [database("zookeeper"), Watch(17), PressButton, Watch(28), Step(3), Action::Change(Change::Mode(Mode::Pacelc))];
+    let heal = [Watch(15), Watch(38), Watch(5), PressButton, HealAll, Watch(5), Watch(3)];
+    let (_, checks) = expect_no_contradiction(&[&cut[..], &heal].concat());
+    assert!(checks.has_seen("a dashed strand has an uncommitted entry"));
 }
 
 #[test]

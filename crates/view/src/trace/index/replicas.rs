@@ -5,6 +5,7 @@ pub(super) mod adds;
 mod ancestry;
 pub(super) mod conflicts;
 pub(super) mod held_adds;
+mod hints;
 mod holders;
 mod lineage;
 mod losses;
@@ -62,6 +63,8 @@ pub(super) struct ReplicaTracker {
     last_applied: Option<OpId>,
     /// When the latest read ended.
     last_read_end: Option<TracePoint>,
+    /// Whether a replica has started since then.
+    has_restart: bool,
     versions: VersionTracker,
     holders: WriteHolders,
     sets: SetUpdates,
@@ -69,6 +72,8 @@ pub(super) struct ReplicaTracker {
     states: ReplicaStates,
     /// The keys and timestamps of the versions carried by each message in flight.
     versions_in_flight: SharedMap<RecordId, Arc<[(Key, data::LwwTimestamp)]>>,
+    /// The home replicas of each key that has been written.
+    homes: SharedMap<Key, NodeSet>,
     /// The stored hints, as (holder, home replica, key).
     hints: SharedMap<(NodeId, NodeId, Key), ()>,
     /// The tombstones that each replica has purged.
@@ -108,6 +113,7 @@ impl ReplicaTracker {
     /// Adds a node whose process started to the set of known replicas.
     pub(super) fn on_started(&mut self, node: NodeId) {
         self.nodes.insert(node);
+        self.has_restart = true;
     }
 
     /// Forgets which siblings were merged before, which only decides how playback shows the next merge.
@@ -198,18 +204,6 @@ impl ReplicaTracker {
         self.versions.on_persist_started(node, when.at);
     }
 
-    /// Forgets all hints (for hinted handoff) that a node stored, and reports their loss. `by_wipe` says that its disk
-    /// was erased.
-    fn drop_hints(&mut self, node: NodeId, by_wipe: bool, when: TracePoint, tables: &mut Tables) {
-        let own: Vec<_> = self.hints.keys().filter(|(keeper, ..)| *keeper == node).cloned().collect();
-        for hint in &own {
-            self.hints.remove(hint);
-        }
-        if !own.is_empty() {
-            push_event(tables, when, ReplicaEvent::HintsLost { node, hints: own.len() as u32, by_wipe });
-        }
-    }
-
     /// Turns a decision that a leaderless replica reported in the trace into key events, and updates the tracked state.
     pub(super) fn on_note(&mut self, node: NodeId, note: &LeaderlessNote, when: TracePoint, tables: &mut Tables) {
         match note {
@@ -254,7 +248,7 @@ impl ReplicaTracker {
             }
             LeaderlessNote::Purged { key } => {
                 self.purged.insert((node, key.clone()), ());
-                self.versions.on_purged(node, key);
+                self.versions.forget(node, key);
                 push_event(tables, when, ReplicaEvent::Purged { node, key: key.clone() });
             }
             LeaderlessNote::Suspects { node: whom } => self.on_suspected(node, *whom, when, tables),
@@ -290,23 +284,6 @@ impl ReplicaTracker {
             push_event(tables, when, ReplicaEvent::Trusts { node, whom });
         }
         self.suspected.insert(whom, by.without(node));
-    }
-
-    /// Tracks and reports that `node` stored, delivered or dropped a hinted write of `key` for the replica `home`.
-    fn on_hint(
-        &mut self,
-        (node, home, key): (NodeId, NodeId, &Key),
-        kind: HintEvent,
-        when: TracePoint,
-        tables: &mut Tables,
-    ) {
-        let name = (node, home, key.clone());
-        if kind == HintEvent::Stored {
-            self.hints.insert(name, ());
-        } else {
-            self.hints.remove(&name);
-        }
-        push_event(tables, when, ReplicaEvent::Hint { node, home, key: key.clone(), kind });
     }
 
     /// Records that the coordinator `node` accepted a write. `stamps` are its last-writer-wins timestamp and the one it
@@ -381,6 +358,7 @@ impl ReplicaTracker {
         tables: &mut Tables,
     ) {
         let Some(key) = tables.operation(request.op).map(|op_span| op_span.operation.key.clone()) else { return };
+        self.homes.insert(key.clone(), home);
         let rival = self.write_across_partition(node, &key, tables);
         self.last_quorum_write.insert((key.clone(), node), request.op);
         if rival.is_some() {

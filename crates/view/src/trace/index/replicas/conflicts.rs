@@ -64,11 +64,18 @@ pub(crate) fn joined(one: &Versions, other: &Versions) -> Versions {
 }
 
 impl ReplicaStates {
-    /// Forgets what a node held, since a crash may have taken some of it.
+    /// Forgets what a node held, once a crash or a wipe has taken some of it.
     pub(super) fn forget(&mut self, node: NodeId) {
         let own: Vec<_> = self.held.keys().filter(|(holder, _)| *holder == node).cloned().collect();
         for name in own {
             self.held.remove(&name);
+        }
+    }
+
+    /// Forgets the siblings that a fallback node has handed off. It may keep a CRDT, to go on counting from there.
+    pub(super) fn forget_siblings_of(&mut self, node: NodeId, key: &Key) {
+        if let Some(Versions::Siblings(_)) = self.held_by(node, key) {
+            self.held.remove(&(node, key.clone()));
         }
     }
 

@@ -1,5 +1,5 @@
-//! Follows the adds that LWW has discarded at one replica, while another still counts them. A read that lacks such an add
-//! is stale, which it isn't once the add is gone everywhere.
+//! Follows the adds that a merge has discarded at one replica, while another still counts them. A read that lacks such an
+//! add is stale, which it isn't once the add is gone everywhere.
 
 use netsplit_sim::base::{NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Update};
@@ -26,7 +26,7 @@ impl ReplicaTracker {
         if !tables.operation(op).is_some_and(|it| it.operation.update.is_read()) {
             return;
         }
-        let since = self.last_read_end.replace(when);
+        let (since, has_restart) = (self.last_read_end.replace(when), std::mem::take(&mut self.has_restart));
         if self.reported_lost.is_empty() {
             return;
         }
@@ -39,18 +39,24 @@ impl ReplicaTracker {
         for add in held.iter_mut().filter(|add| add.until.is_none() && !is_held(add.op)) {
             add.until = Some(when);
         }
-        for event in tables.key_events.iter().rev().take_while(|event| Some(event.when) > since) {
-            if let KeyEventKind::Replica(event) = &event.kind {
-                let op = reported_loss(event).map(|(op, _)| op).filter(|op| is_held(*op));
-                held.extend(op.map(|op| HeldAdd { op, from: when, until: None }));
+        // A replica that restarts may bring back an add that was reported lost long ago.
+        for event in tables.key_events.iter().rev().take_while(|event| has_restart || Some(event.when) > since) {
+            if let KeyEventKind::Replica(event) = &event.kind
+                && let Some((op, _)) = reported_loss(event)
+                && is_held(op)
+                && !held.iter().any(|add| add.op == op && add.until.is_none())
+            {
+                held.push(HeldAdd { op, from: when, until: None });
             }
         }
         tables.held_adds = held;
     }
 
-    /// Whether one of these replicas holds an LWW version that includes an add.
+    /// Whether one of these replicas holds an LWW version or a sibling that includes an add.
     fn is_held_by(&self, replicas: NodeSet, key: &Key, add: OpId) -> bool {
         let mut stamps = replicas.iter().filter_map(|node| self.versions.held_by(node, key));
+        let mut states = replicas.iter().filter_map(|node| self.states.held_by(node, key));
         stamps.any(|stamp| self.led_to(key, [self.lww_writes.get(&(key.clone(), stamp)), None])(add))
+            || states.any(|versions| self.has_sibling_with(key, versions, add))
     }
 }

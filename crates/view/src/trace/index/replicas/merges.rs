@@ -91,6 +91,8 @@ impl ReplicaTracker {
         if self.is_rule_disabled(Break::LastArrivalWins) || self.is_rule_disabled(Break::RepairOverwrites) {
             return;
         }
+        // A coordinator that repairs its own replica after a read sends itself no message.
+        self.versions.on_received(node, key, kept.stamp, when.at);
         let (loser, winner) =
             (self.lww_writes.get(&(key.clone(), dropped.stamp)), self.lww_writes.get(&(key.clone(), kept.stamp)));
         let Some(loser) = loser.filter(|loser| !self.is_reported(loser.op)) else {

@@ -75,8 +75,8 @@ impl VersionTracker {
         }
     }
 
-    /// Forgets a replica's version of `key`, because it purged the key's tombstone.
-    pub(super) fn on_purged(&mut self, node: NodeId, key: &Key) {
+    /// Forgets a replica's version of `key`, because it has purged the key's tombstone or handed the key off.
+    pub(super) fn forget(&mut self, node: NodeId, key: &Key) {
         self.latest.remove(&(node, key.clone()));
     }
 
