@@ -90,23 +90,20 @@ impl Indexable for Leaderless {
         Some(message)
     }
 
-    fn version_timestamps(message: &LeaderlessMessage) -> Vec<(Option<Key>, LwwTimestamp)> {
-        let one =
-            |key: Option<&Key>, versions: &Versions| newest_timestamp(versions).map(|stamp| (key.cloned(), stamp));
+    fn version_timestamps(message: &LeaderlessMessage) -> Vec<(Key, LwwTimestamp)> {
+        let one = |key: &Key, versions: &Versions| newest_timestamp(versions).map(|stamp| (key.clone(), stamp));
         match message {
             LeaderlessMessage::Put { key, versions, .. }
             | LeaderlessMessage::Repair { key, versions }
-            | LeaderlessMessage::Handoff { key, versions, .. } => one(Some(key), versions).into_iter().collect(),
-            LeaderlessMessage::GetReply { versions, .. } => {
-                versions.as_ref().and_then(|versions| one(None, versions)).into_iter().collect()
-            }
+            | LeaderlessMessage::Handoff { key, versions, .. } => one(key, versions).into_iter().collect(),
             LeaderlessMessage::Sync { cells, .. }
             | LeaderlessMessage::Causes { cells }
             | LeaderlessMessage::CatchUpPart { cells, .. } => {
-                cells.iter().filter_map(|(key, versions)| one(Some(key), versions)).collect()
+                cells.iter().filter_map(|(key, versions)| one(key, versions)).collect()
             }
             LeaderlessMessage::PutAck { .. }
             | LeaderlessMessage::Get { .. }
+            | LeaderlessMessage::GetReply { .. }
             | LeaderlessMessage::HandoffAck { .. }
             | LeaderlessMessage::Forward(_)
             | LeaderlessMessage::Forwarded { .. }

@@ -54,11 +54,7 @@ impl Indexer {
                 }
                 is_refusal =
                     matches!(summary.content, MessageContent::Vote(_, false) | MessageContent::AppendReply(None, _));
-                let own = payload.request().and_then(|request| tables.operation(request.op));
-                let own = own.map(|op_span| op_span.operation.key.clone());
-                let stamps = P::version_timestamps(message).into_iter();
-                let carried: Vec<_> =
-                    stamps.filter_map(|(key, stamp)| Some((key.or_else(|| own.clone())?, stamp))).collect();
+                let carried = P::version_timestamps(message);
                 let write = P::carried_write(message).map(|request| request.op);
                 carried_write = self.replicas.carried_write(&carried, tables).or(write).or(carried_write);
                 self.replicas.on_sent(when.record, carried);

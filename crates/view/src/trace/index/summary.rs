@@ -51,9 +51,8 @@ pub(crate) trait Indexable: Protocol {
         None
     }
 
-    /// The last-writer-wins timestamps of the versions in a message. A timestamp without a key belongs to the key of
-    /// the message's request.
-    fn version_timestamps(_: &Self::Message) -> Vec<(Option<Key>, LwwTimestamp)> {
+    /// The last-writer-wins timestamps of the versions that a message asks its receiver to store.
+    fn version_timestamps(_: &Self::Message) -> Vec<(Key, LwwTimestamp)> {
         Vec::new()
     }
 
