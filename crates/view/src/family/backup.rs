@@ -45,12 +45,13 @@ impl ProtocolView for Backup {
     }
 
     fn diverged_writes(world: &World<Self>) -> Vec<OpId> {
-        let primaries = || world.nodes().filter_map(|(_, slot)| slot.process()).filter(|it| it.leadership().is_some());
-        let Some(newest) = primaries().max_by_key(|node| node.epoch()) else { return Vec::new() };
+        let nodes = || world.nodes().filter_map(|(_, slot)| slot.process());
+        let last_epoch = |node: &Backup| node.log().iter_back().next().map(|last| last.epoch);
+        // If the newest primary has crashed, its backups still have its history.
+        let epoch = |node: &Backup| node.leadership().map(|_| node.epoch()).or(last_epoch(node));
+        let Some(newest) = nodes().max_by_key(|it| (epoch(it), it.leadership().is_some())) else { return Vec::new() };
         let mut writes = Vec::new();
-        let ends_earlier =
-            |node: &&Backup| node.log().iter_back().next().is_some_and(|last| last.epoch < newest.epoch());
-        for old in world.nodes().filter_map(|(_, slot)| slot.process()).filter(ends_earlier) {
+        for old in nodes().filter(|node| last_epoch(node) < epoch(newest)) {
             let pairs = old.log().iter().zip(newest.log().iter());
             let common = pairs.take_while(|(one, other)| one.epoch == other.epoch).count();
             writes.extend(old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)));

@@ -51,7 +51,7 @@ fn title(node: NodeId, slot: &NodeSlot<Raft>) -> String {
         RaftRole::Follower { .. } if !members.voters.contains(node) => format!("not a member, in term {term}"),
         RaftRole::Leader(_) => format!("leader of term {term}"),
         RaftRole::Candidate(_) => format!("candidate in term {term}"),
-        RaftRole::PreCandidate(_) => format!("asks in term {term} if it could win"),
+        RaftRole::PreCandidate(_) => format!("pre-candidate in term {term}"),
         RaftRole::Follower { .. } => format!("follower in term {term}"),
     }
 }

@@ -25,7 +25,7 @@ pub(super) fn node_frames(world: &World<Raft>, seen_by: SeenBy) -> Vec<NodeFrame
 /// The cluster's voters and learners, according to the node with the highest commit index.
 pub(super) fn membership(world: &World<Raft>) -> Option<Configuration> {
     let known = world.nodes().filter_map(|(_, slot)| slot.process());
-    known.max_by_key(|raft| (raft.commit_index(), raft.term())).map(Raft::configuration)
+    known.max_by_key(|raft| (raft.commit_index(), raft.term(), raft.log().last_index())).map(Raft::configuration)
 }
 
 /// The voters in the most up-to-date log among these nodes, which is the one that can win an election there.

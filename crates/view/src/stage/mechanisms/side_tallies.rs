@@ -7,6 +7,7 @@ use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::{Key, Value};
 
 use super::{Now, Tone};
+use crate::panels::partition_preview::{AvailabilityRule, Forecast};
 use crate::stage::held_sums::{adds_applied_by, adds_held_by};
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::{Hue, NodeFrame};
@@ -29,13 +30,32 @@ pub struct SideTally {
     /// The counter's latest values on this side since it was cut off, the present one last. Empty if it has none.
     pub values: Vec<i64>,
     pub hue: Hue,
+    obstacle: Option<Obstacle>,
+}
+
+/// What keeps a side from adding, apart from its size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Obstacle {
+    /// No leader reaches its majority, and none may ever be elected.
+    Election,
+    /// All of its running replicas are catching up after a wipe.
+    CatchUp,
 }
 
 impl SideTally {
     /// The size of a side, which is all that may be shown before a prediction.
     pub(super) fn of_size(nodes: NodeSet, members: usize) -> Self {
         let (reached, members) = (nodes.len() as u8, members as u8);
-        Self { nodes, reached, members, needed: 0, has_leader: false, values: Vec::new(), hue: Hue::Neutral }
+        Self {
+            nodes,
+            reached,
+            members,
+            needed: 0,
+            has_leader: false,
+            values: Vec::new(),
+            hue: Hue::Neutral,
+            obstacle: None,
+        }
     }
 
     /// Its title, the line under it, and the title's tone.
@@ -56,7 +76,11 @@ impl SideTally {
             [value] => format!("stuck at {value}"),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
-        (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait })
+        match self.obstacle {
+            Some(Obstacle::Election) => (format!("{count}: majority"), "needs an election".to_owned(), Tone::Wait),
+            Some(Obstacle::CatchUp) => (title, "wiped, catching up".to_owned(), Tone::Wait),
+            None => (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait }),
+        }
     }
 
     /// The tally as a sentence.
@@ -93,7 +117,14 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let own = clients.filter_map(|client| now.frame.cards.iter().find(|card| card.client == client.id)).next();
         let hue = hues.iter().find(|(nodes, _)| *nodes == side.nodes).map(|it| it.1).or(own.map(|card| card.hue));
         let values = latest_values(now, side, running().map(|it| it.id).collect()).unwrap_or_default();
+        let lacks_leader =
+            || matches!(Forecast::of(now.frame, &AvailabilityRule::Majority), Some(Forecast::NoLeader(_)));
+        let obstacle = match config {
+            Some(_) => (reached == 0 && running().any(|it| is_replica(&it))).then_some(Obstacle::CatchUp),
+            None => (side.has_quorum() && lacks_leader()).then_some(Obstacle::Election),
+        };
         SideTally {
+            obstacle,
             nodes: side.nodes,
             reached,
             members,
