@@ -171,7 +171,7 @@ fn removal(millis: u64) -> (String, Session, SimTime, Audience<'static>) {
     let order = Command::Order { node: None, order: AdminCommand::RemoveServer(NodeId(5)) };
     session.apply(&order).expect("it is valid");
     session.advance(SimTime::from_millis(3_000 + millis));
-    ("removal".to_owned(), session, SimTime::from_millis(3_100), Audience::Driver)
+    ("removal".to_owned(), session, SimTime::from_secs(3), Audience::Driver)
 }
 
 #[test]
@@ -184,7 +184,7 @@ fn slow_no_lesson_or_listed_scenario_contradicts_its_run() {
         [Audience::Learner, Audience::Driver]
             .map(|it| (format!("{} ({it:?})", scenario.id), session.clone(), SimTime::ZERO, it))
     });
-    let checks = check_scripted(lesson_steps().into_iter().chain(listed).chain([200, 6_000].map(removal)));
+    let checks = check_scripted(lesson_steps().into_iter().chain(listed).chain([1, 200, 6_000].map(removal)));
     println!("{checks}");
     let unseen: Vec<&str> = narration::SCRIPTED_KINDS.into_iter().filter(|kind| !checks.has_seen(kind)).collect();
     assert!(unseen.is_empty(), "no script led to {unseen:?}");

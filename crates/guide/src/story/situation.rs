@@ -293,7 +293,7 @@ impl<'a> Situation<'a> {
             None if fault.is_some() => vec![state],
             // A replay is about to cut the links itself.
             None if self.is_home() && self.has_commands_ahead() || is_playground(scenario) && !self.is_inviting() => {
-                vec![state, introduce_cluster(self.playback, self.frame)]
+                vec![state, self.empty_replicas().unwrap_or_else(|| introduce_cluster(self.playback, self.frame))]
             }
             None if is_playground(scenario) => {
                 vec![Statement::Invitation, introduce_cluster(self.playback, self.frame)]

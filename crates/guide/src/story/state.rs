@@ -112,6 +112,16 @@ pub(super) fn cut_link_count(frame: &StageFrame) -> usize {
 }
 
 impl Situation<'_> {
+    /// The nodes that should hold a value, if a wipe has left any without one.
+    pub(super) fn empty_replicas(&self) -> Option<Statement> {
+        let nodes = self.frame.nodes_where(|node| {
+            let is_replica = node.key_state.as_ref().is_none_or(|it| it.replica_rank.is_some());
+            let has_data = !matches!(node.role, DisplayRole::Arbiter | DisplayRole::Storage) && !node.is_removed;
+            is_replica && has_data && !node.is_hidden && node.disc.items.is_empty()
+        });
+        (self.has_wiped_disk() && !nodes.is_empty()).then_some(Statement::EmptyReplicas(nodes))
+    }
+
     /// Whether the playground's Raft cluster has half of its nodes or more down.
     pub(super) fn lacks_majority(&self) -> bool {
         let (nodes, system) = (&self.frame.nodes, &self.scenario().system);

@@ -20,6 +20,8 @@ pub enum Statement {
     Invitation,
     /// So many of the nodes hold a replica, and these clients send requests by themselves.
     Cluster { replicas: usize, nodes: usize, clients: Vec<(ClientId, Activity)> },
+    /// After a wipe, these replicas hold no value.
+    EmptyReplicas(NodeSet),
     /// The most serious fault, or that there is none.
     State(ClusterState),
     /// Half of a Raft cluster's nodes or more are down.

@@ -76,6 +76,7 @@ impl<'a> Wording<'a> {
             Statement::Title => self.title(),
             Statement::Invitation => Words::headline(StoryPanel::INVITATION),
             Statement::Cluster { replicas, nodes, clients } => self.cluster(*replicas, *nodes, clients),
+            Statement::EmptyReplicas(nodes) => empty_replicas(*nodes),
             Statement::State(state) => Words::headline(&state.to_string()),
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
@@ -219,6 +220,11 @@ impl<'a> Wording<'a> {
 
 fn removed(node: NodeId, voters: usize) -> Words {
     Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
+}
+
+fn empty_replicas(nodes: NodeSet) -> Words {
+    let holds = if nodes.len() == 1 { "holds" } else { "hold" };
+    Words::detail(&format!("After the wipe, {} {holds} no value.", list(nodes.iter())))
 }
 
 fn logs_not_applied(nodes: NodeSet) -> Words {

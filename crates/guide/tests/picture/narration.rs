@@ -6,7 +6,7 @@ use netsplit_guide::story::statement::{Activity, ReplicationLag, Rivals, Stateme
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Class};
-use netsplit_sim::sim::{Command, NodeStatus, Outcome};
+use netsplit_sim::sim::{Command, Kind, NodeStatus, Outcome};
 use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::playback::caption::{Caption, Rank};
 use netsplit_view::stage::mechanisms::{RivalryKind, Tally};
@@ -42,7 +42,8 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 5] = ["Overloaded", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
+    const RARE: [&str; 6] =
+        ["Overloaded", "EmptyReplicas", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
     kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
@@ -103,6 +104,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
     match statement {
         Statement::Title | Statement::Invitation => is_calm(page),
         Statement::Cluster { replicas, nodes, clients } => cluster_holds(page, (*nodes, *replicas), clients),
+        Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
@@ -110,9 +112,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
         Statement::ClientLinkCut(client, node) => !truth.exchanges_messages(*client, *node),
         Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
-        Statement::LogsNotApplied(nodes) => {
-            nodes.iter().all(|it| truth.has_unapplied_log(it) && has_kept_disk(page, it))
-        }
+        Statement::LogsNotApplied(nodes) => nodes.iter().all(|it| awaits_commit_index(page, it)),
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
         Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
         Statement::Quorum { tally, client, is_at_leader } => quorum_holds(page, tally, *client, *is_at_leader),
@@ -161,11 +161,28 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::CommittedAfterTimeout(adds) => heals::committed_late(page, adds),
         Statement::Event(caption) => is_script || event_holds(page, caption),
         Statement::ValuesMeet([one, other]) => one != other && truth.held().windows(2).any(|it| it[0] != it[1]),
-        Statement::Removed { node, voters } => truth.all().contains(*node) && *voters < truth.all().len(),
+        Statement::Removed { node, voters } => is_removed(page, *node, *voters),
         Statement::WriteLost { write, is_still_served: true, .. } => truth.request(*write).is_acknowledged(),
         Statement::WriteLost { write, total, .. } => heals::lost(page, *write, false) && is_total(page, *total),
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
+    }
+}
+
+/// Whether the stage shows that a node has left the cluster, which has fewer voters than nodes.
+fn is_removed(page: &Page<'_>, node: NodeId, voters: usize) -> bool {
+    page.frame.node(node).is_some_and(|it| it.is_removed) && voters < page.truth.all().len()
+}
+
+/// Whether a caption that counts cut or healed links counts those between nodes, as the stage does.
+fn counts_drawn_links(page: &Page<'_>, caption: &Caption) -> bool {
+    let count = caption.text.split_once(" links were ").and_then(|(count, _)| count.parse::<usize>().ok());
+    let (Some(count), Some(record)) = (count, caption.record) else { return true };
+    match page.truth.world.records_from(record).next().map(|it| it.kind) {
+        Some(Kind::Command(Command::CutMany(links) | Command::HealMany(links))) => {
+            links.iter().filter(|it| it.from.node().and(it.to.node()).is_some()).count() == count
+        }
+        _ => false,
     }
 }
 
@@ -174,12 +191,12 @@ fn is_total(page: &Page<'_>, total: usize) -> bool {
     total == 0 || heals::is_possible(page, None, total)
 }
 
-/// Whether a node's disk wasn't erased when it last stopped.
-fn has_kept_disk(page: &Page<'_>, node: NodeId) -> bool {
+/// Whether a node has applied nothing of its log, and its disk wasn't erased when it last stopped.
+fn awaits_commit_index(page: &Page<'_>, node: NodeId) -> bool {
     let session = page.playback.session();
     let mut commands = session.active_branch().commands()[..session.applied()].iter().map(|(_, it)| it);
     let stop = commands.rfind(|it| matches!(it, Command::Wipe(own) | Command::Crash { node: own, .. } if *own == node));
-    !matches!(stop, Some(Command::Wipe(_)))
+    page.truth.has_unapplied_log(node) && !matches!(stop, Some(Command::Wipe(_)))
 }
 
 /// Whether all links work and all nodes run.
@@ -195,7 +212,9 @@ fn cluster_holds(page: &Page<'_>, nodes_and_replicas: (usize, usize), clients: &
         orders.filter(|(_, it)| matches!(it, Command::Order { order: AdminCommand::RemoveServer(_), .. })).count();
     let amounts = page.playback.session().scenario().counter.clone().unwrap_or_default();
     let does = |slot: usize| amounts.get(slot).filter(|it| **it > 0).map_or(Activity::Reads, |it| Activity::Adds(*it));
+    let is_drawn_with_value = |node: NodeId| page.frame.node(node).is_some_and(|it| !it.disc.items.is_empty());
     nodes_and_replicas == (truth.all().len(), truth.replicas().len() - removed)
+        && (!page.has_wiped_disk() || !page.is_free_play || truth.replicas().iter().all(is_drawn_with_value))
         && running.map(|id| (id, does(id.slot()))).eq(clients.iter().copied())
 }
 
@@ -295,6 +314,7 @@ fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
     let most = page.truth.running().iter().map(|node| page.truth.neighbours(node).len()).max().unwrap_or(0);
     (!event.ends_with("majority") || caption.text.contains(&format!(": {most} of ")))
         && caption.record.is_some_and(|record| record.0 < page.truth.world.record_count())
+        && counts_drawn_links(page, caption)
         && caption.at <= now
         && now.since(caption.at) <= SimDuration::from_secs(4)
         && !event.split(' ').any(is_present)

@@ -108,7 +108,9 @@ fn check_client_merge(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         // Siblings that include the merged value belong to a later conflict.
         let is_unmerged =
             |values: &&Vec<_>| values.len() > 1 && held.iter().all(|it| it.len() != 1 || !values.contains(&it[0]));
-        let is_held = held.iter().filter(is_unmerged).count() + 1 == held.len();
+        // A fallback node's single value may be older than the merge.
+        let has_merged = page.truth.replicas().iter().any(|node| page.truth.values(node).len() == 1);
+        let is_held = has_merged && held.iter().filter(is_unmerged).count() + 1 == held.len();
         let is_first = score.lost_writes.count + score.writes_at_risk == dropped.len() && page.truth.all().len() > 2;
         checks.expect(
             "a dropped add is only at risk while its sibling is held",

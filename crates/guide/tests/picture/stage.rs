@@ -7,9 +7,10 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
 use netsplit_view::panels::inspector::{LogSlot, LogTable};
+use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
-use netsplit_view::stage::mechanisms::{TallyState, TallySubject};
+use netsplit_view::stage::mechanisms::{TallyState, TallySubject, Tone};
 use netsplit_view::stage::partition_log::PartitionLog;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame, SeenBy};
 
@@ -143,6 +144,13 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = usize::from(tally.reached) == reached
             || usize::from(tally.members) < truth.all().len() && usize::from(tally.reached) < reached;
         checks.expect("a side's tally counts its nodes", is_right, evidence)?;
+        if page.told.statements.iter().any(|it| matches!(it, Statement::Forecast(Forecast::NoLeader(_)))) {
+            checks.expect(
+                "no side looks available while writes need an election",
+                tally.words().2 != Tone::Ok,
+                evidence,
+            )?;
+        }
         if tally.has_leader && tally.values.len() == 1 && tally.reached >= tally.needed {
             checks.expect("a majority with one value has added nothing", !has_added(page, tally.nodes), evidence)?;
         }

@@ -239,6 +239,10 @@ impl Visitor {
                 self.observer.check(&self.playback, checks)?;
             }
         }
+        // Half of the commands are given during a pause, in which their captions don't have to wait for their turn.
+        if frames.is_multiple_of(2) {
+            self.playback.pause();
+        }
         Ok(())
     }
 

@@ -9,7 +9,7 @@ use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpe
 use super::elections::{new_leader_caption, new_primary_caption, step_down_caption, too_few_votes_text};
 use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
-use crate::text::describe::{Names, admin_rejection_reason, count, describe_past_command, describe_refusal, list};
+use crate::text::describe::{Names, admin_rejection_reason, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
     KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
 };
@@ -163,7 +163,7 @@ impl CaptionWriter<'_> {
         if let Command::CutMany(links) | Command::HealMany(links) = it
             && links.len() > LINKS_NAMED_MAX
         {
-            return Some((Rank::Minor, self.several_links_text(links.len(), it.cuts_links(), when)));
+            return Some((Rank::Minor, self.several_links_text(links, it.cuts_links(), when)));
         }
         // Without leaders there is nobody to carry out an operator's request.
         if matches!(it, Command::Order { .. }) && self.trace_index.leadership_spans().is_empty() {
@@ -189,9 +189,15 @@ impl CaptionWriter<'_> {
     }
 
     /// The caption for links that are cut or healed at once. It names the nodes that a cut separates from the rest.
-    fn several_links_text(&self, links: usize, is_cut: bool, when: TracePoint) -> String {
+    fn several_links_text(&self, links: &[LinkSpec], is_cut: bool, when: TracePoint) -> String {
         let state = if is_cut { "cut" } else { "healed" };
-        let counted = format!("{} {state}.", count(links as u64, "link was", "links were"));
+        // The clients' links change along with those between nodes, and most of them aren't drawn.
+        let drawn: Vec<_> = links.iter().filter_map(|link| link.from.node().zip(link.to.node())).collect();
+        let counted = match drawn[..] {
+            [] => format!("{} client connections were {state}.", links.len()),
+            [(one, other)] => format!("The link {one}-{other} was {state}."),
+            _ => format!("{} links were {state}.", drawn.len()),
+        };
         match &self.trace_index.sides_at(when.record)[..] {
             [larger, smaller] if is_cut => {
                 let are = if smaller.nodes.len() == 1 { "was" } else { "were" };

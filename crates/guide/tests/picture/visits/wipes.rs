@@ -1,0 +1,72 @@
+//! Visits in which disks are wiped.
+
+use netsplit_guide::setup::Change;
+use netsplit_guide::story::statement::Statement;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Class;
+
+use super::{Action, database, expect_no_contradiction};
+
+#[test]
+fn an_add_that_is_acknowledged_as_every_disk_is_wiped_is_counted() {
+    let late = (0..60).step_by(3).filter(|events| {
+        let wipes = (0..5).map(Action::Wipe);
+        let set_up = [Action::Auto(0, false), Action::Auto(1, false), Action::Send(0, 1), Action::Step(*events)];
+        let actions: Vec<Action> = set_up.into_iter().chain(wipes).chain([Action::Watch(2)]).collect();
+        let (visitor, checks) = expect_no_contradiction(&actions);
+        assert!(checks.has_seen("an add that no log has is lost"));
+        visitor.has_late_acknowledgement()
+    });
+    assert!(late.count() > 0, "no wipe came while the acknowledgement was in flight");
+}
+
+#[test]
+fn what_wiped_nodes_have_lost_is_not_said_to_be_kept() {
+    use Action::{CutForMe, Reinstall, Watch};
+    let (visitor, _) =
+        expect_no_contradiction(&[vec![CutForMe, Watch(40), Reinstall(2, 3)], vec![Watch(3); 10]].concat());
+    assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
+    expect_no_contradiction(&[vec![Reinstall(0, 5)], vec![Action::Step(5); 60]].concat());
+}
+
+#[test]
+fn a_write_that_a_wiped_node_had_is_neither_safe_nor_said_to_be_missed_by_its_side() {
+    use Action::{Auto, Cut, HealAll, PressButton, Send, ToggleCrash, Watch, Wipe};
+    let commit = [Auto(0, false), Auto(1, false), Watch(10), Cut(3, 0), Send(0, 1), Watch(3)];
+    let forget = [Wipe(2), ToggleCrash(2), HealAll, Cut(2, 0), Watch(30), Send(1, 5), Watch(5)];
+    let heal = [HealAll, Watch(40), PressButton, Watch(20)];
+    let (_, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal].concat());
+    assert!(checks.has_seen("LogsForked") && checks.has_seen("LostAfterHeal"));
+}
+
+#[test]
+fn two_leaders_in_one_term_fork_the_logs_and_lose_adds() {
+    use Action::{Auto, CutForMe, HealAll, Reinstall, Watch};
+    let rivals = [vec![Watch(40), CutForMe, Reinstall(2, 3)], vec![Watch(10); 6]].concat();
+    let (visitor, _) = expect_no_contradiction(&rivals);
+    let rivalry = visitor.frame().mechanisms.rivalry.expect("both lead");
+    assert_eq!((rivalry.old, rivalry.old_term), (NodeId(1), rivalry.new_term));
+    let heal = [HealAll, Watch(40), Auto(0, false), Auto(1, false), Watch(20)];
+    let (visitor, _) = expect_no_contradiction(&[&rivals[..], &heal].concat());
+    assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
+}
+
+#[test]
+fn wipes_of_a_whole_side_show_no_contradiction() {
+    use Action::{CutForMe, HealAll, PressButton, Reinstall, Watch};
+    // A message that is under way brings the wiped entries back.
+    let diverge = [CutForMe, Watch(15), Watch(30), Reinstall(1, 1), Watch(27), PressButton, Watch(10), CutForMe];
+    expect_no_contradiction(&[&diverge[..], &[Watch(35), Reinstall(2, 4), HealAll, Watch(35)]].concat());
+    // A key's owner coordinates nothing until it has caught up.
+    expect_no_contradiction(&[database("pnuts"), CutForMe, Reinstall(1, 4)]);
+    // Nor do fallback nodes fill in for replicas that are up, but decline what is forwarded to them.
+    let fast = Action::Change(Change::Class(Class::ALL[3]));
+    expect_no_contradiction(&[Reinstall(1, 4), database("riak"), fast, CutForMe]);
+}
+
+#[test]
+fn a_wiped_node_is_not_said_to_hold_the_counter() {
+    use Action::{Auto, Reinstall, Watch};
+    let wipe = [database("single-server"), Auto(0, false), Auto(1, false), Watch(10), Reinstall(0, 1), Watch(90)];
+    assert!(expect_no_contradiction(&wipe).1.has_seen("EmptyReplicas"));
+}
