@@ -106,7 +106,8 @@ impl<'a> StoryNarrator<'a> {
         if self.events_of(news).find_map(reported).is_some_and(|(op, _)| !lost_writes(self.playback).contains(&op)) {
             return false;
         }
-        if self.events_of(news).any(is_quorum_count) && self.has_intervention_after(news) {
+        let is_about_sides = news.rank == Rank::Quorum && self.playback.session().scenario().counter.is_some();
+        if (is_about_sides || self.events_of(news).any(is_quorum_count)) && self.has_intervention_after(news) {
             return false;
         }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));

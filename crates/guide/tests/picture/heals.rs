@@ -2,10 +2,11 @@
 
 use netsplit_guide::story::statement::{DeposedLog, LossCause, LwwMerge, Recovery};
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_protocols::raft::node::{Raft, RaftNote};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
-use netsplit_sim::sim::{Command, NodeStatus, Outcome};
+use netsplit_sim::sim::{Command, Kind, NodeStatus, Outcome, TraceCursor};
 
 use super::narration::{has_rule, is_calm};
 use super::page::{Checks, Page, Verdict};
@@ -66,7 +67,20 @@ pub(super) fn stepped_down(page: &Page<'_>, node: NodeId, leader: NodeId, term: 
     let is_drawn =
         logs.is_none_or(|it| it.requests.len() <= it.own.len() || it.own.iter().any(|cell| cell.text == "…"));
     let is_reported = is_reported && (is_drawn || page.truth.leads_in(node).is_none());
-    follows(&next) && truth.leads_in(leader) == Some(term) && is_reported
+    follows(&next)
+        && truth.leads_in(leader) == Some(term)
+        && is_reported
+        && deposing_term(&next, node).is_none_or(|it| it == term)
+}
+
+/// The term that ended a Raft node's latest time as leader.
+fn deposing_term(session: &Session, leader: NodeId) -> Option<u64> {
+    let (trace, mut cursor) = (session.cluster().downcast::<Raft>()?.trace(), TraceCursor::default());
+    std::iter::from_fn(|| trace.read_next(&mut cursor)).fold(None, |found, record| match record.kind {
+        Kind::Note { node, note: RaftNote::BecameLeader { .. } } if node == leader => None,
+        Kind::Note { node, note: RaftNote::SteppedDown { term, .. } } if node == leader => found.or(Some(term.0)),
+        _ => found,
+    })
 }
 
 /// A partition has only healed if there was one before the visitor's last command, other than a request.

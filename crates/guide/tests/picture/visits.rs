@@ -284,3 +284,13 @@ fn adds_stay_at_risk_when_the_new_primary_crashes() {
     assert!(before.score().writes_at_risk > 0);
     assert_eq!(after.score().writes_at_risk, before.score().writes_at_risk);
 }
+
+#[test]
+fn a_leader_that_a_candidate_has_deposed_is_not_said_to_have_seen_the_next_leaders_term() {
+    use Action::{CutForMe, HealAll, TogglePause, Watch};
+    let cut = vec![Action::Change(Change::Protocol(Protocol::Raft)), CutForMe, Watch(40)];
+    let new = expect_no_contradiction(&cut).0.frame().mechanisms.rivalry.expect("it has failed over").new;
+    let heal = vec![TogglePause(new.slot() as u8), Watch(40), HealAll, Watch(20), Watch(20)];
+    let (visitor, checks) = expect_no_contradiction(&[cut, heal].concat());
+    assert!(visitor.has_late_acknowledgement() && !checks.has_seen("SteppedDown"));
+}

@@ -14,6 +14,8 @@ pub(crate) struct DeposedLeader<'a> {
     pub(crate) node: NodeId,
     /// The term in which it led.
     pub(crate) old_term: u64,
+    /// The term that has deposed it.
+    pub(crate) term: u64,
     pub(crate) when: TracePoint,
     /// The node whose message had the later term.
     pub(crate) sender: Option<NodeId>,
@@ -47,26 +49,28 @@ impl<'a> DeposedLeader<'a> {
         recent_heal(index, when.at)?;
         let events = index.key_events()[index.first_event_at(when.at)..].iter();
         let mut own = events.take_while(|event| event.when <= when).filter(|event| event.when == when);
-        let (node, old_term, sender) = own.find_map(|event| match event.kind {
-            KeyEventKind::StepsDown { node, was_term, why: StepDownCause::NewerTerm(sender), .. } => {
-                Some((node, was_term, sender))
+        let (node, old_term, term, sender) = own.find_map(|event| match event.kind {
+            KeyEventKind::StepsDown { node, was_term, term, why: StepDownCause::NewerTerm(sender), .. } => {
+                Some((node, was_term, term, sender))
             }
             _ => None,
         })?;
         let successor = index.leadership_spans().iter().rfind(|span| {
             let is_open = span.from < when && span.until.is_none_or(|until| until > when);
-            span.role == LeadershipRole::Leader && span.term > old_term && is_open
+            span.role == LeadershipRole::Leader && span.term == term && is_open
         })?;
         if index.cut_links_at(when.record).contains(&(successor.node.into(), node.into())) {
             return None;
         }
-        let is_soon = |at: TracePoint| at >= when && at.at <= when.at + SHOWN_FOR;
+        // What a still later leader does to its log is no part of this step-down.
+        let next = index.leadership_spans().iter().find(|it| it.role == LeadershipRole::Leader && it.from > when);
+        let is_soon = |at: TracePoint| at >= when && at.at <= when.at + SHOWN_FOR && next.is_none_or(|it| at < it.from);
         let loss = index.losses().iter().find(|loss| loss.node == node && !loss.by_crash && is_soon(loss.when));
         let loss = loss.filter(|loss| loss.entries.iter().all(|lost| lost.entry.term <= old_term));
         let (commits, since) = (index.commit_indexes(), loss.map_or(when, |loss| loss.when));
         let later = commits[commits.partition_point(|(at, ..)| *at < since)..].iter();
         let commit = later.take_while(|(at, ..)| is_soon(*at)).find(|(_, by, _)| *by == node);
-        Some(Self { node, old_term, when, sender, loss, caught_up: commit.map(|(at, ..)| at.at) })
+        Some(Self { node, old_term, term, when, sender, loss, caught_up: commit.map(|(at, ..)| at.at) })
     }
 
     /// The instant of [`Beat::Discards`], if any entries conflict.

@@ -56,7 +56,8 @@ fn abridged(entries: &[LogCell]) -> Vec<LogCell> {
 /// The step-down that is under way at the cursor, if any.
 pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
     let Pause::StepDown(deposed, beat) = now.playback.pause_at_cursor()? else { return None };
-    let (node, (term, leader)) = (deposed.node, now.leaders().max().filter(|it| it.1 != deposed.node)?);
+    let (node, (term, leader)) =
+        (deposed.node, now.leaders().max().filter(|it| it.0 == deposed.term && it.1 != deposed.node)?);
     // If the new leader has stopped, the old one soon campaigns again.
     let own = now.frame.node(node)?;
     let is_about_to = beat == Beat::Discards && own.term == Some(deposed.old_term);
