@@ -51,6 +51,13 @@ impl Wording<'_> {
             Some(name) if merge.is_everywhere => {
                 format!("{name}’s timestamp is later, so every replica keeps {} {value}.", possessive(&name))
             }
+            // A replica that still holds the loser can add to it, and that sum would win.
+            Some(name) if merge.lost.is_empty() && self.scenario().counter.is_some() => {
+                format!(
+                    "{name}’s timestamp is later, so {} {value} wins wherever these two versions meet.",
+                    possessive(&name)
+                )
+            }
             Some(name) => format!("{name}’s timestamp is later, so {} {value} wins.", possessive(&name)),
             None => format!("The {value} has the later timestamp, so it wins."),
         };

@@ -164,3 +164,12 @@ fn replicas_that_lack_links_within_their_side_are_not_said_to_write() {
     let told = expect_no_contradiction(&[&cut[..], &[TogglePause(2)]].concat()).0.statements();
     assert_eq!(told[0], Statement::State(ClusterState::Groups(3)));
 }
+
+#[test]
+fn an_add_that_another_has_overwritten_is_at_risk_while_a_paused_replica_holds_it() {
+    use Action::{HealAll, Send, TogglePause, Watch};
+    let heal = vec![TogglePause(1), HealAll, Send(1, 5), Watch(1)];
+    let actions = [quiet_partition(Conflicts::LastWriterWins), adds(&[(0, 1)]), heal].concat();
+    let score = expect_no_contradiction(&actions).0.score();
+    assert_eq!((score.writes_at_risk, score.lost_writes.count), (1, 0));
+}

@@ -195,6 +195,7 @@ impl ReplicaTracker {
             // A replica notes no merge when a client's write replaces its version.
             if let Some(replaced) = replaced.filter(|_| is_write) {
                 self.report_if_last_copy(key, replaced, when, tables);
+                self.report_overwritten_sum(key, [replaced, *stamp], when, tables);
             }
         }
     }

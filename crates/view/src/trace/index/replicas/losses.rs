@@ -195,7 +195,7 @@ impl ReplicaTracker {
     }
 
     /// Adds the event for a lost write, if that was acknowledged and hasn't been reported yet.
-    fn report_loss(&mut self, op: OpId, event: ReplicaEvent, when: TracePoint, tables: &mut Tables) {
+    pub(super) fn report_loss(&mut self, op: OpId, event: ReplicaEvent, when: TracePoint, tables: &mut Tables) {
         if is_acknowledged(tables, op) && self.reported_lost.insert(op, ()).is_none() {
             push_event(tables, when, event);
         }

@@ -12,7 +12,7 @@ use super::super::client_history::{
     may_add_element, writer_had_seen,
 };
 use super::super::replica_events::ReplicaEvent;
-use super::super::spans::OperationSpan;
+use super::super::spans::{OperationSpan, TracePoint};
 use super::super::tables::Tables;
 use super::ancestry::Ancestry;
 use super::{LwwWrite, MergeContext, ReplicaTracker, push_event};
@@ -145,6 +145,27 @@ impl ReplicaTracker {
             } else {
                 self.discarded_before_ack.insert(op, kept.clone());
             }
+        }
+    }
+
+    /// Reports the adds in a sum that a concurrent add has replaced at one replica, as a merge would. `stamps` are those of
+    /// the old and the new version.
+    pub(super) fn report_overwritten_sum(
+        &mut self,
+        key: &Key,
+        stamps: [data::LwwTimestamp; 2],
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
+        let is_add =
+            |it: &&LwwWrite| tables.operation(it.op).is_some_and(|it| matches!(it.operation.update, Update::Add(_)));
+        let writes = stamps.map(|stamp| self.lww_writes.get(&(key.clone(), stamp)).filter(is_add));
+        let [Some(loser), winner @ Some(_)] = writes else { return };
+        if self.is_reported(loser.op) || self.survives(loser.op, key, winner) {
+            return;
+        }
+        for op in self.writes_lost_with_sum(key, loser, winner, tables).into_iter().rev().chain([loser.op]) {
+            self.report_loss(op, ReplicaEvent::LostWithSum { op }, when, tables);
         }
     }
 
