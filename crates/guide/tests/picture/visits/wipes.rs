@@ -1,6 +1,6 @@
 //! Visits in which disks are wiped.
 
-use netsplit_guide::setup::Change;
+use netsplit_guide::setup::{Change, Protocol};
 use netsplit_guide::story::statement::Statement;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
@@ -69,4 +69,15 @@ fn a_wiped_node_is_not_said_to_hold_the_counter() {
     use Action::{Auto, Reinstall, Watch};
     let wipe = [database("single-server"), Auto(0, false), Auto(1, false), Watch(10), Reinstall(0, 1), Watch(90)];
     assert!(expect_no_contradiction(&wipe).1.has_seen("EmptyReplicas"));
+}
+
+#[test]
+fn a_heal_does_not_make_a_read_stale_that_lacked_only_wiped_adds() {
+    use Action::{CutForMe, HealAll, Watch, Wipe};
+    let backup = Action::Change(Change::Protocol(Protocol::Backup));
+    let wiped = [backup, CutForMe, Watch(60), Wipe(2), Wipe(3), Wipe(4), Watch(40)];
+    let score = |rest: &[Action]| expect_no_contradiction(&[&wiped[..], rest].concat()).0.score();
+    let (before, after) = (score(&[]), score(&[HealAll]));
+    assert!(before.lost_writes.count > 0);
+    assert_eq!(after.stale_reads.count, before.stale_reads.count);
 }

@@ -51,7 +51,9 @@ fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMa
     };
     let mut lost: BTreeMap<OpId, RecordId> = index.stranded_writes(records).filter_map(given_up).collect();
     for event in index.key_events().iter().take_while(|event| event.when.record.0 < records) {
-        let mut add = |op: OpId| _ = lost.entry(op).or_insert(event.when.record);
+        // A stranded write's last copy can be wiped before its partition ends.
+        let record = event.when.record;
+        let mut add = |op: OpId| _ = lost.entry(op).and_modify(|at| *at = record.min(*at)).or_insert(record);
         match &event.kind {
             KeyEventKind::Replica(ReplicaEvent::Restored { op }) => _ = lost.remove(op),
             KeyEventKind::Replica(it) => reported_loss(it).into_iter().for_each(|(op, _)| add(op)),
@@ -93,8 +95,10 @@ fn acknowledged_at(request: &OperationSpan, records: u64) -> Option<RecordId> {
 /// The requests that precede an acknowledged one in the log, each with the first such acknowledgement. A replica that has
 /// applied a request has applied all that precede it.
 fn implied_by_the_log(index: &TraceIndex, lost: &BTreeMap<OpId, RecordId>, records: u64) -> BTreeMap<OpId, RecordId> {
+    let was_committed =
+        |op: &OpId| index.operation(*op).and_then(|it| it.committed).is_some_and(|it| it.record.0 < records);
     // Otherwise the commits of different terms may belong to different histories.
-    let has_one_history = !index.is_primary_backup() && lost.is_empty();
+    let has_one_history = !index.is_primary_backup() && !lost.keys().any(was_committed);
     let commits = &index.commits()[..index.commits().partition_point(|commit| commit.when.record.0 < records)];
     let (mut implied, mut first) = (BTreeMap::new(), None::<(RecordId, u64)>);
     for commit in commits.iter().rev() {
