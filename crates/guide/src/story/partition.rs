@@ -5,7 +5,9 @@ use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, has_forecast, reaches_majority};
+use netsplit_view::panels::partition_preview::{
+    AvailabilityRule, Forecast, has_forecast, reaches_majority, unreliable_link,
+};
 use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
@@ -52,8 +54,7 @@ impl Situation<'_> {
         let answers =
             |node: NodeId| !recovering.contains(node) && self.frame.node(node).is_some_and(NodeFrame::is_running);
         let is_available = is_available && self.frame.sides.iter().all(|side| side.nodes.iter().any(answers));
-        let panel = self.describe_sides(&rules, is_available);
-        if self.has_forked() { panel } else { self.pacelc_in_partition(panel, is_available) }
+        self.pacelc_in_partition(self.describe_sides(&rules, is_available), is_available)
     }
 
     /// What the sides of a partition can do. `is_available` says whether every node answers on its own.
@@ -64,8 +65,9 @@ impl Situation<'_> {
         let majorities = self.frame.sides.iter().filter(|side| side.has_quorum()).count();
         if !self.frame.nodes.iter().any(NodeFrame::is_running) || self.frame.has_counter && !has_forecast(self.playback)
         {
-            let state = Statement::State(ClusterState::of(self.frame));
-            return StoryPanel::of(vec![state]).offering(heal.map(StoryChoice::Optional));
+            let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
+            statements.extend(unreliable_link(self.playback).map(|(one, other)| Statement::UnreliableLink(one, other)));
+            return StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional));
         }
         if *rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {
             return self.partitioned_by_majority(what_if.or(heal).map(StoryChoice::Main));

@@ -30,6 +30,8 @@ pub enum Statement {
     HowToPartition,
     /// Cutting this one link would partition the network.
     LastLink(NodeId, NodeId),
+    /// This link isn't cut, but it is slow, loses many messages or flaps.
+    UnreliableLink(NodeId, NodeId),
     /// This client's links to all nodes are cut.
     ClientCutOff(ClientId),
     /// A client's link to this node on its own side is cut. That link isn't drawn.

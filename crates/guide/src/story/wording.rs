@@ -81,6 +81,7 @@ impl<'a> Wording<'a> {
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
+            Statement::UnreliableLink(one, other) => partitions::unreliable_link(*one, *other),
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
             Statement::ClientLinkCut(client, node) => self.client_link_cut(*client, *node),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
@@ -130,9 +131,7 @@ impl<'a> Wording<'a> {
             Statement::Event(caption) => {
                 Words::headline(&with_key_labels(&caption.text, &self.scenario().story.things))
             }
-            Statement::ValuesMeet([one, other]) => {
-                Words::headline(&format!("The partition has healed. Now {one} meets {other}."))
-            }
+            Statement::ValuesMeet([one, other]) => partitions::values_meet(one, other),
             Statement::Removed { node, voters } => removed(*node, *voters),
             Statement::WriteLost { write, how, is_still_served: is_served, total } => {
                 self.write_lost(*write, *how, *is_served, *total)

@@ -5,6 +5,7 @@ use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, Purpose, Stream, StreamId, range};
 use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::LinkPatch;
 
 #[derive(Clone, Debug)]
 pub(super) enum Action {
@@ -42,6 +43,8 @@ pub(super) enum Action {
     /// Clicks on the wire between a client and a node.
     ToggleWire(u8, u8),
     CutOneWay(u8, u8),
+    /// Changes the delay or loss of the messages from one node to another.
+    Degrade(u8, u8, LinkPatch),
     /// Drags a node to one of the map's sites.
     Move(u8, u8),
     Change(Change),

@@ -9,6 +9,7 @@ use netsplit_sim::protocol::{AdminCommand, Class};
 use netsplit_sim::sim::{Command, Kind, NodeStatus, Outcome};
 use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::playback::caption::{Caption, Rank};
+use netsplit_view::stage::LinkState;
 use netsplit_view::stage::mechanisms::{RivalryKind, Tally};
 
 use super::page::{Checks, Page, Verdict};
@@ -42,8 +43,15 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 6] =
-        ["Overloaded", "EmptyReplicas", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
+    const RARE: [&str; 7] = [
+        "Overloaded",
+        "EmptyReplicas",
+        "UnreliableLink",
+        "ReadAskedCutOffReplica",
+        "ClientCutOff",
+        "ClientLinkCut",
+        "LogsNotApplied",
+    ];
     kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
@@ -109,6 +117,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
+        Statement::UnreliableLink(one, other) => is_degraded(page, *one, *other),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
         Statement::ClientLinkCut(client, node) => !truth.exchanges_messages(*client, *node),
         Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
@@ -167,6 +176,11 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
     }
+}
+
+/// Whether the stage draws a link as neither sound nor cut.
+fn is_degraded(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
+    page.frame.link(one.into(), other.into()).is_some_and(|it| !matches!(it.state, LinkState::Up | LinkState::Cut))
 }
 
 /// Whether the stage shows that a node has left the cluster, which has fewer voters than nodes.

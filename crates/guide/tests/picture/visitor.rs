@@ -117,6 +117,13 @@ impl Visitor {
         self.observer.check_history(&self.playback, checks)
     }
 
+    /// Makes a visit without checking it, for a protocol whose guarantees the rules can't rely on.
+    pub(super) fn unchecked(actions: &[Action]) -> Self {
+        let (mut visitor, mut none) = (Self::new(), Checks::of_rule(""));
+        assert!(actions.iter().all(|action| visitor.act(action, &mut none).is_ok()));
+        visitor
+    }
+
     /// The stage as it is now.
     pub(super) fn frame(&self) -> StageFrame {
         StageFrame::at_cursor(&self.playback, SeenBy::Observer)
@@ -211,6 +218,9 @@ impl Visitor {
             Action::Wipe(it) => Command::Wipe(node(it)),
             Action::CutOneWay(from, to) if node(from) != node(to) => {
                 Command::Cut(LinkSpec::one_way(node(from), node(to)))
+            }
+            Action::Degrade(from, to, ref patch) => {
+                Command::SetLink { wire: LinkSpec::one_way(node(from), node(to)), patch: patch.clone() }
             }
             Action::Move(moved, to) => {
                 let map = frame.map.as_ref()?;

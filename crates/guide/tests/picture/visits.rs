@@ -6,13 +6,15 @@ mod wipes;
 use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{Distribution, NodeId, SimDuration};
 use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::LinkPatch;
 use netsplit_test_assets::known_systems;
 use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::actions::Action;
 use super::expect_no_contradiction;
+use super::visitor::Visitor;
 
 /// The choice of a database.
 fn database(id: &str) -> Action {
@@ -293,4 +295,31 @@ fn a_leader_that_a_candidate_has_deposed_is_not_said_to_have_seen_the_next_leade
     let heal = vec![TogglePause(new.slot() as u8), Watch(40), HealAll, Watch(20), Watch(20)];
     let (visitor, checks) = expect_no_contradiction(&[cut, heal].concat());
     assert!(visitor.has_late_acknowledgement() && !checks.has_seen("SteppedDown"));
+}
+
+#[test]
+fn a_stale_read_stays_stale_when_an_add_that_was_acknowledged_too_early_is_lost() {
+    use Action::{CutForMe, HealAll, Step, Watch};
+    // Some of these cuts leave Bob without the result of an add that was committed, and that hides what his read lacks.
+    for events in (0..40).step_by(4) {
+        let rule = Action::Setting("acknowledge_before_replicating".to_owned(), "on");
+        let cut = [rule, Step(events), CutForMe, Watch(36)];
+        let score = |rest: &[Action]| Visitor::unchecked(&[&cut[..], rest].concat()).score();
+        let (before, after) = (score(&[]), score(&[HealAll, Watch(30), Watch(20)]));
+        assert!(before.stale_reads.count > 0 && after.lost_writes.count > 0, "{events}: {before:?}, {after:?}");
+        assert!(after.stale_reads.count >= before.stale_reads.count, "{events}: {before:?}, {after:?}");
+    }
+}
+
+#[test]
+fn a_side_whose_links_are_too_slow_or_lossy_is_not_said_to_write() {
+    use Action::{CutForMe, Degrade, Quorums, Watch};
+    let slow = LinkPatch { delay: Some(Distribution::Constant(SimDuration::from_secs(1))), ..LinkPatch::default() };
+    for patch in [slow, LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() }] {
+        for set_up in [vec![], vec![Action::Change(Change::Mode(Mode::Ap)), Quorums(5, 1, 3)]] {
+            let faults = vec![Degrade(3, 2, patch.clone()), Degrade(3, 4, patch.clone()), CutForMe, Watch(40)];
+            let (visitor, checks) = expect_no_contradiction(&[set_up, faults].concat());
+            assert!(checks.has_seen("UnreliableLink") && visitor.frame().mechanisms.side_tallies.is_empty());
+        }
+    }
 }

@@ -10,13 +10,19 @@ pub use forecast::{Forecast, PrimaryLimit};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
 use netsplit_session::lesson::System;
-use netsplit_sim::base::{NodeId, NodeSet, SimTime, sort_by_key};
+use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime, sort_by_key};
+use netsplit_sim::sim::{Link, LinkHealth};
 
 use crate::playback::Playback;
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
 use election::leaders;
 use replicas::SideConnectivity;
+
+/// The loss from which about every fifth round trip fails.
+const HEAVY_LOSS_PPM: u32 = 100_000;
+/// The delay from which a round trip takes as long as an election timeout in the playground.
+const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
 /// The most instructive partition to suggest: the leader is cut off in the largest possible minority. On a map,
 /// that minority is the west or the east. An existing partition is suggested unchanged.
@@ -68,7 +74,7 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
 }
 
 /// Whether an [`AvailabilityRule`] tells what the sides of a scenario's cluster can do. None does with a broken safety rule,
-/// after logs have forked, or where the nodes that elect a primary aren't those that a write waits for.
+/// after logs have forked, with an unreliable link, or where the nodes that elect a primary aren't those that a write waits for.
 #[must_use]
 pub fn has_forecast(playback: &Playback) -> bool {
     let scenario = playback.session().scenario();
@@ -81,6 +87,19 @@ pub fn has_forecast(playback: &Playback) -> bool {
     scenario.system.switched_off().is_empty()
         && !is_unusual
         && !playback.trace_index().has_forked(playback.records_at_cursor())
+        && unreliable_link(playback).is_none()
+}
+
+/// A link between two nodes of a shared counter that isn't cut, but may keep a quorum from answering in time.
+#[must_use]
+pub fn unreliable_link(playback: &Playback) -> Option<(NodeId, NodeId)> {
+    playback.session().scenario().counter.as_ref()?;
+    let is_unreliable = |link: &Link| {
+        let is_degraded = link.settings().loss_ppm >= HEAVY_LOSS_PPM || link.settings().delay.median() >= LONG_DELAY;
+        link.health() != LinkHealth::Cut && (is_degraded || link.is_flapping())
+    };
+    let mut links = playback.session().cluster().links().into_iter().filter(|(.., link)| is_unreliable(link));
+    links.find_map(|(from, to, _)| from.min(to).node().zip(from.max(to).node()))
 }
 
 /// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge

@@ -32,6 +32,7 @@ use crate::stage::screen_reader_summary::summarize_stage;
 use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
+use crate::panels::partition_preview::unreliable_link;
 use crate::playback::Playback;
 use crate::stage::{DisplayRole, Hue, SeenBy, StageFrame};
 use crate::text::describe::Names;
@@ -259,10 +260,10 @@ impl<'a> Now<'a> {
         self.frame.has_counter && self.index.has_forked(self.records)
     }
 
-    /// Whether the user has switched off a safety rule or forked the logs, so that a side's size doesn't say what it can do.
-    fn is_protocol_broken(&self) -> bool {
+    /// Whether a side's size doesn't say what it can do, because of a broken safety rule, forked logs or an unreliable link.
+    fn is_unpredictable(&self) -> bool {
         let is_rule_off = !self.playback.session().scenario().system.switched_off().is_empty();
-        self.frame.has_counter && is_rule_off || self.has_forked()
+        self.frame.has_counter && is_rule_off || self.has_forked() || unreliable_link(self.playback).is_some()
     }
 
     /// Whether a point in the trace lies before the playback cursor.

@@ -88,12 +88,14 @@ impl<'a> Wording<'a> {
     }
 
     pub(super) fn committed_after_timeout(&self, adds: &[OpId]) -> Words {
-        let (whose, was) = (capitalize(&self.whose_adds(adds)), if adds.len() == 1 { "was" } else { "were" });
+        let (whose, has) = (capitalize(&self.whose_adds(adds)), if adds.len() == 1 { "has" } else { "have" });
         if adds.iter().any(|add| self.request(*add).is_interrupted) {
-            return Words::detail(&format!("{whose} got no result, but {was} committed later."));
+            return Words::detail(&format!("{whose} got no result, but {has} just been committed."));
         }
-        Words::detail(&format!("{whose} timed out, but {was} committed later. A timeout leaves the outcome unknown."))
-            .with_gist(&format!("{whose} committed after timing out."))
+        Words::detail(&format!(
+            "{whose} timed out, but {has} just been committed. A timeout leaves the outcome unknown."
+        ))
+        .with_gist(&format!("{whose} timed out, yet just committed."))
     }
 
     pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool, total: usize) -> Words {

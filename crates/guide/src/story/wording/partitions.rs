@@ -191,3 +191,12 @@ pub(super) fn healed(replicas_differ: bool) -> Words {
 pub(super) fn healed_with_fault(fault: ClusterState) -> Words {
     Words::new("The partition has healed.", &format!("No link between nodes is cut any more. {fault}"))
 }
+
+pub(super) fn values_meet(one: &str, other: &str) -> Words {
+    Words::headline(&format!("The partition has healed. Now {one} meets {other}."))
+}
+
+pub(super) fn unreliable_link(one: NodeId, other: NodeId) -> Words {
+    let link = format!("{one}–{other} is slow or drops messages");
+    Words::detail(&format!("{link}, so a request that needs this link can time out.")).with_gist(&format!("{link}."))
+}

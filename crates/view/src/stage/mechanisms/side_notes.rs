@@ -55,7 +55,7 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
                 Some(note(format!("{new} has taken over"), String::new()))
             }
-            _ if now.is_protocol_broken() => {
+            _ if now.is_unpredictable() => {
                 let running = side.nodes.intersection(now.frame.nodes_where(NodeFrame::is_running)).len();
                 (running > 0).then(|| note(format!("{running} of {}", now.frame.nodes.len()), " nodes".to_owned()))
             }

@@ -77,7 +77,7 @@ impl SideTally {
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
         match self.obstacle {
-            Some(Obstacle::Election) => (format!("{count}: majority"), "needs an election".to_owned(), Tone::Wait),
+            Some(Obstacle::Election) => (format!("{count}: majority"), "no leader reaches it".to_owned(), Tone::Wait),
             Some(Obstacle::CatchUp) => (title, "wiped, catching up".to_owned(), Tone::Wait),
             None => (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait }),
         }
@@ -96,7 +96,7 @@ impl SideTally {
 pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTally> {
     let config = now.playback.session().cluster().downcast::<Leaderless>().map(|world| world.protocol());
     if now.index.is_primary_backup()
-        || now.is_protocol_broken()
+        || now.is_unpredictable()
         || config.is_some_and(|it| it.one_owner || it.sloppy && usize::from(it.n) < now.frame.nodes.len())
     {
         return Vec::new();

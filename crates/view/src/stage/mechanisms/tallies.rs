@@ -121,7 +121,7 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
         }
         let can_elect = sides.get(at).is_none_or(Side::has_quorum);
         let elections = if can_elect { election_tallies(now, *group) } else { Vec::new() };
-        if elections.is_empty() && sides.len() == MAX_TALLIES && !now.is_protocol_broken() {
+        if elections.is_empty() && sides.len() == MAX_TALLIES && !now.is_unpredictable() {
             tallies.extend(reach_tally(now, &sides[at]));
         }
         tallies.extend(elections.into_iter().take(if groups.len() == 1 { MAX_TALLIES } else { 1 }));
