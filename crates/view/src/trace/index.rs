@@ -167,6 +167,11 @@ impl TraceIndex {
         open.map(|write| (write.op, write.from))
     }
 
+    /// The writes that were stranded before a record, and that no log had any more.
+    pub(crate) fn vanished_writes(&self, before: u64) -> impl Iterator<Item = OpId> {
+        self.tables.stranded.iter().filter(move |it| it.from.record.0 < before && !it.is_in_a_log).map(|it| it.op)
+    }
+
     /// The discarded adds that a replica still held when a read ended before a record. Each comes with the end of the
     /// first read at which none did, if there has been one.
     pub(crate) fn held_adds(&self, before: u64) -> impl Iterator<Item = (OpId, Option<RecordId>)> {

@@ -72,12 +72,15 @@ fn a_wiped_node_is_not_said_to_hold_the_counter() {
 }
 
 #[test]
-fn a_heal_does_not_make_a_read_stale_that_lacked_only_wiped_adds() {
-    use Action::{CutForMe, HealAll, Watch, Wipe};
-    let backup = Action::Change(Change::Protocol(Protocol::Backup));
-    let wiped = [backup, CutForMe, Watch(60), Wipe(2), Wipe(3), Wipe(4), Watch(40)];
-    let score = |rest: &[Action]| expect_no_contradiction(&[&wiped[..], rest].concat()).0.score();
-    let (before, after) = (score(&[]), score(&[HealAll]));
-    assert!(before.lost_writes.count > 0);
-    assert_eq!(after.stale_reads.count, before.stale_reads.count);
+fn a_read_that_lacks_only_wiped_adds_is_not_stale() {
+    use Action::{Auto, CutForMe, Read, Send, Step, Watch, Wipe};
+    let failover = [Action::Change(Change::Protocol(Protocol::Backup)), Auto(0, false), Auto(1, false), Watch(4)];
+    // At some of these instants, a message still carries the add.
+    let losses = (0..40).filter(|events| {
+        let wipe = [CutForMe, Watch(40), Send(1, 5), Step(*events), Wipe(2), Wipe(3), Wipe(4), Watch(4)];
+        let score = expect_no_contradiction(&[&failover[..], &wipe, &[Read(0), Watch(4)]].concat()).0.score();
+        assert_eq!(score.stale_reads.count, 0, "{events}");
+        score.lost_writes.count > 0
+    });
+    assert!(losses.count() > 0, "the add was never acknowledged");
 }

@@ -44,16 +44,16 @@ impl RunningSums {
 fn lost_writes(index: &TraceIndex, scenario: &Scenario, records: u64) -> BTreeMap<OpId, RecordId> {
     // While a backup that is cut off goes on serving a stranded write, that is only at risk.
     let backups_serve = matches!(&scenario.system, System::Backup(it) if it.reads != ReadRouting::Primary);
+    let may_be_served = backups_serve && scenario.counter.is_some();
+    let vanished: BTreeSet<OpId> = index.vanished_writes(records).collect();
     let mut heals: BTreeMap<RecordId, Option<RecordId>> = BTreeMap::new();
-    let given_up = |(op, from): (OpId, TracePoint)| match backups_serve && scenario.counter.is_some() {
+    let given_up = |(op, from): (OpId, TracePoint)| match may_be_served && !vanished.contains(&op) {
         true => heals.entry(from.record).or_insert_with(|| end_of_partition(index, from, records)).map(|at| (op, at)),
         false => Some((op, from.record)),
     };
     let mut lost: BTreeMap<OpId, RecordId> = index.stranded_writes(records).filter_map(given_up).collect();
     for event in index.key_events().iter().take_while(|event| event.when.record.0 < records) {
-        // A stranded write's last copy can be wiped before its partition ends.
-        let record = event.when.record;
-        let mut add = |op: OpId| _ = lost.entry(op).and_modify(|at| *at = record.min(*at)).or_insert(record);
+        let mut add = |op: OpId| _ = lost.entry(op).or_insert(event.when.record);
         match &event.kind {
             KeyEventKind::Replica(ReplicaEvent::Restored { op }) => _ = lost.remove(op),
             KeyEventKind::Replica(it) => reported_loss(it).into_iter().for_each(|(op, _)| add(op)),

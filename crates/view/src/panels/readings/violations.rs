@@ -86,7 +86,9 @@ pub(super) fn find_lost_writes(run: &RunPrefix<'_>) -> Vec<LostWrite> {
         }
     }
     let stranded = stranded.into_iter().filter_map(|(op, at)| Some((run.trace_index.operation(op)?, at)));
-    lost.extend(stranded.map(|(op_span, at)| LostWrite::new(run, op_span, LossKind::Stranded, at)));
+    let vanished: Vec<_> = run.trace_index.vanished_writes(run.record_count).collect();
+    let kind = |op| if vanished.contains(&op) { LossKind::Gone } else { LossKind::Stranded };
+    lost.extend(stranded.map(|(op_span, at)| LostWrite::new(run, op_span, kind(op_span.op), at)));
     netsplit_sim::base::sort_by_key(&mut lost, |write| write.at);
     let events = if run.scenario.system.locks().is_some() { run.trace_index.key_events() } else { &[] };
     for event in events.iter().take_while(|event| run.contains(event.when.record)) {

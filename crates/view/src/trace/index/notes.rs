@@ -261,7 +261,7 @@ impl Indexer {
             if let Some(op) = lost.entry.request.map(|it| it.op).filter(|_| is_carried) {
                 lost.is_gone = false;
                 if !tables.stranded.iter().any(|it| it.op == op && it.until.is_none()) {
-                    tables.stranded.push(StrandedWrite { op, from: when, until: None });
+                    tables.stranded.push(StrandedWrite { op, from: when, until: None, is_in_a_log: false });
                 }
             }
         }

@@ -17,6 +17,8 @@ pub(crate) struct StrandedWrite {
     pub(crate) from: TracePoint,
     /// When a node that has it was elected after all.
     pub(crate) until: Option<TracePoint>,
+    /// Whether some log still had it at `from`. Otherwise at most a message did.
+    pub(crate) is_in_a_log: bool,
 }
 
 impl Indexer {
@@ -34,7 +36,7 @@ impl Indexer {
             return;
         }
         if write.is_some_and(|write| self.is_in_no_log(write, tables)) {
-            tables.stranded.push(StrandedWrite { op, from: when, until: None });
+            tables.stranded.push(StrandedWrite { op, from: when, until: None, is_in_a_log: false });
         } else if self.has_leader() {
             self.find_stranded_writes(when, tables);
         }
@@ -89,6 +91,6 @@ impl Indexer {
             }
         }
         let new = missing.into_iter().filter(|op| !held.contains(op));
-        tables.stranded.extend(new.map(|op| StrandedWrite { op, from: when, until: None }));
+        tables.stranded.extend(new.map(|op| StrandedWrite { op, from: when, until: None, is_in_a_log: true }));
     }
 }
