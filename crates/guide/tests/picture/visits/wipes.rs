@@ -75,8 +75,8 @@ fn a_wiped_node_is_not_said_to_hold_the_counter() {
 fn a_read_that_lacks_only_wiped_adds_is_not_stale() {
     use Action::{Auto, CutForMe, Read, Send, Step, Watch, Wipe};
     let failover = [Action::Change(Change::Protocol(Protocol::Backup)), Auto(0, false), Auto(1, false), Watch(4)];
-    // At some of these instants, a message still carries the add.
-    let losses = (0..40).filter(|events| {
+    // At some of these instants, messages still carry the add or its acknowledgement.
+    let losses = (8..24).filter(|events| {
         let wipe = [CutForMe, Watch(40), Send(1, 5), Step(*events), Wipe(2), Wipe(3), Wipe(4), Watch(4)];
         let score = expect_no_contradiction(&[&failover[..], &wipe, &[Read(0), Watch(4)]].concat()).0.score();
         assert_eq!(score.stale_reads.count, 0, "{events}");

@@ -46,6 +46,11 @@ impl Indexer {
     fn is_in_no_log(&self, write: &OperationSpan, tables: &Tables) -> bool {
         // What a deposed primary takes is never recorded as committed.
         let Some(committed) = write.committed else {
+            // A wipe records no loss of an entry whose acknowledgement is still on its way.
+            if self.has_wiped_disk && self.is_primary_backup {
+                let mut entries = self.nodes.iter().flat_map(|state| state.log.entries().iter_back());
+                return !entries.any(|entry| entry.request.is_some_and(|it| it.op == write.op));
+            }
             let is_last_attempt = |it: RequestId| it.op == write.op && usize::from(it.attempt) == write.attempts.len();
             let mut losses = tables.losses.iter().rev().take_while(|loss| loss.when.record > write.record);
             return losses
