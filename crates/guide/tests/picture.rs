@@ -6,6 +6,7 @@
 mod actions;
 mod future;
 mod heals;
+mod majorities;
 mod narration;
 mod page;
 mod partitions;

@@ -5,9 +5,9 @@ use std::time::Duration;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::hands::manual_value;
-use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
-use netsplit_sim::sim::{Command, LinkSpec, Site};
+use netsplit_sim::sim::{Command, Site};
 use netsplit_view::stage::client_cards::{WriteKind, form_key};
 use netsplit_view::stage::network_edits;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
@@ -46,13 +46,6 @@ pub(crate) fn toggle_crash(run_state: RunState, node: NodeId) {
 pub(crate) fn toggle_freeze(run_state: RunState, node: NodeId) {
     let is_paused = run_state.frame.read_untracked().node(node).is_some_and(|frame| frame.is_paused);
     run_state.apply(&if is_paused { Command::Resume(node) } else { Command::Pause(node) });
-}
-
-/// Makes a link flap: it stays up for 650 ms and down for 450 ms on average, and never less than 50 ms.
-pub(crate) fn flap(run_state: RunState, from: Endpoint, to: Endpoint) {
-    // `mean` is added to `min`.
-    let some = |ms| Distribution::Exponential { min: SimDuration::from_millis(50), mean: SimDuration::from_millis(ms) };
-    run_state.apply(&Command::Flap { wire: LinkSpec::both(from, to), up: some(600), down: some(400) });
 }
 
 /// How long the stage shows what a move on the map has changed, unless the user intervenes again first.

@@ -106,7 +106,8 @@ impl<'a> StoryNarrator<'a> {
         if self.events_of(news).find_map(reported).is_some_and(|(op, _)| !lost_writes(self.playback).contains(&op)) {
             return false;
         }
-        let is_about_sides = news.rank == Rank::Quorum && self.playback.session().scenario().counter.is_some();
+        let is_about_sides = (news.rank == Rank::Quorum || news.subject == CaptionSubject::Intervention)
+            && self.playback.session().scenario().counter.is_some();
         if (is_about_sides || self.events_of(news).any(is_quorum_count)) && self.has_intervention_after(news) {
             return false;
         }

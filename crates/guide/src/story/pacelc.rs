@@ -5,7 +5,7 @@ use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{Endpoint, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
-use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, PrimaryLimit, unreliable_link};
+use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, PrimaryLimit, is_predictable};
 use netsplit_view::panels::timeline::find_bad_responses;
 use netsplit_view::stage::{DisplayRole, NodeFrame};
 use netsplit_view::trace::sides::Side;
@@ -46,8 +46,7 @@ impl Situation<'_> {
         let scenario = self.scenario();
         let class =
             scenario.system.class(scenario.world.nodes).filter(|_| switch_position(scenario) == Some(Mode::Pacelc));
-        let is_predictable = || !self.has_forked() && unreliable_link(self.playback).is_none();
-        let Some(class) = class.filter(|_| is_predictable()) else { return panel };
+        let Some(class) = class.filter(|_| is_predictable(self.playback)) else { return panel };
         let raft = scenario.system.as_raft();
         let forecast = Forecast::of(self.frame, &AvailabilityRule::from_cluster(self.playback.session().cluster()));
         let has_quorum = self.frame.sides.iter().any(Side::has_quorum);

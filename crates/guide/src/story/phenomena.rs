@@ -77,9 +77,11 @@ impl Situation<'_> {
             .map(|it| it.iter().map(ToString::to_string).collect())
     }
 
-    /// The values of the running replica that holds the most.
+    /// The values of the running replica that holds the most. Among equals, it is one with the merge card's result.
     pub(super) fn most_siblings(&self) -> Vec<String> {
-        self.held_values().max_by_key(Vec::len).unwrap_or_default()
+        let result = self.frame.mechanisms.merge.as_ref().map_or("", |merge| &merge.result);
+        let is_on_card = |values: &[String]| values.iter().all(|value| result.split(" | ").any(|it| it == value));
+        self.held_values().max_by_key(|values| (values.len(), is_on_card(values))).unwrap_or_default()
     }
 
     /// A merge of two lists into their union, which undoes a removal on either side.

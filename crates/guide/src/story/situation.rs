@@ -4,11 +4,12 @@
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
+use netsplit_view::panels::partition_preview::{unreliable_link, unreliable_links};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::mechanisms::TallyState;
-use netsplit_view::stage::{DisplayRole, NodeFrame, StageFrame};
+use netsplit_view::stage::{DisplayRole, LinkState, NodeFrame, StageFrame};
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, OutageKind, TracePoint};
 
 use super::demo::{Demo, is_home, is_playground};
@@ -141,9 +142,9 @@ impl<'a> Situation<'a> {
         if self.frame.mechanisms.merge.is_none() && !self.frame.mechanisms.is_for_one_instant() {
             panel.statements.extend(self.frame.last_link.map(|(one, other)| Statement::LastLink(one, other)));
             panel.statements.extend(self.late_commits());
-            panel
-                .statements
-                .extend(self.cut_off_client().or_else(|| self.cut_client_link()).or_else(|| self.unapplied_logs()));
+            let wire =
+                self.unreliable_client_link().or_else(|| self.cut_off_client()).or_else(|| self.cut_client_link());
+            panel.statements.extend(wire.or_else(|| self.unapplied_logs()));
             // With the offer to cut, a phone has no room to name the link.
             if panel.statements.iter().any(|it| matches!(it, Statement::ClientLinkCut(..))) {
                 let cuts = panel.choices.iter_mut().filter(|it| **it == StoryChoice::Main(StoryAction::Partition));
@@ -184,6 +185,16 @@ impl<'a> Situation<'a> {
         let adds: Vec<_> = recent.filter(|it| !it.operation.update.is_read()).filter(is_late).map(|it| it.op).collect();
         let is_raft = self.scenario().system.as_raft().is_some();
         (self.frame.has_counter && is_raft && !adds.is_empty()).then_some(Statement::CommittedAfterTimeout(adds))
+    }
+
+    /// An unreliable link of a client that is using it, or finds it down. The stage draws it like any other.
+    fn unreliable_client_link(&self) -> Option<Statement> {
+        unreliable_links(self.playback).find_map(|(from, to)| {
+            let (client, node) = (from.client().or(to.client())?, from.node().or(to.node())?);
+            let own = self.frame.clients.get(client.slot())?;
+            (own.contact == node || !own.reachable_nodes.contains(node))
+                .then_some(Statement::ClientLinkUnreliable(client, node))
+        })
     }
 
     /// A client of the shared counter that reaches no node. It has no side of its own on the stage.
@@ -281,16 +292,21 @@ impl<'a> Situation<'a> {
         }
         let started_up = if now >= START_TIME { START_UP } else { SimTime::ZERO };
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0)).max(started_up);
-        let hint = match cut_link_count(self.frame) {
-            0 => self.lacks_majority().then_some(Statement::NoMajorityRunning),
-            // A removed node's links aren't drawn, so the nodes may look partitioned already.
-            _ if self.frame.nodes.iter().any(|node| node.is_removed) => None,
+        // The distance between two sites is no fault.
+        let is_marked = |(one, other): &(NodeId, NodeId)| {
+            self.frame.link((*one).into(), (*other).into()).is_some_and(|it| it.state != LinkState::Up)
+        };
+        let unreliable = unreliable_link(self.playback).filter(is_marked);
+        let hint = match (cut_link_count(self.frame), unreliable) {
+            (0, _) if self.lacks_majority() => Some(Statement::NoMajorityRunning),
+            (_, Some((one, other))) => Some(Statement::UnreliableLink(one, other)),
+            (0, None) => None,
             _ => Some(Statement::HowToPartition),
         };
         let state = Statement::State(ClusterState::of(self.frame));
         let mut statements = match latest_news(self.playback, SimTime::ZERO, recently, None) {
             Some(news) => vec![news, state],
-            None if fault.is_some() => vec![state],
+            None if fault.is_some() || unreliable.is_some() => vec![state],
             // A replay is about to cut the links itself.
             None if self.is_home() && self.has_commands_ahead() || is_playground(scenario) && !self.is_inviting() => {
                 vec![state, self.empty_replicas().unwrap_or_else(|| introduce_cluster(self.playback, self.frame))]

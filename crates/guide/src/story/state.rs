@@ -27,11 +27,9 @@ pub enum ClusterState {
     },
     Down(NodeSet),
     Paused(NodeSet),
-    /// This many links are cut, but there is no partition, unless it is a removed node that joins the sides.
-    LinksCut {
-        cut: usize,
-        has_removed_node: bool,
-    },
+    DownAndPaused(NodeSet, NodeSet),
+    /// This many links are cut, but there is no partition.
+    LinksCut(usize),
     /// There are this many nodes, and no fault.
     Connected(usize),
 }
@@ -53,10 +51,12 @@ impl ClusterState {
             }
             ([_, ..], _) if partition_groups(frame).len() < frame.sides.len() => Self::Groups(frame.sides.len()),
             ([_, ..], _) => Self::Partitions(frame.sides.len()),
-            _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => Self::Down(down),
+            _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => {
+                nodes(|node| node.is_paused).map_or(Self::Down(down), |paused| Self::DownAndPaused(down, paused))
+            }
             _ if let Some(paused) = nodes(|node| node.is_paused) => Self::Paused(paused),
             (_, 0) => Self::Connected(frame.nodes.len()),
-            (_, cut) => Self::LinksCut { cut, has_removed_node: frame.nodes.iter().any(|it| it.is_removed) },
+            (_, cut) => Self::LinksCut(cut),
         }
     }
 
@@ -68,10 +68,10 @@ impl ClusterState {
 
 impl fmt::Display for ClusterState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let are = |nodes: NodeSet, state: &str, general: &str| {
-            let verb = if nodes.len() == 1 { "is" } else { "are" };
-            headline_or(format!("{} {verb} {state}.", list(nodes.iter())), general)
+        let clause = |nodes: NodeSet, state: &str| {
+            format!("{} {} {state}", list(nodes.iter()), if nodes.len() == 1 { "is" } else { "are" })
         };
+        let are = |nodes: NodeSet, state: &str, general: &str| headline_or(clause(nodes, state) + ".", general);
         f.write_str(&match *self {
             Self::Partitions(sides) => format!("The network is split into {sides} partitions."),
             Self::Groups(sides) => format!("The nodes work as {sides} separate groups."),
@@ -82,9 +82,12 @@ impl fmt::Display for ClusterState {
             ),
             Self::Down(nodes) => are(nodes, "down", "Most nodes have stopped."),
             Self::Paused(nodes) => are(nodes, "paused", "Most nodes have stopped."),
-            Self::LinksCut { cut, has_removed_node } => {
-                let but = if has_removed_node { "" } else { ", but there is no partition" };
-                format!("{} cut{but}.", count(cut as u64, "link is", "links are"))
+            Self::DownAndPaused(down, paused) => {
+                let both = format!("{}, and {}.", clause(down, "down"), clause(paused, "paused"));
+                headline_or(both, "Several nodes are down or paused.")
+            }
+            Self::LinksCut(cut) => {
+                format!("{} cut, but there is no partition.", count(cut as u64, "link is", "links are"))
             }
             Self::Connected(1) => "A single node.".to_owned(),
             Self::Connected(nodes) => format!("{} nodes, all running.", number_word(nodes)),

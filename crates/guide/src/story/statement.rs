@@ -36,6 +36,8 @@ pub enum Statement {
     ClientCutOff(ClientId),
     /// A client's link to this node on its own side is cut. That link isn't drawn.
     ClientLinkCut(ClientId, NodeId),
+    /// A client's link to this node is slow, loses many messages or flaps.
+    ClientLinkUnreliable(ClientId, NodeId),
     /// These Raft nodes have restarted with their disks, and have yet to learn how much of their logs is committed.
     LogsNotApplied(NodeSet),
     /// After a wipe, Raft nodes have disagreed on what was committed.
@@ -249,6 +251,7 @@ impl Statement {
                 | Self::ReadAskedCutOffReplica(_)
                 | Self::ClientCutOff(_)
                 | Self::ClientLinkCut(..)
+                | Self::ClientLinkUnreliable(..)
                 | Self::LogsNotApplied(_)
                 | Self::LogsForked
         )

@@ -83,7 +83,8 @@ impl<'a> Wording<'a> {
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::UnreliableLink(one, other) => partitions::unreliable_link(*one, *other),
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
-            Statement::ClientLinkCut(client, node) => self.client_link_cut(*client, *node),
+            Statement::ClientLinkCut(client, node) => self.client_link(*client, *node, "is cut"),
+            Statement::ClientLinkUnreliable(client, node) => self.client_link(*client, *node, partitions::UNRELIABLE),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
             Statement::LogsForked => Words::detail(LOGS_FORKED).with_gist("After the wipe, nothing is guaranteed."),
             Statement::Overloaded(node) => overloaded(*node),
@@ -128,9 +129,7 @@ impl<'a> Wording<'a> {
                 self.lost_after_heal(*write, *has_later_write, *cause, (*count, *earlier))
             }
             Statement::CommittedAfterTimeout(adds) => self.committed_after_timeout(adds),
-            Statement::Event(caption) => {
-                Words::headline(&with_key_labels(&caption.text, &self.scenario().story.things))
-            }
+            Statement::Event(it) => Words::headline(&with_key_labels(&it.text, &self.scenario().story.things)),
             Statement::ValuesMeet([one, other]) => partitions::values_meet(one, other),
             Statement::Removed { node, voters } => removed(*node, *voters),
             Statement::WriteLost { write, how, is_still_served: is_served, total } => {
@@ -145,8 +144,8 @@ impl<'a> Wording<'a> {
         Words::detail(&format!("{} is cut off from every node, and gets no answers.", self.name(client)))
     }
 
-    fn client_link_cut(&self, client: ClientId, node: NodeId) -> Words {
-        let text = format!("{}’s own link to {node} is cut.", self.name(client));
+    fn client_link(&self, client: ClientId, node: NodeId, state: &str) -> Words {
+        let text = format!("{}’s own link to {node} {state}.", self.name(client));
         Words::detail(&text).with_gist(&text)
     }
 

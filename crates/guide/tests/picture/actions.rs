@@ -5,7 +5,6 @@ use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, Purpose, Stream, StreamId, range};
 use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::LinkPatch;
 
 #[derive(Clone, Debug)]
 pub(super) enum Action {
@@ -43,8 +42,15 @@ pub(super) enum Action {
     /// Clicks on the wire between a client and a node.
     ToggleWire(u8, u8),
     CutOneWay(u8, u8),
-    /// Changes the delay or loss of the messages from one node to another.
-    Degrade(u8, u8, LinkPatch),
+    /// Makes the link between two nodes unreliable.
+    Degrade(u8, u8, LinkFault),
+    /// The same for a client's wire.
+    DegradeWire(u8, LinkFault),
+    /// Removes a node from the cluster, or adds it.
+    ToggleMember(u8),
+    /// Starts another node, which isn't a member.
+    StartNode,
+    MakeLeader(u8),
     /// Drags a node to one of the map's sites.
     Move(u8, u8),
     Change(Change),
@@ -65,6 +71,16 @@ pub(super) enum Action {
     OpenLog,
     /// Gives the field of All settings with this name a value.
     Setting(String, &'static str),
+}
+
+/// What a link's menu offers, apart from cuts.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum LinkFault {
+    Flap,
+    DelayMillis(u64),
+    LossPercent(u32),
+    /// Drops every message in one direction.
+    DropAll,
 }
 
 /// The actions of one visit. Every other one lets time pass.
@@ -111,6 +127,13 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
     if seed % 4 == 1 {
         actions[2] = Action::OpenLog;
     }
+    add_theme(&mut actions, seed, &mut below);
+    actions
+}
+
+/// Has some visitors keep to one subject.
+fn add_theme(actions: &mut [Action], seed: u32, below: &mut impl FnMut(u8) -> u8) {
+    let count = actions.len();
     // What a client writes back only matters in a later conflict, which few visitors would get to by chance.
     if seed % 12 == 3 {
         actions[..2]
@@ -134,7 +157,33 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
             }
         }
     }
-    actions
+    // The page forecasts little once a link is unreliable, so most visitors leave their links sound.
+    if matches!(seed % 12, 4 | 5) {
+        for at in (4..count).step_by(6) {
+            actions[at] = match below(4) {
+                0 => Action::DegradeWire(below(6), link_fault(below)),
+                _ => Action::Degrade(below(9), below(9), link_fault(below)),
+            };
+        }
+    }
+    if matches!(seed % 12, 10 | 11) {
+        for at in (2..count).step_by(6) {
+            actions[at] = match below(6) {
+                0 => Action::StartNode,
+                1..3 => Action::MakeLeader(below(9)),
+                _ => Action::ToggleMember(below(9)),
+            };
+        }
+    }
+}
+
+fn link_fault(below: &mut impl FnMut(u8) -> u8) -> LinkFault {
+    match below(9) {
+        0..3 => LinkFault::Flap,
+        3..6 => LinkFault::DelayMillis([50, 200, 1_000][usize::from(below(3))]),
+        6..8 => LinkFault::LossPercent([5, 30][usize::from(below(2))]),
+        _ => LinkFault::DropAll,
+    }
 }
 
 /// A change in the side panel.

@@ -5,7 +5,7 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, RecordId, SimDuration};
 use netsplit_sim::protocol::{Operation, Role, Update};
-use netsplit_sim::sim::{Command, Kind, LinkSpec, Outcome};
+use netsplit_sim::sim::{Command, Kind, LinkPatch, LinkSpec, Outcome};
 use netsplit_view::panels::partition_preview::{
     AvailabilityRule, Election, Forecast, PrimaryLimit, SideAvailability, has_forecast, preview,
 };
@@ -48,6 +48,7 @@ impl<'a> Trial<'a> {
         for node in nodes.intersection(self.page.truth.running()).iter() {
             let operation = Operation { key: self.page.truth.key.clone(), update: self.update.clone() };
             self.apply(&Command::Heal(LinkSpec::both(CLIENT, node)));
+            self.restore_wire(node);
             self.apply(&Command::Invoke { client: CLIENT, operation, contact: Some(node) });
         }
         self.world.advance(self.world.now().time + PATIENCE);
@@ -60,6 +61,13 @@ impl<'a> Trial<'a> {
             Kind::Ended { op, outcome: Outcome::Ok { .. } } => sent.contains(&op),
             _ => false,
         })
+    }
+
+    /// A forecast is about the nodes, so the client's wire must not decide the trial.
+    fn restore_wire(&mut self, node: NodeId) {
+        let delay = Some(self.world.config().network.to_clients.delay.clone());
+        let patch = LinkPatch { delay, loss_ppm: Some(0), ..LinkPatch::default() };
+        self.apply(&Command::SetLink { wire: LinkSpec::both(CLIENT, node), patch });
     }
 
     /// Whether they ever do so. A failover can take many rounds if the backups' logs differ.

@@ -5,11 +5,10 @@ use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::{Activity, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
-use netsplit_sim::protocol::{AdminCommand, Class};
-use netsplit_sim::sim::{Command, Kind, NodeStatus, Outcome};
+use netsplit_sim::protocol::Class;
+use netsplit_sim::sim::{Command, Kind, Link, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::playback::caption::{Caption, Rank};
-use netsplit_view::stage::LinkState;
 use netsplit_view::stage::mechanisms::{RivalryKind, Tally};
 
 use super::page::{Checks, Page, Verdict};
@@ -43,15 +42,8 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 7] = [
-        "Overloaded",
-        "EmptyReplicas",
-        "UnreliableLink",
-        "ReadAskedCutOffReplica",
-        "ClientCutOff",
-        "ClientLinkCut",
-        "LogsNotApplied",
-    ];
+    const RARE: [&str; 6] =
+        ["Overloaded", "EmptyReplicas", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
     kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
@@ -114,12 +106,13 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Cluster { replicas, nodes, clients } => cluster_holds(page, (*nodes, *replicas), clients),
         Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
-        Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
+        Statement::NoMajorityRunning => !truth.has_majority(),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
-        Statement::UnreliableLink(one, other) => is_degraded(page, *one, *other),
+        Statement::UnreliableLink(one, other) => truth.any_direction(*one, *other, is_unreliable),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
-        Statement::ClientLinkCut(client, node) => !truth.exchanges_messages(*client, *node),
+        Statement::ClientLinkCut(client, node) => truth.any_direction(*client, *node, is_cut),
+        Statement::ClientLinkUnreliable(client, node) => truth.any_direction(*client, *node, is_unreliable),
         Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
         Statement::LogsNotApplied(nodes) => nodes.iter().all(|it| awaits_commit_index(page, it)),
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
@@ -139,9 +132,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             minority_holds(page, *leader, *minority, *zombie)
         }
         Statement::EverySideAnswers(conflicts) => partitions::every_side_answers(page) && has_rule(page, *conflicts),
-        Statement::SidesDiverge { writing, sides, w, conflicts } => {
-            sides_diverge(page, *writing, *sides, *w) && has_rule(page, *conflicts)
-        }
+        Statement::SidesDiverge { writing, sides, w, conflicts } => diverge(page, *writing, *sides, *w, *conflicts),
         Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.is_add() && !it.is_acknowledged()),
         Statement::ReadAskedCutOffReplica(client) => partitions::has_failed_read(page, *client),
         Statement::ClassInPartition(class, does) => {
@@ -178,9 +169,13 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
     }
 }
 
-/// Whether the stage draws a link as neither sound nor cut.
-fn is_degraded(page: &Page<'_>, one: NodeId, other: NodeId) -> bool {
-    page.frame.link(one.into(), other.into()).is_some_and(|it| !matches!(it.state, LinkState::Up | LinkState::Cut))
+fn is_cut(link: &Link) -> bool {
+    link.health() == LinkHealth::Cut
+}
+
+fn is_unreliable(link: &Link) -> bool {
+    let is_slow = link.settings().delay.median() > SimDuration::from_millis(100);
+    !is_cut(link) && (link.is_flapping() || link.settings().loss_ppm > 0 || is_slow)
 }
 
 /// Whether the stage shows that a node has left the cluster, which has fewer voters than nodes.
@@ -221,14 +216,15 @@ pub(super) fn is_calm(page: &Page<'_>) -> bool {
 fn cluster_holds(page: &Page<'_>, nodes_and_replicas: (usize, usize), clients: &[(ClientId, Activity)]) -> bool {
     let truth = &page.truth;
     let running = truth.world.clients().into_iter().filter(|(_, it)| it.is_running).map(|(id, _)| id);
-    let orders = page.playback.session().active_branch().commands().iter();
-    let removed =
-        orders.filter(|(_, it)| matches!(it, Command::Order { order: AdminCommand::RemoveServer(_), .. })).count();
+    let members = truth.replicas().difference(page.frame.nodes_where(|it| it.is_removed));
+    let is_known =
+        truth.all().iter().any(|node| truth.members_known_to(node).intersection(truth.replicas()) == members);
     let amounts = page.playback.session().scenario().counter.clone().unwrap_or_default();
     let does = |slot: usize| amounts.get(slot).filter(|it| **it > 0).map_or(Activity::Reads, |it| Activity::Adds(*it));
     let is_drawn_with_value = |node: NodeId| page.frame.node(node).is_some_and(|it| !it.disc.items.is_empty());
-    nodes_and_replicas == (truth.all().len(), truth.replicas().len() - removed)
-        && (!page.has_wiped_disk() || !page.is_free_play || truth.replicas().iter().all(is_drawn_with_value))
+    nodes_and_replicas == (truth.all().len(), members.len())
+        && is_known
+        && (!page.has_wiped_disk() || !page.is_free_play || members.iter().all(is_drawn_with_value))
         && running.map(|id| (id, does(id.slot()))).eq(clients.iter().copied())
 }
 
@@ -263,12 +259,13 @@ fn minority_holds(page: &Page<'_>, leader: NodeId, minority: NodeSet, zombie: Op
         && zombie.is_none_or(|node| page.truth.is_superseded(node))
 }
 
-fn sides_diverge(page: &Page<'_>, writing: usize, sides: usize, w: u8) -> bool {
+fn diverge(page: &Page<'_>, writing: usize, sides: usize, w: u8, conflicts: Conflicts) -> bool {
     let truth = &page.truth;
     let groups = truth.groups(truth.running()).len();
     (2..=groups).contains(&writing)
         && (sides > 2 || groups == 2 && truth.groups(truth.all()).len() <= 2)
         && truth.leaderless().is_some_and(|config| config.w == w)
+        && has_rule(page, conflicts)
 }
 
 /// How many of a client's latest requests have all timed out, or all been rejected.
@@ -297,9 +294,14 @@ fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
             truth.running().difference(smaller.union(larger)).is_empty()
                 && smaller.iter().all(|one| larger.iter().all(|other| !truth.is_linked(one, other)))
         }
-        ClusterState::Down(nodes) => nodes == truth.with_status(NodeStatus::Down),
+        ClusterState::Down(nodes) => {
+            nodes == truth.with_status(NodeStatus::Down) && nodes.union(truth.running()) == truth.all()
+        }
+        ClusterState::DownAndPaused(down, paused) => {
+            [down, paused] == [NodeStatus::Down, NodeStatus::Paused].map(|it| truth.with_status(it))
+        }
         ClusterState::Paused(nodes) => nodes == truth.with_status(NodeStatus::Paused),
-        ClusterState::LinksCut { cut, .. } => cut == truth.cut_links() && of_running < 2,
+        ClusterState::LinksCut(cut) => cut == truth.cut_links() && of_running < 2,
         ClusterState::Connected(nodes) => nodes == truth.running().len() && truth.cut_links() == 0,
     }
 }
@@ -325,8 +327,9 @@ fn event_holds(page: &Page<'_>, caption: &Caption) -> bool {
     let is_present = |word: &str| PRESENT_TENSE.contains(&word.trim_end_matches([',', '.', ':']));
     // The reason after a colon may quote a node's response.
     let event = caption.text.split(": ").next().unwrap_or_default();
-    let most = page.truth.running().iter().map(|node| page.truth.neighbours(node).len()).max().unwrap_or(0);
-    (!event.ends_with("majority") || caption.text.contains(&format!(": {most} of ")))
+    let counts =
+        |voters: NodeSet| caption.text.contains(&format!(": {} of ", page.truth.reach(page.truth.running(), voters)));
+    (!event.ends_with("majority") || page.truth.configurations().any(counts))
         && caption.record.is_some_and(|record| record.0 < page.truth.world.record_count())
         && counts_drawn_links(page, caption)
         && caption.at <= now

@@ -90,10 +90,11 @@ impl Page<'_> {
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }
 
-    /// Whether `quorum` is the least majority of `voters`, and that is the number of nodes. In a script, some may not vote.
+    /// Whether `quorum` is the least majority of `voters`, and some node knows so many. In a script, some may not vote.
     pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
         let (voting, nodes) = (usize::from(voters), self.truth.all().len());
-        (voting == nodes || !self.is_free_play && voting < nodes) && quorum == voters / 2 + 1
+        let is_known = self.truth.configurations().any(|voters| voters.len() == voting);
+        (is_known || !self.is_free_play && voting < nodes) && quorum == voters / 2 + 1
     }
 }
 

@@ -39,15 +39,19 @@ pub(super) fn forecast_holds(page: &Page<'_>, forecast: &Forecast) -> bool {
             leaders.iter().all(|node| !truth.reaches_majority(node) || truth.has_been_replaced(node))
                 && election_holds(page, *election)
         }
-        // In free play the members never change.
-        Forecast::RivalMajorities => false,
+        Forecast::RivalMajorities => {
+            truth.groups(truth.running()).iter().filter(|side| side.iter().any(|it| truth.reaches_majority(it))).count()
+                > 1
+        }
         Forecast::Majority(side) => {
-            truth.groups(truth.running()).contains(&side.running_voters)
+            let has_these =
+                |group: &NodeSet| truth.configurations().any(|it| it.intersection(*group) == side.running_voters);
+            truth.groups(truth.running()).iter().any(has_these)
                 && side.running_voters.iter().any(|node| truth.reaches_majority(node))
         }
         Forecast::NoMajority { voters } => {
             let needs_majority = truth.commits_by_majority() || truth.waits_for_backups();
-            usize::from(*voters) == truth.all().len() && !truth.has_majority() && needs_majority
+            page.is_majority(voters / 2 + 1, *voters) && !truth.has_majority() && needs_majority
         }
         Forecast::NoPrimary => !truth.has_majority() && !truth.has_acting_primary(),
         Forecast::SingleWriter { node, .. } => {
@@ -61,7 +65,7 @@ fn election_holds(page: &Page<'_>, election: Election) -> bool {
     let truth = &page.truth;
     let able: NodeSet = truth.all().iter().filter(|node| truth.reaches_majority(*node)).collect();
     match election {
-        Election::Certain => 2 * able.len() > truth.all().len(),
+        Election::Certain => truth.configurations().any(|voters| 2 * able.len() > voters.len()),
         Election::OnlyAmong(nodes) => nodes == able,
         Election::StillHears(leader) => able.iter().any(|node| truth.world.passes(leader.into(), node.into())),
         Election::LacksVotesOf(nodes) => !nodes.is_empty() && nodes.iter().all(|node| truth.is_erased(node)),

@@ -151,6 +151,14 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        let (_, detail, tone) = tally.words();
+        if let Some(value) = detail.strip_prefix("stuck at ").and_then(|it| it.parse().ok()) {
+            let is_right = running.iter().all(|node| truth.values(node) == [Value::Int(value)]);
+            checks.expect("a side is stuck at the value of all its nodes", is_right, evidence)?;
+        }
+        if let Some(config) = truth.leaderless().filter(|_| tone == Tone::Ok) {
+            checks.expect("a side that looks available can read", reached >= usize::from(config.r), evidence)?;
+        }
         if tally.has_leader && tally.values.len() == 1 && tally.reached >= tally.needed {
             checks.expect("a majority with one value has added nothing", !has_added(page, tally.nodes), evidence)?;
         }

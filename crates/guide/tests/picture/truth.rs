@@ -9,9 +9,9 @@ use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig, Versions};
 use netsplit_protocols::raft::node::Raft;
 use netsplit_session::session::AnyWorld;
-use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
-use netsplit_sim::sim::{AttemptEnd, Kind, NodeStatus, Outcome};
+use netsplit_sim::sim::{AttemptEnd, Kind, Link, LinkHealth, NodeStatus, Outcome};
 
 /// A request, as its client saw it.
 #[derive(Clone, Debug)]
@@ -179,9 +179,10 @@ impl Truth<'_> {
         self.groups(self.all()).len() > 1 || self.groups(self.running()).len() > 1
     }
 
+    /// A link that flaps isn't cut, even while it is down.
     pub(super) fn cut_links(&self) -> usize {
-        let cut_from = |node: NodeId| self.all().iter().filter(|it| node < *it && !self.is_linked(node, *it)).count();
-        self.all().iter().map(cut_from).sum()
+        let cut = self.world.links().into_iter().filter(|(.., link)| link.health() == LinkHealth::Cut);
+        cut.filter_map(|(from, to, _)| from.min(to).node().zip(from.max(to).node())).collect::<BTreeSet<_>>().len()
     }
 
     /// The term in which a node believes that it leads.
@@ -192,6 +193,12 @@ impl Truth<'_> {
     /// Whether a node believes that it leads, although another leads in a later term.
     pub(super) fn is_superseded(&self, node: NodeId) -> bool {
         self.leads_in(node).is_some_and(|term| self.all().iter().any(|other| self.leads_in(other) > Some(term)))
+    }
+
+    /// Whether either direction of a link has a property.
+    pub(super) fn any_direction(&self, one: impl Into<Endpoint>, other: NodeId, is_so: fn(&Link) -> bool) -> bool {
+        let ends = [one.into(), other.into()];
+        self.world.links().iter().any(|(from, to, link)| ends.contains(from) && ends.contains(to) && is_so(link))
     }
 
     pub(super) fn exchanges_messages(&self, client: ClientId, node: NodeId) -> bool {
@@ -223,20 +230,6 @@ impl Truth<'_> {
     /// Whether a backup has lost its disk, and hasn't followed a primary since.
     pub(super) fn is_erased(&self, node: NodeId) -> bool {
         self.world.downcast::<Backup>().and_then(|world| world.node(node)?.process()).is_some_and(Backup::is_erased)
-    }
-
-    pub(super) fn reaches_majority(&self, node: NodeId) -> bool {
-        self.running().contains(node) && 2 * self.neighbours(node).len() > self.all().len()
-    }
-
-    /// Whether any node reaches a majority.
-    pub(super) fn has_majority(&self) -> bool {
-        self.all().iter().any(|node| self.reaches_majority(node))
-    }
-
-    /// Whether a leader reaches a majority.
-    pub(super) fn can_commit(&self) -> bool {
-        self.all().iter().any(|node| self.leads_in(node).is_some() && self.reaches_majority(node))
     }
 
     /// Whether a write is in the log of a running node, in a cluster whose backups serve reads.

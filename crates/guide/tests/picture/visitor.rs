@@ -9,9 +9,9 @@ use netsplit_guide::story::statement::Statement;
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryChoice, StoryPanel};
 use netsplit_session::lesson::{KnownSystem, Scenario};
 use netsplit_session::session::{ScenarioRef, Session, link};
-use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
-use netsplit_sim::protocol::{Operation, Update, Value};
-use netsplit_sim::sim::{Command, LinkSpec};
+use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{AdminCommand, Operation, Update, Value};
+use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 use netsplit_test_assets::{known_systems, scenario};
 use netsplit_view::layout::{Point, StageSize};
 use netsplit_view::panels::partition_preview::suggested_sides;
@@ -22,11 +22,11 @@ use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::stage::client_cards::form_key;
 use netsplit_view::stage::layout_input::LayoutInput;
-use netsplit_view::stage::network_edits::{cut_along, join_side, toggle_link};
+use netsplit_view::stage::network_edits::{cut_along, flap_link, join_side, toggle_link};
 use netsplit_view::stage::nodes::slow_command;
 use netsplit_view::stage::{DisplayRole, Hue, SeenBy, StageFrame};
 
-use super::actions::Action;
+use super::actions::{Action, LinkFault};
 use super::page::{Checks, Observer, Verdict};
 use super::truth::Requests;
 use crate::first_minute::replayed;
@@ -219,9 +219,8 @@ impl Visitor {
             Action::CutOneWay(from, to) if node(from) != node(to) => {
                 Command::Cut(LinkSpec::one_way(node(from), node(to)))
             }
-            Action::Degrade(from, to, ref patch) => {
-                Command::SetLink { wire: LinkSpec::one_way(node(from), node(to)), patch: patch.clone() }
-            }
+            Action::Degrade(from, to, how) if node(from) != node(to) => degrade(node(from).into(), node(to), how),
+            Action::DegradeWire(by, how) => degrade(client(by).into(), frame.clients[client(by).slot()].contact, how),
             Action::Move(moved, to) => {
                 let map = frame.map.as_ref()?;
                 map.move_command(node(moved).into(), map.site(node(to).into())?.clone())
@@ -235,8 +234,27 @@ impl Visitor {
             }
             Action::Read(by) => request(by, Update::Read),
             Action::Auto(by, on) => Command::SetWorkload { client: client(by), on },
-            _ => return None,
+            _ => return self.order_for(action, frame),
         })
+    }
+
+    /// The command of an entry under Membership in a node's menu, if the menu has that entry.
+    fn order_for(&self, action: &Action, frame: &StageFrame) -> Option<Command> {
+        let system = &self.playback.session().scenario().system;
+        let node = |number: u8| &frame.nodes[usize::from(number) % frame.nodes.len()];
+        let order = match *action {
+            Action::StartNode if system.changes_members() && frame.nodes.len() < 9 => return Some(Command::AddNode),
+            Action::ToggleMember(it) if system.changes_members() => match node(it).is_removed {
+                true => AdminCommand::AddServer(node(it).id),
+                false => AdminCommand::RemoveServer(node(it).id),
+            },
+            Action::MakeLeader(it) if matches!(node(it).role, DisplayRole::Down | DisplayRole::Leader) => return None,
+            Action::MakeLeader(it) if system.has_elections() && !node(it).is_removed => {
+                AdminCommand::Transfer { to: node(it).id }
+            }
+            _ => return None,
+        };
+        Some(Command::Order { node: None, order })
     }
 
     /// Plays until the frames are over or playback pauses by itself. `frame_us` is the length of a frame.
@@ -302,6 +320,17 @@ impl Visitor {
         let is_kept = before.iter().zip(&after).all(|(before, after)| before.iter().zip(after).all(|(a, b)| a == b));
         checks.expect("a change of settings keeps the requests", is_kept, || format!("{before:?} became {after:?}"))
     }
+}
+
+fn degrade(from: Endpoint, to: NodeId, fault: LinkFault) -> Command {
+    let both = LinkSpec::both(from, to);
+    let (wire, delay, loss_ppm) = match fault {
+        LinkFault::Flap => return flap_link(from, to.into()),
+        LinkFault::DelayMillis(ms) => (both, Some(Distribution::Constant(SimDuration::from_millis(ms))), None),
+        LinkFault::LossPercent(percent) => (both, None, Some(percent * 10_000)),
+        LinkFault::DropAll => (LinkSpec::one_way(from, to), None, Some(1_000_000)),
+    };
+    Command::SetLink { wire, patch: LinkPatch { delay, loss_ppm, ..LinkPatch::default() } }
 }
 
 /// Each client's adds and reads before the present instant. Those of one instant have no order. What a client has written

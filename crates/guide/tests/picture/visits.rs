@@ -6,13 +6,12 @@ mod wipes;
 use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::{Distribution, NodeId, SimDuration};
+use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::LinkPatch;
 use netsplit_test_assets::known_systems;
 use netsplit_view::stage::mechanisms::RivalryKind;
 
-use super::actions::Action;
+use super::actions::{Action, LinkFault};
 use super::expect_no_contradiction;
 use super::visitor::Visitor;
 
@@ -314,10 +313,9 @@ fn a_stale_read_stays_stale_when_an_add_that_was_acknowledged_too_early_is_lost(
 #[test]
 fn a_side_whose_links_are_too_slow_or_lossy_is_not_said_to_write() {
     use Action::{CutForMe, Degrade, Quorums, Watch};
-    let slow = LinkPatch { delay: Some(Distribution::Constant(SimDuration::from_secs(1))), ..LinkPatch::default() };
-    for patch in [slow, LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() }] {
+    for fault in [LinkFault::DelayMillis(1_000), LinkFault::DropAll, LinkFault::Flap] {
         for set_up in [vec![], vec![Action::Change(Change::Mode(Mode::Ap)), Quorums(5, 1, 3)]] {
-            let faults = vec![Degrade(3, 2, patch.clone()), Degrade(3, 4, patch.clone()), CutForMe, Watch(40)];
+            let faults = vec![Degrade(3, 2, fault), Degrade(3, 4, fault), CutForMe, Watch(40)];
             let (visitor, checks) = expect_no_contradiction(&[set_up, faults].concat());
             assert!(checks.has_seen("UnreliableLink") && visitor.frame().mechanisms.side_tallies.is_empty());
         }

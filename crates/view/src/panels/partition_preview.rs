@@ -3,26 +3,20 @@
 
 mod election;
 mod forecast;
+mod predictability;
 mod replicas;
 
 pub use election::{Election, reaches_majority};
 pub use forecast::{Forecast, PrimaryLimit};
+pub use predictability::{has_forecast, is_predictable, unreliable_link, unreliable_links};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
-use netsplit_session::lesson::System;
-use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime, sort_by_key};
-use netsplit_sim::sim::{Link, LinkHealth};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime, sort_by_key};
 
-use crate::playback::Playback;
 use crate::stage::{DisplayRole, NodeFrame, StageFrame};
 use crate::text::describe::list;
 use election::leaders;
 use replicas::SideConnectivity;
-
-/// The loss from which about every fifth round trip fails.
-const HEAVY_LOSS_PPM: u32 = 100_000;
-/// The delay from which a round trip takes as long as an election timeout in the playground.
-const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
 /// The most instructive partition to suggest: the leader is cut off in the largest possible minority. On a map,
 /// that minority is the west or the east. An existing partition is suggested unchanged.
@@ -73,35 +67,6 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
     }
 }
 
-/// Whether an [`AvailabilityRule`] tells what the sides of a scenario's cluster can do. None does with a broken safety rule,
-/// after logs have forked, with an unreliable link, or where the nodes that elect a primary aren't those that a write waits for.
-#[must_use]
-pub fn has_forecast(playback: &Playback) -> bool {
-    let scenario = playback.session().scenario();
-    let is_unusual = matches!(&scenario.system, System::Backup(it) if it.has_failover() && {
-        let waits_for_minority = it.semi_sync_timeout.is_none()
-            && !it.has_in_sync_set()
-            && (1..scenario.world.nodes / 2).contains(&it.wait_for_replica_count);
-        it.witness.is_some() || it.arbiters > 0 || waits_for_minority
-    });
-    scenario.system.switched_off().is_empty()
-        && !is_unusual
-        && !playback.trace_index().has_forked(playback.records_at_cursor())
-        && unreliable_link(playback).is_none()
-}
-
-/// A link between two nodes of a shared counter that isn't cut, but may keep a quorum from answering in time.
-#[must_use]
-pub fn unreliable_link(playback: &Playback) -> Option<(NodeId, NodeId)> {
-    playback.session().scenario().counter.as_ref()?;
-    let is_unreliable = |link: &Link| {
-        let is_degraded = link.settings().loss_ppm >= HEAVY_LOSS_PPM || link.settings().delay.median() >= LONG_DELAY;
-        link.health() != LinkHealth::Cut && (is_degraded || link.is_flapping())
-    };
-    let mut links = playback.session().cluster().links().into_iter().filter(|(.., link)| is_unreliable(link));
-    links.find_map(|(from, to, _)| from.min(to).node().zip(from.max(to).node()))
-}
-
 /// Describes what a side of a partition can do if `writer` takes all writes and needs `copies` replicas to acknowledge
 /// one.
 fn describe_single_writer_side(frame: &StageFrame, writer: NodeId, copies: usize, side: NodeSet) -> String {
@@ -148,7 +113,8 @@ fn preview_by_majority(
     for (nodes, clients) in sides {
         let here = || frame.nodes.iter().filter(|node| nodes.contains(node.id) && votes(frame, node));
         let run = here().filter(|node| node.is_running()).count();
-        let (count, idle) = (here().count(), here().count() - run);
+        // The stage counts only the running nodes too.
+        let size = format!("{run} of {of}{}", if run < here().count() { " running" } else { "" });
         let has_lease = |node: &&NodeFrame| node.lease_end != Some(SimTime::ZERO);
         let primary = here()
             .filter(has_lease)
@@ -160,21 +126,20 @@ fn preview_by_majority(
             () if nodes.is_empty() => NO_NODE_TEXT.to_owned(),
             () if must_elect && run - erased.len() < need => {
                 let erased = list(erased.iter());
-                format!("{count} of {of}, but {erased} can’t vote with an erased disk, so no primary can be elected")
+                format!("{size}, but {erased} can’t vote with an erased disk, so no primary can be elected")
             }
             () if must_elect && here().any(|node| node.awaits_operator) => {
-                format!("{count} of {of}, a majority, but it takes no writes until an operator promotes a primary")
+                format!("{size}, a majority, but it takes no writes until an operator promotes a primary")
             }
             () if must_elect && frame.lock.as_ref().is_none_or(|it| !it.terms.are_independent) => {
-                format!("{count} of {of}, a majority, so this side can win an election")
+                format!("{size}, a majority, so this side can win an election")
             }
-            () if run >= need => format!("{count} of {of}, a majority, so this side can go on"),
+            () if run >= need => format!("{size}, a majority, so this side can go on"),
             () if let Some(node) = primary => {
                 let until = PrimaryLimit::clause(PrimaryLimit::of(rules, run.saturating_sub(1)));
-                format!("{count} of {of}, no majority, but {node} still acknowledges writes{until}")
+                format!("{size}, no majority, but {node} still acknowledges writes{until}")
             }
-            () if count >= need => format!("{count} of {of}, but {idle} not running, so no write can be acknowledged"),
-            () => format!("{count} of {of}, no majority, so no write can be acknowledged"),
+            () => format!("{size}, no majority, so no write can be acknowledged"),
         };
         can_acknowledge |= run >= need || primary.is_some();
         lines.extend(side_line(*nodes, clients, &words));
@@ -259,7 +224,7 @@ mod tests {
         assert_eq!(preview(&five, &AvailabilityRule::Majority, &[side(&[1, 2, 3, 4, 5])]).len(), 1);
         let crashed = frame(&[DisplayRole::Leader, F, DisplayRole::Down, F, F]);
         let told = preview(&crashed, &AvailabilityRule::Majority, &[side(&[3, 4, 5]), side(&[1, 2])]);
-        assert_eq!(told[0], "n3, n4 and n5: 3 of 5, but 1 not running, so no write can be acknowledged.");
+        assert_eq!(told[0], "n3, n4 and n5: 2 of 5 running, no majority, so no write can be acknowledged.");
         assert_eq!(told[2], last);
     }
 

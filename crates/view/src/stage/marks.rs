@@ -4,7 +4,7 @@
 use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
 use crate::layout::{Layout, NodeLayout, Point};
-use crate::stage::{ClockSkew, DisplayRole, NodeFrame, StageFrame};
+use crate::stage::{ClockSkew, DisplayRole, LinkFrame, LinkState, NodeFrame, StageFrame};
 
 /// What sets a node apart. Followers and ordinary replicas have no such mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -145,7 +145,12 @@ pub fn link_weight(frame: &StageFrame, from: NodeId, to: NodeId, selected: Optio
     let any_end = |is_so: fn(&NodeFrame) -> bool| frame.nodes.iter().any(|node| ends.contains(node.id) && is_so(node));
     let side = frame.sides.iter().find(|side| side.nodes.contains(from));
     let connected = side.map_or(frame.nodes.len(), |side| side.nodes.len());
+    let is_cut = |link: &LinkFrame| matches!(link.state, LinkState::Cut | LinkState::OneWay);
     match () {
+        // A node outside the cluster can be all that joins two groups, so its links must show once others are cut.
+        () if any_end(|node| node.is_removed) && frame.has_counter && frame.links.iter().any(is_cut) => {
+            LinkWeight::Idle
+        }
         () if any_end(|node| node.is_removed) => LinkWeight::Unused,
         () if frame.mechanisms.step_down.is_some() => LinkWeight::Faded,
         () if selected.is_some_and(|node| ends.contains(node)) => LinkWeight::Strong,

@@ -32,7 +32,7 @@ use crate::stage::screen_reader_summary::summarize_stage;
 use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
-use crate::panels::partition_preview::unreliable_link;
+use crate::panels::partition_preview::is_predictable;
 use crate::playback::Playback;
 use crate::stage::{DisplayRole, Hue, SeenBy, StageFrame};
 use crate::text::describe::Names;
@@ -260,10 +260,9 @@ impl<'a> Now<'a> {
         self.frame.has_counter && self.index.has_forked(self.records)
     }
 
-    /// Whether a side's size doesn't say what it can do, because of a broken safety rule, forked logs or an unreliable link.
+    /// Whether a side's size doesn't say what it can do with the shared counter.
     fn is_unpredictable(&self) -> bool {
-        let is_rule_off = !self.playback.session().scenario().system.switched_off().is_empty();
-        self.frame.has_counter && is_rule_off || self.has_forked() || unreliable_link(self.playback).is_some()
+        self.frame.has_counter && !is_predictable(self.playback)
     }
 
     /// Whether a point in the trace lies before the playback cursor.

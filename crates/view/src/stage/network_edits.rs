@@ -1,13 +1,21 @@
 //! The command that a gesture on the stage stands for: a stroke across links, a node dropped on another side of a
 //! partition, or a click on a tear. Each gesture is one command, so that one undo takes it back.
 
-use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
+use netsplit_sim::base::{Distribution, Endpoint, NodeId, NodeSet, SimDuration};
 use netsplit_sim::sim::{Command, LinkSpec};
 
 use super::clients::nearest_among;
 use crate::layout::{Layout, Point};
 use crate::stage::{ClientFrame, LinkState, StageFrame};
 use crate::trace::sides::sides;
+
+/// Makes a link flap: it stays up for 650 ms and down for 450 ms on average, and never less than 50 ms.
+#[must_use]
+pub fn flap_link(from: Endpoint, to: Endpoint) -> Command {
+    // `mean` is added to `min`.
+    let some = |ms| Distribution::Exponential { min: SimDuration::from_millis(50), mean: SimDuration::from_millis(ms) };
+    Command::Flap { wire: LinkSpec::both(from, to), up: some(600), down: some(400) }
+}
 
 /// Whether a link is cut, one-way or flapping, so that a click heals it. Either end may be a client.
 #[must_use]

@@ -1,6 +1,6 @@
 //! The sides of a partition, with labels that say what each can still do.
 
-use super::StageFrame;
+use super::{NodeFrame, StageFrame};
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::{LinkHealth, NodeSlot, NodeStatus, World};
 
@@ -57,7 +57,6 @@ pub fn side_size(side: &Side) -> String {
 }
 
 /// The link whose cut would partition the network most evenly, if there is only one such link and at least three are cut.
-/// A removed node's links aren't drawn, so none of them is named.
 pub(super) fn last_link(frame: &StageFrame) -> Option<(NodeId, NodeId)> {
     let whole = frame.links.iter().filter(|link| link.passes_forward && link.passes_backward);
     let up: Vec<(NodeId, NodeId)> = whole.filter_map(|link| link.from.node().zip(link.to.node())).collect();
@@ -73,7 +72,7 @@ pub(super) fn last_link(frame: &StageFrame) -> Option<(NodeId, NodeId)> {
     };
     let bridges: Vec<(usize, (NodeId, NodeId))> = up.iter().copied().filter_map(cut_off).collect();
     let (most, link) = bridges.iter().copied().max()?;
-    let is_running = |node: NodeId| frame.node(node).is_some_and(|it| it.is_running() && !it.is_removed);
+    let is_running = |node: NodeId| frame.node(node).is_some_and(NodeFrame::is_running);
     (bridges.iter().filter(|(nodes, _)| *nodes == most).count() == 1 && is_running(link.0) && is_running(link.1))
         .then_some(link)
 }

@@ -10,7 +10,7 @@ use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, Record
 use netsplit_sim::protocol::{AdminCommand, Level, Update};
 use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
 use netsplit_view::playback::Playback;
-use netsplit_view::stage::network_edits::is_broken;
+use netsplit_view::stage::network_edits::{flap_link, is_broken};
 use netsplit_view::stage::nodes::slow_command;
 use netsplit_view::stage::{DisplayRole, LinkState, SeenBy, membership};
 use netsplit_view::text::terms::Terms;
@@ -336,7 +336,7 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
     };
     let label = if is_broken(&frame, from, to) { "Heal" } else { "Cut" };
     let cut = entry(label, move || interventions::toggle_link(run_state, from, to)).needs(Tool::Links);
-    let flap = entry("Flap", move || interventions::flap(run_state, from, to)).needs(Tool::LinkSettings);
+    let flap = command_entry(run_state, "Flap", flap_link(from, to)).needs(Tool::LinkSettings);
     let mut view = vec![inspect_entry(run_state, "Inspect", Selected::Link(from, to))];
     if let Some(message) = last_dropped_message(run_state, from, to) {
         view.push(inspect_entry(run_state, "Last dropped message", Selected::Message(message)));

@@ -66,7 +66,10 @@ impl<'a> Wording<'a> {
         cause: Option<LossCause>,
         (count, earlier): (usize, usize),
     ) -> Words {
-        let named = format!("{}’s acknowledged write is lost.", self.name(self.request(write).client));
+        let named = match earlier {
+            0 => format!("{}’s acknowledged write is lost.", self.name(self.request(write).client)),
+            _ => "One more acknowledged write is lost.".to_owned(),
+        };
         let why = match cause {
             Some(LossCause::Overwritten) => " because the winning side never had it",
             Some(LossCause::LaterTimestamp) => ": a version without it had a later timestamp",

@@ -70,7 +70,10 @@ impl Wording<'_> {
             ),
             _ => (
                 format!("{} is gone", self.acknowledged(last.op)),
-                format!("LWW merge: {}’s acknowledged write is lost.", self.name(last.client)),
+                match merge.has_earlier_losses {
+                    true => "LWW merge: one more write is lost.".to_owned(),
+                    false => format!("LWW merge: {}’s acknowledged write is lost.", self.name(last.client)),
+                },
             ),
         };
         let detail = match merge.correct_total {

@@ -140,6 +140,7 @@ impl Wording<'_> {
 }
 
 pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so no new write can commit.";
+pub(super) const UNRELIABLE: &str = "is slow or drops messages";
 pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
 
 pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {
@@ -197,6 +198,6 @@ pub(super) fn values_meet(one: &str, other: &str) -> Words {
 }
 
 pub(super) fn unreliable_link(one: NodeId, other: NodeId) -> Words {
-    let link = format!("{one}–{other} is slow or drops messages");
+    let link = format!("{one}–{other} {UNRELIABLE}");
     Words::detail(&format!("{link}, so a request that needs this link can time out.")).with_gist(&format!("{link}."))
 }

@@ -159,7 +159,7 @@ fn short_data_label(replica: &Leaderless, all: &str) -> String {
 /// This replica's status for the selected key, which follows the key in the label under the node.
 fn key_status_suffix(holding: &ReplicaKeyState) -> String {
     match (holding.replica_rank, holding.versions.len()) {
-        (None, 0) => ", no replica".to_owned(),
+        (None, 0) => ", not stored here".to_owned(),
         (None, _) => ", fallback".to_owned(),
         (Some(_), 0) => ", nothing yet".to_owned(),
         (Some(_), 1) => String::new(),

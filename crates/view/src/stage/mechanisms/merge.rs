@@ -116,7 +116,8 @@ impl MergeCard {
                     node.disc.items.iter_mut().for_each(|item| item.hue = hue);
                 }
                 MergeRule::Counter { .. } | MergeRule::Set { .. } => {
-                    (node.disc.hue, node.disc.merged_hues) = (Hue::Neutral, Some((one.hue, other.hue)));
+                    node.disc.hue = Hue::Neutral;
+                    node.disc.merged_hues = (one.hue != other.hue).then_some((one.hue, other.hue));
                 }
                 MergeRule::Siblings => {}
             }

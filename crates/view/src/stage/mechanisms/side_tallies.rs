@@ -31,15 +31,19 @@ pub struct SideTally {
     pub values: Vec<i64>,
     pub hue: Hue,
     obstacle: Option<Obstacle>,
+    /// Whether one of its running nodes has another value than the present one.
+    has_laggard: bool,
 }
 
-/// What keeps a side from adding, apart from its size.
+/// What keeps a side from serving its clients, beyond what its count shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Obstacle {
     /// No leader reaches its majority, and none may ever be elected.
     Election,
     /// All of its running replicas are catching up after a wipe.
     CatchUp,
+    /// It has enough replicas for an add, but fewer than this many, which a read needs.
+    ReadQuorum(u8),
 }
 
 impl SideTally {
@@ -55,6 +59,7 @@ impl SideTally {
             values: Vec::new(),
             hue: Hue::Neutral,
             obstacle: None,
+            has_laggard: false,
         }
     }
 
@@ -70,15 +75,18 @@ impl SideTally {
             (true, false) => format!("{count}: no quorum"),
             (false, _) => format!("{count}, needs {}", self.needed),
         };
+        let is_stuck = self.has_leader && !has_quorum;
         let detail = match self.values[..] {
             // A value also changes without an add on this side: by a merge, or when followers hear of a commit.
-            [value] if !self.has_leader || has_quorum => format!("at {value}"),
-            [value] => format!("stuck at {value}"),
+            [.., value] if is_stuck && self.has_laggard => format!("newest is {value}"),
+            [.., value] if is_stuck => format!("stuck at {value}"),
+            [value] => format!("at {value}"),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
         match self.obstacle {
             Some(Obstacle::Election) => (format!("{count}: majority"), "no leader reaches it".to_owned(), Tone::Wait),
             Some(Obstacle::CatchUp) => (title, "wiped, catching up".to_owned(), Tone::Wait),
+            Some(Obstacle::ReadQuorum(r)) => (title, format!("but a read needs {r}"), Tone::Wait),
             None => (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait }),
         }
     }
@@ -95,7 +103,8 @@ impl SideTally {
 /// without one of the safety rules.
 pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTally> {
     let config = now.playback.session().cluster().downcast::<Leaderless>().map(|world| world.protocol());
-    if now.index.is_primary_backup()
+    if now.frame.sides.is_empty()
+        || now.index.is_primary_backup()
         || now.is_unpredictable()
         || config.is_some_and(|it| it.one_owner || it.sloppy && usize::from(it.n) < now.frame.nodes.len())
     {
@@ -120,11 +129,14 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let lacks_leader =
             || matches!(Forecast::of(now.frame, &AvailabilityRule::Majority), Some(Forecast::NoLeader(_)));
         let obstacle = match config {
+            Some(config) if (needed..config.r).contains(&reached) => Some(Obstacle::ReadQuorum(config.r)),
             Some(_) => (reached == 0 && running().any(|it| is_replica(&it))).then_some(Obstacle::CatchUp),
             None => (side.has_quorum() && lacks_leader()).then_some(Obstacle::Election),
         };
+        let newest = values.last().map(i64::to_string);
         SideTally {
             obstacle,
+            has_laggard: running().any(|it| it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
             nodes: side.nodes,
             reached,
             members,

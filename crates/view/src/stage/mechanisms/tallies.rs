@@ -162,6 +162,8 @@ fn is_current(now: &Now<'_>, round: &QuorumRound) -> bool {
     let is_frozen = node.is_paused && now.index.operation(round.request.op).is_some_and(has_ended);
     let is_outdated = now.seen_by == SeenBy::Observer
         && (is_frozen
+            || now.frame.has_counter
+                && now.index.memberships().iter().any(|it| it.from > round.from && now.has_passed(it.from))
             || end.is_some_and(|end| changes.any(|change| change > end && now.has_passed(change)))
             || is_given_up(now, round)
             || end.is_none() && is_committed_by_a_successor(now, round));

@@ -1,0 +1,51 @@
+//! Whether counting a side's nodes tells what it can do.
+
+use netsplit_session::lesson::System;
+use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
+use netsplit_sim::sim::{Link, LinkHealth};
+
+use crate::playback::Playback;
+
+/// The loss from which about every fifth round trip fails.
+const HEAVY_LOSS_PPM: u32 = 100_000;
+/// The delay from which a round trip takes as long as an election timeout in the playground.
+const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
+
+/// Whether the protocol works as designed: no safety rule is off, no logs have forked, and no link is unreliable.
+#[must_use]
+pub fn is_predictable(playback: &Playback) -> bool {
+    playback.session().scenario().system.switched_off().is_empty()
+        && !playback.trace_index().has_forked(playback.records_at_cursor())
+        && unreliable_link(playback).is_none()
+}
+
+/// Whether an [`AvailabilityRule`](super::AvailabilityRule) tells what the sides of a cluster can do. None does where the
+/// nodes that elect a primary aren't those that a write waits for.
+#[must_use]
+pub fn has_forecast(playback: &Playback) -> bool {
+    let scenario = playback.session().scenario();
+    let is_unusual = matches!(&scenario.system, System::Backup(it) if it.has_failover() && {
+        let waits_for_minority = it.semi_sync_timeout.is_none()
+            && !it.has_in_sync_set()
+            && (1..scenario.world.nodes / 2).contains(&it.wait_for_replica_count);
+        it.witness.is_some() || it.arbiters > 0 || waits_for_minority
+    });
+    !is_unusual && is_predictable(playback)
+}
+
+/// The first of the [`unreliable_links`] that joins two nodes.
+#[must_use]
+pub fn unreliable_link(playback: &Playback) -> Option<(NodeId, NodeId)> {
+    unreliable_links(playback).find_map(|(from, to)| from.min(to).node().zip(from.max(to).node()))
+}
+
+/// The directed links of a shared counter's run that aren't cut, but may keep an answer from arriving in time.
+pub fn unreliable_links(playback: &Playback) -> impl Iterator<Item = (Endpoint, Endpoint)> {
+    let is_unreliable = |link: &Link| {
+        let is_degraded = link.settings().loss_ppm >= HEAVY_LOSS_PPM || link.settings().delay.median() >= LONG_DELAY;
+        link.health() != LinkHealth::Cut && (is_degraded || link.is_flapping())
+    };
+    let session = playback.session();
+    let links = if session.scenario().counter.is_some() { session.cluster().links() } else { Vec::new() };
+    links.into_iter().filter(move |(.., link)| is_unreliable(link)).map(|(from, to, _)| (from, to))
+}
