@@ -4,7 +4,7 @@
 use netsplit_session::lesson::{Scenario, ScenarioError};
 use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::protocol::Update;
+use netsplit_sim::protocol::{AdminCommand, Update};
 use netsplit_sim::sim::Command;
 use netsplit_view::text::describe::{Names, describe_command};
 
@@ -67,7 +67,9 @@ pub(crate) fn prepare_rerun_with(
         if is_write && scenario.counter.is_some() {
             continue;
         }
-        if it.check(nodes, clients).is_err() {
+        let changes_members = adds_node(it)
+            || matches!(it, Command::Order { order, .. } if !matches!(order, AdminCommand::Transfer { .. }));
+        if it.check(nodes, clients).is_err() || changes_members && !scenario.system.changes_members() {
             left_out.push(describe_command(it, &Names::new(&scenario.world)));
             continue;
         }

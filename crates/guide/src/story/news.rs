@@ -108,7 +108,8 @@ impl<'a> StoryNarrator<'a> {
         }
         let is_about_sides = (news.rank == Rank::Quorum || news.subject == CaptionSubject::Intervention)
             && self.playback.session().scenario().counter.is_some();
-        if (is_about_sides || self.events_of(news).any(is_quorum_count)) && self.has_intervention_after(news) {
+        let is_count = self.events_of(news).any(is_quorum_count);
+        if (is_about_sides || is_count) && self.has_intervention_after(news, is_count) {
             return false;
         }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
@@ -124,12 +125,15 @@ impl<'a> StoryNarrator<'a> {
         later.is_none_or(|later| !later.is_acknowledged())
     }
 
-    /// Whether the user or the script has done more than send requests since a caption's event.
-    fn has_intervention_after(&self, news: &Caption) -> bool {
+    /// Whether the user or the script has done more than send requests since a caption's event, or, `with_flaps`,
+    /// a link has flapped.
+    fn has_intervention_after(&self, news: &Caption, with_flaps: bool) -> bool {
         let (events, seen) = (self.playback.trace_index().key_events(), self.playback.records_at_cursor());
         let since = events[events.partition_point(|event| Some(event.when.record) <= news.record)..].iter();
-        let is_fault =
-            |kind: &KeyEventKind| matches!(kind, KeyEventKind::Command(it) if !matches!(it, Command::Invoke { .. }));
+        let is_fault = |kind: &KeyEventKind| {
+            matches!(kind, KeyEventKind::Command(it) if !matches!(it, Command::Invoke { .. }))
+                || with_flaps && matches!(kind, KeyEventKind::LinkFlapped { .. })
+        };
         since.take_while(|event| event.when.record.0 < seen).any(|event| is_fault(&event.kind))
     }
 

@@ -3,13 +3,13 @@
 use std::cell::LazyCell;
 
 use netsplit_session::session::Session;
-use netsplit_sim::base::SimTime;
+use netsplit_sim::base::{NodeId, RecordId, SimTime};
 use netsplit_sim::sim::{Command, Outcome};
 use netsplit_view::panels::timeline::{
     RequestBar, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
     slider_value_text,
 };
-use netsplit_view::stage::{DisplayRole, SeenBy};
+use netsplit_view::stage::{DisplayRole, Hue, SeenBy};
 
 use super::page::{Checks, Page, Verdict};
 use super::stage::names_unknown;
@@ -49,8 +49,10 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("the timeline has the stage's sides", sides == page.frame.sides.len().max(1), || {
             format!("{sides} beside {:?}", page.frame.sides)
         })?;
+        let colours = StrandColours::compute(&input, &connectivity_periods(&input));
+        check_strands(page, &colours, checks)?;
+        check_strand_hues(page, &colours, checks)?;
     }
-    check_strands(page, &input, checks)?;
     let now = page.playback.session().now().time;
     let slider = slider_value_text(page.playback.trace_index(), now, page.playback.records_at_cursor());
     for node in page.frame.nodes.iter().filter(|it| it.role == DisplayRole::StaleLeader && !page.has_wiped_disk()) {
@@ -66,13 +68,34 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     Ok(())
 }
 
+/// The colour in which a node's strand reaches the playhead, if it is solid. A strand can't show what happens at that very
+/// instant, so there is none just after an event.
+pub(super) fn settled_hue(page: &Page<'_>, colours: &StrandColours, node: NodeId) -> Option<Hue> {
+    let world = page.truth.world;
+    let last = world.records_from(RecordId(world.record_count().saturating_sub(1))).next()?;
+    let stop = colours.stops_of(node).iter().rfind(|stop| stop.from < world.now().time)?;
+    (last.moment.time < world.now().time && stop.is_acknowledged).then_some(stop.hue)
+}
+
+/// A strand that has a client's colour belongs to a node that holds a value, and doesn't draw it in another's.
+fn check_strand_hues(page: &Page<'_>, colours: &StrandColours, checks: &mut Checks) -> Verdict {
+    let is_own = |hue: &Hue| matches!(hue, Hue::First | Hue::Second | Hue::Third);
+    for node in page.frame.nodes.iter().filter(|node| node.is_running()) {
+        let Some(hue) = settled_hue(page, colours, node.id).filter(is_own) else { continue };
+        let evidence = || format!("{}: {hue:?} beside {:?}", node.id, node.disc);
+        let is_alike = node.disc.hue == hue || !is_own(&node.disc.hue);
+        checks.expect("a node and its strand have one colour", is_alike, evidence)?;
+        checks.expect("an empty node's strand has no colour", !node.disc.items.is_empty(), evidence)?;
+    }
+    Ok(())
+}
+
 /// A Raft node's strand is dashed at the playhead only if the node holds an entry that it doesn't know to be committed.
-fn check_strands(page: &Page<'_>, input: &TimelineInput<'_>, checks: &mut Checks) -> Verdict {
+fn check_strands(page: &Page<'_>, colours: &StrandColours, checks: &mut Checks) -> Verdict {
     let session = page.playback.session();
-    if !page.is_free_play || session.scenario().system.as_raft().is_none() || page.has_wiped_disk() {
+    if session.scenario().system.as_raft().is_none() || page.has_wiped_disk() {
         return Ok(());
     }
-    let colours = StrandColours::compute(input, &connectivity_periods(input));
     // The strand ends at the playhead, so it can't show what has happened at that very instant.
     let before = LazyCell::new(|| {
         let mut earlier = session.clone();

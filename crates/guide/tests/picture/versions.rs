@@ -4,12 +4,13 @@ use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, LeaderlessNote
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::Value;
-use netsplit_sim::sim::{Command, Kind, TraceCursor};
+use netsplit_sim::sim::{Kind, TraceCursor};
 use netsplit_view::panels::timeline::{StrandColours, TimelineInput, connectivity_periods};
 use netsplit_view::stage::{Hue, SeenBy};
 
 use super::narration::has_rule;
 use super::page::{Checks, Page, Verdict};
+use super::timeline::settled_hue;
 
 /// A sum that a coordinator has written.
 struct Version {
@@ -39,17 +40,6 @@ fn adds_in<'a>(version: &'a Version, all: &'a [Version]) -> impl Iterator<Item =
     std::iter::successors(Some(version), base).map(|it| it.op)
 }
 
-/// The timeline's colours once every write has spread, in a run without a fault. Repairs and hints aren't followed.
-fn calm_strands(page: &Page<'_>) -> Option<StrandColours> {
-    let (session, truth) = (page.playback.session(), &page.truth);
-    let is_fault = |it: &Command| !matches!(it, Command::Invoke { .. } | Command::SetWorkload { .. });
-    let is_calm = !session.active_branch().commands().iter().any(|(_, it)| is_fault(it))
-        && truth.replicas() == truth.all()
-        && truth.has_one_version();
-    let input = TimelineInput::from_playback(page.playback, SeenBy::Observer, true);
-    is_calm.then(|| StrandColours::compute(&input, &connectivity_periods(&input)))
-}
-
 /// What the colours, the tallies and the timeline say of the version that each replica holds.
 fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Checks) -> Verdict {
     let held = |node: NodeId| {
@@ -57,7 +47,8 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
         let Versions::Lww(register) = replica.versions(&page.truth.key)? else { return None };
         versions.iter().rfind(|it| register.newest().is_some_and(|newest| newest.stamp == it.stamp))
     };
-    let strands = calm_strands(page);
+    let input = TimelineInput::from_playback(page.playback, SeenBy::Observer, true);
+    let strands = StrandColours::compute(&input, &connectivity_periods(&input));
     for (node, version) in page.frame.nodes.iter().filter_map(|node| Some((node, held(node.id)?))) {
         let evidence = || format!("{} holds {} from {}, in {:?}", node.id, version.sum, version.op, node.disc.hue);
         if let Some(card) = page.frame.cards.iter().find(|card| card.hue == node.disc.hue && card.hue != Hue::Overflow)
@@ -65,8 +56,7 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
             let is_own = page.truth.request(version.op).client == card.client;
             checks.expect("a version has the colour of its client", is_own, evidence)?;
         }
-        let stops = strands.iter().flat_map(|it| it.stops_of(node.id));
-        let hue = stops.take_while(|stop| stop.from < page.truth.world.now().time).last().map(|stop| stop.hue);
+        let hue = settled_hue(page, &strands, node.id);
         if let Some(card) = page.frame.cards.iter().find(|card| Some(card.hue) == hue && card.hue != Hue::Overflow) {
             let is_own = page.truth.request(version.op).client == card.client;
             checks.expect("a strand has the colour of its node's version", is_own, evidence)?;

@@ -315,7 +315,7 @@ fn a_side_whose_links_are_too_slow_or_lossy_is_not_said_to_write() {
     use Action::{CutForMe, Degrade, Quorums, Watch};
     for fault in [LinkFault::DelayMillis(1_000), LinkFault::DropAll, LinkFault::Flap] {
         for set_up in [vec![], vec![Action::Change(Change::Mode(Mode::Ap)), Quorums(5, 1, 3)]] {
-            let faults = vec![Degrade(3, 2, fault), Degrade(3, 4, fault), CutForMe, Watch(40)];
+            let faults = vec![CutForMe, Degrade(3, 2, fault), Degrade(3, 4, fault), Watch(40)];
             let (visitor, checks) = expect_no_contradiction(&[set_up, faults].concat());
             assert!(checks.has_seen("UnreliableLink") && visitor.frame().mechanisms.side_tallies.is_empty());
         }

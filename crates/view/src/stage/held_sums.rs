@@ -7,12 +7,7 @@ use netsplit_sim::protocol::{Update, Value};
 use super::values_on_discs::displayed_key;
 use crate::family::run_view::view_of;
 use crate::playback::Playback;
-use crate::trace::index::{AppliedAdd, TracedCommand, plain_versions};
-
-/// How many of the latest adds are searched for the one that made a sum.
-const ADDS_SEARCHED: usize = 1_024;
-/// How many committed entries are searched for adds. Some are reads or no-ops.
-const ENTRIES_SEARCHED: usize = 16;
+use crate::trace::index::{ADDS_SEARCHED, AppliedAdd, ENTRIES_SEARCHED, TracedCommand, plain_versions};
 
 /// The add behind each version that a node holds. The initial value, a CRDT's merged sum and a client's write-back have none.
 pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&AppliedAdd>> {
@@ -23,6 +18,11 @@ pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&App
         Some(Versions::Lww(register)) => {
             let stamp = register.newest().map(|it| it.stamp);
             vec![recent_adds(playback).find(|add| add.result().1 == stamp)]
+        }
+        // Its sum alone doesn't tell, since another side may have come to the same.
+        Some(Versions::Counter(counter)) => {
+            let op = stored_add(playback, node);
+            vec![recent_adds(playback).find(|add| Some(add.op) == op && add.values[1] == counter.value())]
         }
         Some(versions) => {
             let mut siblings: Vec<&SiblingValue> =
@@ -58,11 +58,19 @@ pub(crate) fn adds_applied_by(playback: &Playback, node: NodeId) -> Option<Vec<(
 pub(crate) fn add_behind(playback: &Playback, node: NodeId) -> Option<OpId> {
     match adds_held_by(playback, node)[..] {
         [add] => add.map(|it| it.op),
-        _ => adds_applied_by(playback, node)?.first().map(|(op, _)| *op),
+        // A snapshot may have replaced its entry.
+        _ => adds_applied_by(playback, node)
+            .and_then(|adds| Some(adds.first()?.0))
+            .or_else(|| stored_add(playback, node)),
     }
 }
 
 fn recent_adds(playback: &Playback) -> impl Iterator<Item = &AppliedAdd> {
     let (all, seen) = (playback.trace_index().applied_adds(), playback.records_at_cursor());
     all[..all.partition_point(|add| add.when.record.0 < seen)].iter().rev().take(ADDS_SEARCHED)
+}
+
+fn stored_add(playback: &Playback, node: NodeId) -> Option<OpId> {
+    let (all, seen) = (playback.trace_index().stored_sums(), playback.records_at_cursor());
+    all[..all.partition_point(|it| it.when.record.0 < seen)].iter().rfind(|it| it.node == node)?.add
 }

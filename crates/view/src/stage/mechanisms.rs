@@ -219,6 +219,9 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hu
         }
         node.disc.items.iter_mut().zip(versions).for_each(|(item, hue)| item.hue = *hue);
         let hue = match (&shown.step_down, &versions[..]) {
+            (Some(_), _) if node.number == newest && !matches!(node.disc.hue, Hue::Neutral | Hue::Stale) => {
+                Some(node.disc.hue)
+            }
             (Some(step), _) => (node.number == newest).then_some(step.hue),
             (None, [hue]) => Some(*hue),
             (None, _) if frame.sides.is_empty() => continue,

@@ -228,8 +228,11 @@ impl WriteColours {
         let is_acked = op_span.is_none() || matches!(end, Some((_, Outcome::Ok { swapped: true, .. })));
         let had_no_effect = matches!(end, Some((_, Outcome::Failed(_) | Outcome::Ok { swapped: false, .. })));
         let in_order = network.has_leader && !network.is_partitioned();
-        let is_seen =
-            |write: &ColouredWrite| write.reached_nodes.contains(node) || (in_order && !write.reached_nodes.is_empty());
+        let is_fork = !network.is_partitioned() && op_span.is_some_and(|it| network.forks_the_sum(it, record_count));
+        let is_seen = |write: &ColouredWrite| {
+            write.reached_nodes.contains(node) && (!is_fork || write.node == node)
+                || in_order && !write.reached_nodes.is_empty()
+        };
         let before = match self.writes_to(key).rfind(|write| is_seen(write) && write.op.is_some()) {
             Some(write) => write.value.clone(),
             None => data.iter().find(|(first, _)| first == key).map(|(_, value)| value.clone()),
@@ -300,6 +303,18 @@ impl Connectivity<'_> {
     /// Whether the nodes are split into more than one group.
     fn is_partitioned(&self) -> bool {
         self.groups.len() > 1
+    }
+
+    /// Whether an add has missed the one before it because the link between their coordinators is cut. Replicas that reach each other only through others
+    /// can go on diverging for seconds.
+    fn forks_the_sum(&self, add: &OperationSpan, record_count: u64) -> bool {
+        let all = self.trace_index.applied_adds();
+        let pairs = all[all.partition_point(|it| it.when.record < add.record).saturating_sub(1)..].windows(2);
+        pairs.take(MAX_WRITES).find(|pair| pair[1].op == add.op).is_some_and(|pair| {
+            pair[1].when.record.0 < record_count
+                && pair[1].base() != pair[0].result()
+                && self.trace_index.cut_links_at(add.record).contains(&(pair[0].node.into(), pair[1].node.into()))
+        })
     }
 
     /// A client that reaches the node that accepted a write, preferably the write's own.

@@ -32,10 +32,12 @@ pub use spans::{
     TracedEntry,
 };
 
+pub(crate) use logs::ENTRIES_SEARCHED;
 pub(crate) use replicas::adds::AppliedAdd;
 pub use replicas::adds::{ClientMerge, SiblingRead, WriteBack};
 pub(crate) use replicas::conflicts::{VersionConflict, joined, plain_versions};
 pub(crate) use replicas::set_updates::shows_update;
+pub(crate) use replicas::stored_sums::{ADDS_SEARCHED, StoredSum};
 pub(crate) use rounds::{MemberProgress, QuorumRound, ROUNDS_FOLLOWED, RoundKind};
 
 use std::collections::BTreeSet;
@@ -321,6 +323,16 @@ impl TraceIndex {
             .is_some_and(|it| it.replicas.has_sibling_with(&add.operation.key, versions, add.op))
     }
 
+    /// Every change of the sum that a node holds. Nodes with several logs aren't followed.
+    pub(crate) fn stored_sums(&self) -> &[StoredSum] {
+        &self.tables.stored_sums
+    }
+
+    /// When each node was started that the run didn't begin with.
+    pub(crate) fn added_nodes(&self) -> &[TracePoint] {
+        &self.tables.added_nodes
+    }
+
     /// The adds that leaderless coordinators have applied.
     pub(crate) fn applied_adds(&self) -> &[AppliedAdd] {
         &self.tables.applied_adds
@@ -444,7 +456,8 @@ impl TraceIndex {
         let idle: NodeSet = idle.collect();
         let all = NodeSet::first(nodes);
         let passes = |from: NodeId, to: NodeId| !cut.contains(&(from.into(), to.into()));
-        sides(all, self.voters_at(record), all.difference(idle), passes)
+        let started = nodes - self.added_nodes().iter().filter(|it| it.record > record).count() as u8;
+        sides(all, self.voters_at(record), NodeSet::first(started).difference(idle), passes)
     }
 
     /// When the run halted, if it did.

@@ -5,6 +5,7 @@ use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::protocol::Class;
+use netsplit_view::stage::Hue;
 
 use super::{Action, adds, database, expect_no_contradiction, quiet_partition};
 
@@ -172,4 +173,16 @@ fn an_add_that_another_has_overwritten_is_at_risk_while_a_paused_replica_holds_i
     let actions = [quiet_partition(Conflicts::LastWriterWins), adds(&[(0, 1)]), heal].concat();
     let score = expect_no_contradiction(&actions).0.score();
     assert_eq!((score.writes_at_risk, score.lost_writes.count), (1, 0));
+}
+
+#[test]
+fn replicas_that_go_on_diverging_after_one_link_has_healed_keep_their_colours() {
+    use Action::{ToggleLink, Watch};
+    for rule in [Conflicts::LastWriterWins, Conflicts::Counter, Conflicts::Siblings] {
+        let bridge = vec![ToggleLink(1, 2), Action::Send(0, 1), Watch(1), Action::Send(1, 5), Watch(1)];
+        let (visitor, _) = expect_no_contradiction(&[quiet_partition(rule), adds(&[(0, 1), (1, 5)]), bridge].concat());
+        let (nodes, strands) = (visitor.frame().nodes, visitor.strand_hues());
+        assert_eq!([nodes[0].disc.hue, nodes[3].disc.hue], [Hue::First, Hue::Second], "{rule:?}");
+        assert_eq!([strands[0], strands[3]], [Hue::First, Hue::Second], "{rule:?}");
+    }
 }

@@ -67,9 +67,13 @@ pub(super) fn leaders(frame: &StageFrame) -> NodeSet {
     frame.nodes_where(|node| node.role == DisplayRole::Leader && !node.is_paused)
 }
 
-/// Whether a node in a partition is a running voter that reaches a majority directly.
+/// Whether a node in a partition is a running voter that reaches a majority directly. So can a leader that is removing
+/// itself, although it no longer counts its own vote.
 #[must_use]
 pub fn reaches_majority(frame: &StageFrame, node: NodeId) -> bool {
-    let side = frame.sides.iter().find(|side| side.running_voters.contains(node));
+    let side = frame
+        .sides
+        .iter()
+        .find(|side| side.running_voters.union(leaders(frame).intersection(side.nodes)).contains(node));
     side.is_some_and(|side| frame.reached_by(node, side.running_voters).len() >= usize::from(side.majority_size()))
 }

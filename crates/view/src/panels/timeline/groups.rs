@@ -37,6 +37,7 @@ pub fn connectivity_periods(input: &TimelineInput<'_>) -> Vec<ConnectivityPeriod
     }
     let outages = input.trace_index.outages().iter();
     let ends = outages.flat_map(|outage| [Some(outage.from), outage.until]).flatten();
+    let ends = ends.chain(input.trace_index.added_nodes().iter().copied());
     let mut changes: Vec<TracePoint> = ends.filter(|point| input.is_visible(point)).collect();
     netsplit_sim::base::sort_by_key(&mut changes, |point| point.record);
     for (place, change) in changes.iter().enumerate() {

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
-use netsplit_sim::protocol::Update;
-use netsplit_sim::sim::Outcome;
+use netsplit_sim::sim::{Command, Outcome};
 
 use super::{ConnectivityPeriod, TimelineInput};
 use crate::stage::{Hue, SeenBy, WriteColours, client_hue};
 use crate::trace::index::{
-    MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind, TracePoint,
+    KeyEventKind, MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind, TracePoint,
 };
 
 /// The colour of a node's strand (its line along the timeline) from one time onwards.
@@ -58,18 +57,53 @@ impl StrandColours {
             let latest = |(new, old): (Option<OpId>, Option<OpId>)| new.or(old.filter(|_| period.is_partitioned()));
             rivals = acknowledged.into_iter().zip(winners).map(latest).collect();
         }
+        if input.has_counter && input.seen_by == SeenBy::Observer {
+            colours.follow_stored_sums(input);
+            colours.clear_at_wipes(input);
+        }
         // What the nodes will hold after the end of the run so far is not known.
         NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
+        colours.nodes.iter_mut().for_each(|strand| strand.dedup_by_key(|stop| (stop.hue, stop.is_acknowledged)));
         colours
+    }
+
+    /// Gives the solid parts of a counter's strands the colour of the add whose sum the node held, where that is known.
+    fn follow_stored_sums(&mut self, input: &TimelineInput<'_>) {
+        let (index, all) = (input.trace_index, input.trace_index.stored_sums());
+        let sums = &all[..all.partition_point(|sum| input.is_visible(&sum.when))];
+        let hue = |op: OpId| match self.writes.get(&op)? {
+            _ if index.leadership_spans().is_empty() => Some(client_hue(index.operation(op)?.client)),
+            hue => Some(*hue),
+        };
+        for (slot, strand) in self.nodes.iter_mut().enumerate().filter(|_| !sums.is_empty()) {
+            let (mut own, mut held) = (sums.iter().filter(|sum| sum.node.slot() == slot).peekable(), Hue::Neutral);
+            let stops = std::mem::take(strand);
+            for (at, stop) in stops.iter().enumerate() {
+                strand.push(if stop.is_acknowledged { ColourStop { hue: held, ..*stop } } else { *stop });
+                while let Some(sum) = own.next_if(|sum| stops.get(at + 1).is_none_or(|next| sum.when.at <= next.from)) {
+                    held = sum.add.and_then(hue).unwrap_or_default();
+                    strand.extend(stop.is_acknowledged.then_some(ColourStop { from: sum.when.at, hue: held, ..*stop }));
+                }
+            }
+        }
+    }
+
+    /// Ends a strand's colour where its node loses its disk.
+    fn clear_at_wipes(&mut self, input: &TimelineInput<'_>) {
+        for event in input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when)) {
+            if let KeyEventKind::Command(Command::Wipe(node)) = event.kind {
+                let (strand, from) = (&mut self.nodes[node.slot()], event.when.at);
+                let stop = ColourStop { from, hue: Hue::Neutral, is_acknowledged: true };
+                strand.insert(strand.partition_point(|it| it.from <= from), stop);
+            }
+        }
     }
 
     /// Gives a node's strand a colour from one time on, in place of any later one.
     fn paint(&mut self, node: NodeId, from: SimTime, hue: Hue, is_acknowledged: bool) {
         let strand = &mut self.nodes[node.slot()];
         strand.truncate(strand.partition_point(|stop| stop.from <= from));
-        if strand.last().is_none_or(|last| (last.hue, last.is_acknowledged) != (hue, is_acknowledged)) {
-            strand.push(ColourStop { from, hue, is_acknowledged });
-        }
+        strand.push(ColourStop { from, hue, is_acknowledged });
     }
 
     /// Colours the writes made in a `period` that lasts until the record `end`, as the stage does. Returns the last
@@ -127,9 +161,11 @@ impl StrandColours {
                 period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
             }
         }
-        let adds = writes.iter().filter(|write| write.2.is_some()).map(|write| (write.0, write.1));
-        let is_crdt = input.trace_index.applied_adds().first().is_some_and(|add| add.is_crdt());
-        if has_counter && is_crdt { without_zero_sums(acked, adds) } else { acked }
+        // An add that is retried on another side takes that side's colour.
+        for (op, hue) in self.writes.iter_mut().filter(|_| has_counter && end == input.record_count) {
+            *hue = Some(stage.hue_of(*op)).filter(|it| *it != Hue::Neutral).unwrap_or(*hue);
+        }
+        acked
     }
 
     /// Colours the strands of the `nodes` that store a write before the record `end`: dashed in `open_hue` until each
@@ -212,22 +248,6 @@ impl StrandColours {
     pub fn hue_of_write(&self, op: OpId) -> Hue {
         self.writes.get(&op).copied().unwrap_or_default()
     }
-}
-
-/// Each side's last add, unless its `adds` come to nothing. The merged sum is then the other side's, and has its colour on
-/// the stage. If all come to nothing, it has that of the latest.
-fn without_zero_sums<'a>(
-    last: Vec<Option<OpId>>,
-    adds: impl Iterator<Item = (usize, &'a OperationSpan)>,
-) -> Vec<Option<OpId>> {
-    let mut sums = vec![0_i64; last.len()];
-    for (side, add) in adds {
-        if let Update::Add(amount) = add.operation.update {
-            sums[side] = sums[side].saturating_add(amount);
-        }
-    }
-    let latest = last.iter().max().copied().flatten().filter(|_| sums.iter().all(|sum| *sum == 0));
-    last.into_iter().zip(sums).map(|(op, sum)| op.filter(|op| sum != 0 || Some(*op) == latest)).collect()
 }
 
 /// A write's place among the others: its LWW timestamp if it is an add that has one, and otherwise when it was sent.

@@ -33,7 +33,7 @@ impl MergeCard {
     pub fn conclusion(&self) -> String {
         match &self.rule {
             MergeRule::Counter { common, gains, .. } => format!("{} = {}", sum_text(*common, gains), self.result),
-            _ if self.is_complete => format!("Reads return {}", self.result),
+            _ if self.is_complete && !self.is_partitioned => format!("Reads return {}", self.result),
             _ => format!("Merges to {}", self.result),
         }
     }

@@ -1,6 +1,6 @@
 //! The colours of a shared counter's versions, and what each sibling is the sum of.
 
-use netsplit_sim::base::{ClientId, NodeId, OpId};
+use netsplit_sim::base::{ClientId, OpId};
 use netsplit_sim::protocol::Update;
 
 use super::{MergeCard, Now};
@@ -18,15 +18,9 @@ fn hue_of(now: &Now<'_>, add: Option<&AppliedAdd>) -> Option<Hue> {
 /// is neutral unless it conflicts with another, or some side of a partition can't receive it.
 pub(super) fn version_hues(now: &Now<'_>, merge: Option<&MergeCard>) -> Vec<Vec<Hue>> {
     let is_merging = |add: &AppliedAdd| merge.is_some_and(|it| it.versions.iter().any(|it| it.op == Some(add.op)));
-    // A CRDT's add is found by its sum, and another side may have come to the same.
-    let is_elsewhere = |add: &AppliedAdd, node: NodeId| {
-        let side = now.frame.sides.iter().find(|it| it.nodes.contains(node) && !it.nodes.contains(add.node));
-        add.is_crdt() && side.and_then(|it| now.cut_off_at(it.nodes)).is_some_and(|cut| cut < add.when)
-    };
     let hues = |node: &NodeFrame| match &adds_held_by(now.playback, node.id)[..] {
         [Some(add)] if is_merging(add) => vec![hue_of(now, Some(add)).unwrap_or_default()],
-        [Some(add)] if is_elsewhere(add, node.id) => Vec::new(),
-        [_] if now.frame.sides.is_empty() && matches!(node.disc.hue, Hue::Neutral | Hue::Stale) => Vec::new(),
+        [_] if now.frame.sides.is_empty() && node.disc.hue == Hue::Stale => Vec::new(),
         [add] => vec![add.map_or(Hue::Neutral, |add| now.frame.write_colours.hue_of(add.op))],
         siblings => siblings.iter().map(|add| hue_of(now, *add).unwrap_or_default()).collect(),
     };

@@ -99,6 +99,7 @@ impl FaultTracker {
 
     /// Records that a node's process started, which ends its crash outage, if any.
     pub(super) fn on_started(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        tables.added_nodes.extend((node.0 > self.node_count).then_some(when));
         self.node_count = self.node_count.max(node.0);
         if self.down.remove(node) {
             close_outage(self.crash_outages.remove(&node), when, tables);

@@ -59,6 +59,8 @@ pub(super) struct Indexer {
 #[derive(Clone, Debug, Default)]
 pub(super) struct IndexedNode {
     pub(super) log: LogModel,
+    /// The latest add that it has applied from that log.
+    pub(super) applied_add: Option<OpId>,
     pub(super) term: u64,
     /// Whether a message or note has revealed the term since the process started.
     pub(super) is_term_known: bool,
@@ -278,6 +280,8 @@ impl Indexer {
         state.is_term_known = false;
         state.is_wiping = false;
         (state.last_write, state.last_durable_write) = Default::default();
+        self.record_applied_sum(node, 0, when, tables);
+        self.record_backup_sum(node, when, tables);
         self.check_quorum(when, tables);
     }
 

@@ -4,9 +4,10 @@
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-use netsplit_sim::base::{PersistToken, RequestId, SharedVec};
+use netsplit_sim::base::{OpId, PersistToken, RequestId, SharedVec};
+use netsplit_sim::protocol::{Operation, Update};
 
-use super::spans::TracedEntry;
+use super::spans::{TracedCommand, TracedEntry};
 
 /// The log of one node, reconstructed from the trace.
 #[derive(Clone, Debug, Default)]
@@ -30,6 +31,8 @@ struct LogImage {
 
 /// The most past states of a node's log that are kept for a disk that reports writes as durable before they are.
 const MAX_JOURNAL_LEN: usize = 4_096;
+/// How many committed entries are searched for adds. Some are reads or no-ops.
+pub(crate) const ENTRIES_SEARCHED: usize = 16;
 
 impl LogModel {
     /// A log whose entries up to `index` are covered by a snapshot on disk.
@@ -63,6 +66,15 @@ impl LogModel {
     /// request is compared too.
     pub(super) fn covers(&self, index: u64, term: u64, request: Option<RequestId>) -> bool {
         index <= self.in_memory.base.0 || self.get(index).is_some_and(|it| (it.term, it.request) == (term, request))
+    }
+
+    /// The latest add among the few entries up to an index.
+    pub(super) fn last_add_until(&self, index: u64) -> Option<OpId> {
+        let entries = (1..=index.min(self.in_memory.last_index())).rev().map_while(|index| self.get(index));
+        entries.take(ENTRIES_SEARCHED).find_map(|entry| match &entry.content {
+            TracedCommand::Operation(Operation { update: Update::Add(_), .. }) => Some(entry.request?.op),
+            _ => None,
+        })
     }
 
     /// The last index that the disk has reported as durable.

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 
-use super::OutageKind;
 use super::indexer::{IndexedNode, Indexer};
 use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
@@ -18,6 +17,7 @@ use super::spans::{
 use super::stranded::StrandedWrite;
 use super::summary::{NoteSummary, StepDownSummary, WaitFor};
 use super::tables::Tables;
+use super::{OutageKind, StoredSum};
 
 impl Indexer {
     /// Indexes a decision that a node reported in the trace (a note), such as an election, an append or a commit.
@@ -49,20 +49,15 @@ impl Indexer {
             NoteSummary::AppendedOwn { index, term, content } => {
                 self.node(node).log.push(Arc::new(TracedEntry { index, term, content, request: None }));
             }
-            NoteSummary::Accepted { first, last } => {
-                self.promote_to_foreground(when, tables);
-                self.on_follower_append(node, first, last, tables);
-            }
-            NoteSummary::Truncated { first } => {
-                self.promote_to_foreground(when, tables);
-                self.on_truncated(node, first, when, tables);
-            }
+            NoteSummary::Accepted { first, last } => self.on_follower_append(node, first, last, when, tables),
+            NoteSummary::Truncated { first } => self.on_truncated(node, first, when, tables),
             NoteSummary::Committed { index } => self.on_committed(node, index, when, tables),
             NoteSummary::Skipped { index } => mark_skipped(node, index, when, tables),
             NoteSummary::SnapshotTaken { index, term } => self.node(node).log.compact(index, term),
             NoteSummary::SnapshotInstalled { index, term } => {
                 self.promote_to_foreground(when, tables);
                 self.node(node).log.compact(index, term);
+                self.record_applied_sum(node, index, when, tables);
             }
             NoteSummary::Configured { index, voters, learners } => {
                 self.on_configured(node, index, (voters, learners), when, tables)
@@ -217,18 +212,22 @@ impl Indexer {
     }
 
     /// Copies the entries `first..=last` from the message being handled into the follower's reconstructed log.
-    fn on_follower_append(&mut self, node: NodeId, first: u64, last: u64, tables: &Tables) {
+    fn on_follower_append(&mut self, node: NodeId, first: u64, last: u64, when: TracePoint, tables: &mut Tables) {
+        self.promote_to_foreground(when, tables);
         let message = self.current_input.message.and_then(|at| tables.messages.get(at)).map(|span| span.message);
         let Some(carried) = message.and_then(|message| self.entries_in_flight.remove(&message)) else { return };
         let log = &mut self.node(node).log;
         for entry in carried.iter().filter(|entry| (first..=last).contains(&entry.index)) {
             log.push(entry.clone());
         }
+        self.record_backup_sum(node, when, tables);
     }
 
     /// Drops the entries from index `first` on from a node's reconstructed log, and records them as lost.
     fn on_truncated(&mut self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
+        self.promote_to_foreground(when, tables);
         let dropped = self.node(node).log.truncate(first);
+        self.record_backup_sum(node, when, tables);
         if dropped.is_empty() {
             return;
         }
@@ -297,6 +296,7 @@ impl Indexer {
     /// Records the entries up to `index` that are committed for the first time in the run, and adds a key event.
     fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
         tables.commit_indexes.push((when, node, index));
+        self.record_applied_sum(node, index, when, tables);
         let is_leader = self.node(node).leadership_span.is_some();
         // A follower that is ahead of its leader has applied an entry too early. Backups report no commits.
         if !(is_leader || self.is_primary_backup) {
@@ -326,6 +326,22 @@ impl Indexer {
         }
         let tally = self.waits.tally(node, WaitFor::Acks(index), Self::is_durable(&log, index));
         tables.push_event(when, KeyEventKind::Committed { node, first, last: index, request: last_request, tally });
+    }
+
+    /// Records whose sum a node holds, now that it has applied its log up to an index.
+    pub(super) fn record_applied_sum(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
+        let state = self.node(node);
+        let add = state.log.last_add_until(index);
+        if std::mem::replace(&mut state.applied_add, add) != add {
+            tables.stored_sums.push(StoredSum { when, node, add });
+        }
+    }
+
+    /// A backup applies each entry as it gets it.
+    pub(super) fn record_backup_sum(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        if self.is_primary_backup {
+            self.record_applied_sum(node, u64::MAX, when, tables);
+        }
     }
 
     /// Records that a node switched to the membership in log entry `index`. The latest leader's becomes the cluster's.

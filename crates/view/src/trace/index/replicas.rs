@@ -11,6 +11,7 @@ mod lineage;
 mod losses;
 mod merges;
 pub(super) mod set_updates;
+pub(super) mod stored_sums;
 mod versions;
 
 use std::sync::Arc;
@@ -70,6 +71,10 @@ pub(super) struct ReplicaTracker {
     sets: SetUpdates,
     lineage: Lineage,
     states: ReplicaStates,
+    /// The add whose sum each node holds, by slot.
+    stored_adds: Vec<Option<OpId>>,
+    /// Whether the coordinator of the write that was applied last stores it too.
+    is_last_stored: bool,
     /// The keys and timestamps of the versions carried by each message in flight.
     versions_in_flight: SharedMap<RecordId, Arc<[(Key, data::LwwTimestamp)]>>,
     /// The home replicas of each key that has been written.
@@ -229,8 +234,12 @@ impl ReplicaTracker {
             LeaderlessNote::Merged { key, from, way, held, notes } => {
                 let context = MergeContext { node, from: *from, way: *way, when };
                 self.on_merged(context, key, (notes, *held), tables);
+                self.record_stored_sum(node, key, when, tables);
             }
             LeaderlessNote::Repairs { key, behind } => {
+                if behind.contains(node) {
+                    self.record_stored_sum(node, key, when, tables);
+                }
                 push_event(tables, when, ReplicaEvent::ReadRepair { node, key: key.clone(), behind: *behind });
             }
             LeaderlessNote::HintKept { home, key } => self.on_hint((node, *home, key), HintEvent::Stored, when, tables),
@@ -305,6 +314,7 @@ impl ReplicaTracker {
             self.purged.remove(&(node, key.clone()));
         }
         self.last_applied = Some(op);
+        self.is_last_stored = has_copy && (stamps.is_none() || self.homes.get(key).is_none_or(|it| it.contains(node)));
         self.dropped_updates.remove(&op);
         if stamps.is_none() {
             self.holders.on_applied(node, key, op, self.versions.disk_writes_before(node, when.at));

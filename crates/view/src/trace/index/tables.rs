@@ -7,6 +7,7 @@ use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
 use super::key_events::{KeyEvent, KeyEventKind};
 use super::replicas::conflicts::VersionConflict;
 use super::replicas::held_adds::HeldAdd;
+use super::replicas::stored_sums::StoredSum;
 use super::rounds::{QuorumRound, ROUNDS_FOLLOWED};
 use super::spans::{
     Commit, LeadershipSpan, Locations, LogLoss, MembershipChange, Merge, MessageSpan, OperationSpan, Outage,
@@ -39,6 +40,9 @@ pub(super) struct Tables {
     pub(super) rounds: Vec<QuorumRound>,
     pub(super) conflicts: Vec<VersionConflict>,
     pub(super) applied_adds: Vec<AppliedAdd>,
+    pub(super) stored_sums: Vec<StoredSum>,
+    /// When each node was started that the run didn't begin with.
+    pub(super) added_nodes: Vec<TracePoint>,
     pub(super) sibling_reads: Vec<SiblingRead>,
     pub(super) client_merges: Vec<ClientMerge>,
 }
@@ -71,6 +75,7 @@ impl Tables {
         self.merges.clear();
         self.conflicts.clear();
         self.applied_adds.clear();
+        self.stored_sums.clear();
         self.client_merges.clear();
         self.sibling_reads.drain(..self.sibling_reads.len().saturating_sub(1));
         self.quorum_writes.clear();
@@ -126,6 +131,8 @@ impl Tables {
         self.conflicts.truncate(self.conflicts.partition_point(|conflict| !is_new(&conflict.when)));
         self.conflicts.iter_mut().for_each(|conflict| conflict.reached.retain(|(when, _)| !is_new(when)));
         self.applied_adds.truncate(self.applied_adds.partition_point(|add| !is_new(&add.when)));
+        self.stored_sums.truncate(self.stored_sums.partition_point(|sum| !is_new(&sum.when)));
+        self.added_nodes.retain(|when| !is_new(when));
         self.sibling_reads.truncate(self.sibling_reads.partition_point(|read| !is_new(&read.when)));
         self.client_merges.truncate(self.client_merges.partition_point(|merge| !is_new(&merge.when)));
         self.rounds.truncate(self.rounds.partition_point(|round| !is_new(&round.from)));

@@ -27,11 +27,6 @@ pub(crate) struct AppliedAdd {
 }
 
 impl AppliedAdd {
-    /// Whether it went to a counter CRDT, whose sums have no timestamps.
-    pub(crate) fn is_crdt(&self) -> bool {
-        self.result().1.is_none() && self.written_at.is_none()
-    }
-
     /// The version that it added to.
     pub(crate) fn base(&self) -> (i64, Option<LwwTimestamp>) {
         (self.values[0], self.stamps[0])

@@ -12,6 +12,7 @@ use super::super::client_history::{began_after_ack, is_read_modify_write, writer
 use super::super::spans::{OutageKind, TracePoint};
 use super::super::tables::Tables;
 use super::ReplicaTracker;
+use crate::trace::index::MessageKind;
 
 /// Two versions of a key, neither of which was written in knowledge of the other, meet at a replica for the first time.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,7 +93,11 @@ impl ReplicaStates {
 
     /// The versions of a key that a node holds, as reconstructed from the trace.
     pub(super) fn held_by(&self, node: NodeId, key: &Key) -> Option<&Versions> {
-        self.held.get(&(node, key.clone())).map(|held| &held.versions)
+        self.version_at(node, key).map(|held| &held.versions)
+    }
+
+    pub(super) fn version_at(&self, node: NodeId, key: &Key) -> Option<&WrittenVersion> {
+        self.held.get(&(node, key.clone()))
     }
 
     /// The versions of a key that each node holds.
@@ -161,6 +166,9 @@ impl ReplicaTracker {
                     );
                 }
                 self.lineage.on_sent(request.op, key, plain_versions(versions));
+                if self.is_last_stored {
+                    self.record_stored_sum(from, key, when, tables);
+                }
             }
             LeaderlessMessage::Put { key, versions, .. } | LeaderlessMessage::Repair { key, versions } => {
                 add(key, versions, None, false);
@@ -189,6 +197,9 @@ impl ReplicaTracker {
         tables: &mut Tables,
     ) {
         self.states.writes_in_flight.remove(&message);
+        // A coordinator doesn't store the replies to its read.
+        let is_stored =
+            tables.message_index(message).is_some_and(|at| tables.messages[at].kind == MessageKind::Version);
         for (key, theirs) in self.states.in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
             if let Some(ours) = self.states.held.get(&(node, key.clone())) {
                 self.record_conflict(key, [ours.clone(), theirs.clone()], when, tables);
@@ -197,6 +208,9 @@ impl ReplicaTracker {
                 }
             }
             self.states.absorb(node, key, theirs);
+            if is_stored {
+                self.record_stored_sum(node, key, when, tables);
+            }
             if let Some(last) = tables.conflicts.last_mut().filter(|last| last.key == *key)
                 && last.reached.iter().all(|(_, other)| *other != node)
                 && self.states.held_by(node, key).is_some_and(|held| joined(held, &last.merged) == *held)

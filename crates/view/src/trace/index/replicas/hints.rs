@@ -29,6 +29,7 @@ impl ReplicaTracker {
             && !self.hints.keys().any(|(holder, _, other)| *holder == node && other == key)
         {
             self.states.forget_siblings_of(node, key);
+            self.record_no_sum(node, when, tables);
             if let Some(stamp) = self.versions.held_by(node, key) {
                 self.versions.forget(node, key);
                 self.report_if_last_copy(key, stamp, when, tables);

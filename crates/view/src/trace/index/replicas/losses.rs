@@ -32,6 +32,7 @@ impl ReplicaTracker {
     /// Handles the erasure of a replica's disk: reports its lost hints, and acknowledged writes that only it held.
     pub(in super::super) fn on_wiped(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         self.states.forget(node);
+        self.record_no_sum(node, when, tables);
         self.drop_hints(node, true, when, tables);
         for (key, stamp) in self.versions.on_wiped(node) {
             self.purged.remove(&(node, key.clone()));
@@ -51,6 +52,7 @@ impl ReplicaTracker {
     ) {
         if lost_writes > 0 {
             self.states.forget(node);
+            self.record_no_sum(node, when, tables);
         }
         self.suspected = self.suspected.iter().map(|(whom, by)| (*whom, by.without(node))).collect();
         if self.is_rule_disabled(Break::HintDroppedOnRestart) {

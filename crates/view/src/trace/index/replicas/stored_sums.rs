@@ -1,0 +1,58 @@
+//! Records whose sum each replica of a counter holds over time, however it got there: by a write, a repair or a handoff.
+
+use netsplit_protocols::leaderless::node::Versions;
+use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::protocol::{Key, Value};
+
+use super::ReplicaTracker;
+use super::adds::AppliedAdd;
+use super::conflicts::WrittenVersion;
+use super::lineage::siblings;
+use crate::trace::index::TracePoint;
+use crate::trace::index::tables::Tables;
+
+/// How many of the latest adds are searched for the one that made a sum.
+pub(crate) const ADDS_SEARCHED: usize = 1_024;
+
+/// A replica has come to hold another sum.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct StoredSum {
+    pub(crate) when: TracePoint,
+    pub(crate) node: NodeId,
+    /// The add that made it. `None` for siblings, a CRDT's merged sum, a client's write-back, or no value at all.
+    pub(crate) add: Option<OpId>,
+}
+
+/// The add that made a replica's only version.
+fn add_behind(held: &WrittenVersion, adds: &[AppliedAdd]) -> Option<OpId> {
+    let mut recent = adds.iter().rev().take(ADDS_SEARCHED);
+    let add = match (&held.versions, &siblings(&held.versions)[..]) {
+        (Versions::Lww(register), _) => recent.find(|add| add.result().1 == register.newest().map(|it| it.stamp)),
+        (Versions::Counter(counter), _) => {
+            recent.find(|add| Some(add.op) == held.op).filter(|add| add.values[1] == counter.value())
+        }
+        (_, [only]) => recent
+            .find(|add| add.written_at == Some(only.at) && only.content.value() == Some(&Value::Int(add.values[1]))),
+        _ => None,
+    };
+    add.map(|it| it.op)
+}
+
+impl ReplicaTracker {
+    /// Records the sum that a replica has just stored.
+    pub(super) fn record_stored_sum(&mut self, node: NodeId, key: &Key, when: TracePoint, tables: &mut Tables) {
+        let add = self.states.version_at(node, key).and_then(|held| add_behind(held, &tables.applied_adds));
+        self.set_stored_sum(StoredSum { when, node, add }, tables);
+    }
+
+    pub(super) fn record_no_sum(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        self.set_stored_sum(StoredSum { when, node, add: None }, tables);
+    }
+
+    fn set_stored_sum(&mut self, sum: StoredSum, tables: &mut Tables) {
+        self.stored_adds.resize(self.nodes.len(), None);
+        if std::mem::replace(&mut self.stored_adds[sum.node.slot()], sum.add) != sum.add {
+            tables.stored_sums.push(sum);
+        }
+    }
+}
