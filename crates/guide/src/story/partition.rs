@@ -6,7 +6,7 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
 use netsplit_sim::sim::Outcome;
 use netsplit_view::panels::partition_preview::{
-    AvailabilityRule, Forecast, has_forecast, reaches_majority, unreliable_link,
+    AvailabilityRule, Forecast, has_forecast, members_disagree, reaches_majority, unreliable_link,
 };
 use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
@@ -66,7 +66,8 @@ impl Situation<'_> {
         if !self.frame.nodes.iter().any(NodeFrame::is_running) || self.frame.has_counter && !has_forecast(self.playback)
         {
             let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
-            statements.extend(unreliable_link(self.playback).map(|(one, other)| Statement::UnreliableLink(one, other)));
+            let link = unreliable_link(self.playback).map(|(one, other)| Statement::UnreliableLink(one, other));
+            statements.extend(link.or_else(|| members_disagree(self.playback).then_some(Statement::MembersDisagree)));
             return StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional));
         }
         if *rules == AvailabilityRule::Majority && self.frame.lock.is_none() && majorities < 2 {

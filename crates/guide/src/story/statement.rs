@@ -32,6 +32,8 @@ pub enum Statement {
     LastLink(NodeId, NodeId),
     /// This link isn't cut, but it is slow, loses many messages or flaps.
     UnreliableLink(NodeId, NodeId),
+    /// A change of Raft's members has reached only some of them.
+    MembersDisagree,
     /// This client's links to all nodes are cut.
     ClientCutOff(ClientId),
     /// A client's link to this node on its own side is cut. That link isn't drawn.

@@ -82,6 +82,7 @@ impl<'a> Wording<'a> {
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::UnreliableLink(one, other) => partitions::unreliable_link(*one, *other),
+            Statement::MembersDisagree => Words::detail(partitions::MEMBERS_DISAGREE),
             Statement::ClientCutOff(client) => self.client_cut_off(*client),
             Statement::ClientLinkCut(client, node) => self.client_link(*client, *node, "is cut"),
             Statement::ClientLinkUnreliable(client, node) => self.client_link(*client, *node, partitions::UNRELIABLE),

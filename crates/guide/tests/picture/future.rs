@@ -65,7 +65,7 @@ impl<'a> Trial<'a> {
 
     /// A forecast is about the nodes, so the client's wire must not decide the trial.
     fn restore_wire(&mut self, node: NodeId) {
-        let delay = Some(self.world.config().network.to_clients.delay.clone());
+        let delay = Some(self.world.config().network.to_clients.delay);
         let patch = LinkPatch { delay, loss_ppm: Some(0), ..LinkPatch::default() };
         self.apply(&Command::SetLink { wire: LinkSpec::both(CLIENT, node), patch });
     }

@@ -23,6 +23,10 @@ impl Truth<'_> {
         self.world.nodes().into_iter().map(|node| self.configuration(node).voters)
     }
 
+    pub(super) fn has_several_configurations(&self) -> bool {
+        self.all().iter().any(|node| self.configuration(node) != self.configuration(NodeId(1)))
+    }
+
     /// The most voters that a voter among some nodes reaches, itself included.
     pub(super) fn reach(&self, among: NodeSet, voters: NodeSet) -> usize {
         among

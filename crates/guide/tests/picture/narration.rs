@@ -110,6 +110,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::UnreliableLink(one, other) => truth.any_direction(*one, *other, is_unreliable),
+        Statement::MembersDisagree => truth.has_several_configurations(),
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
         Statement::ClientLinkCut(client, node) => truth.any_direction(*client, *node, is_cut),
         Statement::ClientLinkUnreliable(client, node) => truth.any_direction(*client, *node, is_unreliable),

@@ -2,7 +2,8 @@
 
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::backup::node::Backup;
-use netsplit_protocols::raft::node::{Raft, RaftRole};
+use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_protocols::raft::node::{Command as LogCommand, Proposal, Raft, RaftRole};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
@@ -27,6 +28,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         check_diverged_logs(page, checks)?;
         check_side_tallies(page, checks)?;
         check_request_tallies(page, checks)?;
+        check_beliefs(page, checks)?;
         check_cards(page, checks)?;
         check_wires(page, checks)?;
         check_legend(page, checks)?;
@@ -153,7 +155,11 @@ fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         }
         let (_, detail, tone) = tally.words();
         if let Some(value) = detail.strip_prefix("stuck at ").and_then(|it| it.parse().ok()) {
-            let is_right = running.iter().all(|node| truth.values(node) == [Value::Int(value)]);
+            let is_right = tally
+                .nodes
+                .difference(truth.with_status(NodeStatus::Down))
+                .iter()
+                .all(|node| truth.values(node) == [Value::Int(value)]);
             checks.expect("a side is stuck at the value of all its nodes", is_right, evidence)?;
         }
         if let Some(config) = truth.leaderless().filter(|_| tone == Tone::Ok) {
@@ -258,6 +264,33 @@ fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     Ok(())
 }
 
+/// The stage agrees with the inspector on whom a replica suspects, and on what a deposed leader still holds.
+fn check_beliefs(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let (truth, shown) = (&page.truth, &page.frame.mechanisms);
+    for tally in shown.tallies.iter().filter(|it| it.words().1 == "too few seem alive") {
+        let replica = truth.world.downcast::<Leaderless>().and_then(|it| it.node(tally.node)?.process());
+        let is_explained = |node: NodeId| tally.counted.contains(&node) || replica.is_some_and(|it| !it.is_alive(node));
+        let is_right = truth.replicas().without(tally.node).iter().all(is_explained);
+        checks.expect("a replica that doesn't seem alive is suspected", is_right, || format!("{tally:?}"))?;
+    }
+    if let Some(step) =
+        shown.step_down.as_ref().filter(|it| it.logs.is_none() && it.has_conflict && !page.has_wiped_disk())
+        && let Some(raft) = truth.world.downcast::<Raft>().and_then(|it| it.node(step.node)?.process())
+        && let Some(entry) = raft.log().get(raft.log().last_index())
+        && let LogCommand::Operation(proposal) = &entry.command
+        && let Proposal { request, .. } = **proposal
+        && truth.request(request.op).is_add()
+        && request.attempt == 1
+        && truth.request(request.op).has_timed_out
+        && !truth.request(request.op).is_acknowledged()
+    {
+        let has_ring = page.frame.node(step.node).is_some_and(|it| it.disc.pending_hue.is_some());
+        checks
+            .expect("a deposed leader keeps its ring until it discards its adds", has_ring, || format!("{step:?}"))?;
+    }
+    Ok(())
+}
+
 /// Whether a card describes this request and its outcome.
 fn describes(page: &Page<'_>, card: &ClientCardContent, request: &Request) -> bool {
     let update = &request.operation.update;
@@ -313,7 +346,7 @@ fn check_cards(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 
 fn check_wires(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for (client, card) in page.frame.clients.iter().zip(&page.frame.cards) {
-        let reaches = |node: NodeId| page.truth.world.passes(client.id.into(), node.into());
+        let reaches = |node: NodeId| page.truth.exchanges_messages(client.id, node);
         let is_explained = card.response.contains("unreachable") || !page.truth.all().iter().any(reaches);
         checks.expect("a client's wire ends at a node", reaches(client.contact) || is_explained, || {
             format!("{client:?} {card:?}")

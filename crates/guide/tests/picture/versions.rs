@@ -64,7 +64,10 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
         let is_lost = adds_in(version, versions).any(|add| page.marked.contains(&add));
         checks.expect("no replica's sum includes a lost add", !is_lost, evidence)?;
     }
-    if let Some(card) = page.frame.mechanisms.merge.as_ref().filter(|_| page.truth.cut_links() == 0) {
+    // A node that an earlier partition has left behind brings an older version to its merge.
+    if let Some(card) =
+        page.frame.mechanisms.merge.as_ref().filter(|it| page.truth.cut_links() == 0 && !it.former_sides.is_empty())
+    {
         let is_compared = |it: &&Version| card.versions.iter().any(|shown| shown.op == Some(it.op));
         let is_replaced = |old: &Version| {
             let has_ended =

@@ -8,7 +8,7 @@ mod replicas;
 
 pub use election::{Election, reaches_majority};
 pub use forecast::{Forecast, PrimaryLimit};
-pub use predictability::{has_forecast, is_predictable, unreliable_link, unreliable_links};
+pub use predictability::{has_forecast, is_predictable, members_disagree, unreliable_link, unreliable_links};
 pub use replicas::{AvailabilityRule, QuorumSetup, SideAvailability};
 
 use netsplit_sim::base::{NodeId, NodeSet, SimTime, sort_by_key};

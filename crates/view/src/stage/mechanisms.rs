@@ -169,8 +169,7 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
-        let (hues, zombies) =
-            (siblings::version_hues(&now, shown.merge.as_ref()), rivalry::zombies(&now, shown.rivalry));
+        let (hues, zombies) = (siblings::version_hues(&now, &shown), rivalry::zombies(&now, shown.rivalry));
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
             && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
         {
@@ -218,20 +217,22 @@ fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hu
             (node.role, node.role_label) = (DisplayRole::StaleLeader, label);
         }
         node.disc.items.iter_mut().zip(versions).for_each(|(item, hue)| item.hue = *hue);
+        // A node that has changed sides may still hold the other side's sum.
+        let own = versions.first().copied().filter(|hue| *hue != Hue::Neutral);
         let hue = match (&shown.step_down, &versions[..]) {
-            (Some(_), _) if node.number == newest && !matches!(node.disc.hue, Hue::Neutral | Hue::Stale) => {
-                Some(node.disc.hue)
-            }
-            (Some(step), _) => (node.number == newest).then_some(step.hue),
-            (None, [hue]) => Some(*hue),
+            (Some(_), _) => own.filter(|_| node.number == newest),
+            (None, [hue]) if node.role == DisplayRole::Replica => Some(*hue),
             (None, _) if frame.sides.is_empty() => continue,
-            (None, _) => shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| it.1),
+            (None, _) => {
+                shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id)).map(|it| own.unwrap_or(it.1))
+            }
         };
         if let [item] = &mut node.disc.items[..] {
             (item.hue, node.disc.hue) = (hue.unwrap_or_default(), hue.unwrap_or_default());
         }
         if let Some(step) = shown.step_down.as_ref().filter(|step| step.node == node.id) {
-            node.disc.pending_hue = None;
+            // The card of the two logs shows the same adds.
+            node.disc.pending_hue.take_if(|_| step.logs.is_some());
             if node.term < Some(step.term) {
                 let label = format!("follower, term {}", step.term);
                 let waits = node.quorum_progress.take().map(|it| format!(", {}", it.label())).unwrap_or_default();

@@ -115,8 +115,12 @@ impl<'a> Wording<'a> {
             Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
             _ => format!("{who}’s acknowledged write is lost."),
         };
+        const READS: &str = "A read that lacks only lost writes isn’t counted as stale.";
         match total {
-            2.. if !is_still_served => Words::new(&headline, &format!("In all, {total} acknowledged writes are lost.")),
+            1 if !is_still_served => Words::new(&headline, READS),
+            2.. if !is_still_served => {
+                Words::new(&headline, &format!("In all, {total} acknowledged writes are lost. {READS}"))
+            }
             _ => Words::headline(&headline),
         }
     }

@@ -141,6 +141,8 @@ impl Wording<'_> {
 
 pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so no new write can commit.";
 pub(super) const UNRELIABLE: &str = "is slow or drops messages";
+pub(super) const MEMBERS_DISAGREE: &str =
+    "Only some nodes know of the membership change. Each counts the members in its own log.";
 pub(super) const HOW_TO_PARTITION: &str = "To partition the network, cut all the links between two groups of nodes.";
 
 pub(super) fn last_link(one: NodeId, other: NodeId) -> Words {

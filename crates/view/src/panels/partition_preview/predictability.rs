@@ -1,22 +1,35 @@
 //! Whether counting a side's nodes tells what it can do.
 
+use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
 use netsplit_sim::sim::{Link, LinkHealth};
 
 use crate::playback::Playback;
+use crate::stage::membership;
 
 /// The loss from which about every fifth round trip fails.
 const HEAVY_LOSS_PPM: u32 = 100_000;
 /// The delay from which a round trip takes as long as an election timeout in the playground.
 const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
-/// Whether the protocol works as designed: no safety rule is off, no logs have forked, and no link is unreliable.
+/// Whether no safety rule is off, no logs have forked, no link is unreliable, and the nodes agree on the members.
 #[must_use]
 pub fn is_predictable(playback: &Playback) -> bool {
     playback.session().scenario().system.switched_off().is_empty()
         && !playback.trace_index().has_forked(playback.records_at_cursor())
         && unreliable_link(playback).is_none()
+        && !members_disagree(playback)
+}
+
+/// Whether the Raft members of a shared counter know different configurations.
+#[must_use]
+pub fn members_disagree(playback: &Playback) -> bool {
+    let cluster = playback.session().cluster();
+    let world = cluster.downcast::<Raft>().filter(|_| playback.session().scenario().counter.is_some());
+    let Some((world, newest)) = world.zip(membership(cluster)) else { return false };
+    let mut known = newest.members().iter().filter_map(|node| world.node(node)?.process()).map(Raft::configuration);
+    known.any(|it| !it.voters.is_empty() && it != newest)
 }
 
 /// Whether an [`AvailabilityRule`](super::AvailabilityRule) tells what the sides of a cluster can do. None does where the

@@ -3,9 +3,9 @@
 use netsplit_sim::base::{ClientId, OpId};
 use netsplit_sim::protocol::Update;
 
-use super::{MergeCard, Now};
+use super::{Mechanisms, Now};
 use crate::stage::client_cards::Sibling;
-use crate::stage::held_sums::adds_held_by;
+use crate::stage::held_sums::{add_behind, adds_held_by};
 use crate::stage::{Hue, NodeFrame, client_hue};
 use crate::trace::index::{AppliedAdd, SiblingRead, WriteBack};
 
@@ -15,10 +15,15 @@ fn hue_of(now: &Now<'_>, add: Option<&AppliedAdd>) -> Option<Hue> {
 }
 
 /// The colours of the versions that each leaderless replica holds: those of the clients that made them. A single version
-/// is neutral unless it conflicts with another, or some side of a partition can't receive it.
-pub(super) fn version_hues(now: &Now<'_>, merge: Option<&MergeCard>) -> Vec<Vec<Hue>> {
+/// is neutral unless it conflicts with another, or some side of a partition can't receive it. In a partition or a
+/// step-down, a node with a log has the colour of its latest add.
+pub(super) fn version_hues(now: &Now<'_>, shown: &Mechanisms) -> Vec<Vec<Hue>> {
+    let merge = shown.merge.as_ref();
     let is_merging = |add: &AppliedAdd| merge.is_some_and(|it| it.versions.iter().any(|it| it.op == Some(add.op)));
     let hues = |node: &NodeFrame| match &adds_held_by(now.playback, node.id)[..] {
+        [] if shown.step_down.is_some() || !now.frame.sides.is_empty() => {
+            add_behind(now.playback, node.id).map(|op| now.frame.write_colours.hue_of(op)).into_iter().collect()
+        }
         [Some(add)] if is_merging(add) => vec![hue_of(now, Some(add)).unwrap_or_default()],
         [_] if now.frame.sides.is_empty() && node.disc.hue == Hue::Stale => Vec::new(),
         [add] => vec![add.map_or(Hue::Neutral, |add| now.frame.write_colours.hue_of(add.op))],

@@ -10,7 +10,7 @@ use super::{Now, Tone};
 use crate::panels::partition_preview::{AvailabilityRule, Forecast};
 use crate::stage::held_sums::{adds_applied_by, adds_held_by};
 use crate::stage::values_on_discs::displayed_key;
-use crate::stage::{Hue, NodeFrame};
+use crate::stage::{DisplayRole, Hue, NodeFrame};
 use crate::trace::index::{TracePoint, plain_versions};
 use crate::trace::sides::Side;
 
@@ -31,8 +31,8 @@ pub struct SideTally {
     pub values: Vec<i64>,
     pub hue: Hue,
     obstacle: Option<Obstacle>,
-    /// Whether one of its running nodes has another value than the present one.
-    has_laggard: bool,
+    /// Whether one of its nodes shows another value than the present one. A paused node may even be ahead.
+    has_other_value: bool,
 }
 
 /// What keeps a side from serving its clients, beyond what its count shows.
@@ -59,7 +59,7 @@ impl SideTally {
             values: Vec::new(),
             hue: Hue::Neutral,
             obstacle: None,
-            has_laggard: false,
+            has_other_value: false,
         }
     }
 
@@ -78,7 +78,7 @@ impl SideTally {
         let is_stuck = self.has_leader && !has_quorum;
         let detail = match self.values[..] {
             // A value also changes without an add on this side: by a merge, or when followers hear of a commit.
-            [.., value] if is_stuck && self.has_laggard => format!("newest is {value}"),
+            _ if is_stuck && self.has_other_value => "its nodes differ".to_owned(),
             [.., value] if is_stuck => format!("stuck at {value}"),
             [value] => format!("at {value}"),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
@@ -136,7 +136,12 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let newest = values.last().map(i64::to_string);
         SideTally {
             obstacle,
-            has_laggard: running().any(|it| it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
+            has_other_value: now
+                .frame
+                .nodes
+                .iter()
+                .filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down && newest.is_some())
+                .any(|it| it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
             nodes: side.nodes,
             reached,
             members,

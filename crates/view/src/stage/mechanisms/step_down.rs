@@ -4,7 +4,7 @@ use netsplit_sim::base::{NodeId, OpId};
 
 use super::{Beat, LogCell, Now, log_tails};
 use crate::playback::pauses::Pause;
-use crate::stage::{DisplayRole, Hue};
+use crate::stage::DisplayRole;
 
 /// The most entries of each log that the card shows after the last common one.
 const SHOWN_ENTRIES: usize = 4;
@@ -26,8 +26,6 @@ pub struct StepDown {
     pub has_conflict: bool,
     /// The two logs, from the moment at which they are compared.
     pub logs: Option<ComparedLogs>,
-    /// The colour of the leader's latest add.
-    pub hue: Hue,
 }
 
 /// The logs of an old and a new leader, where they part.
@@ -89,6 +87,5 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
         beat,
         has_conflict: differs || logs.is_some(),
         logs,
-        hue: newest.hue,
     })
 }

@@ -2,6 +2,7 @@
 //! of elections, and of what each side of a partition can reach.
 
 use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::sim::AttemptEnd;
@@ -302,7 +303,23 @@ fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
             Hue::Neutral
         },
     };
-    adjust_counts(now, (round, members), tally)
+    adjust_counts(now, (round, members), tally).filter(|tally| !(now.frame.has_counter && is_overtaken(now, tally)))
+}
+
+/// Whether a tally that is short of its quorum no longer explains what its client sees.
+fn is_overtaken(now: &Now<'_>, tally: &Tally) -> bool {
+    let trusts_more = || {
+        let replica = now.playback.session().cluster().downcast::<Leaderless>()?.node(tally.node)?.process()?;
+        let others = replica.preference_list(&now.index.operation(tally.op?)?.operation.key);
+        Some(others.iter().any(|it| *it != tally.node && replica.is_alive(*it) && !tally.counted.contains(it)))
+    };
+    match tally.state {
+        TallyState::Reached => false,
+        TallyState::Counting => tally.is_over && !tally.has_leader,
+        TallyState::Stuck => {
+            tally.is_acknowledged || tally.subject == TallySubject::Reach && trusts_more() == Some(true)
+        }
+    }
 }
 
 /// Corrects a tally where the `members` that a round has asked aren't those that it depends on.

@@ -353,6 +353,9 @@ impl ReplicaTracker {
                 tables.client_merges.push(adds::ClientMerge { when, op, dropped });
             }
         }
+        if self.is_last_stored {
+            self.record_stored_sum(node, key, when, tables);
+        }
         self.restore_ancestors(op, key, when, tables);
         if *content == VersionContent::Deleted {
             push_event(tables, when, ReplicaEvent::Deleted { node, key: key.clone() });

@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use netsplit_protocols::leaderless::node::{ArrivalPath, Break, LeaderlessMessage, VersionContent, Versions};
-use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SharedMap};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SharedMap, Wall};
 use netsplit_sim::data::{LwwRegister, Stamped};
 use netsplit_sim::protocol::Key;
 
@@ -50,6 +50,9 @@ pub(super) struct ReplicaStates {
     in_flight: SharedMap<RecordId, Arc<[(Key, WrittenVersion)]>>,
     /// The messages in flight that replicate a client's write.
     writes_in_flight: SharedMap<RecordId, ()>,
+    /// When each wiped replica began to catch up, and the same for the parts in flight. It ignores those of an earlier try.
+    catching_up: SharedMap<NodeId, Wall>,
+    parts_in_flight: SharedMap<RecordId, Wall>,
 }
 
 /// A key's versions without their causal dependencies on other keys.
@@ -84,6 +87,15 @@ impl ReplicaStates {
     pub(super) fn on_dropped(&mut self, message: RecordId) {
         self.in_flight.remove(&message);
         self.writes_in_flight.remove(&message);
+        self.parts_in_flight.remove(&message);
+    }
+
+    fn follow_catch_up(&mut self, (record, from): (RecordId, NodeId), message: &LeaderlessMessage) {
+        if let LeaderlessMessage::CatchUp { since, .. } = message {
+            self.catching_up.insert(from, *since);
+        } else if let LeaderlessMessage::CatchUpPart { since, .. } = message {
+            self.parts_in_flight.insert(record, *since);
+        }
     }
 
     /// Whether the message sent in this trace record is in flight and replicates a client's write.
@@ -136,6 +148,7 @@ impl ReplicaTracker {
     ) {
         let record = when.record;
         self.holders.on_sent((record, from), message, tables);
+        self.states.follow_catch_up((record, from), message);
         let mut carried = Vec::new();
         let mut add = |key: &Key, versions: &Versions, op: Option<OpId>, is_held: bool| {
             let mut version = WrittenVersion { versions: plain_versions(versions).clone(), op };
@@ -197,6 +210,14 @@ impl ReplicaTracker {
         tables: &mut Tables,
     ) {
         self.states.writes_in_flight.remove(&message);
+        if self
+            .states
+            .parts_in_flight
+            .remove(&message)
+            .is_some_and(|since| self.states.catching_up.get(&node) != Some(&since))
+        {
+            return self.states.on_dropped(message);
+        }
         // A coordinator doesn't store the replies to its read.
         let is_stored =
             tables.message_index(message).is_some_and(|at| tables.messages[at].kind == MessageKind::Version);

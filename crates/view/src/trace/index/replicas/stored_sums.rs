@@ -23,11 +23,10 @@ pub(crate) struct StoredSum {
     pub(crate) add: Option<OpId>,
 }
 
-/// The add that made a replica's only version.
+/// The add that made a replica's counter CRDT, or its only sibling.
 fn add_behind(held: &WrittenVersion, adds: &[AppliedAdd]) -> Option<OpId> {
     let mut recent = adds.iter().rev().take(ADDS_SEARCHED);
     let add = match (&held.versions, &siblings(&held.versions)[..]) {
-        (Versions::Lww(register), _) => recent.find(|add| add.result().1 == register.newest().map(|it| it.stamp)),
         (Versions::Counter(counter), _) => {
             recent.find(|add| Some(add.op) == held.op).filter(|add| add.values[1] == counter.value())
         }
@@ -41,7 +40,18 @@ fn add_behind(held: &WrittenVersion, adds: &[AppliedAdd]) -> Option<OpId> {
 impl ReplicaTracker {
     /// Records the sum that a replica has just stored.
     pub(super) fn record_stored_sum(&mut self, node: NodeId, key: &Key, when: TracePoint, tables: &mut Tables) {
-        let add = self.states.version_at(node, key).and_then(|held| add_behind(held, &tables.applied_adds));
+        let held = self.states.version_at(node, key);
+        // No message shows the write of a coordinator that suspects all other replicas.
+        let sent = if let Some(Versions::Lww(it)) = held.map(|it| &it.versions) {
+            it.newest().map(|it| it.stamp)
+        } else {
+            None
+        };
+        let add = match sent.max(self.versions.held_by(node, key)) {
+            Some(_) if tables.applied_adds.is_empty() => None,
+            Some(stamp) => self.lww_writes.get(&(key.clone(), stamp)).map(|write| write.op),
+            None => held.and_then(|held| add_behind(held, &tables.applied_adds)),
+        };
         self.set_stored_sum(StoredSum { when, node, add }, tables);
     }
 
