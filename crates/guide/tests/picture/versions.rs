@@ -64,15 +64,22 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
         let is_lost = adds_in(version, versions).any(|add| page.marked.contains(&add));
         checks.expect("no replica's sum includes a lost add", !is_lost, evidence)?;
     }
-    // A node that an earlier partition has left behind brings an older version to its merge.
-    if let Some(card) =
-        page.frame.mechanisms.merge.as_ref().filter(|it| page.truth.cut_links() == 0 && !it.former_sides.is_empty())
-    {
+    if let Some(card) = page.frame.mechanisms.merge.as_ref().filter(|_| page.truth.cut_links() == 0) {
         let is_compared = |it: &&Version| card.versions.iter().any(|shown| shown.op == Some(it.op));
         let is_replaced = |old: &Version| {
             let has_ended =
                 |op: OpId| page.truth.request(op).ended.as_ref().is_some_and(|end| end.0 < card.when.record);
-            versions.iter().any(|it| it.base == Some(old.stamp) && has_ended(it.op))
+            // A further cut may have left the older version on a side of its own.
+            let is_cut_off = |op: OpId| {
+                let between = page.truth.request(old.op).began.1..=page.truth.request(op).began.1;
+                page.playback
+                    .session()
+                    .active_branch()
+                    .commands()
+                    .iter()
+                    .any(|(at, it)| it.cuts_links() && between.contains(&at.time))
+            };
+            versions.iter().any(|it| it.base == Some(old.stamp) && has_ended(it.op) && !is_cut_off(it.op))
         };
         let is_current = !versions.iter().filter(is_compared).any(is_replaced);
         checks.expect("a merge card compares the latest versions", is_current, || format!("{card:?}"))?;

@@ -321,3 +321,13 @@ fn a_side_whose_links_are_too_slow_or_lossy_is_not_said_to_write() {
         }
     }
 }
+
+#[test]
+fn in_split_brain_every_strand_has_the_colour_of_its_node() {
+    use Action::{CutForMe, Watch};
+    let backup = Action::Change(Change::Protocol(Protocol::Backup));
+    let (visitor, _) = expect_no_contradiction(&[backup, CutForMe, Watch(40), Watch(40)]);
+    let discs: Vec<_> = visitor.frame().nodes.iter().map(|node| node.disc.hue).collect();
+    assert_ne!(discs[0], discs[3]);
+    assert_eq!(visitor.strand_hues(), discs);
+}

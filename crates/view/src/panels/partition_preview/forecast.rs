@@ -126,7 +126,13 @@ impl Forecast {
                         }),
                     )
                 };
-                Self::Quorums(sides.iter().map(of_side).collect())
+                let able: Vec<_> = sides.iter().map(of_side).collect();
+                // Gossip keeps a node behind a cut link alive, so it may be chosen as a fallback that never answers.
+                let has_cut = |side: NodeSet| side.iter().any(|node| frame.reached_by(node, side) != side);
+                if frame.has_counter && able.iter().any(|(side, it)| it.needs_fallbacks && has_cut(*side)) {
+                    return None;
+                }
+                Self::Quorums(able)
             }
         })
     }

@@ -141,7 +141,7 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
                 .nodes
                 .iter()
                 .filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down && newest.is_some())
-                .any(|it| it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
+                .any(|it| !it.disc.is_committed || it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
             nodes: side.nodes,
             reached,
             members,

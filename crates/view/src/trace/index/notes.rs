@@ -44,7 +44,8 @@ impl Indexer {
                 }
             }
             NoteSummary::Appended { index, term, request } => {
-                self.on_leader_append(node, (index, term), request, tables)
+                self.on_leader_append(node, (index, term), request, tables);
+                self.record_backup_sum(node, when, tables);
             }
             NoteSummary::AppendedOwn { index, term, content } => {
                 self.node(node).log.push(Arc::new(TracedEntry { index, term, content, request: None }));
@@ -337,7 +338,7 @@ impl Indexer {
         }
     }
 
-    /// A backup applies each entry as it gets it.
+    /// Backups and asynchronous primaries report no commits, so their whole log counts.
     pub(super) fn record_backup_sum(&mut self, node: NodeId, when: TracePoint, tables: &mut Tables) {
         if self.is_primary_backup {
             self.record_applied_sum(node, u64::MAX, when, tables);
