@@ -233,10 +233,7 @@ impl WriteColours {
             write.reached_nodes.contains(node) && (!is_fork || write.node == node)
                 || in_order && !write.reached_nodes.is_empty()
         };
-        let before = match self.writes_to(key).rfind(|write| is_seen(write) && write.op.is_some()) {
-            Some(write) => write.value.clone(),
-            None => data.iter().find(|(first, _)| first == key).map(|(_, value)| value.clone()),
-        };
+        let before = self.latest_seen_value(key, data, &is_seen);
         let value = op_span.and_then(|op_span| value_after(&op_span.operation.update, before));
         let conflicts = |write: &ColouredWrite| {
             let is_other = write.op.is_none() || write.value != value;
@@ -288,6 +285,19 @@ impl WriteColours {
             is_acknowledged: is_acked,
             is_live: !had_no_effect,
         });
+    }
+
+    /// What a key holds after the latest request that a writer has seen.
+    fn latest_seen_value(
+        &self,
+        key: &Key,
+        data: &[(Key, Value)],
+        is_seen: &dyn Fn(&ColouredWrite) -> bool,
+    ) -> Option<Value> {
+        match self.writes_to(key).rfind(|write| is_seen(write) && write.op.is_some()) {
+            Some(write) => write.value.clone(),
+            None => data.iter().find(|(first, _)| first == key).map(|(_, value)| value.clone()),
+        }
     }
 
     /// A colour that none of the conflicting writes has. The first two clients always get their own colour if it is
