@@ -164,7 +164,7 @@ fn lesson_steps() -> Vec<(String, Session, SimTime, Audience<'static>)> {
     steps
 }
 
-/// The playground, a while after a node has been removed from the cluster. Visitors leave the members as they are.
+/// The playground, a while after a node has been removed from the cluster.
 fn removal(millis: u64) -> (String, Session, SimTime, Audience<'static>) {
     let home = scenario(HOME_SCENARIO);
     let mut session = Session::new(&home, home.seed).expect("it can run");

@@ -292,7 +292,7 @@ impl<'a> Situation<'a> {
         }
         let started_up = if now >= START_TIME { START_UP } else { SimTime::ZERO };
         let recently = SimTime(now.0.saturating_sub(NEWS_LASTS.0)).max(started_up);
-        // The distance between two sites is no fault.
+        // A link that is only slow because of its distance isn't a fault.
         let is_marked = |(one, other): &(NodeId, NodeId)| {
             self.frame.link((*one).into(), (*other).into()).is_some_and(|it| it.state != LinkState::Up)
         };

@@ -106,7 +106,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Cluster { replicas, nodes, clients } => cluster_holds(page, (*nodes, *replicas), clients),
         Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
-        Statement::NoMajorityRunning => !truth.has_majority(),
+        Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::UnreliableLink(one, other) => truth.any_direction(*one, *other, is_unreliable),

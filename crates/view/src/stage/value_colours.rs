@@ -315,8 +315,8 @@ impl Connectivity<'_> {
         self.groups.len() > 1
     }
 
-    /// Whether an add has missed the one before it because the link between their coordinators is cut. Replicas that reach each other only through others
-    /// can go on diverging for seconds.
+    /// Whether an add has missed the one before it because the link between their coordinators is cut.
+    /// Replicas that reach each other only through others can go on diverging for seconds.
     fn forks_the_sum(&self, add: &OperationSpan, record_count: u64) -> bool {
         let all = self.trace_index.applied_adds();
         let pairs = all[all.partition_point(|it| it.when.record < add.record).saturating_sub(1)..].windows(2);

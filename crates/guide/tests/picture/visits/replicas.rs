@@ -186,3 +186,11 @@ fn replicas_that_go_on_diverging_after_one_link_has_healed_keep_their_colours() 
         assert_eq!([strands[0], strands[3]], [Hue::First, Hue::Second], "{rule:?}");
     }
 }
+
+#[test]
+fn a_side_is_not_at_one_value_after_a_replica_has_brought_another() {
+    let moved = [quiet_partition(Conflicts::Counter), adds(&[(0, 1), (1, 5)]), vec![Action::ChangeSides(4)]];
+    let tallies = expect_no_contradiction(&moved.concat()).0.frame().mechanisms.side_tallies;
+    let joined = tallies.iter().find(|tally| tally.reached == 3).expect("n5 has joined n1 and n2");
+    assert_eq!(joined.words().1, "its nodes differ");
+}

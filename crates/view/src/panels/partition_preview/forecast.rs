@@ -127,7 +127,7 @@ impl Forecast {
                     )
                 };
                 let able: Vec<_> = sides.iter().map(of_side).collect();
-                // Gossip keeps a node behind a cut link alive, so it may be chosen as a fallback that never answers.
+                // With a cut link within the side, its size doesn't tell whether a coordinator reaches its fallbacks.
                 let has_cut = |side: NodeSet| side.iter().any(|node| frame.reached_by(node, side) != side);
                 if frame.has_counter && able.iter().any(|(side, it)| it.needs_fallbacks && has_cut(*side)) {
                     return None;

@@ -78,7 +78,7 @@ impl SideTally {
         let is_stuck = self.has_leader && !has_quorum;
         let detail = match self.values[..] {
             // A value also changes without an add on this side: by a merge, or when followers hear of a commit.
-            _ if is_stuck && self.has_other_value => "its nodes differ".to_owned(),
+            _ if self.has_other_value && (is_stuck || self.values.len() == 1) => "its nodes differ".to_owned(),
             [.., value] if is_stuck => format!("stuck at {value}"),
             [value] => format!("at {value}"),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
@@ -134,14 +134,12 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
             None => (side.has_quorum() && lacks_leader()).then_some(Obstacle::Election),
         };
         let newest = values.last().map(i64::to_string);
+        let holders = now.frame.nodes.iter().filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down);
+        let differs =
+            |it: &NodeFrame| !it.disc.is_committed || it.disc.items.first().map(|item| &item.text) != newest.as_ref();
         SideTally {
             obstacle,
-            has_other_value: now
-                .frame
-                .nodes
-                .iter()
-                .filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down && newest.is_some())
-                .any(|it| !it.disc.is_committed || it.disc.items.first().map(|item| &item.text) != newest.as_ref()),
+            has_other_value: newest.is_some() && holders.filter(|it| config.is_none() || is_replica(it)).any(differs),
             nodes: side.nodes,
             reached,
             members,
