@@ -62,6 +62,8 @@ pub struct MergedVersion {
     pub hue: Hue,
     /// The replicas that held it when the versions met.
     pub holders: NodeSet,
+    /// The node that brought it to the merge.
+    pub node: Option<NodeId>,
     /// Whether the merge drops it.
     pub is_discarded: bool,
     /// Whether it was dropped, and no replica holds it any more.
@@ -267,6 +269,7 @@ fn merged_version(
             .join(" | "),
         hue: now.frame.write_colours.hue_of(op_span.op),
         holders: *holders,
+        node: conflict.between.map(|nodes| nodes[side]),
         is_discarded,
         is_gone: is_discarded && !is_held,
     }

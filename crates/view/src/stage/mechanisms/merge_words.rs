@@ -80,8 +80,9 @@ impl MergeCard {
     /// The name of the row for the version at `side`.
     #[must_use]
     pub fn side_name(&self, side: usize) -> String {
-        let MergedVersion { writer, holders, .. } = &self.versions[side];
-        match holders.iter().next() {
+        let MergedVersion { writer, node, .. } = &self.versions[side];
+        match node {
+            None => format!("{writer}’s write"),
             Some(node) if self.is_partitioned => format!("{node}’s copy"),
             Some(node) if self.versions[0].client == self.versions[1].client => format!("{node}’s side"),
             _ => format!("{writer}’s side"),

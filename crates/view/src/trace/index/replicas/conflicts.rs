@@ -21,6 +21,8 @@ pub(crate) struct VersionConflict {
     pub(crate) key: Key,
     /// The two versions, each with the replicas that held it then.
     pub(crate) sides: [(WrittenVersion, NodeSet); 2],
+    /// The node that received the second version, and the one that sent it. `None` if a client's write brought it.
+    pub(crate) between: Option<[NodeId; 2]>,
     pub(crate) merged: Versions,
     /// The replicas that have since received all of the result, each with the moment.
     pub(crate) reached: Vec<(TracePoint, NodeId)>,
@@ -218,12 +220,13 @@ impl ReplicaTracker {
         {
             return self.states.on_dropped(message);
         }
+        let span = tables.message_index(message).map(|at| &tables.messages[at]);
+        let between = span.and_then(|it| Some([node, it.from.node()?]));
         // A coordinator doesn't store the replies to its read.
-        let is_stored =
-            tables.message_index(message).is_some_and(|at| tables.messages[at].kind == MessageKind::Version);
+        let is_stored = span.is_some_and(|it| it.kind == MessageKind::Version);
         for (key, theirs) in self.states.in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {
             if let Some(ours) = self.states.held.get(&(node, key.clone())) {
-                self.record_conflict(key, [ours.clone(), theirs.clone()], when, tables);
+                self.record_conflict(key, [ours.clone(), theirs.clone()], between, when, tables);
                 for op in self.sets.dropped_by_merge(key, [&ours.versions, &theirs.versions], tables) {
                     self.report_dropped_update(op, when, tables);
                 }
@@ -254,11 +257,18 @@ impl ReplicaTracker {
             register.write(stamped.stamp, stamped.value.clone());
             WrittenVersion { versions: Versions::Lww(Arc::new(register)), op: None }
         };
-        self.record_conflict(key, pair.map(version), when, tables);
+        self.record_conflict(key, pair.map(version), None, when, tables);
     }
 
     /// Adds a conflict to the table if the two versions are concurrent, haven't met before, and are worth a look.
-    fn record_conflict(&self, key: &Key, mut pair: [WrittenVersion; 2], when: TracePoint, tables: &mut Tables) {
+    fn record_conflict(
+        &self,
+        key: &Key,
+        mut pair: [WrittenVersion; 2],
+        between: Option<[NodeId; 2]>,
+        when: TracePoint,
+        tables: &mut Tables,
+    ) {
         let merges = !self.is_rule_disabled(Break::LastArrivalWins) && !self.is_rule_disabled(Break::RepairOverwrites);
         if pair[0].versions == pair[1].versions || !merges {
             return;
@@ -284,7 +294,7 @@ impl ReplicaTracker {
             let holders = self.nodes.iter().filter(holds).collect();
             (version, holders)
         });
-        tables.conflicts.push(VersionConflict { when, key: key.clone(), sides, merged, reached: Vec::new() });
+        tables.conflicts.push(VersionConflict { when, key: key.clone(), sides, between, merged, reached: Vec::new() });
     }
 
     /// Whether the earlier of two timestamped versions was unknown to the writer of the later. Fills in their writes.
