@@ -157,7 +157,9 @@ impl Situation<'_> {
             && !rivalry.has_primary
             && self.has_wiped_disk()
             && self.scenario().system.switched_off().is_empty();
-        let rivals = Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_voted_twice };
+        let has_writes_at_risk = rivalry.kind == RivalryKind::Zombie && writes_at_risk(self.playback) > 0;
+        let rivals =
+            Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_writes_at_risk, has_voted_twice };
         StoryPanel::of(vec![Statement::Rivals(rivals)]).offering(self.heal_action().map(choice))
     }
 

@@ -182,6 +182,8 @@ pub struct Rivals {
     pub may_have_losses: bool,
     /// Whether both were elected in one term, because a wiped node forgot its vote.
     pub has_voted_twice: bool,
+    /// Whether the old one is a zombie, and the new one lacks writes that were acknowledged earlier.
+    pub has_writes_at_risk: bool,
 }
 
 /// The outcome of a last-writer-wins merge.

@@ -78,7 +78,8 @@ impl Wording<'_> {
     }
 
     pub(super) fn rivals(&self, rivals: &Rivals) -> Words {
-        let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_voted_twice } = *rivals;
+        let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_writes_at_risk, has_voted_twice } =
+            *rivals;
         let (old, new, system) = (rivalry.old, rivalry.new, &self.scenario().system);
         let term = format!("{} {}", self.0.trace_index().term_name(), rivalry.new_term);
         let has_primary = system.capabilities().has_primary();
@@ -91,6 +92,10 @@ impl Wording<'_> {
             _ if has_voted_twice => Words::new(
                 &headline(format!("{old} and {new} both claim to lead {term}.")),
                 "A wiped node forgot its vote and voted again. The protocol’s guarantees no longer hold.",
+            ),
+            RivalryKind::SplitBrain if may_have_losses && !has_primary => Words::new(
+                &headline("Split brain: two leaders, two histories.".to_owned()),
+                &format!("{old} and {new} have each acknowledged writes that the other lacks."),
             ),
             RivalryKind::SplitBrain => {
                 let is_unfenced = matches!(system, System::Backup(config) if !config.fencing);
@@ -122,7 +127,11 @@ impl Wording<'_> {
                 ),
             ),
             RivalryKind::Zombie => {
-                let detail = if has_primary || may_have_losses || !system.switched_off().is_empty() {
+                let detail = if has_writes_at_risk {
+                    format!(
+                        "{old} can’t acknowledge writes any more, but {new} has taken over without some earlier ones."
+                    )
+                } else if has_primary || may_have_losses || !system.switched_off().is_empty() {
                     format!(
                         "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
                     )

@@ -2,7 +2,7 @@
 //! of the shared counter there.
 
 use netsplit_protocols::leaderless::node::{Leaderless, Versions};
-use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::{Key, Value};
 
@@ -40,6 +40,10 @@ pub struct SideTally {
 enum Obstacle {
     /// No leader reaches its majority, and none may ever be elected.
     Election,
+    /// It has yet to elect a leader.
+    NoLeaderYet,
+    /// Its new leader has to wait until the lease of the old one has ended.
+    Lease,
     /// All of its running replicas are catching up after a wipe.
     CatchUp,
     /// It has enough replicas for an add, but fewer than this many, which a read needs.
@@ -81,10 +85,14 @@ impl SideTally {
             _ if self.has_other_value && (is_stuck || self.values.len() == 1) => "its nodes differ".to_owned(),
             [.., value] if is_stuck => format!("stuck at {value}"),
             [value] => format!("at {value}"),
+            // Its replicas store adds all the same, but a rising value would look like progress.
+            [_, ..] if !has_quorum => "can’t acknowledge".to_owned(),
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
         match self.obstacle {
             Some(Obstacle::Election) => (format!("{count}: majority"), "no leader reaches it".to_owned(), Tone::Wait),
+            Some(Obstacle::NoLeaderYet) => (title, "no leader yet".to_owned(), Tone::Wait),
+            Some(Obstacle::Lease) => (title, "waits for the lease".to_owned(), Tone::Wait),
             Some(Obstacle::CatchUp) => (title, "wiped, catching up".to_owned(), Tone::Wait),
             Some(Obstacle::ReadQuorum(r)) => (title, format!("but a read needs {r}"), Tone::Wait),
             None => (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait }),
@@ -131,7 +139,12 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let obstacle = match config {
             Some(config) if (needed..config.r).contains(&reached) => Some(Obstacle::ReadQuorum(config.r)),
             Some(_) => (reached == 0 && running().any(|it| is_replica(&it))).then_some(Obstacle::CatchUp),
-            None => (side.has_quorum() && lacks_leader()).then_some(Obstacle::Election),
+            None if !side.has_quorum() => None,
+            None if lacks_leader() => Some(Obstacle::Election),
+            None => match running().find(|it| it.role == DisplayRole::Leader) {
+                Some(leader) => (leader.lease_end == Some(SimTime::ZERO)).then_some(Obstacle::Lease),
+                None => Some(Obstacle::NoLeaderYet),
+            },
         };
         let newest = values.last().map(i64::to_string);
         let holders = now.frame.nodes.iter().filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down);
