@@ -243,6 +243,7 @@ fn rivals_hold(page: &Page<'_>, rivals: &Rivals) -> bool {
             || !page.is_free_play
             || page.score.writes_at_risk + page.score.lost_writes.count > 0)
         && (!has_voted_twice || rivalry.old_term == rivalry.new_term && page.has_wiped_disk())
+        && (!rivals.has_writes_at_risk || page.score.writes_at_risk > 0)
         && is_healed == (page.truth.cut_links() == 0)
         && doomed.is_none_or(|op| page.truth.request(op).is_acknowledged() && page.score.writes_at_risk < 2)
 }

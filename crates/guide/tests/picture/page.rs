@@ -70,6 +70,8 @@ pub(super) struct Page<'a> {
     pub(super) score: Score,
     /// The reads that the timeline calls stale, and the writes that it strikes out.
     pub(super) marked: Vec<OpId>,
+    /// The reads that it called stale at the last look, unless that was later in the run.
+    pub(super) stale_before: Vec<OpId>,
     /// Since when the scoreboard has shown the same lost writes, and none at risk.
     pub(super) losses_settled_at: SimTime,
     /// Whether a visitor drives the run. Otherwise it follows its author's script.
@@ -108,6 +110,8 @@ pub(super) struct Observer {
     branch: Option<BranchId>,
     /// The number of lost writes while none is at risk, and when it was first seen.
     settled_losses: Option<(usize, SimTime)>,
+    /// The number of trace records at the last look, and the stale reads then.
+    stale: (u64, Vec<OpId>),
 }
 
 impl Observer {
@@ -117,17 +121,27 @@ impl Observer {
 
     pub(super) fn of_script(audience: Audience<'static>) -> Self {
         let (readings, requests) = (ReadingsTracker::default(), Requests::default());
-        Self { is_free_play: false, audience, readings, requests, branch: None, settled_losses: None }
+        Self {
+            is_free_play: false,
+            audience,
+            readings,
+            requests,
+            branch: None,
+            settled_losses: None,
+            stale: Default::default(),
+        }
     }
 
     fn look<'a>(&'a mut self, playback: &'a Playback) -> Page<'a> {
         let (world, branch) = (playback.session().cluster(), playback.session().active_branch().id());
         if self.branch.replace(branch) != Some(branch) {
-            (self.requests, self.settled_losses) = (Requests::default(), None);
+            (self.requests, self.settled_losses, self.stale) = Default::default();
         }
         let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
         let key = displayed_key(playback).unwrap_or_else(|| "x".into());
-        let (score, now) = (Score::at_cursor(playback, &self.readings.at_cursor(playback)), world.now().time);
+        let readings = self.readings.at_cursor(playback);
+        let (score, now) = (Score::at_cursor(playback, &readings), world.now().time);
+        let (records, stale) = std::mem::replace(&mut self.stale, (world.record_count(), readings.stale_reads));
         let lost = score.lost_writes.count;
         let settled =
             self.settled_losses.filter(|(count, since)| *count == lost && *since <= now).unwrap_or((lost, now));
@@ -139,6 +153,7 @@ impl Observer {
             score,
             losses_settled_at: self.settled_losses.map_or(now, |(_, since)| since),
             marked: find_bad_responses(playback),
+            stale_before: if records <= world.record_count() { stale } else { Vec::new() },
             is_free_play: self.is_free_play,
             truth: Truth {
                 world,

@@ -38,6 +38,10 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     checks.expect("the timeline shows the stale reads", count(&stale) == score.stale_reads.count, evidence)?;
     for write in requests.iter().filter(|it| lost(it)) {
         checks.expect("no backup serves a lost write", !page.truth.is_in_readable_log(write.op), evidence)?;
+        checks.expect("no Raft node has a lost write", !page.truth.is_in_raft_log(write.op), evidence)?;
+    }
+    if let Some(read) = page.stale_before.iter().max_by_key(|read| !page.marked.contains(read)) {
+        checks.expect("a stale read stays stale", page.marked.contains(read), || format!("{read}: {}", evidence()))?;
     }
     if let Some(missing) = page.truth.adds_missing_at_primary() {
         let is_counted = missing <= score.lost_writes.count + score.writes_at_risk;

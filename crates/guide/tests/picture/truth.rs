@@ -7,7 +7,7 @@ use netsplit_check::Consistency;
 use netsplit_protocols::backup::node::{Backup, EntryContent, Lease, ReadRouting};
 use netsplit_protocols::clocked::node::Clocked;
 use netsplit_protocols::leaderless::node::{Leaderless, LeaderlessConfig, Versions};
-use netsplit_protocols::raft::node::Raft;
+use netsplit_protocols::raft::node::{Command as LogCommand, Index, Raft};
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Role, Update, Value};
@@ -237,6 +237,14 @@ impl Truth<'_> {
         let world = self.world.downcast::<Backup>().filter(|world| world.protocol().reads != ReadRouting::Primary);
         let mut nodes = world.into_iter().flat_map(|world| world.nodes()).filter_map(|(_, slot)| slot.process());
         nodes.any(|node| node.log().iter().any(|entry| entry.request.is_some_and(|it| it.op == write)))
+    }
+
+    /// Whether a write is in the log of a Raft node that isn't down.
+    pub(super) fn is_in_raft_log(&self, write: OpId) -> bool {
+        let nodes = self.world.downcast::<Raft>().into_iter().flat_map(|world| world.nodes());
+        let logs = nodes.filter_map(|(_, slot)| Some(slot.process()?.log()));
+        let mut entries = logs.flat_map(|log| (1..=log.last_index().0).filter_map(|index| log.get(Index(index))));
+        entries.any(|entry| matches!(&entry.command, LogCommand::Operation(it) if it.request.op == write))
     }
 
     /// How many acknowledged adds the newest primary lacks. `None` unless there is one that reaches a majority.

@@ -4,6 +4,7 @@
 mod client_history;
 mod clock_events;
 mod faults;
+mod forks;
 mod indexer;
 mod key_events;
 mod kinds;
@@ -174,8 +175,8 @@ impl TraceIndex {
         self.tables.stranded.iter().filter(move |it| it.from.record.0 < before && !it.is_in_a_log).map(|it| it.op)
     }
 
-    /// The discarded adds that a replica still held when a read ended before a record. Each comes with the end of the
-    /// first read at which none did, if there has been one.
+    /// The discarded adds that a node was still found to hold before a record. Each comes with the record at which none
+    /// did any more, if there has been one.
     pub(crate) fn held_adds(&self, before: u64) -> impl Iterator<Item = (OpId, Option<RecordId>)> {
         let begun = self.tables.held_adds.iter().take_while(move |add| add.from.record.0 < before);
         begun.map(move |add| (add.op, add.until.map(|it| it.record).filter(|it| it.0 < before)))

@@ -194,3 +194,12 @@ fn a_side_is_not_at_one_value_after_a_replica_has_brought_another() {
     let joined = tallies.iter().find(|tally| tally.reached == 3).expect("n5 has joined n1 and n2");
     assert_eq!(joined.words().1, "its nodes differ");
 }
+
+#[test]
+fn a_node_that_changes_sides_brings_its_own_copy_to_the_merge() {
+    for rule in [Conflicts::Counter, Conflicts::LastWriterWins, Conflicts::Siblings] {
+        let crossing = vec![Action::ChangeSides(4), Action::Watch(40)];
+        let (_, checks) = expect_no_contradiction(&[quiet_partition(rule), adds(&[(0, 1), (1, 5)]), crossing].concat());
+        assert!(checks.has_seen("a merge card names the nodes whose copies met"), "{rule:?}");
+    }
+}

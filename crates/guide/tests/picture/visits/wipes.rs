@@ -35,20 +35,31 @@ fn a_write_that_a_wiped_node_had_is_neither_safe_nor_said_to_be_missed_by_its_si
     let commit = [Auto(0, false), Auto(1, false), Watch(10), Cut(3, 0), Send(0, 1), Watch(3)];
     let forget = [Wipe(2), ToggleCrash(2), HealAll, Cut(2, 0), Watch(30), Send(1, 5), Watch(5)];
     let heal = [HealAll, Watch(40), PressButton, Watch(20)];
-    let (_, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal].concat());
-    assert!(checks.has_seen("LogsForked") && checks.has_seen("LostAfterHeal"));
+    // n1 and n2 have dropped the entry, but their sums include it until they restart.
+    for (crashes, at_risk_and_lost) in [(&[][..], (1, 0)), (&[ToggleCrash(0), ToggleCrash(1), Watch(5)], (0, 1))] {
+        let (visitor, checks) = expect_no_contradiction(&[&commit[..], &forget, &heal, crashes].concat());
+        assert!(checks.has_seen("LogsForked"));
+        assert_eq!((visitor.score().writes_at_risk, visitor.score().lost_writes.count), at_risk_and_lost);
+    }
 }
 
 #[test]
-fn two_leaders_in_one_term_fork_the_logs_and_lose_adds() {
-    use Action::{Auto, CutForMe, HealAll, Reinstall, Watch};
+fn two_leaders_in_one_term_fork_the_logs_and_put_adds_at_risk() {
+    use Action::{Auto, CutForMe, HealAll, Reinstall, ToggleCrash, Watch};
     let rivals = [vec![Watch(40), CutForMe, Reinstall(2, 3)], vec![Watch(10); 6]].concat();
     let (visitor, _) = expect_no_contradiction(&rivals);
     let rivalry = visitor.frame().mechanisms.rivalry.expect("both lead");
     assert_eq!((rivalry.old, rivalry.old_term), (NodeId(1), rivalry.new_term));
     let heal = [HealAll, Watch(40), Auto(0, false), Auto(1, false), Watch(20)];
     let (visitor, _) = expect_no_contradiction(&[&rivals[..], &heal].concat());
-    assert!(visitor.score().lost_writes.count > 0 && visitor.statements().contains(&Statement::LogsForked));
+    assert!(visitor.score().writes_at_risk > 0 && visitor.statements().contains(&Statement::LogsForked));
+    // An add is only lost with the last node that has it.
+    for (then, is_lost) in [([ToggleCrash(4), ToggleCrash(3)], false), ([Reinstall(0, 5), Watch(1)], true)] {
+        let (visitor, checks) =
+            expect_no_contradiction(&[&rivals[..], &[HealAll, Watch(8)], &then, &[Watch(30)]].concat());
+        assert!(checks.has_seen("a stale read stays stale"));
+        assert_eq!(visitor.score().lost_writes.count > 0, is_lost);
+    }
 }
 
 #[test]

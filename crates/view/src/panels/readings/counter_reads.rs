@@ -93,24 +93,31 @@ fn acknowledged_at(request: &OperationSpan, records: u64) -> Option<RecordId> {
 }
 
 /// The requests that precede an acknowledged one in the log, each with the first such acknowledgement. A replica that has
-/// applied a request has applied all that precede it.
-fn implied_by_the_log(index: &TraceIndex, lost: &BTreeMap<OpId, RecordId>, records: u64) -> BTreeMap<OpId, RecordId> {
+/// applied a request has applied all that precede it. One that only precedes lost requests is added to `lost`.
+fn implied_by_the_log(
+    index: &TraceIndex,
+    lost: &mut BTreeMap<OpId, RecordId>,
+    records: u64,
+) -> BTreeMap<OpId, RecordId> {
     let was_committed =
         |op: &OpId| index.operation(*op).and_then(|it| it.committed).is_some_and(|it| it.record.0 < records);
-    // Otherwise the commits of different terms may belong to different histories.
-    let has_one_history = !index.is_primary_backup() && !lost.keys().any(was_committed);
+    // Otherwise the commits of different leaders may belong to different histories.
+    let has_one_history = !(index.is_primary_backup() || index.has_forked(records) || lost.keys().any(was_committed));
     let commits = &index.commits()[..index.commits().partition_point(|commit| commit.when.record.0 < records)];
-    let (mut implied, mut first) = (BTreeMap::new(), None::<(RecordId, u64)>);
+    let never = RecordId(u64::MAX);
+    // Of the later requests in the same history: the first acknowledgement, and the last loss.
+    let (mut implied, mut leader, mut first, mut last_loss) = (BTreeMap::new(), None, never, RecordId(0));
     for commit in commits.iter().rev() {
         let Some(request) = commit.request.and_then(|it| index.operation(it.op)) else { continue };
-        first.take_if(|(_, term)| *term != commit.term && !has_one_history);
-        match (acknowledged_at(request, records), first) {
-            _ if lost.contains_key(&request.op) => {}
-            (Some(own), _) if first.is_none_or(|(later, _)| own < later) => first = Some((own, commit.term)),
-            (own, Some((later, _))) if own.is_some() || !index.is_abandoned(request) => {
-                implied.insert(request.op, later);
-            }
-            _ => {}
+        if leader.replace((commit.term, commit.node)) != leader && !has_one_history {
+            (first, last_loss) = (never, RecordId(0));
+        }
+        if let Some(own) = acknowledged_at(request, records) {
+            implied.extend((first < own).then_some((request.op, first)));
+            (first, last_loss) = (first.min(own), last_loss.max(lost.get(&request.op).copied().unwrap_or(never)));
+        } else if first < last_loss && !index.is_abandoned(request) {
+            implied.insert(request.op, first);
+            lost.extend((last_loss < never).then_some((request.op, last_loss)));
         }
     }
     implied
@@ -243,8 +250,8 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
     let number = |value: Option<&Value>| if let Some(Value::Int(number)) = value { i128::from(*number) } else { 0 };
     let initial = number(scenario.world.data.iter().find(|(other, _)| other == key).map(|(_, value)| value));
     let (mut begun, mut acknowledged, mut reads) = (Vec::new(), Vec::new(), Vec::new());
-    let lost = lost_writes(index, scenario, records);
-    let implied = implied_by_the_log(index, &lost, records);
+    let mut lost = lost_writes(index, scenario, records);
+    let implied = implied_by_the_log(index, &mut lost, records);
     // Until when only messages carry adds between nodes. With a single log, its order says it all.
     let has_one_log = !index.commits().is_empty() && !index.is_primary_backup();
     let mut first_write = RecordId(if has_one_log { 0 } else { u64::MAX });

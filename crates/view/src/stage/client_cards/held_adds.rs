@@ -20,7 +20,13 @@ const ADDS_SKIPPED: usize = 64;
 /// Whether a read of the shared counter at some node would include this add.
 pub(super) fn is_add_still_counted(playback: &Playback, add: &OperationSpan) -> bool {
     playback.session().scenario().counter.is_some()
-        && (is_in_a_log(playback, add) || is_in_a_later_sum(playback, add) || is_in_a_sibling(playback, add))
+        && [is_in_a_log, is_in_a_fork, is_in_a_later_sum, is_in_a_sibling].iter().any(|is_held| is_held(playback, add))
+}
+
+/// Whether a Raft node has kept an add that its leader lacks.
+fn is_in_a_fork(playback: &Playback, add: &OperationSpan) -> bool {
+    playback.session().scenario().system.as_raft().is_some()
+        && playback.trace_index().held_adds(playback.records_at_cursor()).any(|held| held == (add.op, None))
 }
 
 /// Whether a leaderless replica holds a sibling that includes the add.

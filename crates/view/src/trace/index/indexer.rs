@@ -13,6 +13,7 @@ use netsplit_sim::protocol::Operation;
 use netsplit_sim::sim::{AttemptEnd, Command, Kind, Outcome, TraceRecord, World};
 
 use super::faults::FaultTracker;
+use super::forks::AppliedRequests;
 use super::key_events::KeyEventKind;
 use super::locks::LockEvent;
 use super::logs::LogModel;
@@ -59,7 +60,10 @@ pub(super) struct Indexer {
 #[derive(Clone, Debug, Default)]
 pub(super) struct IndexedNode {
     pub(super) log: LogModel,
-    /// The latest add that it has applied from that log.
+    /// What it has applied from that log, and how much of it survives a restart.
+    pub(super) applied: AppliedRequests,
+    pub(super) in_snapshot: AppliedRequests,
+    /// The latest add that it has applied.
     pub(super) applied_add: Option<OpId>,
     pub(super) term: u64,
     /// Whether a message or note has revealed the term since the process started.
@@ -76,6 +80,13 @@ pub(super) struct IndexedNode {
     pub(super) last_durable_write: PersistToken,
     /// Whether its disk was erased and it has not restarted since.
     is_wiping: bool,
+}
+
+impl IndexedNode {
+    pub(super) fn take_snapshot(&mut self, index: u64, term: u64) {
+        self.log.compact(index, term);
+        self.in_snapshot = self.applied.clone();
+    }
 }
 
 /// The input that a node is handling, which causes the records that follow.
@@ -116,6 +127,15 @@ impl Indexer {
     /// Processes the next trace record: updates the tracked state and adds the resulting rows to the index's `tables`.
     pub(super) fn index_record<P: Indexable>(&mut self, record: TraceRecord<P>, tables: &mut Tables) {
         let when = TracePoint { record: record.id, at: record.moment.time };
+        let erases = matches!(record.kind, Kind::Stopped { .. } | Kind::Command(Command::Wipe(_)));
+        let missing = tables.losses.len() + tables.stranded.len();
+        self.on_record::<P>(record, when, tables);
+        if erases || tables.losses.len() + tables.stranded.len() > missing {
+            self.track_forked_writes(when, tables);
+        }
+    }
+
+    fn on_record<P: Indexable>(&mut self, record: TraceRecord<P>, when: TracePoint, tables: &mut Tables) {
         let cause = record.cause;
         match record.kind {
             Kind::Command(command) => self.on_command(command, when, tables),
@@ -250,6 +270,7 @@ impl Indexer {
             Command::Wipe(node) => {
                 let state = self.node(*node);
                 let taken = state.log.wipe();
+                (state.applied, state.in_snapshot) = Default::default();
                 state.is_wiping = true;
                 self.record_crash_loss(*node, taken, when, tables);
                 (wiped, self.has_wiped_disk) = (Some(*node), true);
@@ -294,6 +315,7 @@ impl Indexer {
         self.end_leadership_span(node, when, tables);
         let state = self.node(node);
         state.unanswered.clear();
+        state.applied = state.in_snapshot.clone();
         if !state.is_wiping {
             let taken = state.log.on_stopped(lost_writes);
             self.record_crash_loss(node, taken, when, tables);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, NodeSet, RequestId};
 
-use super::indexer::{IndexedNode, Indexer};
+use super::indexer::Indexer;
 use super::key_events::KeyEventKind;
 use super::kinds::MessageKind;
 use super::locks::{LockEvent, index_storage_note};
@@ -54,12 +54,8 @@ impl Indexer {
             NoteSummary::Truncated { first } => self.on_truncated(node, first, when, tables),
             NoteSummary::Committed { index } => self.on_committed(node, index, when, tables),
             NoteSummary::Skipped { index } => mark_skipped(node, index, when, tables),
-            NoteSummary::SnapshotTaken { index, term } => self.node(node).log.compact(index, term),
-            NoteSummary::SnapshotInstalled { index, term } => {
-                self.promote_to_foreground(when, tables);
-                self.node(node).log.compact(index, term);
-                self.record_applied_sum(node, index, when, tables);
-            }
+            NoteSummary::SnapshotTaken { index, term } => self.node(node).take_snapshot(index, term),
+            NoteSummary::SnapshotInstalled { index, term } => self.on_snapshot(node, (index, term), when, tables),
             NoteSummary::Configured { index, voters, learners } => {
                 self.on_configured(node, index, (voters, learners), when, tables)
             }
@@ -83,6 +79,17 @@ impl Indexer {
                 tables.push_event(when, KeyEventKind::AdminRequestRejected { node, order, why })
             }
         }
+    }
+
+    /// Replaces a follower's state with the snapshot that it has been sent.
+    fn on_snapshot(&mut self, node: NodeId, (index, term): (u64, u64), when: TracePoint, tables: &mut Tables) {
+        self.promote_to_foreground(when, tables);
+        if let Some(sender) = self.current_sender(tables) {
+            self.node(node).applied = self.node(sender).in_snapshot.clone();
+        }
+        self.node(node).take_snapshot(index, term);
+        self.record_applied_sum(node, index, when, tables);
+        self.track_forked_writes(when, tables);
     }
 
     /// Records that a leader or candidate became a follower in `term`, and adds a key event.
@@ -165,27 +172,6 @@ impl Indexer {
             (self.latest_term, self.latest_leader) = (term, Some(node));
             self.find_stranded_writes(when, tables);
             self.adopt_membership((voters, learners), when, tables);
-        }
-    }
-
-    /// Records a fork if a wipe has let a Raft leader do without the latest committed entry, while another node has
-    /// kept entries that were committed.
-    fn check_fork(&self, leader: NodeId, when: TracePoint, tables: &mut Tables) {
-        let Some(last) = tables.commits.last().filter(|_| self.has_wiped_disk && !self.is_primary_backup) else {
-            return;
-        };
-        let own = &self.nodes[leader.slot()].log;
-        let is_other_commit = |entry: &Arc<TracedEntry>| {
-            let request = entry.request.and_then(|it| tables.operation(it.op));
-            request.is_some_and(|it| it.committed.is_some()) && !own.covers(entry.index, entry.term, entry.request)
-        };
-        let has_others =
-            |state: &IndexedNode| state.log.base().0 > own.base().0 || state.log.entries().iter().any(is_other_commit);
-        if tables.fork.is_none()
-            && !own.covers(last.index, last.term, last.request)
-            && self.nodes.iter().any(has_others)
-        {
-            tables.fork = Some(when);
         }
     }
 
@@ -297,6 +283,8 @@ impl Indexer {
     /// Records the entries up to `index` that are committed for the first time in the run, and adds a key event.
     fn on_committed(&mut self, node: NodeId, index: u64, when: TracePoint, tables: &mut Tables) {
         tables.commit_indexes.push((when, node, index));
+        let state = self.node(node);
+        state.applied.advance(&state.log, index);
         self.record_applied_sum(node, index, when, tables);
         let is_leader = self.node(node).leadership_span.is_some();
         // A follower that is ahead of its leader has applied an entry too early. Backups report no commits.

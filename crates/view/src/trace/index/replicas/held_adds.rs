@@ -10,13 +10,13 @@ use super::super::tables::Tables;
 use super::ReplicaTracker;
 use crate::panels::readings::reported_loss;
 
-/// An add that had been reported lost, and that a replica still held when some reads ended.
+/// An add that had been reported lost, and that a node still held. Leaderless replicas are only checked when a read ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct HeldAdd {
     pub(crate) op: OpId,
-    /// The end of the first of those reads.
+    /// The first check that found it.
     pub(crate) from: TracePoint,
-    /// The end of the first read after them.
+    /// The first check after that which didn't.
     pub(crate) until: Option<TracePoint>,
 }
 
