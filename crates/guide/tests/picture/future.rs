@@ -201,7 +201,10 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         }
         Statement::EverySideAnswers(_)
         | Statement::ClassInPartition(_, InPartition::EverySideAnswers | InPartition::BothDiverge) => {
-            sides.iter().copied().all(now)
+            // On a slow wire, the trial's request waits behind those that are already in flight.
+            let is_slow =
+                page.told.statements.iter().any(|it| matches!(it, Statement::ClientLinkUnreliable(CLIENT, _)));
+            sides.iter().all(|side| now(*side) || is_slow && later(*side))
         }
         Statement::SidesDiverge { writing, .. } => sides.iter().filter(|side| later(**side)).count() >= *writing,
         Statement::ClassInPartition(_, InPartition::MayLoseWrites | InPartition::AwaitsPrimary) => later(all),

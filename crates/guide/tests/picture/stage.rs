@@ -5,7 +5,7 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_protocols::raft::node::{Command as LogCommand, Proposal, Raft, RaftRole};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
-use netsplit_sim::sim::{Kind, NodeStatus, Outcome};
+use netsplit_sim::sim::{Kind, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::inspector::{LogSlot, LogTable};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
@@ -225,8 +225,10 @@ fn check_wires(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 fn check_side_colours(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let ([one, other], [alice, bob]) = (&page.frame.sides[..], &page.frame.cards[..]) else { return Ok(()) };
     let commands = page.playback.session().active_branch().commands();
-    let reaches =
-        |client: ClientId, side: NodeSet| side.iter().any(|it| page.truth.world.passes(client.into(), it.into()));
+    // A link that flaps carries requests, even if it is down just now.
+    let reaches = |client: ClientId, side: NodeSet| {
+        side.iter().any(|node| !page.truth.any_direction(client, node, |link| link.health() == LinkHealth::Cut))
+    };
     // After several partitions, a side keeps the colour of the version that it has built on.
     if commands.iter().filter(|(_, it)| it.cuts_links()).count() > 1 {
         return Ok(());

@@ -138,10 +138,10 @@ impl Score {
     pub fn note(&self) -> Option<String> {
         let is_wrong = matches!(self.verdict, Verdict::NotLinearizable(..));
         Some(match *self {
-            Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
-            Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             // An add with an unknown outcome has made up for the one that the read lacks.
             Self { verdict: Verdict::Linearizable, .. } if self.stale_reads.count > 0 => "only by chance".to_owned(),
+            Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
+            Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
             _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             Self { waiting: 1.., .. } => "more are pending".to_owned(),

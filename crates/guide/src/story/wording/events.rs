@@ -115,7 +115,7 @@ impl<'a> Wording<'a> {
             Update::Include(what) => format!("{who}’s acknowledged {} is gone.", unquoted(what)),
             _ => format!("{who}’s acknowledged write is lost."),
         };
-        const READS: &str = "A read that lacks only lost writes isn’t counted as stale.";
+        const READS: &str = "Once a write is lost, later reads aren’t stale for lacking it.";
         match total {
             1 if !is_still_served => Words::new(&headline, READS),
             2.. if !is_still_served => {

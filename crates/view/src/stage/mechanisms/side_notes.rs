@@ -57,7 +57,8 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
             }
             _ if now.is_unpredictable() => {
                 let running = side.nodes.intersection(now.frame.nodes_where(NodeFrame::is_running)).len();
-                (running > 0).then(|| note(format!("{running} of {}", now.frame.nodes.len()), " nodes".to_owned()))
+                let text = if running < side.nodes.len() { " nodes running" } else { " nodes" };
+                (running > 0).then(|| note(format!("{running} of {}", now.frame.nodes.len()), text.to_owned()))
             }
             _ if side.total_voters == 0 => {
                 let (size, all) = (side.nodes.len(), now.frame.nodes.len());
