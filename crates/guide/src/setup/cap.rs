@@ -57,8 +57,7 @@ const SIDES_WITH_REPLICAS: &str = "Every side with enough replicas answers, so t
 
 impl Cap {
     const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
-    const STALE_READS: Self =
-        Self::cp_for_writes("In a partition, only one side takes writes, but reads can be stale.");
+    const STALE_READS: Self = Self::cp_for_writes("At most one side takes writes, but reads can be stale.");
 
     const fn cp(explanation: &'static str) -> Self {
         Self { mode: Some(Mode::Cp), qualifier: "", explanation }
@@ -142,7 +141,7 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
     if is_unfenced || config.reads != ReadRouting::Primary {
         Cap::STALE_READS
     } else if config.shows_unconfirmed {
-        Cap::cp_for_writes("Only one side takes writes, but reads can see uncommitted ones.")
+        Cap::cp_for_writes("At most one side writes, but reads can see uncommitted data.")
     } else {
         Cap::cp("In a partition, at most one primary answers, so no client ever reads stale data.")
     }

@@ -139,6 +139,7 @@ impl Setup {
             System::Raft(_) => "",
             System::Backup(it) if it.has_failover() => "with failover",
             System::Backup(_) => "without failover",
+            System::Leaderless(it) if it.one_owner => "but keys have owners",
             System::Leaderless(_) => "as in Dynamo, Riak",
             System::Clocked(it) if it.is_hybrid() => "as in CockroachDB",
             System::Clocked(_) => "as in Spanner",
@@ -212,6 +213,7 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
         _ if retrying().next().is_some() && uses_ids => "A retry has an ID, so each add counts once.",
         _ if retrying().next().is_some() => "A retried add can count twice.",
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
+        Some(_) if leaderless.is_some_and(|it| it.one_owner) => "Each add goes through the counter’s owner.",
         Some(_) if leaderless.is_some_and(|it| it.queries_timestamp(&key)) => {
             "Each add queries R replicas, then writes the sum."
         }

@@ -17,6 +17,8 @@ pub enum RoleMark {
     /// A leader that has been superseded and can't commit anything.
     Zombie,
     /// It has just stepped down.
+    /// It accepts all writes to the key on the stage.
+    Owner,
     Follower,
     PreCandidate,
     Candidate,
@@ -40,6 +42,7 @@ impl RoleMark {
         match self {
             Self::Leader => ("Leader", "crown", "role"),
             Self::Primary => ("Primary", "crown", "role"),
+            Self::Owner => ("Owner", "crown", "role"),
             Self::Fenced => ("Fenced", "cross", "role minor"),
             Self::Zombie => ("Zombie leader", "ghost", "role zombie"),
             Self::Follower => ("Follower", "", "role minor"),
@@ -94,6 +97,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             DisplayRole::Learner => RoleMark::Learner,
             DisplayRole::Arbiter => RoleMark::Arbiter,
             _ if node.is_slow => RoleMark::Slow,
+            _ if node.key_state.as_ref().is_some_and(|it| it.is_owner) => RoleMark::Owner,
             _ if clock.is_some() => RoleMark::Skewed,
             DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
         };
@@ -113,6 +117,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
                     tenths => format!("lease {}.{} s", tenths / 10, tenths % 10),
                 }
             }
+            // It may return to its old epoch if it isn't elected.
+            Some(term) if clock.is_none() && has_primary && mark == RoleMark::Candidate => format!("for epoch {term}"),
             Some(term) if clock.is_none() => format!("{} {term}", if has_primary { "epoch" } else { "term" }),
             _ => clock.unwrap_or_default(),
         };

@@ -21,6 +21,8 @@ pub struct ReplicaKeyState {
     pub versions: Vec<DisplayedVersion>,
     /// Its rank in the key's preference list, from 1; none if it is not one of the key's own replicas.
     pub replica_rank: Option<u8>,
+    /// Whether it is the only node that accepts writes to the key.
+    pub is_owner: bool,
     /// The nodes for which it keeps hints, for any key.
     pub hints_for: NodeSet,
     /// Its part in the pending request.
@@ -137,6 +139,7 @@ pub(crate) fn replica_key_state(replica: &Leaderless, key: &Key, part: Option<Pa
         key: key.clone(),
         versions: replica.versions(key).map(display_versions).unwrap_or_default(),
         replica_rank: home.map(|at| at as u8 + 1),
+        is_owner: home == Some(0) && replica.config().one_owner,
         hints_for: replica.hints().filter(|(.., hint)| hint.is_told).map(|(home, ..)| home).collect(),
         participation: part,
         in_write_quorum: false,
