@@ -117,7 +117,7 @@ fn a_write_is_lost_although_the_crashed_primary_has_it_on_disk() {
         json(&["run", &path.display().to_string(), "--until", until, "--json"])["problems"]["lost_writes"].clone()
     };
     assert_eq!(lost("3.3s"), json!([]), "nobody has taken over yet");
-    let text = "Lost: Alice's x = 2, although it was acknowledged. The new leader never received it.";
+    let text = "Lost: Alice's x = 2, although it was acknowledged. The new leader doesn't have it.";
     let lost = lost("20s");
     assert_eq!((&lost[0]["text"], &lost[1]), (&json!(text), &Value::Null));
 }

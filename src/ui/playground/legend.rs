@@ -1,10 +1,9 @@
 //! The legend under the stage: one line that explains the marks on it.
 
 use leptos::prelude::*;
-use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_view::stage::legend::{self, LegendEntry, Mark, legend_entries};
-use netsplit_view::stage::mechanisms::Beat;
+use netsplit_view::stage::mechanisms::StepDown;
 use netsplit_view::stage::messages_in_flight::LabelTone;
 
 use super::run_state::{Selected, use_run_state};
@@ -40,11 +39,10 @@ pub(crate) fn Legend() -> impl IntoView {
         held.2 = scenario.system.name();
         held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
     });
-    let stepping_down = Memo::new(move |_| {
-        run_state.frame.read().mechanisms.step_down.as_ref().map(|it| (it.node, it.beat, it.has_conflict))
-    });
+    let stepping_down =
+        Memo::new(move |_| run_state.frame.read().mechanisms.step_down.as_ref().map(StepDown::captions));
     let content = move || match stepping_down.get() {
-        Some(step) => beats(step),
+        Some(captions) => captions.into_iter().map(beat).collect::<Vec<_>>(),
         None => entries.read().iter().map(entry).collect(),
     };
     view! { <div class="stage-legend" aria-hidden="true">{content}</div> }
@@ -77,15 +75,8 @@ fn entry(entry: &LegendEntry) -> AnyView {
     view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
 }
 
-/// The beats of a step-down, which take the legend's place.
-fn beats((node, now, has_conflict): (NodeId, Beat, bool)) -> Vec<AnyView> {
-    let beats = [
-        (None, "A higher term arrives".to_owned()),
-        (Some(Beat::StepsDown), format!("{node} steps down")),
-        (Some(Beat::Discards), "Uncommitted entries are discarded".to_owned()),
-        (Some(Beat::CatchesUp), format!("{node} catches up")),
-    ];
-    let shown = beats.into_iter().filter(|(beat, _)| has_conflict || *beat != Some(Beat::Discards));
-    let class = |beat: Option<Beat>| if beat == Some(now) { "beat current" } else { "beat" }.to_owned();
-    shown.map(|(beat, words)| view! { <span class=class(beat)>{words}</span> }.into_any()).collect()
+/// A beat of a step-down. The beats take the legend's place.
+fn beat((caption, is_current): (String, bool)) -> AnyView {
+    let class = if is_current { "beat current" } else { "beat" }.to_owned();
+    view! { <span class=class>{caption}</span> }.into_any()
 }

@@ -8,6 +8,7 @@ use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::Command;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
+use netsplit_view::stage::marks::{RoleMark, role_pills};
 use netsplit_view::stage::mechanisms::RivalryKind;
 
 use super::page::{Checks, Page, Verdict};
@@ -210,6 +211,16 @@ pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if text.contains("No read is stale or") || text.contains("no client ever reads stale") {
         let is_kept = score.stale_reads.count == 0 && !matches!(score.verdict, ScoreVerdict::NotLinearizable(..));
         checks.expect("a cluster that is called consistent is", is_kept, evidence)?;
+    }
+    if let Some(config) = page.truth.leaderless().filter(|it| it.one_owner && !page.has_unusual_machine()) {
+        let pills = role_pills(&page.frame, false, false, session.now().time);
+        let owners = pills.iter().filter(|pill| pill.mark == RoleMark::Owner).count();
+        let is_shown = setup.variant.contains("owner") && (owners == 1 || page.truth.running() != page.truth.all());
+        checks.expect("a key's owner is shown", is_shown, || format!("{pills:?} with {config:?}"))?;
+    }
+    if page.told.statements.iter().any(|it| matches!(it, Statement::Forecast(forecast) if forecast.may_stall())) {
+        let promises_writes = text.contains("one side") && !text.starts_with("At most");
+        checks.expect("the settings promise no writes while none may succeed", !promises_writes, evidence)?;
     }
     if let Controls::Backup { fencing: Some(true), waits_for, .. } = setup.controls
         && !page.has_wiped_disk()

@@ -9,6 +9,7 @@ use netsplit_sim::sim::{Kind, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::inspector::{LogSlot, LogTable};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
+use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::partition_log::PartitionLog;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame, SeenBy};
 
@@ -93,6 +94,10 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             let is_right = node.is_pre_candidate() == matches!(raft.role(), RaftRole::PreCandidate(_));
             checks.expect("a pre-candidate isn't called a candidate", is_right, evidence)?;
         }
+        let backup = page.truth.world.downcast::<Backup>().and_then(|it| it.node(node.id)?.process());
+        if let Some(backup) = backup.filter(|_| node.role != DisplayRole::Candidate) {
+            checks.expect("a backup is shown in its own epoch", node.term == Some(backup.epoch()), evidence)?;
+        }
         if node.role == DisplayRole::Follower {
             let zombies =
                 page.frame.summary.split_once("hasn’t stepped down: ").and_then(|(_, rest)| rest.split('.').next());
@@ -139,6 +144,13 @@ fn check_beliefs(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_explained = |node: NodeId| tally.counted.contains(&node) || replica.is_some_and(|it| !it.is_alive(node));
         let is_right = truth.replicas().without(tally.node).iter().all(is_explained);
         checks.expect("a replica that doesn't seem alive is suspected", is_right, || format!("{tally:?}"))?;
+    }
+    if let Some(step) = shown.step_down.as_ref().filter(|it| it.beat == Beat::Discards)
+        && let Some(first) = step.logs.as_ref().and_then(|logs| logs.own.first())
+        && step.captions().iter().any(|(text, _)| text.starts_with("Uncommitted"))
+    {
+        let is_right = truth.world.observation(step.node).is_some_and(|it| it.applied_index < first.index);
+        checks.expect("discarded entries that are called uncommitted are", is_right, || format!("{step:?}"))?;
     }
     if let Some(step) =
         shown.step_down.as_ref().filter(|it| it.logs.is_none() && it.has_conflict && !page.has_wiped_disk())

@@ -140,10 +140,10 @@ impl Score {
         Some(match *self {
             // An add with an unknown outcome has made up for the one that the read lacks.
             Self { verdict: Verdict::Linearizable, .. } if self.stale_reads.count > 0 => "only by chance".to_owned(),
+            Self { is_since_move: false, .. } if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            _ if self.has_unseen_loss() => "no read saw the loss".to_owned(),
             Self { waiting: 1.., .. } => "more are pending".to_owned(),
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),

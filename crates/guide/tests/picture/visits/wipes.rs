@@ -95,3 +95,14 @@ fn a_read_that_lacks_only_wiped_adds_is_not_stale() {
     });
     assert!(losses.count() > 0, "the add was never acknowledged");
 }
+
+#[test]
+fn committed_entries_that_a_deposed_leader_discards_are_not_called_uncommitted() {
+    use Action::{CutForMe, HealAll, Reinstall, ToggleCrash, Watch};
+    // Whichever of the wiped nodes leads term 1, the restarts bring a later term.
+    let restarts = (2..5).flat_map(|node| [ToggleCrash(node), ToggleCrash(node)]).collect();
+    let wipe = vec![Watch(30), CutForMe, Reinstall(2, 3), Watch(20)];
+    let (visitor, _) = expect_no_contradiction(&[wipe, restarts, vec![Watch(30), HealAll, Watch(20)]].concat());
+    let step = visitor.frame().mechanisms.step_down.expect("the run pauses for it");
+    assert!(step.captions().contains(&("Conflicting entries are discarded".to_owned(), true)));
+}

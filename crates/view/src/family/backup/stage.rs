@@ -49,7 +49,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     };
     NodeFrame {
         lease_end,
-        term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch().max(1) }),
+        term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch() }),
         is_removed: !it.is_member(),
         is_erased: it.is_erased(),
         awaits_operator: it.config().failover == Failover::Manual,

@@ -184,7 +184,11 @@ fn role(node: &NodeFrame, has_primary: bool) -> String {
         role => role.label(has_primary),
     };
     let unit = if has_primary { "epoch" } else { "term" };
-    node.term.map_or_else(|| name.to_owned(), |term| format!("{name}, {unit} {term}"))
+    match node.term {
+        Some(term) if has_primary && node.role == DisplayRole::Candidate => format!("asks for {unit} {term}"),
+        Some(term) => format!("{name}, {unit} {term}"),
+        None => name.to_owned(),
+    }
 }
 
 /// Says which of a node's entries conflict with the newest leader's or aren't committed, or else how far behind it is.

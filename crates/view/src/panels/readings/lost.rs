@@ -44,7 +44,7 @@ impl LossKind {
             Self::Undone => "What was removed is there again.",
             Self::Dropped => "Conflict resolution dropped it.",
             Self::Gone => "No node holds it any more.",
-            Self::Stranded => "The new leader never received it.",
+            Self::Stranded => "The new leader doesn't have it.",
             Self::Overwritten => "A client that no longer held the lock overwrote it.",
         }
     }

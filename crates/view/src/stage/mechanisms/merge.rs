@@ -44,6 +44,8 @@ pub struct MergeCard {
     pub former_sides: Vec<NodeSet>,
     /// Whether the network is still partitioned, so that a client's side may hold yet another version.
     pub is_partitioned: bool,
+    /// Whether a replica already holds a write that the result lacks.
+    pub has_newer_write: bool,
     /// Whether the run has lost an acknowledged write, here or earlier.
     pub has_losses: bool,
 }
@@ -133,6 +135,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
     let world = now.playback.session().cluster().downcast::<Leaderless>()?;
     let key = &conflict.key;
     let (mut merged_at, mut reached, mut is_complete, mut is_held) = (NodeSet::EMPTY, false, true, [false; 2]);
+    let mut has_newer_write = false;
     for (node, slot) in world.nodes() {
         let replica = slot.process();
         let held =
@@ -142,6 +145,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
             merged_at.insert(node);
         }
         reached |= has_result;
+        has_newer_write |= held.is_some_and(|held| joined(&conflict.merged, held) != conflict.merged);
         is_complete &= has_result || replica.is_none_or(|it| !it.preference_list(key).contains(&node));
         for (is_held, (side, _)) in is_held.iter_mut().zip(&conflict.sides) {
             *is_held |= held == Some(&side.versions);
@@ -176,6 +180,7 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
         is_partitioned: !now.frame.sides.is_empty(),
+        has_newer_write,
         has_losses: !lost_writes(now.playback).is_empty(),
     })
 }

@@ -83,7 +83,7 @@ impl MergeCard {
         let MergedVersion { writer, node, .. } = &self.versions[side];
         match node {
             None => format!("{writer}’s write"),
-            Some(node) if self.is_partitioned => format!("{node}’s copy"),
+            Some(node) if self.is_partitioned || self.has_newer_write => format!("{node}’s copy"),
             Some(node) if self.versions[0].client == self.versions[1].client => format!("{node}’s side"),
             _ => format!("{writer}’s side"),
         }

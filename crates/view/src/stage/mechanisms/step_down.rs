@@ -24,8 +24,28 @@ pub struct StepDown {
     pub beat: Beat,
     /// Whether it had entries that the leader's replace. Otherwise [`Beat::Discards`] is skipped.
     pub has_conflict: bool,
+    /// Whether a wipe or a broken rule lets it lose entries that were committed.
+    pub may_lose_commits: bool,
     /// The two logs, from the moment at which they are compared.
     pub logs: Option<ComparedLogs>,
+}
+
+impl StepDown {
+    /// The caption of each of its beats, and whether that is the current one.
+    #[must_use]
+    pub fn captions(&self) -> Vec<(String, bool)> {
+        let Self { node, leader, beat, .. } = *self;
+        // A node keeps what it has applied, so it may never reach the leader's value.
+        let (discarded, last) = match self.may_lose_commits {
+            true => ("Conflicting", format!("{node} follows {leader}")),
+            false => ("Uncommitted", format!("{node} catches up")),
+        };
+        let mut all =
+            vec![("A higher term arrives".to_owned(), false), (format!("{node} steps down"), beat == Beat::StepsDown)];
+        all.extend(self.has_conflict.then(|| (format!("{discarded} entries are discarded"), beat == Beat::Discards)));
+        all.push((last, beat == Beat::CatchesUp));
+        all
+    }
 }
 
 /// The logs of an old and a new leader, where they part.
@@ -78,6 +98,8 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
             is_with_term: loss.when.at == deposed.when.at,
         })
     });
+    let discarded = deposed.loss.and_then(|loss| loss.entries.first()).map(|it| (it.entry.index, it.entry.term));
+    let was_committed = now.index.commits().iter().any(|it| Some((it.index, it.term)) == discarded);
     Some(StepDown {
         node,
         old_term: deposed.old_term,
@@ -86,6 +108,7 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
         sender: deposed.sender.filter(|_| beat == Beat::StepsDown).unwrap_or(leader),
         beat,
         has_conflict: differs || logs.is_some(),
+        may_lose_commits: was_committed || now.has_forked(),
         logs,
     })
 }
