@@ -54,6 +54,8 @@ impl BrokenAssumption {
 
 const EVERY_SIDE: &str = "In a partition, every side answers, so replicas diverge and have to merge later.";
 const SIDES_WITH_REPLICAS: &str = "Every side with enough replicas answers, so they diverge and have to merge later.";
+const ADDS_ARE_NOT_ATOMIC: &str =
+    "Reads and writes are linearizable. An add is one of each, so concurrent adds can be lost.";
 
 impl Cap {
     const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
@@ -75,6 +77,20 @@ impl Cap {
             }
             Some(BrokenAssumption::Clocks) => "No read is stale as long as all clocks stay within their bound.",
             None => self.explanation,
+        }
+    }
+
+    /// The qualifier and the sentence for settings that keep less than their PACELC class seems to promise.
+    pub(super) fn caveat(self, class: Class, broken: Option<BrokenAssumption>) -> Option<(&'static str, &'static str)> {
+        let explanation = self.explanation_despite(broken);
+        match (class.when_cut, self.mode) {
+            (_, Some(Mode::Ap)) => None,
+            (OnPartition::Answer, _) => {
+                Some(("", "Here, PA means giving up consistency. A minority may still get no answer."))
+            }
+            (_, None) => Some(("", explanation)),
+            _ if !self.qualifier.is_empty() => Some(("PC for writes.", explanation)),
+            _ => (broken.is_some() || explanation == ADDS_ARE_NOT_ATOMIC).then_some(("", explanation)),
         }
     }
 
@@ -163,9 +179,7 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
     } else if (config.is_linearizable() || config.n == 1 && scenario.counter.is_some()) && !has_fallbacks {
         Cap::cp(match scenario.counter {
             // A key's only coordinator applies one add after the other.
-            Some(_) if !config.one_owner && config.n > 1 => {
-                "Reads and writes are linearizable. An add is one of each, so concurrent adds can be lost."
-            }
+            Some(_) if !config.one_owner && config.n > 1 => ADDS_ARE_NOT_ATOMIC,
             _ => "In a partition, a request needs a quorum, so no client ever reads stale data.",
         })
     } else if config.one_owner {

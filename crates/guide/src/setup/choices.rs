@@ -15,7 +15,7 @@ use netsplit_view::text::describe::count;
 use super::load::{can_take_load, load_of};
 use super::members::CLIENT_NAMES;
 use super::systems::resize_system;
-use super::{Cap, Mode, cap, switch_position};
+use super::{BrokenAssumption, Cap, Mode, cap, switch_position};
 
 /// How many of the latest requests are searched for one that a follower rejected.
 const REQUESTS_SEARCHED: usize = 64;
@@ -157,6 +157,18 @@ impl Setup {
             can_take_load: !has_locks && scenario.stores.is_none() && can_take_load(scenario),
             load: load_of(scenario),
             controls,
+        }
+    }
+
+    /// What stands under the switch: a qualifier, which may be empty, and a sentence.
+    #[must_use]
+    pub fn explanation(&self, broken: Option<BrokenAssumption>) -> (&'static str, &'static str) {
+        match self.controls {
+            Controls::Classes(Some(class)) if let Some(caveat) = self.cap.caveat(class, broken) => caveat,
+            _ if self.mode == Some(Mode::Pacelc) => {
+                ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
+            }
+            _ => (self.cap.qualifier, self.cap.explanation_despite(broken)),
         }
     }
 

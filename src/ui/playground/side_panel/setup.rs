@@ -88,10 +88,7 @@ pub(crate) fn ModeSwitch(#[prop(optional)] is_compact: bool) -> impl IntoView {
         let (qualifier, sentence) = match setup {
             None => ("", ""),
             Some(setup) if is_compact => ("", setup.cap.summary()),
-            Some(_) if selected == Some(Mode::Pacelc) => {
-                ("", "In a Partition, choose Availability or Consistency; Else, Latency or Consistency.")
-            }
-            Some(setup) => (setup.cap.qualifier, setup.cap.explanation_despite(broken.get())),
+            Some(setup) => setup.explanation(broken.get()),
         };
         view! {
             <div class="modes" role="group" aria-label="Trade-off">{buttons.collect_view()}</div>

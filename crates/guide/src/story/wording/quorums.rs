@@ -119,6 +119,9 @@ impl Wording<'_> {
                 self.name(*client),
                 format_whole_ms(*lag),
             ),
+            None if class == fast_reads && self.scenario().system.as_raft().is_some() => {
+                "A follower serves reads from its own state, and it hears of each write some time later."
+            }
             None if class == fast_reads => {
                 "Any replica serves reads from its own state, and it hears of each write some time later."
             }
