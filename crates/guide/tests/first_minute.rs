@@ -433,7 +433,7 @@ fn an_add_that_commits_after_its_timeout_is_explained() {
     others().for_each(|node| playback.apply(&Command::Pause(node)).expect("it can be paused"));
     playback.seek(SimTime::from_millis(6_200));
     others().for_each(|node| playback.apply(&Command::Resume(node)).expect("it can be resumed"));
-    let is_explained = |playback: &Playback| story(playback).detail.contains("just been committed");
+    let is_explained = |playback: &Playback| story(playback).detail.contains("since been committed");
     assert!(play_until(&mut playback, is_explained).is_some(), "{:?}", story(&playback));
     playback.seek(playback.session().now().time + SimDuration::from_secs(5));
     assert!(!is_explained(&playback));

@@ -190,7 +190,7 @@ fn a_versions_clock_is_written_as_on_the_stage_and_explained() {
     let written: Vec<&String> =
         table.rows.iter().filter(|row| row[0] == holding.key.to_string()).map(|row| &row[2]).collect();
     assert_eq!(written, clocks.iter().collect::<Vec<_>>());
-    assert!(rows(&sheet, "Holds").iter().any(|row| row.starts_with("n1:2 has seen")), "and how it is read");
+    assert!(rows(&sheet, "Holds").iter().any(|row| row.contains("n1:2 has seen")), "and how it is read");
 }
 
 #[test]

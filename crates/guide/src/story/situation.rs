@@ -141,7 +141,7 @@ impl<'a> Situation<'a> {
             });
         if self.frame.mechanisms.merge.is_none() && !self.frame.mechanisms.is_for_one_instant() {
             panel.statements.extend(self.frame.last_link.map(|(one, other)| Statement::LastLink(one, other)));
-            panel.statements.extend(self.late_commits());
+            panel.statements.extend(self.late_commits().filter(|_| !self.has_forked()));
             let wire =
                 self.unreliable_client_link().or_else(|| self.cut_off_client()).or_else(|| self.cut_client_link());
             panel.statements.extend(wire.or_else(|| self.unapplied_logs()));

@@ -157,6 +157,21 @@ fn add_theme(actions: &mut [Action], seed: u32, below: &mut impl FnMut(u8) -> u8
             }
         }
     }
+    // Some set out to break a cluster that has failed over, by wiping nodes and moving them between the sides.
+    if matches!(seed % 24, 0 | 2 | 12) {
+        actions[2..4].clone_from_slice(&[Action::CutForMe, Action::Watch(40)]);
+        for at in (4..count - 1).step_by(2) {
+            let node = below(5);
+            match below(9) {
+                0..2 => actions[at..at + 2].clone_from_slice(&[Action::Reinstall(node, 1), Action::ChangeSides(node)]),
+                2 => actions[at] = Action::Reinstall(node, 3),
+                3 => actions[at] = Action::ToggleCrash(node),
+                4 => actions[at] = Action::HealAll,
+                5 => actions[at] = Action::PressButton,
+                _ => actions[at] = Action::Watch(1 + below(40)),
+            }
+        }
+    }
     // The page forecasts little once a link is unreliable, so most visitors leave their links sound.
     if matches!(seed % 12, 4 | 5) {
         for at in (4..count).step_by(6) {

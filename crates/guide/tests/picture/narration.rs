@@ -251,7 +251,10 @@ fn rivals_hold(page: &Page<'_>, rivals: &Rivals) -> bool {
 fn trade_off_holds(page: &Page<'_>, class: Class, lag: Option<&ReplicationLag>) -> bool {
     let is_wired = lag.is_none_or(|lag| page.frame.clients[lag.client.slot()].contact == lag.replica);
     let is_fresh = class.to_string() != "PC/EC" || page.score.stale_reads.count == 0;
-    is_calm(page) && partitions::has_class(page, class) && is_fresh && is_wired
+    // A Raft leader confirms its own reads.
+    let is_local =
+        !(page.told.detail.starts_with("Any replica") && page.playback.session().scenario().system.as_raft().is_some());
+    is_calm(page) && is_local && partitions::has_class(page, class) && is_fresh && is_wired
 }
 
 fn minority_holds(page: &Page<'_>, leader: NodeId, minority: NodeSet, zombie: Option<NodeId>) -> bool {

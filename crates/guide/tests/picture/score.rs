@@ -5,7 +5,7 @@ use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::Invariants;
 use netsplit_session::session::start_world;
 use netsplit_sim::base::{Moment, SimDuration};
-use netsplit_sim::protocol::Value;
+use netsplit_sim::protocol::{OnPartition, Value};
 use netsplit_sim::sim::Command;
 use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
 use netsplit_view::stage::marks::{RoleMark, role_pills};
@@ -39,7 +39,11 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     checks.expect("the timeline shows the stale reads", count(&stale) == score.stale_reads.count, evidence)?;
     for write in requests.iter().filter(|it| lost(it)) {
         checks.expect("no backup serves a lost write", !page.truth.is_in_readable_log(write.op), evidence)?;
-        checks.expect("no Raft node has a lost write", !page.truth.is_in_raft_log(write.op), evidence)?;
+        checks.expect(
+            "no Raft node has a lost write",
+            !page.truth.is_in_raft_log(page.truth.all(), write.op),
+            evidence,
+        )?;
     }
     if let Some(read) = page.stale_before.iter().max_by_key(|read| !page.marked.contains(read)) {
         checks.expect("a stale read stays stale", page.marked.contains(read), || format!("{read}: {}", evidence()))?;
@@ -67,10 +71,19 @@ fn check_reads(page: &Page<'_>, start: i64, lost_sum: i64, checks: &mut Checks) 
     let mut commands = page.playback.session().active_branch().commands().iter();
     let last = truth.requests.last().map(|it| it.began.1);
     let has_restart = commands.any(|(at, it)| matches!(it, Command::Restart(_)) && Some(at.time) >= last);
+    let is_undisturbed = page.playback.session().active_branch().commands().iter().all(|(at, _)| Some(at.time) < last);
     let at_risk = if truth.leaderless().is_some() && !has_restart { 0 } else { score.writes_at_risk };
     for read in truth.requests {
         let Some([Value::Int(value)]) = read.returned() else { continue };
         let (is_stale, is_last) = (page.marked.contains(&read.op), read.op.0 as usize == truth.requests.len());
+        if is_last
+            && is_undisturbed
+            && !truth.has_subtraction()
+            && page.has_wiped_disk()
+            && truth.is_cut_off_from_an_add(read)
+        {
+            checks.expect("a read that can't have seen a forked add is stale", is_stale, || format!("{read:?}"))?;
+        }
         if !(is_stale || is_last && score.lost_writes.count + at_risk == 0) {
             continue;
         }
@@ -206,9 +219,13 @@ pub(super) fn check_invariants(page: &Page<'_>, checks: &mut Checks) -> Verdict 
 pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let (session, score) = (page.playback.session(), &page.score);
     let setup = Setup::of(session.scenario());
-    let text = setup.cap.explanation_despite(BrokenAssumption::of(session));
+    let (_, text) = setup.explanation(BrokenAssumption::of(session));
     let evidence = || format!("“{text}” with {score:?}");
-    if text.contains("No read is stale or") || text.contains("no client ever reads stale") {
+    let is_pc = matches!(setup.controls, Controls::Classes(Some(class)) if class.when_cut == OnPartition::Refuse);
+    if is_pc && text.starts_with("In a Partition, choose")
+        || text.contains("No read is stale or")
+        || text.contains("no client ever reads stale")
+    {
         let is_kept = score.stale_reads.count == 0 && !matches!(score.verdict, ScoreVerdict::NotLinearizable(..));
         checks.expect("a cluster that is called consistent is", is_kept, evidence)?;
     }

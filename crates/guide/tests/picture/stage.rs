@@ -267,6 +267,11 @@ fn check_rivals(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let side_of = |node: NodeId| sides.iter().position(|side| side.contains(node));
         let are_apart = side_of(rivalry.old).zip(side_of(rivalry.new)).is_some_and(|(old, new)| old != new);
         checks.expect("two sides that acknowledge each have a running leader", are_apart, || reason.to_owned())?;
+        if truth.commits_by_majority() && page.playback.session().scenario().system.switched_off().is_empty() {
+            let have_quorums = truth.reaches_majority(rivalry.old) && truth.reaches_majority(rivalry.new);
+            checks
+                .expect("two Raft leaders that acknowledge each have a quorum", have_quorums, || reason.to_owned())?;
+        }
     }
     if page.playback.session().scenario().system.as_raft().is_none() || page.has_wiped_disk() {
         return Ok(());

@@ -239,12 +239,28 @@ impl Truth<'_> {
         nodes.any(|node| node.log().iter().any(|entry| entry.request.is_some_and(|it| it.op == write)))
     }
 
-    /// Whether a write is in the log of a Raft node that isn't down.
-    pub(super) fn is_in_raft_log(&self, write: OpId) -> bool {
+    /// Whether a write is in the log of one of these Raft nodes, which isn't down.
+    pub(super) fn is_in_raft_log(&self, among: NodeSet, write: OpId) -> bool {
         let nodes = self.world.downcast::<Raft>().into_iter().flat_map(|world| world.nodes());
-        let logs = nodes.filter_map(|(_, slot)| Some(slot.process()?.log()));
+        let logs = nodes.filter(|(id, _)| among.contains(*id)).filter_map(|(_, slot)| Some(slot.process()?.log()));
         let mut entries = logs.flat_map(|log| (1..=log.last_index().0).filter_map(|index| log.get(Index(index))));
         entries.any(|entry| matches!(&entry.command, LogCommand::Operation(it) if it.request.op == write))
+    }
+
+    /// Whether a read has returned the total of Raft nodes that lack an earlier add, which another node has.
+    pub(super) fn is_cut_off_from_an_add(&self, read: &Request) -> bool {
+        let near: NodeSet = self.all().iter().filter(|node| self.exchanges_messages(read.client, *node)).collect();
+        let is_missed = |add: &Request| {
+            matches!(add.ended, Some((end, _, Outcome::Ok { .. })) if end < read.began.0 && add.amount() > 0)
+                && !self.is_in_raft_log(near, add.op)
+                && self.is_in_raft_log(self.all(), add.op)
+        };
+        // A node's total can include entries that its log has lost.
+        let total_of_log = |node: NodeId| {
+            let logged = self.requests.iter().filter(|it| self.is_in_raft_log(NodeSet::EMPTY.with(node), it.op));
+            Some(vec![Value::Int(self.counter_start()? + logged.map(Request::amount).sum::<i64>())])
+        };
+        self.requests.iter().any(is_missed) && near.iter().all(|node| total_of_log(node).as_deref() == read.returned())
     }
 
     /// How many acknowledged adds the newest primary lacks. `None` unless there is one that reaches a majority.

@@ -331,3 +331,17 @@ fn in_split_brain_every_strand_has_the_colour_of_its_node() {
     assert_ne!(discs[0], discs[3]);
     assert_eq!(visitor.strand_hues(), discs);
 }
+
+#[test]
+fn a_class_says_what_it_does_not_guarantee() {
+    use Action::{CutForMe, Send, Watch};
+    let map = Action::Change(Change::Mode(Mode::Pacelc));
+    let (kafka, _) =
+        expect_no_contradiction(&[vec![map.clone(), database("kafka"), CutForMe], vec![Watch(40); 4]].concat());
+    assert!(kafka.score().stale_reads.count > 0);
+    expect_no_contradiction(&[map.clone(), database("etcd-serializable"), Watch(40)]);
+    let queries = Action::Setting("Read the timestamp first".to_owned(), "on");
+    let (register, _) =
+        expect_no_contradiction(&[map, database("cassandra-quorum"), queries, Send(1, 5), Send(0, 1), Watch(30)]);
+    assert!(register.score().lost_writes.count > 0);
+}

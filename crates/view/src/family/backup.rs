@@ -5,7 +5,7 @@ mod inspector;
 mod stage;
 mod words;
 
-pub(crate) use stage::newest_primary;
+pub(crate) use stage::{keeps_majority, newest_primary};
 
 use netsplit_protocols::backup::monitors::succession;
 use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, Lease, LogPosition, ReadRouting};

@@ -9,7 +9,7 @@ mod text;
 mod under_replicated;
 pub mod words;
 
-use netsplit_protocols::raft::node::{Break, Configuration, Raft};
+use netsplit_protocols::raft::node::{Break, Command, Configuration, Index, Raft, RaftRole};
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::protocol::{Key, Value};
@@ -70,6 +70,23 @@ impl ProtocolView for Raft {
         let skips_quorum =
             config.breaks(Break::AcknowledgeBeforeReplicating) || config.breaks(Break::CountSentAsMatched);
         if skips_quorum || stage::keeps_quorum(world, node) { RivalryKind::TwoPrimaries } else { RivalryKind::Zombie }
+    }
+
+    /// It takes a wipe or a broken rule for a node to commit an entry that a leader of its own or a later term lacks.
+    fn diverged_writes(world: &World<Self>) -> Vec<OpId> {
+        let nodes = || world.nodes().filter_map(|(_, slot)| slot.process());
+        let leaders = nodes().filter(|it| matches!(it.role(), RaftRole::Leader(_)));
+        let Some(newest) = leaders.max_by_key(|it| it.term()) else { return Vec::new() };
+        let mut writes = Vec::new();
+        for node in nodes().filter(|it| it.term() <= newest.term()) {
+            let committed = (newest.log().base().index.0 + 1..=node.commit_index().0).rev().map(Index);
+            for index in committed.take_while(|index| node.log().get(*index) != newest.log().get(*index)) {
+                if let Some(Command::Operation(it)) = node.log().get(index).map(|entry| &entry.command) {
+                    writes.extend((!it.operation.update.is_read()).then_some(it.request.op));
+                }
+            }
+        }
+        writes
     }
 
     fn linearizability_caveats(world: &World<Self>, _: &RunPrefix<'_>, _: &Key) -> Vec<&'static str> {

@@ -58,6 +58,8 @@ pub(crate) fn adds_applied_by(playback: &Playback, node: NodeId) -> Option<Vec<(
 pub(crate) fn add_behind(playback: &Playback, node: NodeId) -> Option<OpId> {
     match adds_held_by(playback, node)[..] {
         [add] => add.map(|it| it.op),
+        // Its log may no longer be what it has applied.
+        _ if playback.trace_index().has_forked(playback.records_at_cursor()) => stored_add(playback, node),
         // A snapshot may have replaced its entry.
         _ => adds_applied_by(playback, node)
             .and_then(|adds| Some(adds.first()?.0))

@@ -71,7 +71,7 @@ pub struct VersionEntry {
 }
 
 /// The explanation of a version vector entry.
-const VECTOR_LEGEND: &str = "n1:2 has seen n1's first 2 writes";
+const VECTOR_LEGEND: &str = "for example, n1:2 has seen n1's first 2 writes";
 /// The explanation of an entry whose write hasn't seen all earlier writes of its own node.
 const DOTTED_LEGEND: &str = "n1:0+2 is n1's 2nd write, and has seen 0 before it";
 /// The explanation of the new actor name that a node takes after losing its disk.

@@ -182,6 +182,11 @@ impl TraceIndex {
         begun.map(move |add| (add.op, add.until.map(|it| it.record).filter(|it| it.0 < before)))
     }
 
+    /// Whether the read that ended at this record came from a Raft node that lacked another's acknowledged add.
+    pub(crate) fn misses_forked_add(&self, end: RecordId) -> bool {
+        self.tables.forked_reads.binary_search_by_key(&end, |it| it.record).is_ok()
+    }
+
     /// Whether Raft nodes have disagreed on what was committed, before a record. A node's commit index can then lie beyond
     /// its log, so that nothing follows from who reaches a quorum.
     #[must_use]

@@ -93,12 +93,12 @@ impl<'a> Wording<'a> {
     pub(super) fn committed_after_timeout(&self, adds: &[OpId]) -> Words {
         let (whose, has) = (capitalize(&self.whose_adds(adds)), if adds.len() == 1 { "has" } else { "have" });
         if adds.iter().any(|add| self.request(*add).is_interrupted) {
-            return Words::detail(&format!("{whose} got no result, but {has} just been committed."));
+            return Words::detail(&format!("{whose} got no result, but {has} since been committed."));
         }
         Words::detail(&format!(
-            "{whose} timed out, but {has} just been committed. A timeout leaves the outcome unknown."
+            "{whose} timed out, but {has} since been committed. A timeout leaves the outcome unknown."
         ))
-        .with_gist(&format!("{whose} timed out, yet just committed."))
+        .with_gist(&format!("{whose} timed out, yet committed."))
     }
 
     pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool, total: usize) -> Words {

@@ -106,3 +106,30 @@ fn committed_entries_that_a_deposed_leader_discards_are_not_called_uncommitted()
     let step = visitor.frame().mechanisms.step_down.expect("the run pauses for it");
     assert!(step.captions().contains(&("Conflicting entries are discarded".to_owned(), true)));
 }
+
+#[test]
+fn a_wiped_node_that_changes_sides_gives_the_old_leader_a_quorum_and_its_reads_are_stale() {
+    use Action::{ChangeSides, CutForMe, Reinstall, Step, Watch};
+    // At some of these instants, the cut leaves an add committed but unacknowledged.
+    for events in (0..40).step_by(8) {
+        let failover = [Step(events), CutForMe, Watch(35)];
+        let leader = expect_no_contradiction(&failover).0.frame().mechanisms.rivalry.expect("n1 is replaced").new;
+        let follower = if leader == NodeId(3) { 3 } else { 2 };
+        let crossing = [Reinstall(follower, 1), ChangeSides(follower), Watch(40), Watch(20)];
+        let (visitor, checks) = expect_no_contradiction(&[&failover[..], &crossing].concat());
+        let stamp = visitor.frame().mechanisms.rivalry.and_then(|it| it.stamp());
+        assert_eq!(stamp, Some(("Split brain", "both have acknowledged writes")), "{events}");
+        assert!(checks.has_seen("a read that can't have seen a forked add is stale"), "{events}");
+    }
+}
+
+#[test]
+fn a_wiped_backup_that_changes_sides_lets_the_old_primary_go_on() {
+    use Action::{ChangeSides, CutForMe, Reinstall, Watch};
+    for (id, node) in ["mysql-waits", "postgresql", "kafka"].into_iter().flat_map(|id| [(id, 1), (id, 2)]) {
+        let failover = [database(id), CutForMe, Watch(40), Watch(40), Watch(40)];
+        expect_no_contradiction(
+            &[&failover[..], &[Reinstall(node, 1), ChangeSides(node), Watch(5), Watch(40)]].concat(),
+        );
+    }
+}

@@ -1,5 +1,6 @@
 //! The primary and its backups on the stage: their roles and the progress of replication.
 
+use netsplit_check::Facts;
 use netsplit_protocols::backup::node::{Backup, BackupRole, Break, Candidacy, Entry, EntryContent, Failover, Lease};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
@@ -92,10 +93,26 @@ pub(super) fn superseded_primary(world: &World<Backup>, node: NodeId) -> Option<
     Some(match (has_lease || config.breaks(Break::GoOnWithoutLease), has_backups) {
         // Backups that accept an older epoch give it a lease and acknowledgements again.
         _ if config.breaks(Break::AcceptOlderEpochs) => RivalryKind::TwoPrimaries,
+        // So do those that have forgotten a later one with their disks.
+        _ if keeps_majority(world, node) && awaited <= world.config().nodes / 2 => RivalryKind::TwoPrimaries,
         (false, _) => RivalryKind::Fenced,
         (true, false) => RivalryKind::Zombie,
         (true, true) => RivalryKind::TwoPrimaries,
     })
+}
+
+/// Whether a node is a primary, and reaches a majority of running replicas that know of no later epoch.
+pub(crate) fn keeps_majority(world: &World<Backup>, node: NodeId) -> bool {
+    let primary = world.node(node).and_then(NodeSlot::process).filter(|it| it.leadership().is_some());
+    let (Some(primary), None, 0) = (primary, &world.protocol().witness, world.protocol().arbiters) else {
+        return false;
+    };
+    let passes = |from: NodeId, to: NodeId| from == to || world.passes(from.into(), to.into());
+    let is_loyal = |(id, slot): &(NodeId, &NodeSlot<Backup>)| {
+        let accepts = slot.process().is_some_and(|it| it.is_member() && it.epoch() <= primary.epoch());
+        accepts && slot.status() == NodeStatus::Up && passes(node, *id) && passes(*id, node)
+    };
+    2 * world.nodes().filter(is_loyal).count() > usize::from(world.config().nodes)
 }
 
 /// The primary with the highest epoch, among the nodes that are not down.

@@ -1,25 +1,39 @@
 //! Whether counting a side's nodes tells what it can do.
 
+use netsplit_protocols::backup::node::Backup;
 use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
 use netsplit_sim::sim::{Link, LinkHealth};
 
+use crate::family::backup::keeps_majority;
 use crate::playback::Playback;
 use crate::stage::membership;
+use crate::trace::index::LeadershipRole;
 
 /// The loss from which about every fifth round trip fails.
 const HEAVY_LOSS_PPM: u32 = 100_000;
 /// The delay from which a round trip takes as long as an election timeout in the playground.
 const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
-/// Whether no safety rule is off, no logs have forked, no link is unreliable, and the nodes agree on the members.
+/// Whether no safety rule is off, no wipe has undone a decision, no link is unreliable, and the nodes agree on the members.
 #[must_use]
 pub fn is_predictable(playback: &Playback) -> bool {
     playback.session().scenario().system.switched_off().is_empty()
         && !playback.trace_index().has_forked(playback.records_at_cursor())
         && unreliable_link(playback).is_none()
         && !members_disagree(playback)
+        && !has_forgotten_failover(playback)
+}
+
+/// Whether wiped nodes have given a replaced primary its majority back.
+fn has_forgotten_failover(playback: &Playback) -> bool {
+    let Some(world) = playback.session().cluster().downcast::<Backup>() else { return false };
+    let spans = playback.trace_index().leadership_spans().iter();
+    let elected =
+        spans.filter(|it| it.role == LeadershipRole::Leader && it.from.record.0 < playback.records_at_cursor());
+    let newest = elected.map(|it| it.term).max();
+    world.nodes().any(|(node, slot)| slot.process().map(Backup::epoch) < newest && keeps_majority(world, node))
 }
 
 /// Whether the Raft members of a shared counter know different configurations.

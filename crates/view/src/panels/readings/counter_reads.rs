@@ -102,14 +102,16 @@ fn implied_by_the_log(
     let was_committed =
         |op: &OpId| index.operation(*op).and_then(|it| it.committed).is_some_and(|it| it.record.0 < records);
     // Otherwise the commits of different leaders may belong to different histories.
-    let has_one_history = !(index.is_primary_backup() || index.has_forked(records) || lost.keys().any(was_committed));
+    let has_one_history = !(index.is_primary_backup() || lost.keys().any(was_committed));
     let commits = &index.commits()[..index.commits().partition_point(|commit| commit.when.record.0 < records)];
     let never = RecordId(u64::MAX);
     // Of the later requests in the same history: the first acknowledgement, and the last loss.
     let (mut implied, mut leader, mut first, mut last_loss) = (BTreeMap::new(), None, never, RecordId(0));
     for commit in commits.iter().rev() {
         let Some(request) = commit.request.and_then(|it| index.operation(it.op)) else { continue };
-        if leader.replace((commit.term, commit.node)) != leader && !has_one_history {
+        if leader.replace((commit.term, commit.node)) != leader
+            && (!has_one_history || index.has_forked(first.0.min(records)))
+        {
             (first, last_loss) = (never, RecordId(0));
         }
         if let Some(own) = acknowledged_at(request, records) {
@@ -185,36 +187,35 @@ fn is_built_without(index: &TraceIndex, add: &OperationSpan, (sum, end): (i64, R
 struct Suspects<'a> {
     index: &'a TraceIndex,
     lost: &'a BTreeMap<OpId, RecordId>,
-    /// The adds that nothing has built on and that began after the last read, the latest first.
-    upcoming: Vec<&'a OperationSpan>,
-    /// Those that began before it, and weren't lost by then.
-    unmerged: Vec<&'a OperationSpan>,
+    /// The adds that began after the last read, the latest first, each with the record from which another stands for it.
+    upcoming: Vec<(&'a OperationSpan, Option<RecordId>)>,
+    /// Those that began before it, and were neither built on nor lost by then.
+    unmerged: Vec<(&'a OperationSpan, Option<RecordId>)>,
 }
 
 impl<'a> Suspects<'a> {
-    fn new(index: &'a TraceIndex, lost: &'a BTreeMap<OpId, RecordId>, records: u64) -> Self {
-        let mut bases = BTreeSet::new();
+    fn new(index: &'a TraceIndex, lost: &'a BTreeMap<OpId, RecordId>, builds_on_sums: bool, records: u64) -> Self {
+        let mut built_on = BTreeMap::new();
         let applied = index.applied_adds().iter().rev().filter(|it| it.when.record.0 < records);
-        let last = applied.filter(|it| {
-            let is_built_on = bases.contains(&it.result());
-            let counts = !lost.contains_key(&it.op)
-                && index.operation(it.op).is_some_and(|add| acknowledged_at(add, records).is_some());
-            if is_built_on || counts {
-                bases.insert(it.base());
-            }
-            !is_built_on
+        let upcoming = applied.filter_map(|it| {
+            // A CRDT's totals can be equal by chance. There, an add builds on the count of its own node.
+            let [base, result] = if builds_on_sums { [it.base(), it.result()] } else { [(it.node.0.into(), None); 2] };
+            let (add, until) = (index.operation(it.op)?, built_on.get(&result).copied());
+            let counts_from = acknowledged_at(add, records).filter(|_| !lost.contains_key(&it.op));
+            built_on.extend(counts_from.or(until).map(|record| (base, record)));
+            Some((add, until))
         });
-        Self { index, lost, upcoming: last.filter_map(|it| index.operation(it.op)).collect(), unmerged: Vec::new() }
+        Self { index, lost, upcoming: upcoming.collect(), unmerged: Vec::new() }
     }
 
     /// Those that were acknowledged before a read began, and weren't lost before its `end`. Reads must come in order.
     fn of(&mut self, read: &'a OperationSpan, end: RecordId) -> impl Iterator<Item = &'a OperationSpan> {
         let (all, lost) = (self.index.operations(), self.lost);
         let outlives = move |add: &OperationSpan, record: RecordId| lost.get(&add.op).is_none_or(|loss| *loss > record);
-        self.unmerged.extend(std::iter::from_fn(|| self.upcoming.pop_if(|add| add.record < read.record)));
-        self.unmerged.retain(|add| outlives(add, read.record));
+        self.unmerged.extend(std::iter::from_fn(|| self.upcoming.pop_if(|(add, _)| add.record < read.record)));
+        self.unmerged.retain(|(add, until)| until.is_none_or(|it| it > read.record) && outlives(add, read.record));
         let latest = all[..all.partition_point(|it| it.record < read.record)].iter().rev().take(REQUESTS_SEARCHED);
-        latest.chain(self.unmerged.iter().copied()).filter(move |it| {
+        latest.chain(self.unmerged.iter().map(|(add, _)| *add)).filter(move |it| {
             matches!(it.operation.update, Update::Add(amount) if amount != 0)
                 && it.operation.key == read.operation.key
                 && acknowledged_at(it, read.record.0).is_some()
@@ -292,7 +293,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         RunningSums::new(lost.iter().filter_map(|(op, at)| Some((*at, amount_added(index, *op, key)?))).collect());
     let (begun, acknowledged) = (RunningSums::new(begun), RunningSums::new(acknowledged));
     let builds_on_sums = scenario.system.capabilities().conflict_rule(key).is_some_and(|rule| !rule.is_crdt());
-    let mut suspects = Suspects::new(index, &lost, records);
+    let mut suspects = Suspects::new(index, &lost, builds_on_sums, records);
     // Elsewhere, a read may return an add that is rightly discarded later.
     let reads_committed = has_one_log && scenario.system.switched_off().is_empty();
     let greatest = GreatestRead::new(reads.iter().filter(|_| reads_committed).map(|it| (it.1, it.2)).collect());
@@ -305,6 +306,7 @@ pub(crate) fn stale_counter_reads(index: &TraceIndex, scenario: &Scenario, key: 
         };
         // Too much is a missed decrement only if there was one. Otherwise an add was applied twice.
         must_up > 0 && *added < must_up + may_down
+            || index.misses_forked_add(*end)
             || lost_up == 0 && may_down == 0 && greatest.before(read.record) > Some(*added)
             || must_down < 0 && *added > must_down + may_up
             || *end < first_write

@@ -104,8 +104,11 @@ pub(super) fn find_rivalry(now: &Now<'_>) -> Option<Rivalry> {
     } else {
         kind
     };
-    let is_running = |node: NodeId| now.frame.node(node).is_some_and(NodeFrame::is_running);
-    let is_ongoing = is_able && new_side.is_some() && is_running(old) && is_running(new);
+    let goes_on = |node: NodeId| {
+        now.frame.node(node).is_some_and(NodeFrame::is_running)
+            && view_of(cluster).superseded_leader(node).can_acknowledge()
+    };
+    let is_ongoing = new_side.is_some() && goes_on(old) && goes_on(new);
     Some(Rivalry { old, old_term, new, new_term, kind, has_primary: now.index.is_primary_backup(), is_ongoing })
 }
 

@@ -5,11 +5,13 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use netsplit_sim::base::{NodeId, OpId, SharedVec};
+use netsplit_sim::protocol::Update;
+use netsplit_sim::sim::Outcome;
 
 use super::indexer::{IndexedNode, Indexer};
 use super::logs::LogModel;
 use super::replicas::held_adds::HeldAdd;
-use super::spans::{TracePoint, TracedEntry};
+use super::spans::{OperationSpan, OutageKind, TracePoint, TracedEntry};
 use super::tables::Tables;
 
 /// The requests that a state machine has applied, up to a log index.
@@ -48,16 +50,43 @@ impl Indexer {
         }
     }
 
+    /// The requests in each node's log and state machine.
+    fn held_requests(&self) -> impl Iterator<Item = OpId> {
+        self.nodes.iter().flat_map(|state| {
+            let logged = state.log.entries().iter().filter_map(|entry| Some(entry.request?.op));
+            logged.chain(state.applied.ops.iter().copied())
+        })
+    }
+
+    /// Records a read that has just been answered without an acknowledged add that some node has. After a fork, its value
+    /// needn't show that, because it may include other adds whose outcome is unknown.
+    pub(super) fn record_forked_read(&self, op: OpId, when: TracePoint, tables: &mut Tables) {
+        let read = tables.fork.and_then(|_| tables.operation(op));
+        let Some(read) = read.filter(|it| it.operation.update.is_read() && it.is_acknowledged()) else { return };
+        let Some(node) = read.attempts.last().map(|attempt| attempt.to) else { return };
+        // It has forgotten the state from which it answered.
+        if tables.outages.iter().any(|it| it.fault == OutageKind::Down(node) && it.from.record > read.record) {
+            return;
+        }
+        let mut applied = BTreeSet::new();
+        applied.extend(self.nodes[node.slot()].applied.ops.iter().copied());
+        let is_due = |add: &OperationSpan| {
+            matches!(add.operation.update, Update::Add(amount) if amount != 0)
+                && add.operation.key == read.operation.key
+                && matches!(add.ended, Some((end, Outcome::Ok { .. })) if end.record < read.record)
+        };
+        if self.held_requests().any(|op| !applied.contains(&op) && tables.operation(op).is_some_and(is_due)) {
+            tables.forked_reads.push(when);
+        }
+    }
+
     /// Updates which of the writes that were dropped or stranded some node still has, in its log or its state machine.
     pub(super) fn track_forked_writes(&self, when: TracePoint, tables: &mut Tables) {
         if !self.has_wiped_disk || self.is_primary_backup || self.latest_leader.is_none() {
             return;
         }
         let mut held = BTreeSet::new();
-        for state in &self.nodes {
-            let logged = state.log.entries().iter().filter_map(|entry| Some(entry.request?.op));
-            held.extend(logged.chain(state.applied.ops.iter().copied()));
-        }
+        held.extend(self.held_requests());
         for add in tables.held_adds.iter_mut().filter(|add| add.until.is_none()) {
             add.until = (!held.remove(&add.op)).then_some(when);
         }

@@ -180,6 +180,7 @@ impl Indexer {
                 self.replicas.record_sibling_read(op, when, tables);
                 self.replicas.track_held_adds(op, self.faults.down, when, tables);
                 self.find_late_stranded_write(op, when, tables);
+                self.record_forked_read(op, when, tables);
                 if let Some(more) =
                     tables.operation(op).and_then(|op_span| self.replicas.on_operation_ended(op_span, &outcome))
                 {

@@ -207,6 +207,10 @@ impl Indexer {
         for entry in carried.iter().filter(|entry| (first..=last).contains(&entry.index)) {
             log.push(entry.clone());
         }
+        let is_carried = |op| carried.iter().any(|entry| entry.request.is_some_and(|it| it.op == op));
+        if self.has_wiped_disk && tables.stranded.iter().any(|write| is_carried(write.op)) {
+            self.track_forked_writes(when, tables);
+        }
         self.record_backup_sum(node, when, tables);
     }
 

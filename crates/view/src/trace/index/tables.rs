@@ -30,6 +30,8 @@ pub(super) struct Tables {
     pub(super) held_adds: Vec<HeldAdd>,
     /// When Raft nodes first disagreed on what was committed, after a wipe.
     pub(super) fork: Option<TracePoint>,
+    /// The ends of the reads since then whose node lacked an acknowledged add that another had.
+    pub(super) forked_reads: Vec<TracePoint>,
     pub(super) commits: Vec<Commit>,
     pub(super) commit_indexes: Vec<(TracePoint, NodeId, u64)>,
     pub(super) key_events: Vec<KeyEvent>,
@@ -122,6 +124,7 @@ impl Tables {
             add.until = add.until.filter(|until| !is_new(until));
         }
         self.fork = self.fork.filter(|fork| !is_new(fork));
+        self.forked_reads.retain(|end| !is_new(end));
         self.commits.truncate(self.commits.partition_point(|commit| !is_new(&commit.when)));
         self.commit_indexes.truncate(self.commit_indexes.partition_point(|(when, ..)| !is_new(when)));
         self.memberships.truncate(self.memberships.partition_point(|membership| !is_new(&membership.from)));
