@@ -164,8 +164,13 @@ impl ReplyMonitor {
     ) {
         let Some((result, index)) = self.expected.get(&request) else {
             let is_read = self.operation_info(request.op).is_read;
+            // Only the first entry that was committed at each index is known here.
+            let fault = match report.is_broken(STATE_MACHINE_SAFETY) {
+                true => "is not in the log that was committed first",
+                false => "is not committed",
+            };
             return report.require(is_read, ACKNOWLEDGED_IS_COMMITTED, || {
-                format!("{request} was acknowledged to its client, but is not committed")
+                format!("{request} was acknowledged to its client, but {fault}")
             });
         };
         self.acknowledged.insert(*index, ());
