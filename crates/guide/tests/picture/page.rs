@@ -179,6 +179,7 @@ impl Observer {
         if page.is_free_play {
             future::check(&page, checks)?;
             heals::check_partition_existed(&page, checks)?;
+            stage::check_inspector(&page, checks)?;
             versions::check(&page, checks)?;
             score::check_promises(&page, checks)?;
             score::check_invariants(&page, checks)?;

@@ -204,6 +204,12 @@ pub(super) fn check_verdict(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 pub(super) fn check_invariants(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let shown: Vec<_> = page.playback.violations().collect();
     let Some(first) = shown.first() else { return Ok(()) };
+    if page.playback.session().scenario().system.switched_off().is_empty() {
+        let denies_commit = shown.iter().any(|it| it.seen.ends_with("is not committed"));
+        checks.expect("with all its rules, Raft acknowledges only what it commits", !denies_commit, || {
+            format!("{shown:?}")
+        })?;
+    }
     let (mut replay, mut invariants) = (page.playback.session().clone(), Invariants::default());
     start_world(replay.scenario(), replay.seed()).check_invariants(&mut invariants);
     replay.seek_moment(Moment::default());

@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::{Command as LogCommand, Proposal, Raft, Raft
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
 use netsplit_sim::sim::{Kind, LinkHealth, NodeStatus, Outcome};
-use netsplit_view::panels::inspector::{LogSlot, LogTable};
+use netsplit_view::panels::inspector::{InspectTarget, LogSlot, LogTable, inspect};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
 use netsplit_view::stage::mechanisms::Beat;
@@ -312,4 +312,17 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("a sibling is a sum of adds that were made", sibling.adds.iter().all(is_add), evidence)?;
     }
     checks.expect("the legend has three entries at most", entries.len() <= 3, evidence)
+}
+
+/// The inspector doesn't say of a fenced primary that it acknowledges writes.
+pub(super) fn check_inspector(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    for node in page.truth.all().iter().filter(|node| page.frame.mechanisms.is_fenced(*node)) {
+        let sheet = inspect(page.truth.world, page.playback.trace_index(), InspectTarget::Node(node));
+        let state = sheet.iter().flat_map(|it| &it.sections).filter(|it| it.title != "What it did lately");
+        let text = format!("{:?}", state.collect::<Vec<_>>());
+        checks.expect("a fenced primary isn't said to acknowledge", !text.contains("acknowledges writes"), || {
+            text.clone()
+        })?;
+    }
+    Ok(())
 }

@@ -40,7 +40,11 @@ pub(super) fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdic
             checks.expect("a side is stuck at the value of all its nodes", is_right, evidence)?;
         }
         if let Some(config) = truth.leaderless().filter(|_| tone == Tone::Ok) {
-            checks.expect("a side that looks available can read", reached >= usize::from(config.r), evidence)?;
+            checks.expect(
+                "a side that looks available can read",
+                reached.min(coordinators.len()) >= usize::from(config.r),
+                evidence,
+            )?;
         }
         if tally.has_leader && (tone == Tone::Ok || detail == "no leader yet") {
             let leads =

@@ -133,10 +133,15 @@ impl Truth<'_> {
         (self.waits_for_backups()
             && config.reads == ReadRouting::Primary
             && !config.shows_unconfirmed
-            && it.commit_index() > 0
             && it.store().next().is_some())
         .then_some(())?;
-        let adds = it.log().iter().take(it.commit_index() as usize).filter_map(|entry| match entry.content {
+        // A restart makes it forget its commit index.
+        let acknowledged = (1..)
+            .zip(it.log().iter())
+            .filter(|(_, it)| it.request.is_some_and(|it| self.request(it.op).is_acknowledged()));
+        let committed =
+            if it.commit_index() > 0 { it.commit_index() } else { acknowledged.last().map_or(0, |it| it.0) };
+        let adds = it.log().iter().take(committed as usize).filter_map(|entry| match entry.content {
             EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => Some(amount),
             _ => None,
         });

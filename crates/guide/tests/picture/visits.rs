@@ -345,3 +345,14 @@ fn a_class_says_what_it_does_not_guarantee() {
         expect_no_contradiction(&[map, database("cassandra-quorum"), queries, Send(1, 5), Send(0, 1), Watch(30)]);
     assert!(register.score().lost_writes.count > 0);
 }
+
+#[test]
+fn a_replaced_primary_shows_nothing_that_it_cannot_acknowledge() {
+    use Action::{CutForMe, ToggleCrash, Watch};
+    let fenced = [database("mysql"), Action::Change(Change::Fencing(true)), CutForMe, Watch(40), Watch(40)];
+    assert!(expect_no_contradiction(&fenced).1.has_seen("a fenced primary isn't said to acknowledge"));
+    let cut = [database("kafka"), Watch(8), CutForMe, Watch(40), Watch(40)];
+    let total =
+        |then: &[Action]| expect_no_contradiction(&[&cut, then].concat()).0.frame().nodes[0].disc.items[0].text.clone();
+    assert_eq!(total(&[]), total(&[ToggleCrash(0), ToggleCrash(0), Watch(10)]));
+}

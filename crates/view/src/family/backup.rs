@@ -11,15 +11,15 @@ use netsplit_protocols::backup::monitors::succession;
 use netsplit_protocols::backup::node::{Backup, BackupConfig, Entry, EntryContent, Lease, LogPosition, ReadRouting};
 use netsplit_protocols::raft::node::Configuration;
 use netsplit_protocols::raft::node::quorum::majority;
-use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
-use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
+use netsplit_sim::sim::{NodeSlot, NodeStatus, Outcome, World};
 
 use crate::family::protocol_view::ProtocolView;
 use crate::panels::inspector::{InspectContext, InspectorPage};
 use crate::panels::partition_preview::AvailabilityRule;
 use crate::panels::readings::RunPrefix;
+use crate::playback::Playback;
 use crate::stage::map::{QuorumKind, WriteQuorum};
 use crate::stage::mechanisms::RivalryKind;
 use crate::stage::{NodeFrame, SeenBy};
@@ -174,16 +174,27 @@ impl ProtocolView for Backup {
 }
 
 /// The sum of the adds that a backup has applied, although its primary hides them from reads until they commit.
-pub(crate) fn hidden_adds(cluster: &dyn AnyWorld, node: NodeId) -> Option<i64> {
-    let it = cluster.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
+pub(crate) fn hidden_adds(playback: &Playback, node: NodeId) -> Option<i64> {
+    let it = playback
+        .session()
+        .cluster()
+        .downcast::<Backup>()?
+        .node(node)?
+        .process()
+        .filter(|it| it.leadership().is_none())?;
     (it.config().reads == ReadRouting::Primary && !it.config().shows_unconfirmed).then_some(())?;
-    // After a restart, it has yet to hear how much of its log is committed.
-    (it.commit_index() > 0).then_some(())?;
     let amount = |entry: &Entry| match entry.content {
         EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => amount,
         _ => 0,
     };
-    Some(it.log().iter_from(known_commit_index(it) as usize).map(amount).fold(0, i64::saturating_add))
+    // After a restart, it has yet to hear how much of its log is committed. That is at least what was acknowledged.
+    let is_acknowledged = |entry: &Entry| {
+        let end = entry.request.and_then(|it| playback.trace_index().operation(it.op)?.ended.as_ref());
+        matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
+    };
+    let open = it.log().iter_back().take(it.log().len().saturating_sub(known_commit_index(it) as usize));
+    let hidden = open.take_while(|entry| it.commit_index() > 0 || !is_acknowledged(entry));
+    Some(hidden.map(amount).fold(0, i64::saturating_add))
 }
 
 /// The index up to which a node knows its log to be committed. An asynchronous primary sends only what it has

@@ -133,3 +133,12 @@ fn a_wiped_backup_that_changes_sides_lets_the_old_primary_go_on() {
         );
     }
 }
+
+#[test]
+fn an_add_to_a_wiped_cluster_is_not_called_uncommitted() {
+    use Action::{Auto, OpenLog, Reinstall, Send, Watch};
+    let quiet = [OpenLog, Watch(40), Auto(0, false), Auto(1, false), Watch(10)];
+    let (_, checks) =
+        expect_no_contradiction(&[&quiet[..], &[Reinstall(0, 5), Watch(20), Send(1, 5), Watch(10)]].concat());
+    assert!(checks.has_seen("with all its rules, Raft acknowledges only what it commits"));
+}

@@ -35,7 +35,7 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
         group.add_text("on disk", count(durable.len() as u64, "entry", "entries"));
     }
     if let Some(it) = slot.process() {
-        group.add_text("acknowledged, as far as it knows", log_length(it, it.commit_index()));
+        group.add_text("committed, as far as it knows", log_length(it, it.commit_index()));
         for backup in it.leadership().map(|leadership| leadership.backups()).unwrap_or_default() {
             let words = if backup.holds {
                 format!("has {}, as far as {node} knows", log_length(it, backup.known))
@@ -53,7 +53,7 @@ pub(super) fn inspect_node(scene: &InspectContext<'_, Backup>, node: NodeId) -> 
             group.add_text("requests not yet answered", leadership.pending_replies().to_string());
         }
         if it.leadership().is_some_and(|leadership| leadership.is_async_fallback()) {
-            group.add_text("replicas", "lagging: it acknowledges writes alone until they catch up");
+            group.add_text("replicas", "lagging: it doesn't wait for them until they catch up");
         }
     }
     sheet.add_section(group);
@@ -88,6 +88,9 @@ fn failover_section(it: &Backup, now: Monotonic) -> InspectorSection {
         }
         BackupRole::Candidate(candidacy) => {
             group.add_text("asks for", format!("epoch {}, granted by {}", candidacy.epoch, candidacy.by));
+            if it.config().witness.is_none() {
+                group.add_text("its own vote", "counts too, and is stored last");
+            }
         }
         BackupRole::Primary(leadership) => {
             if let Some(to) = leadership.successor() {

@@ -92,7 +92,7 @@ impl Describe for BackupNote {
             Self::Confirmed { index } => format!("knows that enough replicas have everything up to entry {index}"),
             Self::GoesOnAlone { index } => {
                 format!(
-                    "has waited too long for replicas to store entry {index}. It acknowledges writes alone \
+                    "has waited too long for replicas to store entry {index}. It stops waiting for them \
                      until they catch up"
                 )
             }

@@ -44,7 +44,7 @@ enum Obstacle {
     NoLeaderYet,
     /// Its new leader has to wait until the lease of the old one has ended.
     Lease,
-    /// All of its running replicas are catching up after a wipe.
+    /// So many of its replicas are catching up after a wipe that it can't serve reads.
     CatchUp,
     /// It has enough replicas for an add, but fewer than this many, which a read needs.
     ReadQuorum(u8),
@@ -138,7 +138,11 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
             || matches!(Forecast::of(now.frame, &AvailabilityRule::Majority), Some(Forecast::NoLeader(_)));
         let obstacle = match config {
             Some(config) if (needed..config.r).contains(&reached) => Some(Obstacle::ReadQuorum(config.r)),
-            Some(_) => (reached == 0 && running().any(|it| is_replica(&it))).then_some(Obstacle::CatchUp),
+            Some(config) => {
+                let replicas: NodeSet = running().filter(is_replica).map(|it| it.id).collect();
+                let lacks_readers = reached >= needed && ready_replicas(now, replicas).len() < usize::from(config.r);
+                (reached == 0 && !replicas.is_empty() || lacks_readers).then_some(Obstacle::CatchUp)
+            }
             None if !side.has_quorum() => None,
             None if lacks_leader() => Some(Obstacle::Election),
             None => match running().find(|it| it.role == DisplayRole::Leader) {
@@ -168,14 +172,19 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
 /// The most of these replicas that one of them reaches directly. One that is catching up after losing its disk can store an
 /// add, but can't coordinate one.
 fn reach_of_replicas(now: &Now<'_>, replicas: NodeSet) -> u8 {
+    let reach = |node: NodeId| 1 + now.frame.reached_by(node, replicas.without(node)).len() as u8;
+    ready_replicas(now, replicas).iter().map(reach).max().unwrap_or(0)
+}
+
+/// Those of these replicas that aren't catching up.
+fn ready_replicas(now: &Now<'_>, replicas: NodeSet) -> NodeSet {
     let world = now.playback.session().cluster().downcast::<Leaderless>();
     let key = displayed_key(now.playback);
     let is_ready = |node: &NodeId| {
         let replica = world.and_then(|it| it.node(*node)?.process());
         replica.zip(key.as_ref()).is_some_and(|(it, key)| it.can_serve_reads(key))
     };
-    let reach = |node: NodeId| 1 + now.frame.reached_by(node, replicas.without(node)).len() as u8;
-    replicas.iter().filter(is_ready).map(reach).max().unwrap_or(0)
+    replicas.iter().filter(is_ready).collect()
 }
 
 /// Orders the nodes by how new their value is: by its LWW timestamp, or else by how much has led to it. Clients can
