@@ -95,7 +95,7 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             checks.expect("a pre-candidate isn't called a candidate", is_right, evidence)?;
         }
         let backup = page.truth.world.downcast::<Backup>().and_then(|it| it.node(node.id)?.process());
-        if let Some(backup) = backup.filter(|_| node.role != DisplayRole::Candidate) {
+        if let Some(backup) = backup.filter(|it| it.config().has_failover() && node.role != DisplayRole::Candidate) {
             checks.expect("a backup is shown in its own epoch", node.term == Some(backup.epoch()), evidence)?;
         }
         if node.role == DisplayRole::Follower {

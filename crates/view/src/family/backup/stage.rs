@@ -50,7 +50,12 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
     };
     NodeFrame {
         lease_end,
-        term: Some(if let BackupRole::Candidate(asked) = it.role() { asked.epoch } else { it.epoch() }),
+        term: Some(match it.role() {
+            BackupRole::Candidate(asked) => asked.epoch,
+            _ if it.config().has_failover() => it.epoch(),
+            // The nodes keep no epoch, but the trace index counts their primary's as the first.
+            _ => it.epoch().max(1),
+        }),
         is_removed: !it.is_member(),
         is_erased: it.is_erased(),
         awaits_operator: it.config().failover == Failover::Manual,
