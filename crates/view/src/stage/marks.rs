@@ -16,9 +16,9 @@ pub enum RoleMark {
     Fenced,
     /// A leader that has been superseded and can't commit anything.
     Zombie,
-    /// It has just stepped down.
     /// It accepts all writes to the key on the stage.
     Owner,
+    /// It has just stepped down.
     Follower,
     PreCandidate,
     Candidate,

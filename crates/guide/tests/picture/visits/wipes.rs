@@ -110,7 +110,7 @@ fn committed_entries_that_a_deposed_leader_discards_are_not_called_uncommitted()
 #[test]
 fn a_wiped_node_that_changes_sides_gives_the_old_leader_a_quorum_and_its_reads_are_stale() {
     use Action::{ChangeSides, CutForMe, Reinstall, Step, Watch};
-    // At some of these instants, the cut leaves an add committed but unacknowledged.
+    // The result must not depend on which messages are in flight when the partition begins.
     for events in (0..40).step_by(8) {
         let failover = [Step(events), CutForMe, Watch(35)];
         let leader = expect_no_contradiction(&failover).0.frame().mechanisms.rivalry.expect("n1 is replaced").new;
