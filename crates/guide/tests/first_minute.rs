@@ -372,7 +372,7 @@ fn on_the_map_the_majority_is_said_to_go_on_once_it_has_a_leader() {
 fn on_the_map_the_class_stays_in_the_headline_after_a_failover() {
     let mut playback = changed(&[Change::Mode(Mode::Pacelc), Change::Class(Class::ALL[2])]);
     cut_for_me(&mut playback);
-    play_until(&mut playback, |playback| story(playback).detail.contains("has taken over")).expect("it fails over");
+    play_until(&mut playback, |playback| story(playback).detail.contains("was promoted")).expect("it fails over");
     assert_eq!(story(&playback).headline, "PA/EC: writes go on, but some may be lost.");
 }
 

@@ -12,6 +12,7 @@ mod page;
 mod partitions;
 mod score;
 mod stage;
+mod sums;
 mod tallies;
 mod timeline;
 mod truth;

@@ -80,7 +80,7 @@ fn the_zombie_leader_shows_what_it_waits_for_and_why() {
     assert_eq!(sheet.title, "n1, leader of term 2");
     let waits = rows(&sheet, "Waits for");
     assert_eq!(waits.len(), 2, "{waits:?}");
-    let start = "entry 2: stored on n1 and n2, needs 3; waits for n3, n4 and n5: ";
+    let start = "entry 2: known to be on n1 and n2, needs 3; waits for n3, n4 and n5: ";
     assert!(
         waits[0].starts_with(start) && waits[0].ends_with("messages to them were lost (the link was cut)"),
         "{waits:?}"

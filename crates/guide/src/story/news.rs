@@ -9,6 +9,7 @@ use netsplit_view::panels::readings::{LossKind, reported_loss};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event};
 use netsplit_view::stage::client_cards::{is_stale_read, is_still_served, lost_writes, lost_writes_since};
+use netsplit_view::stage::membership;
 use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
 
@@ -91,8 +92,7 @@ impl<'a> StoryNarrator<'a> {
             KeyEventKind::Command(Command::Order { order: AdminCommand::RemoveServer(node), .. }) => Some(*node),
             _ => None,
         })?;
-        let (changes, seen) = (self.playback.trace_index().memberships(), self.playback.records_at_cursor());
-        let members = changes.iter().rfind(|change| change.from.record.0 < seen)?;
+        let members = membership(self.playback.session().cluster())?;
         let voters = members.voters.len();
         (!members.voters.contains(node) && !members.learners.contains(node))
             .then_some(Statement::Removed { node, voters })

@@ -122,7 +122,7 @@ fn check_dialog(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     for ((nodes, _), line) in sides.iter().zip(&lines) {
         let says = |endings: &[&str]| endings.iter().any(|ending| line.ends_with(ending));
         let is_true = match () {
-            () if says(&["stays available.", "still acknowledges writes."]) => {
+            () if says(&["can go on.", "can win an election.", "still acknowledges writes."]) => {
                 Trial::new(page).will_acknowledge(*nodes)
             }
             () if says(&["can be acknowledged.", "can be elected."]) => !Trial::new(page).acknowledges(*nodes),

@@ -45,16 +45,18 @@ impl ProtocolView for Backup {
     }
 
     fn diverged_writes(world: &World<Self>) -> Vec<OpId> {
-        let nodes = || world.nodes().filter_map(|(_, slot)| slot.process());
-        let last_epoch = |node: &Backup| node.log().iter_back().next().map(|last| last.epoch);
-        // If the newest primary has crashed, its backups still have its history.
-        let epoch = |node: &Backup| node.leadership().map(|_| node.epoch()).or(last_epoch(node));
-        let Some(newest) = nodes().max_by_key(|it| (epoch(it), it.leadership().is_some())) else { return Vec::new() };
+        // The newest history counts even while it is only on the disks of crashed nodes, since it wins once they are back.
+        let histories = world.nodes().map(|(_, slot)| {
+            let log = slot.process().map_or(&slot.disk().durable().log, Backup::log);
+            let leads_in = slot.process().filter(|_| is_primary(slot)).map(Backup::epoch);
+            (leads_in.or(log.iter_back().next().map(|last| last.epoch)), leads_in.is_some(), log)
+        });
+        let Some((epoch, _, newest)) = histories.max_by_key(|it| (it.0, it.1)) else { return Vec::new() };
         let mut writes = Vec::new();
-        for old in nodes().filter(|node| last_epoch(node) < epoch(newest)) {
-            let pairs = old.log().iter().zip(newest.log().iter());
-            let common = pairs.take_while(|(one, other)| one.epoch == other.epoch).count();
-            writes.extend(old.log().iter().skip(common).filter_map(|entry| Some(entry.request?.op)));
+        let logs = world.nodes().filter_map(|(_, slot)| slot.process()).map(Backup::log);
+        for old in logs.filter(|log| log.iter_back().next().map(|last| last.epoch) < epoch) {
+            let common = old.iter().zip(newest.iter()).take_while(|(one, other)| one.epoch == other.epoch).count();
+            writes.extend(old.iter().skip(common).filter_map(|entry| Some(entry.request?.op)));
         }
         writes
     }
@@ -67,20 +69,14 @@ impl ProtocolView for Backup {
         // A partitioned primary cannot shrink its in-sync set.
         let waits = config.has_in_sync_set();
         if elects_by_majority(config) && copies <= majority(usize::from(world.config().nodes)) {
-            // Without a lease, a stale primary keeps serving alongside the new one.
-            let primaries: NodeSet = match config.fencing {
-                true => newest_primary(world).and_then(Backup::primary).into_iter().collect(),
-                // A replaced primary may have stopped acknowledging, for lack of replicas.
-                false => {
-                    let all = world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node);
-                    let newest = newest_primary(world).and_then(Backup::primary);
-                    all.filter(|it| {
-                        Some(*it) == newest
-                            || stage::superseded_primary(world, *it).is_none_or(RivalryKind::can_acknowledge)
-                    })
-                    .collect()
-                }
+            // A replaced primary keeps serving alongside the new one, until it lacks a lease or replicas.
+            let newest = newest_primary(world).and_then(Backup::primary);
+            let serves = |node: &NodeId| {
+                Some(*node) == newest
+                    || stage::superseded_primary(world, *node).is_none_or(RivalryKind::can_acknowledge)
             };
+            let primaries: NodeSet =
+                world.nodes().filter(|(_, slot)| is_primary(slot)).map(|(node, _)| node).filter(serves).collect();
             let leadership = newest_primary(world).and_then(Backup::leadership);
             let still_waits = config.semi_sync_timeout.filter(|_| !leadership.is_some_and(|it| it.is_async_fallback()));
             let is_alone = copies == 1 && !waits && !primaries.is_empty();

@@ -122,9 +122,7 @@ impl Wording<'_> {
             }
             RivalryKind::Fenced => Words::new(
                 &format!("{old} is fenced, so there is no split brain."),
-                &format!(
-                    "{old} has no lease any more, so it can’t acknowledge writes. {new} has taken over in {term}."
-                ),
+                &format!("{old} has no lease any more, so it can’t acknowledge writes. {new} was promoted in {term}."),
             ),
             RivalryKind::Zombie => {
                 let detail = if has_writes_at_risk {

@@ -142,3 +142,13 @@ fn an_add_to_a_wiped_cluster_is_not_called_uncommitted() {
         expect_no_contradiction(&[&quiet[..], &[Reinstall(0, 5), Watch(20), Send(1, 5), Watch(10)]].concat());
     assert!(checks.has_seen("with all its rules, Raft acknowledges only what it commits"));
 }
+
+#[test]
+fn an_old_primarys_writes_stay_at_risk_while_the_newer_history_is_on_crashed_nodes() {
+    use Action::{CutForMe, ToggleCrash, Watch};
+    let split = [Action::Change(Change::Protocol(Protocol::Backup)), CutForMe, Watch(40)];
+    let before = expect_no_contradiction(&split).0.score().writes_at_risk;
+    let crashes = [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4)];
+    assert!(before > 0);
+    assert_eq!(expect_no_contradiction(&[split, crashes].concat()).0.score().writes_at_risk, before);
+}

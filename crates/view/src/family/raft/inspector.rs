@@ -281,8 +281,11 @@ fn describe_pending_entry(
     }
     let missing = voters.difference(have);
     let since = appended_at(scene, node, raft.log(), index);
-    let mut text =
-        format!("entry {index}: stored on {}, needs {need}; waits for {}", list(have.iter()), list(missing.iter()));
+    let mut text = format!(
+        "entry {index}: known to be on {}, needs {need}; waits for {}",
+        list(have.iter()),
+        list(missing.iter())
+    );
     if scene.is_observer {
         text += &describe_dropped_messages(scene, node, missing, since);
     }

@@ -105,7 +105,9 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     let stopped = rivalry.filter(|it| !it.kind.can_acknowledge()).map(|it| it.old);
     let (view, system) = (view_of(now.playback.session().cluster()), &now.playback.session().scenario().system);
     let writes_alone = matches!(system, System::Backup(it) if !it.has_in_sync_set());
-    let has_stopped = |node| Some(node) == stopped || writes_alone && !view.superseded_leader(node).can_acknowledge();
+    let has_stopped = |node| {
+        Some(node) == stopped || view.is_fenced(node) || writes_alone && !view.superseded_leader(node).can_acknowledge()
+    };
     let is_moot =
         |round: &QuorumRound| round.needed == 1 && (has_stopped(round.node) || awaits_in_sync_set(now, round.node));
     let rounds: Vec<&QuorumRound> =
