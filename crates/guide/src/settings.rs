@@ -30,6 +30,8 @@ use netsplit_sim::protocol::settings::{
 };
 use netsplit_view::panels::disabled_rules::rule_name;
 
+use crate::setup::resize_system;
+
 /// One input field of the settings panel: a setting, or one end of a range setting.
 #[derive(Clone, Copy)]
 pub struct SettingField {
@@ -149,6 +151,8 @@ impl SettingField {
         let with = |value: &String| {
             let mut other = scenario.clone();
             self.set(&mut other, value).ok()?;
+            // The page scales quorums with the number of nodes.
+            resize_system(&mut other.system, scenario.world.nodes, other.world.nodes);
             let to = class(&other).filter(|to| Some(*to) != class(scenario) && other.problems().is_empty())?;
             Some((
                 to,

@@ -13,6 +13,7 @@ pub(crate) use choices::fencing_switch;
 pub use choices::{Controls, Protocol, Setup, describe_counter, was_rejected_by_follower};
 
 pub use load::{LOADS, load_of};
+pub(crate) use systems::resize_system;
 
 use netsplit_sim::protocol::Update;
 use std::sync::Arc;

@@ -248,7 +248,7 @@ fn election_timers(system: &mut System) -> Option<(&mut TimeSpan, &mut SimDurati
 
 /// Adapts the settings that count nodes to a cluster that changes from `from` to `to` nodes: all stay all, a majority
 /// stays a majority, and nothing exceeds what there is.
-pub(super) fn resize_system(system: &mut System, from: u8, to: u8) {
+pub(crate) fn resize_system(system: &mut System, from: u8, to: u8) {
     match system {
         _ if from == to => {}
         System::Leaderless(it) => {

@@ -300,7 +300,7 @@ impl<'a> Situation<'a> {
         let hint = match (cut_link_count(self.frame), unreliable) {
             (0, _) if self.lacks_majority() => Some(Statement::NoMajorityRunning),
             (_, Some((one, other))) => Some(Statement::UnreliableLink(one, other)),
-            (0, None) => None,
+            (0, None) => self.primary_rejects().filter(|_| fault.is_some()),
             _ => Some(Statement::HowToPartition),
         };
         let state = Statement::State(ClusterState::of(self.frame));

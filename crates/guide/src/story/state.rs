@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use netsplit_protocols::backup::node::{Backup, Lease};
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::layout_input::partition_groups;
@@ -135,6 +136,19 @@ impl Situation<'_> {
             && are_voters
             && !self.has_forked()
             && 2 * down >= nodes.len()
+    }
+
+    /// Why the running primary of a shared counter rejects writes, if it does.
+    pub(super) fn primary_rejects(&self) -> Option<Statement> {
+        let world = self.playback.session().cluster().downcast::<Backup>().filter(|_| self.frame.has_counter)?;
+        let node = self.frame.nodes.iter().find(|it| it.role == DisplayRole::Leader && it.is_running())?.id;
+        let slot = world.node(node)?;
+        let (primary, now) = (slot.process()?, slot.clock(world.now().time).monotonic);
+        let is_fenced = primary.lease(now) == Lease::Expired;
+        let is_alone =
+            primary.backups_in_touch(primary.leadership()?, now) < usize::from(world.protocol().least_in_touch);
+        let keeps_rules = self.scenario().system.switched_off().is_empty();
+        (keeps_rules && (is_fenced || is_alone)).then_some(Statement::PrimaryRejects { node, is_fenced })
     }
 }
 

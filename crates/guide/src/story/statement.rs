@@ -26,6 +26,8 @@ pub enum Statement {
     State(ClusterState),
     /// Half of a Raft cluster's nodes or more are down.
     NoMajorityRunning,
+    /// The only primary rejects writes: its lease has expired, or else it has heard from too few backups.
+    PrimaryRejects { node: NodeId, is_fenced: bool },
     /// Links are cut, but the running nodes still reach each other.
     HowToPartition,
     /// Cutting this one link would partition the network.

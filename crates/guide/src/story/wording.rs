@@ -79,6 +79,7 @@ impl<'a> Wording<'a> {
             Statement::EmptyReplicas(nodes) => empty_replicas(*nodes),
             Statement::State(state) => Words::headline(&state.to_string()),
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
+            Statement::PrimaryRejects { node, is_fenced } => primary_rejects(*node, *is_fenced),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::UnreliableLink(one, other) => partitions::unreliable_link(*one, *other),
@@ -219,6 +220,11 @@ impl<'a> Wording<'a> {
 
 fn removed(node: NodeId, voters: usize) -> Words {
     Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
+}
+
+fn primary_rejects(node: NodeId, is_fenced: bool) -> Words {
+    let why = if is_fenced { "couldn’t renew its lease" } else { "has heard from too few backups lately" };
+    Words::detail(&format!("{node} {why}, so it rejects writes."))
 }
 
 fn empty_replicas(nodes: NodeSet) -> Words {

@@ -126,6 +126,7 @@ fn check_dialog(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 Trial::new(page).will_acknowledge(*nodes)
             }
             () if says(&["can be acknowledged.", "can be elected."]) => !Trial::new(page).acknowledges(*nodes),
+            () if says(&["accepts no writes."]) => !Trial::new(page).settled().acknowledges(*nodes),
             () => continue,
         };
         checks.expect("a side does what the Partition dialog says", is_true, || line.clone())?;
@@ -194,6 +195,8 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         | Statement::NoMajorityRunning
         | Statement::NoSideHasQuorum { .. }
         | Statement::ClassInPartition(_, InPartition::NoQuorum) => !now(all),
+        // A backup that is back may be about to end that.
+        Statement::PrimaryRejects { .. } if truth.running().len() == 1 => !now(all),
         Statement::NoSideCanElect { .. } => !Trial::new(page).settled().acknowledges(all),
         Statement::MajorityCommits { .. }
         | Statement::ClassInPartition(_, InPartition::MinorityWaits | InPartition::OnlyMajorityCommits) => {

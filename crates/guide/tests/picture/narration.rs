@@ -107,6 +107,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
+        Statement::PrimaryRejects { node, is_fenced } => truth.holds_lease(*node) == Some(!is_fenced),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::UnreliableLink(one, other) => truth.any_direction(*one, *other, is_unreliable),

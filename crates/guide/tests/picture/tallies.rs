@@ -89,6 +89,16 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
             let is_alone = primary.is_some_and(|it| it.in_sync().len() == 1);
             checks.expect("only a lone in-sync replica needs no quorum", is_alone, || format!("{tally:?}"))?;
         }
+        for tally in
+            page.frame.mechanisms.tallies.iter().filter(|it| it.op.is_some() && it.state != TallyState::Reached)
+        {
+            let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
+            let Some(others) = primary.and_then(Backup::awaited_backups).filter(|_| page.is_free_play) else {
+                continue;
+            };
+            let is_right = usize::from(tally.needed) == others.len() + 1;
+            checks.expect("a write waits for the present in-sync replicas", is_right, || format!("{tally:?}"))?;
+        }
         let mut reached = page.frame.mechanisms.tallies.iter().filter(|it| it.state == TallyState::Reached);
         let short = reached.find(|it| it.is_short());
         checks
@@ -101,6 +111,13 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
         let (title, detail, _) = tally.words();
         if tally.needs_no_quorum() && truth.running().contains(tally.node) && !truth.waits_for_backups() {
             checks.expect("a primary that needs no quorum takes writes", truth.has_acting_primary(), evidence)?;
+        }
+        if let Some(config) = truth.leaderless().filter(|_| tally.subject == TallySubject::Reach && page.is_free_play) {
+            checks.expect(
+                "a rejected request needed R or W",
+                [config.r, config.w].contains(&tally.needed),
+                evidence,
+            )?;
         }
         let is_exempt = tally.subject == TallySubject::Reach
             || detail.ends_with("with fewer") && tally.is_short()

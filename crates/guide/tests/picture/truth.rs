@@ -296,12 +296,13 @@ impl Truth<'_> {
 
     /// Whether a running primary has a lease that hasn't expired, or needs none.
     pub(super) fn has_acting_primary(&self) -> bool {
-        let acts = |node: NodeId| {
-            let slot = self.world.downcast::<Backup>()?.node(node)?;
-            let lease = slot.process()?.lease(slot.clock(self.world.now().time).monotonic);
-            Some(self.leads_in(node).is_some() && lease != Lease::Expired)
-        };
-        self.running().iter().any(|node| acts(node) == Some(true))
+        self.running().iter().any(|node| self.holds_lease(node) == Some(true))
+    }
+
+    /// Whether a primary's lease hasn't expired, if it needs one. `None` for any other node.
+    pub(super) fn holds_lease(&self, node: NodeId) -> Option<bool> {
+        let slot = self.leads_in(node).and(self.world.downcast::<Backup>()?.node(node))?;
+        Some(slot.process()?.lease(slot.clock(self.world.now().time).monotonic) != Lease::Expired)
     }
 
     /// Whether a node is the newest leader, and has to wait until its predecessor's lease has ended.

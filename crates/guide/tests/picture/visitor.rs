@@ -297,6 +297,15 @@ impl Visitor {
     fn change(&mut self, change: &Change, checks: &mut Checks) -> Verdict {
         // The page reports a change that can't run, and keeps the run as it is.
         let Ok(prepared) = prepare_change(self.playback.session(), change, &self.earlier) else { return Ok(()) };
+        if let Change::Nodes(nodes) = change {
+            let scenario = self.playback.session().scenario();
+            let field =
+                SettingField::all(&scenario.system).find(|it| it.name() == "Nodes").expect("every system has it");
+            let (hint, class) = (field.class_change_hint(scenario), prepared.scenario.system.class(*nodes));
+            let mut promises = hint.split('.').filter(|sentence| sentence.contains(&nodes.to_string()));
+            let is_kept = promises.all(|sentence| class.is_some_and(|it| sentence.ends_with(it.name())));
+            checks.expect("the class becomes what the hint said", is_kept, || format!("“{hint}”, then {class:?}"))?;
+        }
         self.replace_run(replayed(prepared), checks)
     }
 

@@ -1,5 +1,6 @@
 //! Visits that lead to a state which the swarm seldom reaches, and in which the picture was once wrong.
 
+mod primaries;
 mod replicas;
 mod wipes;
 

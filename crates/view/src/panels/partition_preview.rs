@@ -134,6 +134,9 @@ fn preview_by_majority(
             () if must_elect && frame.lock.as_ref().is_none_or(|it| !it.terms.are_independent) => {
                 format!("{size}, a majority, so this side can win an election")
             }
+            () if run >= need && here().any(|node| !node.in_sync_backups.difference(*nodes).is_empty()) => {
+                format!("{size}, a majority, so once the in-sync set has shrunk, this side can go on")
+            }
             () if run >= need => format!("{size}, a majority, so this side can go on"),
             () if let Some(node) = primary => {
                 let until = PrimaryLimit::clause(PrimaryLimit::of(rules, run.saturating_sub(1)));
@@ -313,7 +316,7 @@ mod tests {
         let AvailabilityRule::Quorums(strict) = rules else { return };
         let loose = AvailabilityRule::Quorums(QuorumSetup { is_sloppy: true, ..strict });
         let told = preview(&five, &loose, &sides);
-        assert_eq!(told[0], "n1, n2 and Alice: writes and reads of every key, using fallback nodes.");
+        assert_eq!(told[0], "n1, n2 and Alice: can read and write once fallback nodes fill in.");
         assert!(told[3].starts_with("More than one side can acknowledge writes to the same key"));
     }
 }

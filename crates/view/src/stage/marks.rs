@@ -106,7 +106,9 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
         let term = node.term.filter(|_| has_term && shows_terms);
         let is_in_minority =
             frame.sides.iter().any(|side| side.nodes.contains(node.id) && side.total_voters > 0 && !side.has_quorum());
-        let lease_end = node.lease_end.filter(|_| is_in_minority && node.role == DisplayRole::Leader);
+        let lease_end = node
+            .lease_end
+            .filter(|end| (is_in_minority || has_primary && *end == SimTime::ZERO) && node.role == DisplayRole::Leader);
         // The pill has room for one detail.
         let detail = match term {
             _ if has_term && node.is_paused => "paused".to_owned(),

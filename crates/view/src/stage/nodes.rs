@@ -26,6 +26,8 @@ pub struct NodeFrame {
     pub is_erased: bool,
     /// Whether it becomes the primary only if an operator says so.
     pub awaits_operator: bool,
+    /// The other in-sync replicas, if it is a primary that waits for all of them.
+    pub in_sync_backups: NodeSet,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
@@ -203,6 +205,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         is_removed: false,
         is_erased: false,
         awaits_operator: false,
+        in_sync_backups: NodeSet::EMPTY,
         is_paused,
         is_slow: false,
         queued: 0,

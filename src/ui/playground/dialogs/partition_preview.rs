@@ -36,7 +36,10 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
         let rules = run_state
             .with_playback(|playback| AvailabilityRule::from_cluster(playback.session().cluster()))
             .unwrap_or(AvailabilityRule::Majority);
-        let lines = partition_preview::preview(&run_state.frame.read_untracked(), &rules, &sides(&chosen));
+        let lines = match has_forecast {
+            true => partition_preview::preview(&run_state.frame.read_untracked(), &rules, &sides(&chosen)),
+            false => vec!["With these settings and faults, a side’s size doesn’t tell what it can do.".to_owned()],
+        };
         lines.into_iter().map(|line| view! { <li>{run_state.reword(&line)}</li> }).collect_view()
     };
     view! {
@@ -44,14 +47,14 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
         {picker}
         <div role="status">
             // In a lesson, this may be the answer to the next question.
-            {(has_forecast && run_state.guided.allowed_tools.read_untracked().is_none()).then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
+            {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
         </div>
         <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Partition the network"</button>
     }
 }
 
 /// All nodes and clients, with the sides that are suggested. A client is on the side of the node that it contacts. If that puts
-/// all clients on one side, the last goes to another, so that both sides get requests.
+/// all clients on one side of a new partition, the last goes to another, so that both sides get requests.
 fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
     let mut offered = partition_preview::suggested_sides(frame);
     // As on the stage, the side of n1 is at the left.
@@ -60,6 +63,7 @@ fn suggested_assignments(frame: &StageFrame) -> Vec<SideAssignment> {
     let nodes = frame.nodes.iter().map(|node| (Endpoint::Node(node.id), node.id.to_string(), home(node.id), None));
     let mut with: Vec<usize> = frame.clients.iter().map(|client| home(client.contact)).collect();
     if let [first, others @ .., last] = with.as_mut_slice()
+        && frame.sides.is_empty()
         && others.iter().chain([&*last]).all(|side| *side == *first)
         && frame.clients.last().is_some_and(|client| client.pinned_node.is_none())
     {

@@ -39,7 +39,8 @@ impl Wording<'_> {
         let name = |counted: &_| if *counted == node { "itself".to_owned() } else { format!("{counted}") };
         let counted = list(tally.counted.iter().take(usize::from(needed)).map(name));
         let who = if is_at_leader { "The leader".to_owned() } else { node.to_string() };
-        let nodes = if members < self.scenario().world.nodes && !tally.has_leader { "replicas" } else { "nodes" };
+        let counts_voters = tally.has_leader && !self.scenario().system.capabilities().has_primary();
+        let nodes = if members < self.scenario().world.nodes && !counts_voters { "replicas" } else { "nodes" };
         // Followers may serve reads without a quorum.
         let which = if tally.has_leader && !is_write { "this" } else { "a" };
         let needs = format!("{which} {request} needs {needed} of the {members} {nodes}.");

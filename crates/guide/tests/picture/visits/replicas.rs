@@ -203,3 +203,12 @@ fn a_node_that_changes_sides_brings_its_own_copy_to_the_merge() {
         assert!(checks.has_seen("a merge card names the nodes whose copies met"), "{rule:?}");
     }
 }
+
+#[test]
+fn a_request_that_finds_no_replica_still_needed_its_quorum() {
+    use Action::{Quorums, ToggleCrash, Watch};
+    let set_up = [Action::Change(Change::Mode(Mode::Ap)), Quorums(3, 2, 2)];
+    let (visitor, _) = expect_no_contradiction(&[&set_up[..], &[0, 3, 4].map(ToggleCrash), &[Watch(80)]].concat());
+    let tally = &visitor.frame().mechanisms.tallies[0];
+    assert_eq!((tally.words().0.as_str(), tally.needed), ("0 of 3 replicas", 2));
+}

@@ -59,6 +59,7 @@ fn node_frame(world: &World<Backup>, id: NodeId, slot: &NodeSlot<Backup>, seen_b
         is_removed: !it.is_member(),
         is_erased: it.is_erased(),
         awaits_operator: it.config().failover == Failover::Manual,
+        in_sync_backups: it.awaited_backups().filter(|_| it.config().has_in_sync_set()).unwrap_or_default(),
         is_paused,
         is_slow: is_slow(slot),
         value,

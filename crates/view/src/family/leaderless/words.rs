@@ -209,10 +209,9 @@ pub(crate) fn mechanism_label(way: ArrivalPath) -> &'static str {
 
 /// Describes a coordinator that rejects a request because fewer than `need` replicas seem alive.
 fn describe_too_few_alive(who: &str, key: &Key, need: u64, alive: NodeSet) -> String {
-    let seem = if alive.is_empty() {
-        "none of those that could take it seem alive".to_owned()
-    } else {
-        format!("only {} seem alive", list(alive.iter()))
+    let why = match alive.is_empty() {
+        true => format!("no replica of {key} seems available"),
+        false => format!("{key} needs {need} replicas, but only {} seem alive", list(alive.iter())),
     };
-    format!("rejects {who}'s request immediately: {key} needs {}, but {seem}", count(need, "replica", "replicas"))
+    format!("rejects {who}'s request immediately: {why}")
 }

@@ -52,10 +52,9 @@ pub fn members_disagree(playback: &Playback) -> bool {
 pub fn has_forecast(playback: &Playback) -> bool {
     let scenario = playback.session().scenario();
     let is_unusual = matches!(&scenario.system, System::Backup(it) if it.has_failover() && {
-        let waits_for_minority = it.semi_sync_timeout.is_none()
-            && !it.has_in_sync_set()
-            && (1..scenario.world.nodes / 2).contains(&it.wait_for_replica_count);
-        it.witness.is_some() || it.arbiters > 0 || waits_for_minority
+        let (awaited, half) = (it.wait_for_replica_count, scenario.world.nodes / 2);
+        let is_other_quorum = awaited > half || !it.has_in_sync_set() && (1..half).contains(&awaited);
+        it.witness.is_some() || it.arbiters > 0 || is_other_quorum && it.semi_sync_timeout.is_none()
     });
     !is_unusual && is_predictable(playback)
 }

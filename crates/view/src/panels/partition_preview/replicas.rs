@@ -97,6 +97,8 @@ pub struct SideAvailability {
     pub total_keys: u64,
     /// Whether some of these keys only reach a quorum through fallback nodes.
     pub needs_fallbacks: bool,
+    /// Whether an add fails for want of a replica to apply it.
+    pub lacks_replica: bool,
     /// The replicas that can't do what the side as a whole can, because links within it are cut.
     pub poorly_linked: NodeSet,
 }
@@ -189,6 +191,8 @@ impl QuorumSetup {
             };
             let short: NodeSet = ready.intersection(*home).iter().filter(falls_short).collect();
             able.poorly_linked = able.poorly_linked.union(short);
+            able.lacks_replica |=
+                connectivity.only_adds && running.intersection(*home).is_empty() && coordinators.is_empty();
             able.total_keys += keys;
             able.writable_keys += if writes { *keys } else { 0 };
             able.readable_keys += if reads { *keys } else { 0 };
@@ -215,31 +219,37 @@ fn max_reachable(connectivity: &SideConnectivity<'_>, from: NodeSet, of: NodeSet
 }
 
 impl SideAvailability {
-    /// Describes what the side can do: "writes and reads of every key".
+    /// Describes what the side can do: "can read and write".
     pub(super) fn describe(&self) -> String {
         if self.total_keys == 0 {
             return "no key is in use yet".to_owned();
         }
-        let with = if self.needs_fallbacks { ", using fallback nodes" } else { "" };
+        let keys = |count| {
+            if count == self.total_keys { String::new() } else { format!(" {}", self.describe_key_count(count)) }
+        };
+        let when = if self.needs_fallbacks { " once fallback nodes fill in" } else { "" };
         match (self.writable_keys, self.readable_keys) {
-            (0, 0) => "no writes and no reads".to_owned(),
-            (writes, reads) if writes == reads => {
-                format!("writes and reads of {}{with}", self.describe_key_count(writes))
+            (0, 0) => "can’t read or write".to_owned(),
+            // Fallback nodes store a plain write, but don't hold the value that an add builds on.
+            (0, reads) if self.lacks_replica => {
+                format!("can read{} from fallback nodes, but an add needs a replica", keys(reads))
             }
+            (0, reads) => format!("can read{}{when}, but not write", keys(reads)),
+            (writes, 0) => format!("can write{}{when}, but not read", keys(writes)),
+            (writes, reads) if writes == reads => format!("can read and write{}{when}", keys(writes)),
             (writes, reads) => {
                 format!(
-                    "writes of {}, reads of {}{with}",
-                    self.describe_key_count(writes),
-                    self.describe_key_count(reads)
+                    "can read {} and write {}{when}",
+                    self.describe_key_count(reads),
+                    self.describe_key_count(writes)
                 )
             }
         }
     }
 
-    /// Describes a number of keys relative to the total: "no key", "every key", "2 of 5 keys".
+    /// Describes a number of keys relative to the total: "every key", "2 of 5 keys".
     fn describe_key_count(&self, keys: u64) -> String {
         match keys {
-            0 => "no key".to_owned(),
             all if all == self.total_keys => "every key".to_owned(),
             some => format!("{some} of {}", count(self.total_keys, "key", "keys")),
         }
@@ -268,30 +278,13 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
         );
     }
     let sentence = |(running, able): &(NodeSet, SideAvailability)| {
-        let keys = |count| {
-            if count == able.total_keys { String::new() } else { format!(" {}", able.describe_key_count(count)) }
-        };
-        let when = if able.needs_fallbacks { " once fallback nodes fill in" } else { "" };
-        let can = match (able.writable_keys, able.readable_keys) {
-            (0, 0) => "can’t read or write".to_owned(),
-            (0, reads) => format!("can read{}{when}, but not write", keys(reads)),
-            (writes, 0) => format!("can write{}{when}, but not read", keys(writes)),
-            (writes, reads) if writes == reads => format!("can read and write{}{when}", keys(writes)),
-            (writes, reads) => {
-                format!(
-                    "can read {} and write {}{when}",
-                    able.describe_key_count(reads),
-                    able.describe_key_count(writes)
-                )
-            }
-        };
         let (linked, short) = (running.difference(able.poorly_linked), able.poorly_linked);
         let but = match short.len() {
             0 => String::new(),
             1 => format!("; {} reaches too few replicas", list(short.iter())),
             _ => format!("; {} reach too few replicas", list(short.iter())),
         };
-        (!linked.is_empty()).then(|| format!("{} {can}{but}", list(linked.iter())))
+        (!linked.is_empty()).then(|| format!("{} {}{but}", list(linked.iter()), able.describe()))
     };
     format!("{}.", sides.iter().filter_map(sentence).collect::<Vec<String>>().join("; "))
 }
@@ -322,21 +315,21 @@ mod tests {
     #[test]
     fn strict_quorum_needs_the_keys_own_replicas() {
         let strict = rules(false, &[(&[1, 2, 3], WriteCoordinator::AnyNode), (&[3, 4, 5], WriteCoordinator::AnyNode)]);
-        assert_eq!(words(&strict, &[1, 2]), "writes and reads of 1 of 2 keys");
-        assert_eq!(words(&strict, &[2, 3, 4]), "writes and reads of every key");
-        assert_eq!(words(&strict, &[1, 4]), "no writes and no reads");
+        assert_eq!(words(&strict, &[1, 2]), "can read and write 1 of 2 keys");
+        assert_eq!(words(&strict, &[2, 3, 4]), "can read and write");
+        assert_eq!(words(&strict, &[1, 4]), "can’t read or write");
         let fast = QuorumSetup { read_quorum: 1, ..strict };
-        assert_eq!(words(&fast, &[1, 4]), "writes of no key, reads of every key");
+        assert_eq!(words(&fast, &[1, 4]), "can read, but not write");
         assert_eq!(words(&rules(false, &[]), &[1]), "no key is in use yet");
     }
 
     #[test]
     fn sloppy_quorum_takes_any_nodes_but_text_needs_a_replica() {
         let sloppy = rules(true, &[(&[1, 2, 3], WriteCoordinator::AnyNode)]);
-        assert_eq!(words(&sloppy, &[4, 5]), "writes and reads of every key, using fallback nodes");
-        assert_eq!(words(&sloppy, &[4]), "no writes and no reads");
+        assert_eq!(words(&sloppy, &[4, 5]), "can read and write once fallback nodes fill in");
+        assert_eq!(words(&sloppy, &[4]), "can’t read or write");
         let text = rules(true, &[(&[1, 2, 3], WriteCoordinator::Replica)]);
-        assert_eq!(words(&text, &[4, 5]), "writes of no key, reads of every key, using fallback nodes");
+        assert_eq!(words(&text, &[4, 5]), "can read once fallback nodes fill in, but not write");
         let blind = LeaderlessConfig { sloppy: true, detector: Detector::Off, ..LeaderlessConfig::default() };
         assert!(!QuorumSetup::new(&blind, BTreeMap::new()).is_sloppy, "nobody is ever taken for dead");
     }
@@ -345,8 +338,8 @@ mod tests {
     fn only_the_side_of_its_owner_writes_a_key() {
         let owned = rules(false, &[(&[1, 2, 3], WriteCoordinator::Owner(NodeId(3)))]);
         let fast = QuorumSetup { read_quorum: 1, write_quorum: 1, ..owned };
-        assert_eq!(words(&fast, &[1, 2]), "writes of no key, reads of every key");
-        assert_eq!(words(&fast, &[3]), "writes and reads of every key");
+        assert_eq!(words(&fast, &[1, 2]), "can read, but not write");
+        assert_eq!(words(&fast, &[3]), "can read and write");
     }
 
     #[test]

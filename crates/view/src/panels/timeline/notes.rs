@@ -28,6 +28,8 @@ pub struct Note {
 
 /// The minimum space around a note, in pixels.
 const GAP: f64 = 6.0;
+/// The room that the label of a window's scale takes at its right end, in pixels.
+const SCALE_LABEL: f64 = 44.0;
 /// How far from its time the note of a partition or a heal may be moved to find room between the sides, in pixels.
 const MAX_SHIFT: f64 = 30.0;
 /// How many times as far the note of a partition may be moved in a window.
@@ -172,13 +174,14 @@ pub(super) fn place_notes(
     if input.seen_by != SeenBy::Observer {
         return notes;
     }
+    let right = bundle.width - input.window_at.map_or(0.0, |_| SCALE_LABEL);
     let mut add = |text: &str, places: &[(f64, f64)], dot: Option<f64>, heal: Option<SimTime>| {
         let width = measure(text);
         let is_free = |&&(left, y): &&(f64, f64)| {
             let meets = |it: &Note| {
                 (it.y - y).abs() < 12.0 && left < it.left + it.width + 2.0 * GAP && it.left < left + width + 2.0 * GAP
             };
-            left >= 0.0 && left + width <= bundle.width && !notes.iter().any(meets)
+            left >= 0.0 && left + width <= right && !notes.iter().any(meets)
         };
         let place = places.iter().find(is_free).copied();
         notes.extend(place.map(|(left, y)| Note { left, width, y, text: text.to_owned(), dot, heal }));

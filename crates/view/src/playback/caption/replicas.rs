@@ -254,14 +254,12 @@ impl CaptionWriter<'_> {
     /// The caption for a coordinator that rejects a request at once because fewer than `need` replicas seem alive.
     fn too_few_alive_caption(&self, node: NodeId, request: RequestId, need: u8, alive: NodeSet) -> ReplicaCaption {
         let who = self.names.client(request.client);
-        let replicas = if need == 1 { "1 replica".to_owned() } else { format!("{need} replicas") };
-        let seem = match alive.len() {
-            0 => "none seemed alive".to_owned(),
-            1 => format!("only {} seemed alive", list(alive.iter())),
-            _ => format!("only {} seemed alive", list(alive.iter())),
+        let why = match alive.is_empty() {
+            true => "no replica seemed available".to_owned(),
+            false => format!("it needed {need} replicas; only {} seemed alive", list(alive.iter())),
         };
         let forms = [
-            format!("{node} rejected {who}'s attempt immediately: it needed {replicas}; {seem}."),
+            format!("{node} rejected {who}'s attempt immediately: {why}."),
             format!("{node} rejected {who}'s attempt immediately: too few replicas seemed alive."),
         ];
         Some((Rank::Quorum, first_fitting(&forms)))

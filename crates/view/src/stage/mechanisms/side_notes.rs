@@ -55,6 +55,8 @@ pub(super) fn side_notes(now: &Now<'_>, shown: &Mechanisms) -> Vec<SideNote> {
             Some(Rivalry { old, new, .. }) if side.nodes.contains(new) && !side.nodes.contains(old) => {
                 Some(note(format!("{new} has taken over"), String::new()))
             }
+            // The tallies count only members.
+            _ if now.is_unpredictable() && now.frame.nodes.iter().any(|node| node.is_removed) => None,
             _ if now.is_unpredictable() => {
                 let running = side.nodes.intersection(now.frame.nodes_where(NodeFrame::is_running)).len();
                 let text = if running < side.nodes.len() { " nodes running" } else { " nodes" };

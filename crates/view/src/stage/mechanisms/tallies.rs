@@ -251,6 +251,15 @@ fn waits_for_in_sync_set(now: &Now<'_>) -> bool {
     matches!(system, System::Backup(config) if config.has_in_sync_set()) && system.switched_off().is_empty()
 }
 
+/// The in-sync replicas that a round's primary waits for, and the backups among them that it knows to have the entry.
+fn in_sync_holders(now: &Now<'_>, round: &QuorumRound) -> Option<(NodeSet, NodeSet)> {
+    let (RoundKind::Entry(index), true) = (round.kind, waits_for_in_sync_set(now)) else { return None };
+    let primary = now.playback.session().cluster().downcast::<Backup>()?.node(round.node)?.process()?;
+    let awaited = primary.awaited_backups()?;
+    let holders = primary.leadership()?.backups().iter().filter(|it| awaited.contains(it.node) && it.known >= index);
+    Some((awaited.with(round.node), holders.map(|it| it.node).collect()))
+}
+
 /// A round's count at the cursor.
 fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
     let op_span = now.index.operation(round.request.op)?;
@@ -333,6 +342,15 @@ fn adjust_counts(now: &Now<'_>, (round, members): (&QuorumRound, NodeSet), mut t
     } else if round.kind == RoundKind::TooFewAlive {
         let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
         (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
+    } else if let Some((in_sync, holders)) = in_sync_holders(now, round).filter(|_| tally.state != TallyState::Reached)
+    {
+        // A write waits for the set as it is now, which may have changed since the write began.
+        tally.counted.retain(|node| in_sync.contains(*node));
+        let joined = holders.difference(tally.counted.iter().copied().collect());
+        tally.counted.extend(joined.iter());
+        (tally.members, tally.needed) = (in_sync.len() as u8, in_sync.len() as u8);
+        let is_stuck = tally.is_short() && is_stuck(now, round.node, in_sync, &tally.counted);
+        tally.state = if is_stuck { TallyState::Stuck } else { TallyState::Counting };
     } else if tally.state == TallyState::Reached && tally.is_short() && waits_for_in_sync_set(now) {
         // The set has shrunk since the write began.
         (tally.members, tally.needed) = (tally.counted.len() as u8, tally.counted.len() as u8);

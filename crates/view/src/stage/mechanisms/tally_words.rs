@@ -60,6 +60,9 @@ impl Tally {
             (TallySubject::WriteBack, _) => (needs, "writes the result back first", Tone::Plain),
             (TallySubject::Reach, TallyState::Reached) => (needs, "enough to commit", Tone::Ok),
             (TallySubject::Reach, _) if self.has_leader => (needs, "too few to commit", Tone::Wait),
+            (TallySubject::Reach, _) if self.counted.is_empty() => {
+                (format!("{count} replicas"), "none seems available", Tone::Wait)
+            }
             (TallySubject::Reach, _) => (needs, "too few seem alive", Tone::Wait),
             (TallySubject::Read, TallyState::Stuck) if !self.has_leader => {
                 return self.missed_quorum("read", &count, &quorum);

@@ -294,6 +294,13 @@ impl Indexer {
         tables: &mut Tables,
     ) {
         if let LeaderlessNote::TooFewAlive { request, need, alive, .. } = *note {
+            // A node that finds no replica to forward the request to reports the one that it lacks, not the quorum.
+            let update = tables.operation(request.op).map(|op_span| &op_span.operation.update);
+            let need = match self.replicas.config().zip(update).filter(|_| alive.is_empty()) {
+                Some((config, update)) if update.is_read() => read_quorum(config, update),
+                Some((config, _)) => config.w,
+                None => need,
+            };
             let round = self.begin_round((node, request, RoundKind::TooFewAlive), (alive, need), when, tables);
             round.end = Some((when, false));
         }

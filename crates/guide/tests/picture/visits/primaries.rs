@@ -1,0 +1,32 @@
+//! Visits to the databases that have a primary.
+
+use netsplit_guide::setup::Change;
+
+use super::{Action, database, expect_no_contradiction};
+
+#[test]
+fn more_nodes_lead_to_the_class_that_their_hint_named() {
+    for nodes in 4..=9 {
+        let (_, checks) =
+            expect_no_contradiction(&[database("postgresql-synchronous"), Action::Change(Change::Nodes(nodes))]);
+        assert!(checks.has_seen("the class becomes what the hint said"));
+    }
+}
+
+#[test]
+fn a_write_also_waits_for_a_replica_that_rejoins_the_in_sync_set() {
+    use Action::{Auto, HealAll, Isolate, Send, ToggleCrash, Watch};
+    let shrunk = [database("kafka"), Watch(6), Isolate(1), Watch(80), Watch(80), Auto(0, false), Auto(1, false)];
+    let rejoin = [Watch(20), ToggleCrash(2), Send(0, 1), Watch(2), HealAll, Watch(20), Isolate(0), Watch(2)];
+    let (_, checks) = expect_no_contradiction(&[&shrunk[..], &rejoin].concat());
+    assert!(checks.has_seen("a write waits for the present in-sync replicas"));
+}
+
+#[test]
+fn a_primary_whose_backups_are_down_says_why_it_rejects_writes() {
+    use Action::{ToggleCrash, Watch};
+    for id in ["postgresql", "redis-min-replicas"] {
+        let (_, checks) = expect_no_contradiction(&[database(id), ToggleCrash(1), ToggleCrash(2), Watch(80)]);
+        assert!(checks.has_seen("PrimaryRejects"), "{id}");
+    }
+}
