@@ -173,6 +173,7 @@ impl StageFrame {
         if let Some(members) = P::membership(world).filter(|_| seen_by == SeenBy::Observer) {
             for node in nodes.iter_mut().filter(|node| node.role != DisplayRole::Storage) {
                 node.is_removed = !members.members().contains(node.id);
+                node.is_learner = members.learners.contains(node.id);
             }
         }
         for (node, (_, slot)) in nodes.iter_mut().zip(world.nodes()) {

@@ -109,7 +109,10 @@ impl<'a> StoryNarrator<'a> {
         let is_about_sides = (news.rank == Rank::Quorum || news.subject == CaptionSubject::Intervention)
             && self.playback.session().scenario().counter.is_some();
         let is_count = self.events_of(news).any(is_quorum_count);
-        if (is_about_sides || is_count) && self.has_intervention_after(news, is_count) {
+        let mut changes = self.playback.trace_index().memberships().iter().map(|it| it.from.record);
+        let is_miscounted =
+            is_count && changes.any(|at| Some(at) > news.record && at.0 < self.playback.records_at_cursor());
+        if is_miscounted || (is_about_sides || is_count) && self.has_intervention_after(news, is_count) {
             return false;
         }
         let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));

@@ -9,6 +9,7 @@ use netsplit_sim::sim::{Kind, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::inspector::{InspectTarget, LogSlot, LogTable, inspect};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
+use netsplit_view::stage::marks::{RoleMark, role_pills};
 use netsplit_view::stage::mechanisms::Beat;
 use netsplit_view::stage::partition_log::PartitionLog;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame, SeenBy};
@@ -316,6 +317,12 @@ fn check_legend(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 
 /// The inspector doesn't say of a fenced primary that it acknowledges writes.
 pub(super) fn check_inspector(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let pills = role_pills(&page.frame, false, false, page.truth.world.now().time);
+    for row in LogTable::at_cursor(page.playback, &page.frame, NodeId(1)).into_iter().flat_map(|table| table.rows) {
+        let is_zombie = pills.iter().any(|pill| pill.node == row.node && pill.mark == RoleMark::Zombie);
+        let is_right = is_zombie == row.role.starts_with("zombie");
+        checks.expect("the inspector and the stage name the same zombies", is_right, || format!("{row:?}"))?;
+    }
     for node in page.truth.all().iter().filter(|node| page.frame.mechanisms.is_fenced(*node)) {
         let sheet = inspect(page.truth.world, page.playback.trace_index(), InspectTarget::Node(node));
         let state = sheet.iter().flat_map(|it| &it.sections).filter(|it| it.title != "What it did lately");

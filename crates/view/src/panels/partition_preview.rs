@@ -85,6 +85,7 @@ fn votes(frame: &StageFrame, node: &NodeFrame) -> bool {
     // A node that is down has no role to tell by.
     let storage = frame.lock.as_ref().and_then(|lock| lock.storage.as_ref());
     !node.is_removed
+        && !node.is_learner
         && !matches!(node.role, DisplayRole::Learner | DisplayRole::Storage)
         && storage.is_none_or(|storage| storage.node != node.id)
 }

@@ -22,6 +22,8 @@ pub struct NodeFrame {
     pub lease_end: Option<SimTime>,
     /// Whether it is outside the cluster's newest membership.
     pub is_removed: bool,
+    /// Whether the cluster has it as a learner. A node that is down or behind doesn't show that in its role.
+    pub is_learner: bool,
     /// Whether it has lost its disk, and may not vote until it has followed a primary.
     pub is_erased: bool,
     /// Whether it becomes the primary only if an operator says so.
@@ -203,6 +205,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         term: None,
         lease_end: None,
         is_removed: false,
+        is_learner: false,
         is_erased: false,
         awaits_operator: false,
         in_sync_backups: NodeSet::EMPTY,

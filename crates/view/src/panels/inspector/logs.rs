@@ -126,7 +126,7 @@ impl LogTable {
             LogTableRow {
                 node: node.id,
                 slots: indexes.iter().map(slot).collect(),
-                role: frame.terms.reword(&role(node, has_primary)),
+                role: frame.terms.reword(&role(frame, node, has_primary)),
             }
         };
         let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
@@ -172,11 +172,12 @@ fn begins_settled(logs: &[NodeLog], node: NodeId) -> bool {
 }
 
 /// A node's role, with its term or epoch.
-fn role(node: &NodeFrame, has_primary: bool) -> String {
+fn role(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> String {
     let name = match node.role {
-        _ if node.is_removed => "removed",
-        DisplayRole::StaleLeader if !has_primary => "zombie",
-        DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => "primary",
+        DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => "fenced",
+        DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => "zombie",
+        DisplayRole::Leader | DisplayRole::StaleLeader => DisplayRole::Leader.label(has_primary),
+        _ if node.is_removed => return "not a member".to_owned(),
         DisplayRole::Candidate if node.is_pre_candidate() => "pre-candidate",
         DisplayRole::Candidate => "candidate",
         DisplayRole::Learner => "learner",
