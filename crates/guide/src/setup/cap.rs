@@ -59,7 +59,7 @@ const ADDS_ARE_NOT_ATOMIC: &str =
 
 impl Cap {
     const MAJORITY: Self = Self::cp("No read is stale or goes back in time, even if some clients get no answer.");
-    const STALE_READS: Self = Self::cp_for_writes("At most one side takes writes, but reads can be stale.");
+    const STALE_READS: Self = Self::cp_for_writes("At most one side acknowledges writes, but reads can be stale.");
 
     const fn cp(explanation: &'static str) -> Self {
         Self { mode: Some(Mode::Cp), qualifier: "", explanation }

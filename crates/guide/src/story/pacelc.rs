@@ -3,7 +3,7 @@
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
-use netsplit_sim::base::{Endpoint, SimTime};
+use netsplit_sim::base::{Endpoint, NodeSet, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, PrimaryLimit, is_predictable};
 use netsplit_view::panels::timeline::find_bad_responses;
@@ -18,8 +18,9 @@ use crate::setup::{Mode, switch_position};
 impl Situation<'_> {
     /// The narration of a cluster on the map: what its PACELC class trades while there is no partition.
     pub(super) fn pacelc(&self) -> Option<StoryPanel> {
-        // Every class assumes that nodes keep their disks.
-        self.frame.map.as_ref().filter(|_| !self.has_wiped_disk())?;
+        // Every class assumes that nodes keep their disks, and that messages arrive unless there is a partition.
+        let is_lossy = self.frame.has_counter && self.scenario().world.network.between_nodes.loss_ppm > 0;
+        self.frame.map.as_ref().filter(|_| !self.has_wiped_disk() && !is_lossy)?;
         let class = self.scenario().system.class(self.scenario().world.nodes)?;
         let [strict, fast_reads, available, _] = Class::ALL;
         // A failover can lose a write without any partition.
@@ -56,8 +57,6 @@ impl Situation<'_> {
             || forecast.as_ref().is_none_or(Forecast::may_stall)
             || scenario.system.has_leaders() && !has_quorum;
         let both_write = self.frame.sides.len() == 2 && self.writing_sides(forecast.as_ref()) == 2;
-        let can_lead =
-            |it: &NodeFrame| it.role == DisplayRole::Leader && !it.is_paused && it.lease_end != Some(SimTime::ZERO);
         let lacks_primary = scenario.system.has_leaders() && !self.frame.nodes.iter().any(can_lead);
         let rule = scenario.system.capabilities().conflict_rule(&manual_key(scenario));
         let keeps_conflicts = rule.is_some_and(|rule| rule != Conflicts::LastWriterWins);
@@ -70,6 +69,7 @@ impl Situation<'_> {
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
             (OnPartition::Answer, _) if may_stall || keeps_conflicts => return panel,
             (OnPartition::Answer, _) if lacks_primary => InPartition::AwaitsPrimary,
+            (OnPartition::Answer, _) if !self.reaches_writer(forecast.as_ref()) => InPartition::WritersOutOfReach,
             (OnPartition::Answer, _) => InPartition::MayLoseWrites,
             _ if have_two_writers => return panel,
             _ if raft.is_none() => InPartition::OneSideWrites,
@@ -93,6 +93,18 @@ impl Situation<'_> {
         panel.offering(Some(StoryChoice::Main(StoryAction::TryClass(other))))
     }
 
+    /// Whether some client reaches a node that can acknowledge a write.
+    fn reaches_writer(&self, forecast: Option<&Forecast>) -> bool {
+        let writers: NodeSet = match forecast {
+            Some(Forecast::Quorums(sides)) => {
+                sides.iter().filter(|(_, able)| able.writable_keys > 0).flat_map(|(nodes, _)| nodes.iter()).collect()
+            }
+            _ => self.frame.nodes_where(can_lead),
+        };
+        matches!(forecast, Some(Forecast::TwoPrimaries))
+            || self.frame.clients.iter().any(|client| !client.reachable_nodes.intersection(writers).is_empty())
+    }
+
     /// How far behind the leader the replica of the most distant client is.
     fn replication_lag(&self) -> Option<ReplicationLag> {
         let map = self.frame.map.as_ref()?;
@@ -103,6 +115,12 @@ impl Situation<'_> {
         });
         let (mut lag, client, replica) = trips.max()?;
         lag.0 /= 2;
-        Some(ReplicationLag { client, lag, replica, site: map.site(leader)?.name.to_string() })
+        let is_remote = map.site(client.into()).zip(map.site(replica.into())).is_some_and(|(a, b)| a.name != b.name);
+        Some(ReplicationLag { client, lag, replica, is_remote, site: map.site(leader)?.name.to_string() })
     }
+}
+
+/// Whether a node is the newest leader, and neither paused nor without its lease.
+fn can_lead(node: &NodeFrame) -> bool {
+    node.role == DisplayRole::Leader && !node.is_paused && node.lease_end != Some(SimTime::ZERO)
 }

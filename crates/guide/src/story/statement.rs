@@ -150,6 +150,8 @@ pub struct ReplicationLag {
     pub lag: SimDuration,
     /// The replica, which is the nearest one unless that has failed the client.
     pub replica: NodeId,
+    /// Whether that replica is in another region than the client.
+    pub is_remote: bool,
     /// The leader's location.
     pub site: String,
 }
@@ -163,6 +165,8 @@ pub enum InPartition {
     MayLoseWrites,
     /// The primary is down or has lost its lease, and the majority has yet to replace it.
     AwaitsPrimary,
+    /// No client is on a side that can acknowledge a write.
+    WritersOutOfReach,
     OneSideWrites,
     NoQuorum,
     MinorityWaits,

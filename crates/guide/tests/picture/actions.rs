@@ -22,6 +22,8 @@ pub(super) enum Action {
     ToggleLink(u8, u8),
     /// Cuts this many of the first nodes off from the others, together with a client.
     Cut(u8, u8),
+    /// Cuts this many of the first nodes off from the others, together with all clients or with none.
+    CutWithClients(u8, bool),
     HealAll,
     /// Drags a node across a tear.
     ChangeSides(u8),
@@ -128,6 +130,7 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
         actions[2] = Action::OpenLog;
     }
     add_theme(&mut actions, seed, &mut below);
+    add_menu_theme(&mut actions, seed, &mut below);
     actions
 }
 
@@ -170,6 +173,24 @@ fn add_theme(actions: &mut [Action], seed: u32, below: &mut impl FnMut(u8) -> u8
                 5 => actions[at] = Action::PressButton,
                 _ => actions[at] = Action::Watch(1 + below(40)),
             }
+        }
+    }
+}
+
+/// Has some visitors keep to what only a dialog or a menu offers.
+fn add_menu_theme(actions: &mut [Action], seed: u32, below: &mut impl FnMut(u8) -> u8) {
+    let count = actions.len();
+    // Only the Partition dialog chooses the clients' sides.
+    if matches!(seed % 24, 1 | 14 | 19) {
+        if seed % 24 == 19 {
+            let class = Change::Class(Class::ALL[usize::from(below(4))]);
+            actions[..2].clone_from_slice(&[Change::Mode(Mode::Pacelc), class].map(Action::Change));
+        }
+        for at in (4..count).step_by(4) {
+            actions[at] = match below(2) {
+                0 => Action::Cut(1 + below(3), below(2)),
+                _ => Action::CutWithClients(1 + below(3), below(2) == 0),
+            };
         }
     }
     // The page forecasts little once a link is unreliable, so most visitors leave their links sound.

@@ -211,6 +211,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         }
         Statement::SidesDiverge { writing, .. } => sides.iter().filter(|side| later(**side)).count() >= *writing,
         Statement::ClassInPartition(_, InPartition::MayLoseWrites | InPartition::AwaitsPrimary) => later(all),
+        Statement::ClassInPartition(_, InPartition::WritersOutOfReach) => !now(truth.reached_by_clients()),
         Statement::ClassInPartition(_, InPartition::OneSideWrites) => {
             sides.iter().filter(|side| now(**side)).count() < 2
         }

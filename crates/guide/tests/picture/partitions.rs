@@ -145,13 +145,13 @@ pub(super) fn has_class(page: &Page<'_>, class: Class) -> bool {
 
 pub(super) fn class_does(page: &Page<'_>, class: Class, does: InPartition) -> bool {
     let (truth, answers) = (&page.truth, class.when_cut == OnPartition::Answer);
+    let reaches_primary = truth.reached_by_clients().iter().any(|node| truth.holds_lease(node) == Some(true));
     truth.is_partitioned()
         && match does {
             InPartition::BothDiverge => every_side_answers(page) && truth.groups(truth.running()).len() == 2,
             InPartition::EverySideAnswers => every_side_answers(page),
-            InPartition::MayLoseWrites => {
-                answers && (has_rule(page, Conflicts::LastWriterWins) || truth.has_acting_primary())
-            }
+            InPartition::MayLoseWrites => answers && (has_rule(page, Conflicts::LastWriterWins) || reaches_primary),
+            InPartition::WritersOutOfReach => answers,
             InPartition::AwaitsPrimary => answers && truth.has_majority(),
             InPartition::OneSideWrites => {
                 !answers && !page.told.statements.iter().any(|it| matches!(it, Statement::SidesDiverge { .. }))

@@ -205,6 +205,12 @@ impl Truth<'_> {
         self.world.passes(client.into(), node.into()) && self.world.passes(node.into(), client.into())
     }
 
+    /// The running nodes that exchange messages with some client.
+    pub(super) fn reached_by_clients(&self) -> NodeSet {
+        let clients = self.world.clients();
+        self.running().iter().filter(|node| clients.iter().any(|(it, _)| self.exchanges_messages(*it, *node))).collect()
+    }
+
     /// Whether a Raft node has entries after its snapshot, and has applied none of them.
     pub(super) fn has_unapplied_log(&self, node: NodeId) -> bool {
         let raft = self.world.downcast::<Raft>().and_then(|world| world.node(node)?.process());

@@ -193,12 +193,8 @@ impl Visitor {
             Action::ToggleLink(one, other) if node(one) != node(other) => {
                 toggle_link(frame, node(one).into(), node(other).into())
             }
-            Action::Cut(size, by) => {
-                let ends = frame.nodes.iter().map(|it| it.id.into()).chain(frame.clients.iter().map(|it| it.id.into()));
-                let is_cut_off = |end: &Endpoint| end.node().map_or(*end == client(by).into(), |it| it.0 <= size);
-                let (one, other) = ends.partition(is_cut_off);
-                Command::Partition { groups: vec![one, other] }
-            }
+            Action::Cut(size, by) => cut_off(frame, size, |it| it == client(by).into())?,
+            Action::CutWithClients(size, with_all) => cut_off(frame, size, |_| with_all)?,
             Action::ToggleWire(by, to) => toggle_link(frame, client(by).into(), node(to).into()),
             Action::HealAll => Command::HealAll,
             Action::ChangeSides(moved) => {
@@ -329,6 +325,13 @@ impl Visitor {
         let is_kept = before.iter().zip(&after).all(|(before, after)| before.iter().zip(after).all(|(a, b)| a == b));
         checks.expect("a change of settings keeps the requests", is_kept, || format!("{before:?} became {after:?}"))
     }
+}
+
+/// Cuts the first `size` nodes off from the others, if there are any, together with some clients.
+fn cut_off(frame: &StageFrame, size: u8, is_with_them: impl Fn(Endpoint) -> bool) -> Option<Command> {
+    let ends = frame.nodes.iter().map(|it| it.id.into()).chain(frame.clients.iter().map(|it| it.id.into()));
+    let (one, other) = ends.partition(|end: &Endpoint| end.node().map_or(is_with_them(*end), |it| it.0 <= size));
+    (usize::from(size) < frame.nodes.len()).then_some(Command::Partition { groups: vec![one, other] })
 }
 
 fn degrade(from: Endpoint, to: NodeId, fault: LinkFault) -> Command {

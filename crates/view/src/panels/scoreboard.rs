@@ -144,7 +144,10 @@ impl Score {
             Self { writes_at_risk: 1, .. } => "1 write at risk".to_owned(),
             Self { writes_at_risk: writes @ 2.., .. } => format!("{writes} writes at risk"),
             Self { is_since_move: true, .. } => return None,
-            Self { waiting: 1.., .. } => "more are pending".to_owned(),
+            // A violation that the counts don't explain matters more than who is waiting.
+            Self { waiting: 1.., .. } if !is_wrong || self.lost_writes.count + self.stale_reads.count > 0 => {
+                "more are pending".to_owned()
+            }
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),
             _ if is_wrong && self.stale_reads.count > 1 => "reads were stale".to_owned(),

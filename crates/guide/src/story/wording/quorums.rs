@@ -103,6 +103,7 @@ impl Wording<'_> {
         }
         let headline = match class {
             _ if class == strict => "PC/EC: fresh reads, at the cost of latency.",
+            _ if lag.is_some_and(|it| it.is_remote) => "PC/EL: one replica answers, and can be stale.",
             // Raft's leader may still confirm its own reads with a quorum.
             _ if class == fast_reads && self.scenario().system.as_raft().is_some() => {
                 "PC/EL: followers read fast, but can be stale."
@@ -115,7 +116,11 @@ impl Wording<'_> {
             _ if class == strict => {
                 "No read is answered from a replica that may be behind, so distance costs time. Drag a node to see how much."
             }
-            Some(ReplicationLag { client, lag, replica, site }) => &format!(
+            Some(ReplicationLag { client, replica, is_remote: true, .. }) => &format!(
+                "{} is connected to {replica}, in another region, so each read still takes a round trip there.",
+                self.name(*client),
+            ),
+            Some(ReplicationLag { client, lag, replica, site, .. }) => &format!(
                 "{} reads from {replica}, which hears of each commit at least {} after the leader in {site}.",
                 self.name(*client),
                 format_whole_ms(*lag),

@@ -1,6 +1,7 @@
 //! Visits to the databases that have a primary.
 
-use netsplit_guide::setup::Change;
+use netsplit_guide::setup::{Change, Mode};
+use netsplit_sim::protocol::Class;
 
 use super::{Action, database, expect_no_contradiction};
 
@@ -29,4 +30,13 @@ fn a_primary_whose_backups_are_down_says_why_it_rejects_writes() {
         let (_, checks) = expect_no_contradiction(&[database(id), ToggleCrash(1), ToggleCrash(2), Watch(80)]);
         assert!(checks.has_seen("PrimaryRejects"), "{id}");
     }
+}
+
+#[test]
+fn writes_are_not_said_to_go_on_where_no_client_is() {
+    let class = [Change::Mode(Mode::Pacelc), Change::Class(Class::ALL[2])].map(Action::Change);
+    let (visitor, checks) =
+        expect_no_contradiction(&[class, [Action::CutWithClients(2, true), Action::Watch(120)]].concat());
+    assert!(visitor.frame().mechanisms.rivalry.is_some(), "the majority has a new primary");
+    assert!(checks.has_seen("a class does what it is said to"));
 }

@@ -47,7 +47,7 @@ pub fn members_disagree(playback: &Playback) -> bool {
 }
 
 /// Whether an [`AvailabilityRule`](super::AvailabilityRule) tells what the sides of a cluster can do. None does where the
-/// nodes that elect a primary aren't those that a write waits for.
+/// nodes that elect a primary aren't those that a write waits for, or while a primary hands over to another.
 #[must_use]
 pub fn has_forecast(playback: &Playback) -> bool {
     let scenario = playback.session().scenario();
@@ -56,7 +56,9 @@ pub fn has_forecast(playback: &Playback) -> bool {
         let is_other_quorum = awaited > half || !it.has_in_sync_set() && (1..half).contains(&awaited);
         it.witness.is_some() || it.arbiters > 0 || is_other_quorum && it.semi_sync_timeout.is_none()
     });
-    !is_unusual && is_predictable(playback)
+    let mut nodes = playback.session().cluster().downcast::<Backup>().into_iter().flat_map(|world| world.nodes());
+    let hands_over = nodes.any(|(_, slot)| slot.process().and_then(|it| it.leadership()?.successor()).is_some());
+    !is_unusual && !hands_over && is_predictable(playback)
 }
 
 /// The first of the [`unreliable_links`] that joins two nodes.

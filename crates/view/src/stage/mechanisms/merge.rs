@@ -13,7 +13,9 @@ use crate::stage::client_cards::lost_writes;
 use crate::stage::values_on_discs::displayed_key;
 use crate::stage::versions::{content_text, element_text, plain_text};
 use crate::stage::{Hue, StageFrame, client_hue};
-use crate::trace::index::{OperationSpan, TracePoint, VersionConflict, joined, plain_versions, shows_update};
+use crate::trace::index::{
+    OperationSpan, OutageKind, TracePoint, VersionConflict, joined, plain_versions, shows_update,
+};
 
 /// How long a card stays although clients go on with reads or automatic traffic.
 const READING_TIME: SimDuration = SimDuration::from_millis(4_000);
@@ -44,6 +46,8 @@ pub struct MergeCard {
     pub former_sides: Vec<NodeSet>,
     /// Whether the network is still partitioned, so that a client's side may hold yet another version.
     pub is_partitioned: bool,
+    /// Whether the network was split again since a version was written, so that its client may have changed sides.
+    pub was_split_again: bool,
     /// Whether a replica already holds a write that the result lacks.
     pub has_newer_write: bool,
     /// Whether the run has lost an acknowledged write, here or earlier.
@@ -180,9 +184,17 @@ pub(super) fn find_merge(now: &Now<'_>) -> Option<MergeCard> {
         is_complete,
         former_sides: if sides.len() > 1 && now.frame.sides.is_empty() { sides } else { Vec::new() },
         is_partitioned: !now.frame.sides.is_empty(),
+        was_split_again: ops.iter().any(|write| was_split_again(now, write)),
         has_newer_write,
         has_losses: !lost_writes(now.playback).is_empty(),
     })
+}
+
+/// Whether a write was made during a partition, and further links have been cut since.
+fn was_split_again(now: &Now<'_>, write: &OperationSpan) -> bool {
+    let mut later = now.outages().iter().rev().take_while(|outage| outage.from.record > write.record);
+    now.index.sides_at(write.record).len() > 1
+        && later.any(|outage| matches!(outage.fault, OutageKind::Link { .. } | OutageKind::Partition(_)))
 }
 
 /// Whether a running replica still holds exactly the version that a write brought to a recent conflict.

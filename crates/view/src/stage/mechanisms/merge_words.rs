@@ -84,7 +84,9 @@ impl MergeCard {
         match node {
             None => format!("{writer}’s write"),
             Some(node) if self.is_partitioned || self.has_newer_write => format!("{node}’s copy"),
-            Some(node) if self.versions[0].client == self.versions[1].client => format!("{node}’s side"),
+            Some(node) if self.was_split_again || self.versions[0].client == self.versions[1].client => {
+                format!("{node}’s side")
+            }
             _ => format!("{writer}’s side"),
         }
     }

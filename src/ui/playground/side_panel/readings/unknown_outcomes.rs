@@ -22,7 +22,7 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
 fn render(run_state: RunState, all: &Readings) -> AnyView {
     let it = &all.unresolved;
     if it.client_count() == 0 {
-        return view! { {figure("", "0")} <p class="detail">"Every request was acknowledged or rejected."</p> }
+        return view! { {figure("", "0")} <p class="detail">"Every request that has ended was acknowledged or rejected."</p> }
             .into_any();
     }
     let who = run_state.with_playback(|playback| {

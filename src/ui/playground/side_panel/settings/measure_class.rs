@@ -67,9 +67,10 @@ fn describe_measurement(found: Result<PacelcMeasurement, PacelcError>) -> String
         Err(PacelcError::Stopped) => "The class can't be measured: one of the experiments reached a limit.".to_owned(),
         Ok(it) => {
             format!(
-                "Measured: {}. With each node in turn in the minority of a partition, {} of {} requests went unanswered, \
-                 {} keys were written on both sides, and {} acknowledged writes were lost. On a healthy network, {} of {} \
-                 reads were stale, and {}. A write takes {} and a read {}, measured next to each node.",
+                "Measured: {}, in separate runs with a client at every node, and without your faults or moves. With each \
+                 node in turn in the minority of a partition, {} of {} requests went unanswered, {} keys were written on \
+                 both sides, and {} keys kept none of their acknowledged writes. On a healthy network, {} of {} reads \
+                 were stale, and {}. Over all clients, the median write took {} and the median read {}.",
                 it.class,
                 it.refused_when_cut,
                 it.asked_when_cut,

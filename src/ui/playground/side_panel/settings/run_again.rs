@@ -75,7 +75,7 @@ async fn replay(scenario: &Scenario, record: RunRecord) -> Result<Session, Sessi
 fn rerun_notice(changed: &[String], left_out: &[String]) -> Option<String> {
     let changed = (!changed.is_empty()).then(|| changed.join(", "));
     let lost = (!left_out.is_empty())
-        .then(|| format!("Left out, because those nodes no longer exist: {}", left_out.join("; ")));
+        .then(|| format!("Left out, because this cluster can’t do that: {}", left_out.join("; ")));
     let all: Vec<String> = changed.into_iter().chain(lost).collect();
     let start = if left_out.is_empty() { "Replayed with everything you did" } else { "Replayed" };
     (!all.is_empty()).then(|| format!("{start}. {}. Undo brings back the run before", all.join(". ")))
