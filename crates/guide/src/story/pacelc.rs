@@ -69,8 +69,10 @@ impl Situation<'_> {
             (OnPartition::Answer, _) if is_available => InPartition::EverySideAnswers,
             (OnPartition::Answer, _) if may_stall || keeps_conflicts => return panel,
             (OnPartition::Answer, _) if lacks_primary => InPartition::AwaitsPrimary,
-            (OnPartition::Answer, _) if !self.reaches_writer(forecast.as_ref()) => InPartition::WritersOutOfReach,
-            (OnPartition::Answer, _) => InPartition::MayLoseWrites,
+            (OnPartition::Answer, _) if self.reaches_writer(forecast.as_ref()) => InPartition::MayLoseWrites,
+            // The clients' side may be about to promote a primary.
+            (OnPartition::Answer, _) if matches!(forecast, Some(Forecast::LonePrimary { .. })) => return panel,
+            (OnPartition::Answer, _) => InPartition::WritersOutOfReach,
             _ if have_two_writers => return panel,
             _ if raft.is_none() => InPartition::OneSideWrites,
             _ if !has_quorum => InPartition::NoQuorum,

@@ -93,7 +93,7 @@ impl<'a> Trial<'a> {
 
 pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     // A slow node may be too slow for any client, and a clock that is far off stops its node.
-    if page.has_unusual_machine() {
+    if page.has_unusual_machine() || is_handover_on_its_way(page) {
         return Ok(());
     }
     for statement in &page.told.statements {
@@ -102,6 +102,14 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect(rule_of(statement), is_true, evidence)?;
     }
     if has_forecast(page.playback) { check_dialog(page, checks) } else { Ok(()) }
+}
+
+/// Whether a primary may have yet to hear that it is to hand over, which would end what is still true of it.
+fn is_handover_on_its_way(page: &Page<'_>) -> bool {
+    let session = page.playback.session();
+    let commands = session.active_branch().commands()[..session.applied()].iter().rev();
+    let mut recent = commands.take_while(|(at, _)| session.now().time.since(at.time) < SimDuration::from_millis(200));
+    page.truth.has_acting_primary() && recent.any(|(_, it)| matches!(it, Command::Order { .. }))
 }
 
 /// What the Partition dialog says of the sides that exist. It assumes that all links work within a side, and none between.
@@ -175,7 +183,10 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             let is_right = match limit {
                 None => settled.acknowledges(primary),
                 Some(PrimaryLimit::SemiSyncWait(_)) => later(primary),
-                Some(PrimaryLimit::LeaseExpired) => !now(primary),
+                // Promises from before and after a change of sides can add up to one more short lease.
+                Some(PrimaryLimit::LeaseExpired) => {
+                    truth.holds_lease(*node) == Some(false) && !settled.acknowledges(primary)
+                }
                 Some(PrimaryLimit::Lease | PrimaryLimit::SilentBackups) => !settled.acknowledges(primary),
             };
             is_right && (*election != Election::Certain || majority.is_some_and(later))
