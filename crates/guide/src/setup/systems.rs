@@ -13,7 +13,7 @@ use netsplit_sim::sim::{Contact, Pace};
 use super::members::{resize_contact, usual_home};
 use super::{Change, Draft, Mode, Protocol, switch_position};
 use crate::settings::{
-    TEACHING_DELAY, clear_regions, raft_system_for, spans_the_globe, spread_over_the_globe, with_system,
+    TEACHING_DELAY, clear_regions, is_changed, raft_system_for, spans_the_globe, spread_over_the_globe, with_system,
 };
 
 /// The shortest election timeout that outlasts the round trip between any two regions.
@@ -81,7 +81,8 @@ impl<'a> Draft<'a> {
     pub(super) fn set_protocol(&mut self, protocol: Protocol) {
         let first = self.versions.iter().copied().find(|it| Protocol::of(&it.system) == Some(protocol));
         // Later versions may be those of a known database, which the user is now leaving.
-        match first.filter(|it| std::ptr::eq(*it, self.versions[0]) && it.system != self.scenario.system) {
+        let is_plain = |it: &Scenario| it.system != self.scenario.system || it.counter.is_some() && !is_changed(it);
+        match first.filter(|it| std::ptr::eq(*it, self.versions[0]) && is_plain(it)) {
             Some(first) => self.restore(first),
             None => self.set_system(self.usual_system(protocol)),
         }

@@ -5,6 +5,7 @@ use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{Endpoint, NodeSet, SimTime};
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
+use netsplit_sim::sim::Contact;
 use netsplit_view::panels::partition_preview::{AvailabilityRule, Forecast, PrimaryLimit, is_predictable};
 use netsplit_view::panels::timeline::find_bad_responses;
 use netsplit_view::stage::{DisplayRole, NodeFrame};
@@ -107,17 +108,24 @@ impl Situation<'_> {
             || self.frame.clients.iter().any(|client| !client.reachable_nodes.intersection(writers).is_empty())
     }
 
-    /// How far behind the leader the replica of the most distant client is.
+    /// How far behind the leader the replica of the most distant client is. A client that reads from another region
+    /// comes first, since its reads aren't fast.
     fn replication_lag(&self) -> Option<ReplicationLag> {
         let map = self.frame.map.as_ref()?;
         let leader = Endpoint::Node(self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id);
         let is_member = |node| self.frame.node(node).is_some_and(|it| !it.is_removed);
+        let clients = &self.playback.session().cluster().config().clients;
         let trips = self.frame.clients.iter().filter(|it| is_member(it.contact)).filter_map(|client| {
-            Some((map.round_trips.between(leader, client.contact.into())?, client.id, client.contact))
+            let sites = map.site(client.id.into()).zip(map.site(client.contact.into()));
+            // Some clients go to the leader only for their writes.
+            let reads_there =
+                leader != client.contact.into() || !matches!(clients[client.id.slot()].contact, Contact::ReadsNear(_));
+            let is_remote = reads_there && sites.is_some_and(|(own, other)| own.name != other.name);
+            let trip = map.round_trips.between(leader, client.contact.into());
+            Some((is_remote, trip.or(is_remote.then(Default::default))?, client.id, client.contact))
         });
-        let (mut lag, client, replica) = trips.max()?;
+        let (is_remote, mut lag, client, replica) = trips.max()?;
         lag.0 /= 2;
-        let is_remote = map.site(client.into()).zip(map.site(replica.into())).is_some_and(|(a, b)| a.name != b.name);
         Some(ReplicationLag { client, lag, replica, is_remote, site: map.site(leader)?.name.to_string() })
     }
 }

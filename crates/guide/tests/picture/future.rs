@@ -133,6 +133,9 @@ fn check_dialog(page: &Page<'_>, checks: &mut Checks) -> Verdict {
             () if says(&["can go on.", "can win an election.", "still acknowledges writes."]) => {
                 Trial::new(page).will_acknowledge(*nodes)
             }
+            () if says(&["can be acknowledged."]) && nodes.iter().any(|it| truth.holds_lease(it) == Some(false)) => {
+                !Trial::new(page).settled().acknowledges(*nodes)
+            }
             () if says(&["can be acknowledged.", "can be elected."]) => !Trial::new(page).acknowledges(*nodes),
             () if says(&["accepts no writes."]) => !Trial::new(page).settled().acknowledges(*nodes),
             () => continue,
@@ -170,6 +173,23 @@ fn named_replicas_write(page: &Page<'_>, side: NodeSet, able: &SideAvailability)
         || named.iter().all(|node| Trial::new(page).will_acknowledge(NodeSet::EMPTY.with(node)))
 }
 
+/// Whether a primary without a majority acknowledges writes for as long as the `sentence` about its `limit` says.
+fn keeps_limit(page: &Page<'_>, node: NodeId, limit: Option<PrimaryLimit>, sentence: &str) -> bool {
+    let primary = NodeSet::EMPTY.with(node);
+    let goes_on = Trial::new(page).settled().acknowledges(primary);
+    match limit {
+        None => goes_on,
+        Some(PrimaryLimit::SemiSyncWait(_)) => Trial::new(page).will_acknowledge(primary),
+        // Promises from before and after a change of sides can add up to one more short lease.
+        Some(PrimaryLimit::LeaseExpired) => page.truth.holds_lease(node) == Some(false) && !goes_on,
+        // What it acknowledges until then is what gets lost.
+        Some(PrimaryLimit::Lease | PrimaryLimit::SilentBackups) => {
+            let names_delay = sentence.contains(" once ") || sentence.contains(" until ");
+            !goes_on && (names_delay || !Trial::new(page).acknowledges(primary))
+        }
+    }
+}
+
 /// Whether writes fare as a statement says. `None` if it says nothing about that.
 fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
     let (truth, all) = (&page.truth, page.truth.all());
@@ -178,18 +198,9 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
     let majority = sides.iter().copied().find(|side| side.iter().any(|node| truth.reaches_majority(node)));
     let only = |side: NodeSet| later(side) && !now(all.difference(side));
     Some(match statement {
-        Statement::Forecast(Forecast::LonePrimary { node, limit, election }) => {
-            let (primary, mut settled) = (NodeSet::EMPTY.with(*node), Trial::new(page).settled());
-            let is_right = match limit {
-                None => settled.acknowledges(primary),
-                Some(PrimaryLimit::SemiSyncWait(_)) => later(primary),
-                // Promises from before and after a change of sides can add up to one more short lease.
-                Some(PrimaryLimit::LeaseExpired) => {
-                    truth.holds_lease(*node) == Some(false) && !settled.acknowledges(primary)
-                }
-                Some(PrimaryLimit::Lease | PrimaryLimit::SilentBackups) => !settled.acknowledges(primary),
-            };
-            is_right && (*election != Election::Certain || majority.is_some_and(later))
+        Statement::Forecast(forecast @ Forecast::LonePrimary { node, limit, election }) => {
+            keeps_limit(page, *node, *limit, &forecast.to_string())
+                && (*election != Election::Certain || majority.is_some_and(later))
         }
         Statement::Forecast(Forecast::NoLeader(Election::LacksVotesOf(_))) => {
             !Trial::new(page).settled().acknowledges(all)

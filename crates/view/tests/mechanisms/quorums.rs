@@ -47,8 +47,8 @@ fn a_follower_answers_a_read_once_a_quorum_confirms_the_leader() {
     assert_eq!(
         seen[..3],
         [
-            "n1 | 1 of 5, needs 3 | checks that it still leads",
-            "n1 n2 | 2 of 5, needs 3 | checks that it still leads",
+            "n1 | 1 of 5, needs 3 | must confirm it still leads",
+            "n1 n2 | 2 of 5, needs 3 | must confirm it still leads",
             "n1 n2 n5 | 3 of 5, still leader | n4 will answer the read"
         ]
     );

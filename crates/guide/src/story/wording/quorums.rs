@@ -103,13 +103,13 @@ impl Wording<'_> {
         }
         let headline = match class {
             _ if class == strict => "PC/EC: fresh reads, at the cost of latency.",
-            _ if lag.is_some_and(|it| it.is_remote) => "PC/EL: one replica answers, and can be stale.",
+            _ if lag.is_some_and(|it| it.is_remote) => "PC/EL: any replica answers, and can be stale.",
             // Raft's leader may still confirm its own reads with a quorum.
             _ if class == fast_reads && self.scenario().system.as_raft().is_some() => {
                 "PC/EL: followers read fast, but can be stale."
             }
             _ if class == fast_reads => "PC/EL: nearby reads are fast, but can be stale.",
-            _ if class == available => "PA/EC: consistent until the network splits.",
+            _ if class == available => "PA/EC: consistent until a partition or a crash.",
             _ => "PA/EL: favours latency, so reads can be stale.",
         };
         let detail = match lag {

@@ -228,6 +228,6 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
         }
         0 => format!("Every {one} in {node}’s log is committed."),
         1 => format!("{node} is one {one} behind {leader}."),
-        count => format!("{node} is {count} {many} behind {leader}, whose log ends at {}.", numbering.name(end)),
+        count => format!("{node} is {count} {many} behind {leader}, whose log goes on to {}.", numbering.name(end)),
     }
 }

@@ -167,7 +167,7 @@ impl fmt::Display for Forecast {
                 write!(f, "{node}’s lease has expired, so it rejects writes. {election}")
             }
             Self::LonePrimary { node, limit: Some(PrimaryLimit::SilentBackups), election } => {
-                write!(f, "{node} takes writes only while it hears from its backups. {election}")
+                write!(f, "{node} rejects writes once its backups have been silent too long. {election}")
             }
             Self::LonePrimary { node, limit, election } => {
                 write!(f, "{node} can still acknowledge writes{}. {election}", PrimaryLimit::clause(*limit))

@@ -93,7 +93,7 @@ impl SideTally {
             Some(Obstacle::Election) => (format!("{count}: majority"), "no leader reaches it".to_owned(), Tone::Wait),
             Some(Obstacle::NoLeaderYet) => (title, "no leader yet".to_owned(), Tone::Wait),
             Some(Obstacle::Lease) => (title, "waits for the lease".to_owned(), Tone::Wait),
-            Some(Obstacle::CatchUp) => (title, "wiped, catching up".to_owned(), Tone::Wait),
+            Some(Obstacle::CatchUp) => (title, "wiped, must catch up".to_owned(), Tone::Wait),
             Some(Obstacle::ReadQuorum(r)) => (title, format!("but a read needs {r}"), Tone::Wait),
             None => (title, detail, if has_quorum { Tone::Ok } else { Tone::Wait }),
         }

@@ -72,7 +72,7 @@ impl Tally {
             }
             (_, TallyState::Stuck) => (format!("Stuck at {count}"), "too few votes to lead", Tone::Wait),
             (TallySubject::Read, TallyState::Counting) if self.has_leader => {
-                (needs, "checks that it still leads", Tone::Plain)
+                (needs, "must confirm it still leads", Tone::Plain)
             }
             (TallySubject::Read, TallyState::Counting) => (needs, "the read waits for replies", Tone::Plain),
             (TallySubject::Read, _) if self.has_leader => {
