@@ -290,7 +290,8 @@ fn adds_stay_at_risk_when_the_new_primary_crashes() {
 #[test]
 fn a_leader_that_a_candidate_has_deposed_is_not_said_to_have_seen_the_next_leaders_term() {
     use Action::{CutForMe, HealAll, TogglePause, Watch};
-    let cut = vec![Action::Change(Change::Protocol(Protocol::Raft)), CutForMe, Watch(40)];
+    let off = |name: &str| Action::Setting(name.to_owned(), "off");
+    let cut = vec![off("Leader stickiness"), off("Pre-vote"), CutForMe, Watch(40)];
     let new = expect_no_contradiction(&cut).0.frame().mechanisms.rivalry.expect("it has failed over").new;
     let heal = vec![TogglePause(new.slot() as u8), Watch(40), HealAll, Watch(20), Watch(20)];
     let (visitor, checks) = expect_no_contradiction(&[cut, heal].concat());

@@ -301,8 +301,8 @@ mod tests {
         assert_eq!(
             preview(&five, &rules, &sides),
             [
-                "n1, n2 and Alice: writes and reads of 1 of 2 keys.",
-                "n3, n4 and n5: writes and reads of 1 of 2 keys.",
+                "n1, n2 and Alice: can read and write 1 of 2 keys.",
+                "n3, n4 and n5: can read and write 1 of 2 keys.",
                 "Bob: no node, so no responses.",
             ]
         );
@@ -313,7 +313,7 @@ mod tests {
             DisplayRole::Replica,
             DisplayRole::Replica,
         ]);
-        assert_eq!(preview(&down, &rules, &sides)[0], "n1, n2 and Alice: no writes and no reads.");
+        assert_eq!(preview(&down, &rules, &sides)[0], "n1, n2 and Alice: can’t read or write.");
         let AvailabilityRule::Quorums(strict) = rules else { return };
         let loose = AvailabilityRule::Quorums(QuorumSetup { is_sloppy: true, ..strict });
         let told = preview(&five, &loose, &sides);
