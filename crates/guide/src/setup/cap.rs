@@ -182,6 +182,8 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
             Some(_) if !config.one_owner && config.n > 1 => ADDS_ARE_NOT_ATOMIC,
             _ => "In a partition, a request needs a quorum, so no client ever reads stale data.",
         })
+    } else if config.one_owner && config.quorums_overlap() && !has_fallbacks {
+        Cap::cp_for_writes("Only the owner takes writes, but a read can see one that isn’t acknowledged.")
     } else if config.one_owner {
         Cap::STALE_READS
     } else if config.quorums_overlap() && !has_fallbacks {

@@ -236,6 +236,12 @@ pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("a cluster that is called consistent is", is_kept, evidence)?;
     }
     if let Some(config) = page.truth.leaderless().filter(|it| it.one_owner && !page.has_unusual_machine()) {
+        let is_fresh = config.r + config.w > config.n && !config.sloppy;
+        checks.expect(
+            "an owner's overlapping quorums aren't called stale",
+            !(is_fresh && text.contains("can be stale")),
+            evidence,
+        )?;
         let pills = role_pills(&page.frame, false, false, session.now().time);
         let owners = pills.iter().filter(|pill| pill.mark == RoleMark::Owner).count();
         let is_shown = setup.variant.contains("owner") && (owners == 1 || page.truth.running() != page.truth.all());

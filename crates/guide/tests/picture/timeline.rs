@@ -4,12 +4,13 @@ use std::cell::LazyCell;
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, RecordId, SimTime};
-use netsplit_sim::sim::{Command, Outcome};
+use netsplit_sim::sim::{Command, NodeStatus, Outcome};
 use netsplit_view::panels::timeline::{
     RequestBar, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
     slider_value_text,
 };
 use netsplit_view::stage::{DisplayRole, Hue, SeenBy};
+use netsplit_view::trace::index::OutageKind;
 
 use super::page::{Checks, Page, Verdict};
 use super::stage::names_unknown;
@@ -49,6 +50,12 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("the timeline has the stage's sides", sides == page.frame.sides.len().max(1), || {
             format!("{sides} beside {:?}", page.frame.sides)
         })?;
+        let seen = page.playback.records_at_cursor();
+        for node in page.truth.with_status(NodeStatus::Down).iter() {
+            let mut outages = input.trace_index.outages().iter().filter(|it| it.fault == OutageKind::Down(node));
+            let has_gap = outages.any(|it| it.from.record.0 < seen && it.until.is_none_or(|end| end.record.0 >= seen));
+            checks.expect("the timeline knows that a node is down", has_gap, || node.to_string())?;
+        }
         let colours = StrandColours::compute(&input, &connectivity_periods(&input));
         check_strands(page, &colours, checks)?;
         check_strand_hues(page, &colours, checks)?;

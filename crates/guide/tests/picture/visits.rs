@@ -358,3 +358,11 @@ fn a_replaced_primary_shows_nothing_that_it_cannot_acknowledge() {
         |then: &[Action]| expect_no_contradiction(&[&cut, then].concat()).0.frame().nodes[0].disc.items[0].text.clone();
     assert_eq!(total(&[]), total(&[ToggleCrash(0), ToggleCrash(0), Watch(10)]));
 }
+
+#[test]
+fn a_node_that_stops_itself_is_down_on_the_timeline() {
+    use Action::{SkewClock, Watch};
+    let (_, checks) =
+        expect_no_contradiction(&[database("cockroachdb"), SkewClock(0, true), SkewClock(0, true), Watch(80)]);
+    assert!(checks.has_seen("the timeline knows that a node is down"));
+}

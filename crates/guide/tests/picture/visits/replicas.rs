@@ -212,3 +212,9 @@ fn a_request_that_finds_no_replica_still_needed_its_quorum() {
     let tally = &visitor.frame().mechanisms.tallies[0];
     assert_eq!((tally.words().0.as_str(), tally.needed), ("0 of 3 replicas", 2));
 }
+
+#[test]
+fn an_owner_with_overlapping_quorums_is_not_said_to_serve_stale_reads() {
+    let (_, checks) = expect_no_contradiction(&[database("pnuts"), Action::Quorums(3, 2, 3)]);
+    assert!(checks.has_seen("an owner's overlapping quorums aren't called stale"));
+}

@@ -80,6 +80,12 @@ fn is_wipe(index: &TraceIndex, outage: &Outage) -> bool {
     )
 }
 
+/// Whether an outage began when its node stopped itself because of its clock.
+fn is_self_shutdown(index: &TraceIndex, outage: &Outage) -> bool {
+    let events = &index.key_events()[index.key_events().partition_point(|it| it.when < outage.from)..];
+    events.iter().take_while(|it| it.when == outage.from).any(|it| matches!(it.kind, KeyEventKind::Clock { .. }))
+}
+
 /// The notes about stopped nodes, and about cut links that leave the sides of the network as they were.
 fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec<(SimTime, String)> {
     let (outages, mut notes) = (input.trace_index.outages(), Vec::new());
@@ -102,6 +108,9 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
             OutageKind::Down(_) if is_wipe(input.trace_index, outage) => {
                 let wiped = began_with().filter(|it| is_wipe(input.trace_index, it));
                 (nodes_do(wiped, "wiped", "wiped"), nodes_do(ended_with(), "restarts", "restart"))
+            }
+            OutageKind::Down(node) if is_self_shutdown(input.trace_index, outage) => {
+                (format!("{node} stops itself"), nodes_do(ended_with(), "restarts", "restart"))
             }
             OutageKind::Down(_) => {
                 let crashed = began_with().filter(|it| !is_wipe(input.trace_index, it));

@@ -69,6 +69,7 @@ impl Indexer {
             NoteSummary::Clock(what) => {
                 if what == super::ClockEvent::SelfShutdown {
                     self.end_leadership_span(node, when, tables);
+                    self.faults.on_stopped(node, when, tables);
                 }
                 tables.push_event(when, KeyEventKind::Clock { node, what });
             }
