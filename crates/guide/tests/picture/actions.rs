@@ -151,6 +151,12 @@ fn add_theme(actions: &mut [Action], seed: u32, below: &mut impl FnMut(u8) -> u8
             };
         }
     }
+    // Few would crash most backups of a fenced primary.
+    if seed % 96 == 7 {
+        actions[0] = Action::Change(Change::Class(Class::ALL[2]));
+        actions[1..4].clone_from_slice(&[2, 3, 4].map(Action::ToggleCrash));
+        actions[4] = Action::Watch(40);
+    }
     // Nor would they wipe a whole side, after which the nodes disagree in ways that no protocol expects.
     if matches!(seed % 12, 6 | 8) {
         for at in (4..count).step_by(8) {

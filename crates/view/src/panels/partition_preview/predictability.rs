@@ -1,12 +1,13 @@
 //! Whether counting a side's nodes tells what it can do.
 
+use netsplit_check::Facts;
 use netsplit_protocols::backup::node::Backup;
 use netsplit_protocols::raft::node::Raft;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
-use netsplit_sim::sim::{Link, LinkHealth};
+use netsplit_sim::sim::{Link, LinkHealth, World};
 
-use crate::family::backup::keeps_majority;
+use crate::family::backup::{keeps_majority, newest_primary};
 use crate::playback::Playback;
 use crate::stage::membership;
 use crate::trace::index::LeadershipRole;
@@ -47,7 +48,7 @@ pub fn members_disagree(playback: &Playback) -> bool {
 }
 
 /// Whether an [`AvailabilityRule`](super::AvailabilityRule) tells what the sides of a cluster can do. None does where the
-/// nodes that elect a primary aren't those that a write waits for, or while a primary hands over to another.
+/// nodes that elect a primary aren't those that a write waits for, or while the primary is about to change.
 #[must_use]
 pub fn has_forecast(playback: &Playback) -> bool {
     let scenario = playback.session().scenario();
@@ -56,9 +57,17 @@ pub fn has_forecast(playback: &Playback) -> bool {
         let is_other_quorum = awaited > half || !it.has_in_sync_set() && (1..half).contains(&awaited);
         it.witness.is_some() || it.arbiters > 0 || is_other_quorum && it.semi_sync_timeout.is_none()
     });
-    let mut nodes = playback.session().cluster().downcast::<Backup>().into_iter().flat_map(|world| world.nodes());
-    let hands_over = nodes.any(|(_, slot)| slot.process().and_then(|it| it.leadership()?.successor()).is_some());
-    !is_unusual && !hands_over && is_predictable(playback)
+    let world = playback.session().cluster().downcast::<Backup>();
+    !is_unusual && !world.is_some_and(has_unusual_primary) && is_predictable(playback)
+}
+
+/// Whether the newest primary is handing over, is about to hear of a later epoch, or has a minority as its in-sync set.
+fn has_unusual_primary(world: &World<Backup>) -> bool {
+    let Some((primary, id)) = newest_primary(world).and_then(|it| Some((it, it.primary()?))) else { return false };
+    let mut near = world.nodes().filter(|(node, _)| *node != id && world.passes((*node).into(), id.into()));
+    primary.leadership().is_some_and(|it| it.successor().is_some())
+        || near.any(|(_, slot)| slot.process().is_some_and(|it| it.epoch() > primary.epoch()))
+        || world.protocol().has_in_sync_set() && 2 * primary.in_sync().len() <= usize::from(world.config().nodes)
 }
 
 /// The first of the [`unreliable_links`] that joins two nodes.
