@@ -165,7 +165,7 @@ pub enum InPartition {
     MayLoseWrites,
     /// The primary is down or has lost its lease, and the majority has yet to replace it.
     AwaitsPrimary,
-    /// No client is on a side that can acknowledge a write.
+    /// No client reaches a node that can acknowledge a write.
     WritersOutOfReach,
     OneSideWrites,
     NoQuorum,

@@ -62,7 +62,7 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
         InPartition::MayLoseWrites => "writes go on, but some may be lost",
         InPartition::AwaitsPrimary => "no primary can take writes yet",
         InPartition::OneSideWrites => "at most one side acknowledges writes",
-        InPartition::WritersOutOfReach => "no client is on a side that can write",
+        InPartition::WritersOutOfReach => "no client reaches a node that can write",
         InPartition::NoQuorum => "without a quorum, no new write commits",
         InPartition::MinorityWaits => "the majority goes on, the minority waits",
         InPartition::OnlyMajorityCommits => "only the majority can commit writes",
