@@ -2,7 +2,7 @@
 //! doesn't compile until it has a rule.
 
 use netsplit_guide::story::ClusterState;
-use netsplit_guide::story::statement::{Activity, ReplicationLag, Rivals, Statement};
+use netsplit_guide::story::statement::{Activity, Recovery, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::Class;
@@ -154,9 +154,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SteppedDown { node, leader, term, log } => heals::stepped_down(page, *node, *leader, *term, log),
         Statement::Healed { replicas_differ } => heals::healed(page, *replicas_differ),
         Statement::HealedWithFault(fault) => truth.cut_links() == 0 && state_holds(page, *fault),
-        Statement::NothingLost { has_earlier_losses, recovery } => {
-            (*has_earlier_losses || page.score.lost_writes.count == 0) && heals::has_recovered(page, *recovery)
-        }
+        Statement::NothingLost { has_earlier_losses, recovery } => nothing_lost(page, *has_earlier_losses, *recovery),
         Statement::LostAfterHeal { write, has_later_write, cause, count, earlier } => {
             heals::lost(page, *write, *has_later_write) && heals::is_possible(page, *cause, count + earlier)
         }
@@ -169,6 +167,10 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
     }
+}
+
+fn nothing_lost(page: &Page<'_>, has_earlier_losses: bool, recovery: Recovery) -> bool {
+    (has_earlier_losses || page.score.lost_writes.count == 0) && heals::has_recovered(page, recovery)
 }
 
 fn is_cut(link: &Link) -> bool {

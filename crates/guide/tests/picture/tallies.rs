@@ -81,28 +81,32 @@ fn has_added(page: &Page<'_>, side: NodeSet) -> bool {
     truth.requests.iter().any(|it| it.began.1 > last.time && it.is_add() && it.is_acknowledged() && is_there(it.client))
 }
 
+/// The tallies of a primary that waits for its in-sync replicas.
+fn check_in_sync_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let truth = &page.truth;
+    for tally in page.frame.mechanisms.tallies.iter().filter(|it| it.needs_no_quorum()) {
+        let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
+        let is_alone = primary.is_some_and(|it| it.in_sync().len() == 1);
+        checks.expect("only a lone in-sync replica needs no quorum", is_alone, || format!("{tally:?}"))?;
+    }
+    for tally in page.frame.mechanisms.tallies.iter().filter(|it| it.op.is_some() && it.state != TallyState::Reached) {
+        let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
+        let Some(others) = primary.and_then(Backup::awaited_backups).filter(|_| page.is_free_play) else {
+            continue;
+        };
+        let is_right = usize::from(tally.needed) == others.len() + 1;
+        checks.expect("a write waits for the present in-sync replicas", is_right, || format!("{tally:?}"))?;
+    }
+    let mut reached = page.frame.mechanisms.tallies.iter().filter(|it| it.state == TallyState::Reached);
+    let short = reached.find(|it| it.is_short());
+    checks.expect("a write that all in-sync replicas have isn't short", short.is_none(), || format!("{short:?}"))?;
+    Ok(())
+}
+
 pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let truth = &page.truth;
     if truth.world.downcast::<Backup>().is_some_and(|it| it.protocol().has_in_sync_set()) {
-        for tally in page.frame.mechanisms.tallies.iter().filter(|it| it.needs_no_quorum()) {
-            let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
-            let is_alone = primary.is_some_and(|it| it.in_sync().len() == 1);
-            checks.expect("only a lone in-sync replica needs no quorum", is_alone, || format!("{tally:?}"))?;
-        }
-        for tally in
-            page.frame.mechanisms.tallies.iter().filter(|it| it.op.is_some() && it.state != TallyState::Reached)
-        {
-            let primary = truth.world.downcast::<Backup>().and_then(|it| it.node(tally.node)?.process());
-            let Some(others) = primary.and_then(Backup::awaited_backups).filter(|_| page.is_free_play) else {
-                continue;
-            };
-            let is_right = usize::from(tally.needed) == others.len() + 1;
-            checks.expect("a write waits for the present in-sync replicas", is_right, || format!("{tally:?}"))?;
-        }
-        let mut reached = page.frame.mechanisms.tallies.iter().filter(|it| it.state == TallyState::Reached);
-        let short = reached.find(|it| it.is_short());
-        checks
-            .expect("a write that all in-sync replicas have isn't short", short.is_none(), || format!("{short:?}"))?;
+        check_in_sync_tallies(page, checks)?;
     }
     for tally in &page.frame.mechanisms.tallies {
         let (Some(request), evidence) = (tally.op.map(|op| truth.request(op)), || format!("{tally:?}")) else {
