@@ -6,6 +6,7 @@ mod merge;
 mod merge_words;
 mod placement;
 mod rivalry;
+mod round_counts;
 mod siblings;
 mod side_notes;
 mod side_tallies;

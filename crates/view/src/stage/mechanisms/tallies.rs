@@ -2,19 +2,17 @@
 //! of elections, and of what each side of a partition can reach.
 
 use netsplit_protocols::backup::node::Backup;
-use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration};
-use netsplit_sim::sim::AttemptEnd;
 
+use super::round_counts::{is_stuck, round_tally};
 use super::{Now, Rivalry};
 use crate::family::run_view::view_of;
 use crate::playback::demo_start::demo_start;
-use crate::stage::nodes::{QuorumResponse, unabridged_operation};
-use crate::stage::values_on_discs::write_hue;
+use crate::stage::nodes::QuorumResponse;
 use crate::stage::{DisplayRole, Hue, NodeFrame, SeenBy, last_write_quorum};
 use crate::trace::index::{
-    KeyEventKind, MemberProgress, OperationSpan, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind, TracePoint,
+    KeyEventKind, MemberProgress, OperationSpan, OutageKind, QuorumRound, ROUNDS_FOLLOWED, RoundKind,
 };
 use crate::trace::sides::Side;
 
@@ -243,133 +241,6 @@ fn choose_round<'a>(now: &Now<'_>, rounds: &[&'a QuorumRound], is_divided: bool)
         }
     }
     best.map(|(_, round, tally)| (round, tally))
-}
-
-/// Whether a primary waits for all of its in-sync replicas, and for no others.
-fn waits_for_in_sync_set(now: &Now<'_>) -> bool {
-    let system = &now.playback.session().scenario().system;
-    matches!(system, System::Backup(config) if config.has_in_sync_set()) && system.switched_off().is_empty()
-}
-
-/// The in-sync replicas that a round's primary waits for, and the backups among them that it knows to have the entry.
-fn in_sync_holders(now: &Now<'_>, round: &QuorumRound) -> Option<(NodeSet, NodeSet)> {
-    let (RoundKind::Entry(index), true) = (round.kind, waits_for_in_sync_set(now)) else { return None };
-    let primary = now.playback.session().cluster().downcast::<Backup>()?.node(round.node)?.process()?;
-    let awaited = primary.awaited_backups()?;
-    let holders = primary.leadership()?.backups().iter().filter(|it| awaited.contains(it.node) && it.known >= index);
-    Some((awaited.with(round.node), holders.map(|it| it.node).collect()))
-}
-
-/// A round's count at the cursor.
-fn round_tally(now: &Now<'_>, round: &QuorumRound) -> Option<Tally> {
-    let op_span = now.index.operation(round.request.op)?;
-    let holds_data = |node: &NodeId| now.frame.node(*node).is_some_and(|it| it.role != DisplayRole::Arbiter);
-    let members: NodeSet = round.members.iter().filter(holds_data).collect();
-    let is_read = op_span.operation.update.is_read();
-    let mut counted = round.counted(now.records);
-    counted.retain(holds_data);
-    let end = round.end.filter(|(end, _)| now.has_passed(*end));
-    let is_late = |node: &mut NodeId| {
-        end.is_some_and(|(end, _)| round.progress(*node, end.record.0 + 1) != Some(MemberProgress::Counted))
-    };
-    let late = counted.extract_if(.., is_late).collect();
-    // A retry may have been acknowledged by another node.
-    let attempt = op_span.attempts.get(usize::from(round.request.attempt).saturating_sub(1))?;
-    let is_answered = matches!(attempt.ended, Some((_, AttemptEnd::Answered)));
-    let state = match end {
-        Some((_, true)) => TallyState::Reached,
-        Some((_, false)) => TallyState::Stuck,
-        None if counted.len() < usize::from(round.needed) && is_stuck(now, round.node, members, &counted) => {
-            TallyState::Stuck
-        }
-        None => TallyState::Counting,
-    };
-    let is_observed = now.seen_by == SeenBy::Observer;
-    let tally = Tally {
-        node: round.node,
-        subject: match round.kind {
-            RoundKind::WriteBack(_) => TallySubject::WriteBack,
-            _ if is_read => TallySubject::Read,
-            _ => TallySubject::Write,
-        },
-        op: Some(op_span.op),
-        // Half a value says less than "it".
-        value: unabridged_operation(&op_span.operation).unwrap_or_default(),
-        contact: attempt.to,
-        counted,
-        late,
-        members: members.len() as u8,
-        needed: round.needed,
-        state,
-        is_acknowledged: is_observed && is_answered && now.is_acknowledged(op_span),
-        is_previous: now
-            .operations_since(TracePoint { record: op_span.record, at: op_span.invoked_at })
-            .iter()
-            .any(|it| it.client == op_span.client && it.operation.update.is_read() == is_read),
-        is_over: end.is_some() || op_span.ended.as_ref().is_some_and(|(end, _)| now.has_passed(*end)),
-        has_leader: matches!(round.kind, RoundKind::Entry(_) | RoundKind::GroupEntry { .. } | RoundKind::Leadership),
-        hue: if is_observed && !is_read {
-            write_hue(now.playback, &now.frame.write_colours, op_span.op)
-        } else {
-            Hue::Neutral
-        },
-    };
-    adjust_counts(now, (round, members), tally).filter(|tally| !(now.frame.has_counter && is_overtaken(now, tally)))
-}
-
-/// Whether a tally that is short of its quorum no longer explains what its client sees.
-fn is_overtaken(now: &Now<'_>, tally: &Tally) -> bool {
-    let trusts_more = || {
-        let replica = now.playback.session().cluster().downcast::<Leaderless>()?.node(tally.node)?.process()?;
-        let others = replica.preference_list(&now.index.operation(tally.op?)?.operation.key);
-        Some(others.iter().any(|it| *it != tally.node && replica.is_alive(*it) && !tally.counted.contains(it)))
-    };
-    match tally.state {
-        TallyState::Reached => false,
-        TallyState::Counting => tally.is_over && !tally.has_leader,
-        TallyState::Stuck => {
-            tally.is_acknowledged || tally.subject == TallySubject::Reach && trusts_more() == Some(true)
-        }
-    }
-}
-
-/// Corrects a tally where the `members` that a round has asked aren't those that it depends on.
-fn adjust_counts(now: &Now<'_>, (round, members): (&QuorumRound, NodeSet), mut tally: Tally) -> Option<Tally> {
-    if matches!(round.kind, RoundKind::Read(_)) {
-        // A read may ask only R of the replicas.
-        let replicas = now.playback.session().scenario().system.capabilities().replication_factor();
-        tally.members = tally.members.max(replicas.unwrap_or(0));
-    } else if round.kind == RoundKind::TooFewAlive {
-        let replicas = now.playback.session().scenario().system.capabilities().replication_factor()?;
-        (tally.subject, tally.counted, tally.members) = (TallySubject::Reach, members.iter().collect(), replicas);
-    } else if let Some((in_sync, holders)) = in_sync_holders(now, round).filter(|_| tally.state != TallyState::Reached)
-    {
-        // A write waits for the set as it is now, which may have changed since the write began.
-        tally.counted.retain(|node| in_sync.contains(*node));
-        let joined = holders.difference(tally.counted.iter().copied().collect());
-        tally.counted.extend(joined.iter());
-        (tally.members, tally.needed) = (in_sync.len() as u8, in_sync.len() as u8);
-        let is_stuck = tally.is_short() && is_stuck(now, round.node, in_sync, &tally.counted);
-        tally.state = if is_stuck { TallyState::Stuck } else { TallyState::Counting };
-    } else if tally.state == TallyState::Reached && tally.is_short() && waits_for_in_sync_set(now) {
-        // The set has shrunk since the write began.
-        (tally.members, tally.needed) = (tally.counted.len() as u8, tally.counted.len() as u8);
-    } else if tally.needs_no_quorum() {
-        // The backups' acknowledgements arrive too, but nothing waits for them.
-        tally.counted.retain(|node| *node == round.node);
-        tally.late.clear();
-        // A primary may acknowledge a write that it has only in memory.
-        if tally.is_acknowledged {
-            (tally.counted, tally.state) = (vec![round.node], TallyState::Reached);
-        }
-    }
-    Some(tally)
-}
-
-/// Whether every member that `node` can reach has been counted. Only the observer knows that.
-fn is_stuck(now: &Now<'_>, node: NodeId, members: NodeSet, counted: &[NodeId]) -> bool {
-    let reachable = now.frame.reached_by(node, members.intersection(now.frame.nodes_where(NodeFrame::is_running)));
-    now.seen_by == SeenBy::Observer && reachable.iter().all(|member| counted.contains(&member))
 }
 
 /// How far each member of a round has got. For a leaderless read, also where its quorum overlaps the last write's.
