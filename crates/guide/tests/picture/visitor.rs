@@ -110,6 +110,10 @@ impl Visitor {
             _ => {
                 if let Some(command) = self.command_for(action, &frame) {
                     self.playback.apply(&command).expect("the page only makes valid commands");
+                    if let Command::Restart(node) = command {
+                        let is_up = self.frame().node(node).is_some_and(|it| it.is_running());
+                        checks.expect("a node that is restarted runs", is_up, || node.to_string())?;
+                    }
                 }
             }
         }

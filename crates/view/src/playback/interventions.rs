@@ -1,6 +1,8 @@
 //! Interventions during playback. Each changes the session and restarts the lookahead from there.
 
+use netsplit_protocols::clocked::node::Clocked;
 use netsplit_session::session::{BranchId, Session, SessionError};
+use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 
 use super::Playback;
@@ -13,6 +15,12 @@ impl Playback {
     pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
         self.finish_step_down();
         let common = self.records_at_cursor();
+        // To the simulator, a node that has stopped itself is still up, and a restart alone would do nothing.
+        if let Command::Restart(node) = *command
+            && has_stopped_itself(&self.session, node)
+        {
+            self.session.apply(&Command::Crash { node, keep_some: false })?;
+        }
         self.session.apply(command)?;
         self.lookahead.fork(&self.session, common);
 
@@ -70,4 +78,8 @@ impl Playback {
         self.lookahead.restart(&self.session, self.lookahead.checks_invariants());
         self.reset_at_cursor();
     }
+}
+
+fn has_stopped_itself(session: &Session, node: NodeId) -> bool {
+    session.cluster().downcast::<Clocked>().and_then(|it| it.node(node)?.process()).is_some_and(Clocked::has_stopped)
 }

@@ -11,7 +11,7 @@ use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
 use crate::text::describe::{Names, admin_rejection_reason, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
-    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, QuorumTally, TraceIndex, TracePoint,
+    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, OutageKind, QuorumTally, TraceIndex, TracePoint,
 };
 use crate::trace::sides::Side;
 
@@ -29,22 +29,14 @@ type RankedText = Option<(Rank, String)>;
 
 /// The caption of a violated invariant.
 pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
-    let forms = [
-        format!("Rule {} was broken: {}.", broken.invariant.id(), broken.seen),
-        format!("{}.", capitalize(&broken.seen)),
-        match broken.invariant {
-            // Some nodes may still have the entry, which the rule's name would seem to deny.
-            Invariant::CommittedNeverLost => "Rule R6 was broken: a majority lacked a committed entry.".to_owned(),
-            other => format!("A rule was broken: {}, {}.", other.id(), other.name()),
-        },
-    ];
-    Caption {
-        rank: Rank::Invariant,
-        at: broken.at.time,
-        record: None,
-        subject: CaptionSubject::Other,
-        text: first_fitting(&forms),
-    }
+    let text = match broken.invariant {
+        // Some nodes may still have the entry, which the invariant's name would seem to deny.
+        Invariant::CommittedNeverLost => "A majority of the nodes lacked a committed entry.".to_owned(),
+        Invariant::AcknowledgedIsCommitted => "The committed log no longer matched what clients were told.".to_owned(),
+        Invariant::ClocksWithinBound => "The clock error exceeded the assumed bound.".to_owned(),
+        other => first_fitting(&[to_sentence(&broken.seen), format!("An invariant was violated: {}.", other.name())]),
+    };
+    Caption { rank: Rank::Invariant, at: broken.at.time, record: None, subject: CaptionSubject::Other, text }
 }
 
 /// The caption for a run that was halted at a resource limit.
@@ -148,7 +140,7 @@ impl CaptionWriter<'_> {
         if matches!(it, Command::Invoke { .. } | Command::SetWorkload { .. } | Command::Type { .. }) {
             return None;
         }
-        if matches!(it, Command::SetLink { .. }) && self.coincides_with_cut(when) {
+        if matches!(it, Command::SetLink { .. }) && self.coincides_with_cut(when) || self.changes_nothing(it, when) {
             return None;
         }
         if it.cuts_links() {
@@ -216,6 +208,15 @@ impl CaptionWriter<'_> {
         Some(match wire.direction {
             Direction::Both => format!("The delay between {from} and {to} changed to {takes}."),
             Direction::OneWay => format!("The delay from {from} to {to} changed to {takes}."),
+        })
+    }
+
+    /// Whether a command crashes a node that is already down, or fails to start one that has stopped itself.
+    fn changes_nothing(&self, command: &Command, when: TracePoint) -> bool {
+        let (Command::Crash { node, .. } | Command::Restart(node)) = *command else { return false };
+        let mut outages = self.trace_index.outages().iter();
+        outages.rfind(|it| it.fault == OutageKind::Down(node) && it.from < when).is_some_and(|outage| {
+            outage.until.is_none_or(|end| if let Command::Restart(_) = command { end.at > when.at } else { end > when })
         })
     }
 

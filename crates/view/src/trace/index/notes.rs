@@ -70,6 +70,7 @@ impl Indexer {
                 if what == super::ClockEvent::SelfShutdown {
                     self.end_leadership_span(node, when, tables);
                     self.faults.on_stopped(node, when, tables);
+                    self.check_quorum(when, tables);
                 }
                 tables.push_event(when, KeyEventKind::Clock { node, what });
             }
