@@ -118,6 +118,10 @@ pub(crate) fn request(run_state: RunState, end: Endpoint, update: Update) {
         operation: Operation { key: key_for_manual_requests(run_state), update },
         contact,
     });
+    let reachable = run_state.frame.read_untracked().clients[client.slot()].reachable_nodes;
+    if let Some(node) = contact.filter(|node| !reachable.contains(*node)) {
+        run_state.main().notice.set(Some(format!("The request is sent, but no client can reach {node}")));
+    }
 }
 
 /// The client that sends a request to a node: the first that can reach it, preferably an idle one.

@@ -292,6 +292,7 @@ impl RunState {
         self.selected.set(None);
         self.hovered.set(None);
         self.recent_move.set(None);
+        self.announcement.set(String::new());
         self.publish_change();
     }
 

@@ -145,6 +145,7 @@ impl<'a> Situation<'a> {
             let wire =
                 self.unreliable_client_link().or_else(|| self.cut_off_client()).or_else(|| self.cut_client_link());
             panel.statements.extend(wire.or_else(|| self.unapplied_logs()));
+            panel.statements.extend(self.blocked_leader().filter(Statement::is_urgent));
             // With the offer to cut, a phone has no room to name the link.
             if panel.statements.iter().any(|it| matches!(it, Statement::ClientLinkCut(..))) {
                 let cuts = panel.choices.iter_mut().filter(|it| **it == StoryChoice::Main(StoryAction::Partition));
@@ -300,7 +301,7 @@ impl<'a> Situation<'a> {
         let hint = match (cut_link_count(self.frame), unreliable) {
             (0, _) if self.lacks_majority() => Some(Statement::NoMajorityRunning),
             (_, Some((one, other))) => Some(Statement::UnreliableLink(one, other)),
-            (0, None) => self.primary_rejects().filter(|_| fault.is_some()),
+            (0, None) => self.blocked_leader().filter(|it| fault.is_some() && !it.is_urgent()),
             _ => Some(Statement::HowToPartition),
         };
         let state = Statement::State(ClusterState::of(self.frame));

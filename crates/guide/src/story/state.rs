@@ -3,6 +3,7 @@
 use std::fmt;
 
 use netsplit_protocols::backup::node::{Backup, Lease};
+use netsplit_protocols::clocked::node::Clocked;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::layout_input::partition_groups;
@@ -12,7 +13,7 @@ use netsplit_view::trace::sides::Side;
 
 use super::panel::headline_or;
 use super::situation::Situation;
-use super::statement::{Activity, Statement};
+use super::statement::{Activity, Obstacle, Statement};
 use super::wording::number_word;
 
 /// The cluster's most serious fault, or that it has none. It displays as a headline.
@@ -138,17 +139,29 @@ impl Situation<'_> {
             && 2 * down >= nodes.len()
     }
 
-    /// Why the running primary of a shared counter rejects writes, if it does.
-    pub(super) fn primary_rejects(&self) -> Option<Statement> {
-        let world = self.playback.session().cluster().downcast::<Backup>().filter(|_| self.frame.has_counter)?;
-        let node = self.frame.nodes.iter().find(|it| it.role == DisplayRole::Leader && it.is_running())?.id;
-        let slot = world.node(node)?;
-        let (primary, now) = (slot.process()?, slot.clock(world.now().time).monotonic);
-        let is_fenced = primary.lease(now) == Lease::Expired;
-        let is_alone =
-            primary.backups_in_touch(primary.leadership()?, now) < usize::from(world.protocol().least_in_touch);
-        let keeps_rules = self.scenario().system.switched_off().is_empty();
-        (keeps_rules && (is_fenced || is_alone)).then_some(Statement::PrimaryRejects { node, is_fenced })
+    /// Why the running leader of a shared counter takes no writes, if it takes none.
+    pub(super) fn blocked_leader(&self) -> Option<Statement> {
+        let applies = self.frame.has_counter && self.scenario().system.switched_off().is_empty();
+        let node = self.frame.nodes.iter().find(|it| applies && it.role == DisplayRole::Leader && it.is_running())?.id;
+        let (cluster, now) = (self.playback.session().cluster(), self.playback.session().now().time);
+        if let Some(world) = cluster.downcast::<Clocked>() {
+            let slot = world.node(node)?;
+            let [group] = slot.process()?.groups() else { return None };
+            let waits = group.previous_lease_end()?.l > slot.process()?.interval(slot.clock(now))?.earliest;
+            return waits.then_some(Statement::LeaderBlocked(node, Obstacle::PreviousLease));
+        }
+        let slot = cluster.downcast::<Backup>()?.node(node)?;
+        let (primary, now) = (slot.process()?, slot.clock(now).monotonic);
+        let obstacle = if primary.is_erased() {
+            Obstacle::DiskErased
+        } else if primary.lease(now) == Lease::Expired {
+            Obstacle::LeaseExpired
+        } else if primary.backups_in_touch(primary.leadership()?, now) < usize::from(primary.config().least_in_touch) {
+            Obstacle::TooFewBackups
+        } else {
+            return None;
+        };
+        Some(Statement::LeaderBlocked(node, obstacle))
     }
 }
 

@@ -26,8 +26,8 @@ pub enum Statement {
     State(ClusterState),
     /// Half of a Raft cluster's nodes or more are down.
     NoMajorityRunning,
-    /// The only primary rejects writes: its lease has expired, or else it has heard from too few backups.
-    PrimaryRejects { node: NodeId, is_fenced: bool },
+    /// The newest leader or primary is running, but takes no writes.
+    LeaderBlocked(NodeId, Obstacle),
     /// Links are cut, but the running nodes still reach each other.
     HowToPartition,
     /// Cutting this one link would partition the network.
@@ -141,6 +141,16 @@ pub enum Activity {
     Adds(u32),
     Writes,
     Reads,
+}
+
+/// Why a leader takes no writes.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Obstacle {
+    LeaseExpired,
+    TooFewBackups,
+    DiskErased,
+    /// The lease of an earlier term may still be valid.
+    PreviousLease,
 }
 
 /// The least time that a commit takes from the leader to the replica that a client reads.
@@ -264,6 +274,7 @@ impl Statement {
                 | Self::ClientLinkUnreliable(..)
                 | Self::LogsNotApplied(_)
                 | Self::LogsForked
+                | Self::LeaderBlocked(_, Obstacle::DiskErased | Obstacle::PreviousLease)
         )
     }
 }

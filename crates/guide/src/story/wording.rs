@@ -14,7 +14,7 @@ use netsplit_view::text::describe::{Names, format_duration, list, with_key_label
 use netsplit_view::trace::index::OperationSpan;
 
 use super::panel::{StoryPanel, fits};
-use super::statement::{Activity, Statement};
+use super::statement::{Activity, Obstacle, Statement};
 
 const LOGS_FORKED: &str = "After a wipe, nodes disagreed on what was committed, so nothing is guaranteed any more.";
 
@@ -79,7 +79,7 @@ impl<'a> Wording<'a> {
             Statement::EmptyReplicas(nodes) => empty_replicas(*nodes),
             Statement::State(state) => Words::headline(&state.to_string()),
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
-            Statement::PrimaryRejects { node, is_fenced } => primary_rejects(*node, *is_fenced),
+            Statement::LeaderBlocked(node, obstacle) => leader_blocked(*node, *obstacle),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
             Statement::UnreliableLink(one, other) => partitions::unreliable_link(*one, *other),
@@ -222,9 +222,14 @@ fn removed(node: NodeId, voters: usize) -> Words {
     Words::headline(&format!("{node} is removed, so a quorum is now {} of {voters}.", voters / 2 + 1))
 }
 
-fn primary_rejects(node: NodeId, is_fenced: bool) -> Words {
-    let why = if is_fenced { "couldn’t renew its lease" } else { "has heard from too few backups lately" };
-    Words::detail(&format!("{node} {why}, so it rejects writes."))
+fn leader_blocked(node: NodeId, obstacle: Obstacle) -> Words {
+    let why = match obstacle {
+        Obstacle::LeaseExpired => "couldn’t renew its lease, so it rejects writes",
+        Obstacle::TooFewBackups => "has heard from too few backups lately, so it rejects writes",
+        Obstacle::DiskErased => "has lost its data, so it rejects every request",
+        Obstacle::PreviousLease => "takes no writes until the previous lease has expired",
+    };
+    Words::detail(&format!("{node} {why}."))
 }
 
 fn empty_replicas(nodes: NodeSet) -> Words {

@@ -218,7 +218,7 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
         | Statement::NoSideHasQuorum { .. }
         | Statement::ClassInPartition(_, InPartition::NoQuorum) => !now(all),
         // A backup that is back may be about to end that.
-        Statement::PrimaryRejects { .. } if truth.running().len() == 1 => !now(all),
+        Statement::LeaderBlocked(..) if truth.running().len() == 1 && truth.all().len() > 1 => !now(all),
         Statement::NoSideCanElect { .. } => !Trial::new(page).settled().acknowledges(all),
         Statement::MajorityCommits { .. }
         | Statement::ClassInPartition(_, InPartition::MinorityWaits | InPartition::OnlyMajorityCommits) => {

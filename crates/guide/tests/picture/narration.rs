@@ -2,7 +2,7 @@
 //! doesn't compile until it has a rule.
 
 use netsplit_guide::story::ClusterState;
-use netsplit_guide::story::statement::{Activity, Recovery, ReplicationLag, Rivals, Statement};
+use netsplit_guide::story::statement::{Activity, Obstacle, Recovery, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::Class;
@@ -107,7 +107,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
-        Statement::PrimaryRejects { node, is_fenced } => truth.holds_lease(*node) == Some(!is_fenced),
+        Statement::LeaderBlocked(node, obstacle) => is_blocked(page, *node, *obstacle),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
         Statement::UnreliableLink(one, other) => truth.any_direction(*one, *other, is_unreliable),
@@ -166,6 +166,15 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::WriteLost { write, total, .. } => heals::lost(page, *write, false) && is_total(page, *total),
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
+    }
+}
+
+fn is_blocked(page: &Page<'_>, node: NodeId, obstacle: Obstacle) -> bool {
+    match obstacle {
+        Obstacle::LeaseExpired => page.truth.holds_lease(node) == Some(false),
+        Obstacle::TooFewBackups => page.truth.holds_lease(node) == Some(true),
+        Obstacle::DiskErased => page.truth.is_erased(node) && page.has_wiped_disk(),
+        Obstacle::PreviousLease => page.truth.awaits_lease(node),
     }
 }
 

@@ -366,3 +366,18 @@ fn a_node_that_stops_itself_is_down_on_the_timeline() {
         expect_no_contradiction(&[database("cockroachdb"), SkewClock(0, true), SkewClock(0, true), Watch(80)]);
     assert!(checks.has_seen("the timeline knows that a node is down"));
 }
+
+#[test]
+fn a_node_that_has_stopped_itself_can_be_restarted() {
+    use Action::{SkewClock, ToggleCrash, Watch};
+    let stop = [database("cockroachdb"), SkewClock(0, true), SkewClock(0, true), Watch(80)];
+    let repair = [SkewClock(0, false), SkewClock(0, false), ToggleCrash(0), Watch(10)];
+    let (visitor, _) = expect_no_contradiction(&[stop, repair].concat());
+    assert!(visitor.frame().nodes[0].is_running());
+}
+
+#[test]
+fn a_new_leader_is_said_to_wait_for_the_previous_lease() {
+    let (_, checks) = expect_no_contradiction(&[database("spanner"), Action::CutForMe, Action::Watch(120)]);
+    assert!(checks.has_seen("LeaderBlocked"));
+}

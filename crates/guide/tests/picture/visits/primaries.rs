@@ -28,7 +28,7 @@ fn a_primary_whose_backups_are_down_says_why_it_rejects_writes() {
     use Action::{ToggleCrash, Watch};
     for id in ["postgresql", "redis-min-replicas"] {
         let (_, checks) = expect_no_contradiction(&[database(id), ToggleCrash(1), ToggleCrash(2), Watch(80)]);
-        assert!(checks.has_seen("PrimaryRejects"), "{id}");
+        assert!(checks.has_seen("LeaderBlocked"), "{id}");
     }
 }
 
