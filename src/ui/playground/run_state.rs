@@ -292,7 +292,9 @@ impl RunState {
         self.selected.set(None);
         self.hovered.set(None);
         self.recent_move.set(None);
-        self.announcement.set(String::new());
+        if self.is_home.get_untracked() {
+            self.announcement.set(String::new());
+        }
         self.publish_change();
     }
 

@@ -11,7 +11,7 @@ use netsplit_view::playback::caption::{Caption, CaptionSubject, Rank, for_event}
 use netsplit_view::stage::client_cards::{is_stale_read, is_still_served, lost_writes, lost_writes_since};
 use netsplit_view::stage::membership;
 use netsplit_view::text::describe::Names;
-use netsplit_view::trace::index::{KeyEventKind, OperationSpan, TracePoint};
+use netsplit_view::trace::index::{KeyEventKind, OperationSpan, ReplicaEvent, TracePoint};
 
 use super::statement::Statement;
 
@@ -115,7 +115,12 @@ impl<'a> StoryNarrator<'a> {
         if is_miscounted || (is_about_sides || is_count) && self.has_intervention_after(news, is_count) {
             return false;
         }
-        let bar = news.subject.operation().and_then(|op| self.playback.trace_index().operation(op));
+        // A coordinator may give up long after its client has.
+        let abandoned = self.events_of(news).find_map(|kind| match kind {
+            KeyEventKind::Replica(ReplicaEvent::GaveUp { request, .. }) => Some(request.op),
+            _ => None,
+        });
+        let bar = news.subject.operation().or(abandoned).and_then(|op| self.playback.trace_index().operation(op));
         let Some(bar) = bar.filter(|_| news.rank < Rank::LostWrite) else { return true };
         let has_committed = bar.committed.is_some_and(|it| it.record.0 < self.playback.records_at_cursor());
         if has_committed && self.events_of(news).any(|kind| matches!(kind, KeyEventKind::TooFewAcks { .. })) {

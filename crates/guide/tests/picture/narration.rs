@@ -84,6 +84,9 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        if text.contains("network split in") {
+            checks.expect("a network that has split has several sides", !text.contains("split in 1"), evidence)?;
+        }
         if text.contains("outcome was unknown") {
             let is_right = !text.contains("replicas") || page.truth.leaderless().is_some();
             checks.expect("only a coordinator gives up for lack of replicas", is_right, evidence)?;

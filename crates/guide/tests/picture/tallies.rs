@@ -2,15 +2,17 @@
 
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::NodeStatus;
 use netsplit_view::panels::partition_preview::Forecast;
-use netsplit_view::stage::mechanisms::{TallyState, TallySubject, Tone};
+use netsplit_view::stage::mechanisms::{Tally, TallyState, TallySubject, Tone};
 
 use super::narration::is_calm;
 use super::page::{Checks, Page, Verdict};
 use super::partitions::tally_holds;
+use super::truth::Request;
 
 pub(super) fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let truth = &page.truth;
@@ -142,13 +144,7 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
                 evidence,
             )?;
         }
-        if truth.status(tally.node) == Some(NodeStatus::Paused) {
-            checks.expect("a paused node's tally goes with its request", request.ended.is_none(), evidence)?;
-        }
-        if !tally.has_leader && request.ended.is_some() {
-            let waits = title.starts_with("Stuck") || tally.state == TallyState::Counting;
-            checks.expect("a coordinator doesn't wait for a request that has ended", !waits, evidence)?;
-        }
+        check_waiting(page, tally, request, checks)?;
         if tally.state == TallyState::Stuck {
             checks.expect("a request that is stuck hasn't succeeded", !request.is_acknowledged(), evidence)?;
         }
@@ -168,6 +164,23 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
                 evidence,
             )?;
         }
+    }
+    Ok(())
+}
+
+/// Whether a tally is right about who still waits for its request.
+fn check_waiting(page: &Page<'_>, tally: &Tally, request: &Request, checks: &mut Checks) -> Verdict {
+    let (truth, title, evidence) = (&page.truth, tally.words().0, || format!("{tally:?}"));
+    let replica = truth.world.downcast::<Leaderless>().and_then(|it| it.node(tally.node)?.process());
+    if replica.is_some_and(|it| it.coordinations().any(|it| it.request.op == request.op)) {
+        checks.expect("a coordinator that still waits hasn't given up", !title.contains("Gave up"), evidence)?;
+    }
+    if truth.status(tally.node) == Some(NodeStatus::Paused) {
+        checks.expect("a paused node's tally goes with its request", request.ended.is_none(), evidence)?;
+    }
+    if !tally.has_leader && request.ended.is_some() {
+        let waits = title.starts_with("Stuck") || tally.state == TallyState::Counting;
+        checks.expect("a coordinator doesn't wait for a request that has ended", !waits, evidence)?;
     }
     Ok(())
 }

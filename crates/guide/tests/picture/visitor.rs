@@ -7,6 +7,7 @@ use netsplit_guide::setup::{Change, Controls, Setup, prepare_change};
 use netsplit_guide::story::first_minute::{START_TIME, partition_command, replay_as_available};
 use netsplit_guide::story::statement::Statement;
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryChoice, StoryPanel};
+use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::{KnownSystem, Scenario};
 use netsplit_session::session::{ScenarioRef, Session, link};
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration, SimTime};
@@ -72,14 +73,7 @@ impl Visitor {
             })?,
             Action::PressButton => self.press_button(&frame, checks)?,
             Action::Change(change) => self.change(change, checks)?,
-            Action::Database(index) => {
-                let known = DATABASES[usize::from(*index) % DATABASES.len()].clone();
-                self.change(&Change::Database(Box::new(known.clone())), checks)?;
-                let scenario = self.playback.session().scenario();
-                let (text, nodes) = (Setup::describe_database(scenario, &known), scenario.world.nodes);
-                let is_right = nodes == known.nodes || text.ends_with(&format!("this cluster has {nodes}."));
-                checks.expect("a database's description fits the number of nodes", is_right, || text)?;
-            }
+            Action::Database(index) => self.choose_database(*index, checks)?,
             Action::Quorums(n, r, w) => {
                 if let Controls::Leaderless { .. } = Setup::of(self.playback.session().scenario()).controls {
                     let n = (*n).min(frame.nodes.len() as u8);
@@ -119,6 +113,20 @@ impl Visitor {
         }
         self.observer.check(&self.playback, checks)?;
         self.observer.check_history(&self.playback, checks)
+    }
+
+    fn choose_database(&mut self, index: u8, checks: &mut Checks) -> Verdict {
+        let known = &DATABASES[usize::from(index) % DATABASES.len()];
+        self.change(&Change::Database(Box::new(known.clone())), checks)?;
+        let session = self.playback.session();
+        let (text, nodes) = (Setup::describe_database(session.scenario(), known), session.scenario().world.nodes);
+        let is_right = nodes == known.nodes || text.ends_with(&format!("this cluster has {nodes}."));
+        checks.expect("a database's description fits the number of nodes", is_right, || text)?;
+        let repairs = session.cluster().downcast::<Leaderless>().is_some_and(|it| it.protocol().anti_entropy.is_some());
+        let denial = known.missing.iter().find(|it| it.contains("-entropy") && it.contains("n't modelled"));
+        checks.expect("a repair that runs isn't said to be left out", !repairs || denial.is_none(), || {
+            format!("{denial:?}")
+        })
     }
 
     /// Makes a visit without checking it, for a protocol whose guarantees the rules can't rely on.
@@ -335,7 +343,8 @@ impl Visitor {
 fn cut_off(frame: &StageFrame, size: u8, is_with_them: impl Fn(Endpoint) -> bool) -> Option<Command> {
     let ends = frame.nodes.iter().map(|it| it.id.into()).chain(frame.clients.iter().map(|it| it.id.into()));
     let (one, other) = ends.partition(|end: &Endpoint| end.node().map_or(is_with_them(*end), |it| it.0 <= size));
-    (usize::from(size) < frame.nodes.len()).then_some(Command::Partition { groups: vec![one, other] })
+    let groups: Vec<Vec<Endpoint>> = [one, other].into_iter().filter(|it: &Vec<_>| !it.is_empty()).collect();
+    (usize::from(size) < frame.nodes.len() || groups.len() == 1).then_some(Command::Partition { groups })
 }
 
 fn degrade(from: Endpoint, to: NodeId, fault: LinkFault) -> Command {

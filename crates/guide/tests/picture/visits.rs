@@ -381,3 +381,9 @@ fn a_new_leader_is_said_to_wait_for_the_previous_lease() {
     let (_, checks) = expect_no_contradiction(&[database("spanner"), Action::CutForMe, Action::Watch(120)]);
     assert!(checks.has_seen("LeaderBlocked"));
 }
+
+#[test]
+fn putting_everyone_on_one_side_is_no_split() {
+    let (visitor, _) = expect_no_contradiction(&[Action::Watch(10), Action::CutWithClients(5, true), Action::Watch(2)]);
+    assert!(matches!(&visitor.statements()[0], Statement::Event(it) if it.text.ends_with("put on one side.")));
+}

@@ -31,6 +31,8 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
     let members = suggested_assignments(&run_state.frame.get_untracked());
     let picker = side_picker(members.clone());
     let chosen = members.clone();
+    let places: Vec<RwSignal<usize>> = members.iter().map(|member| member.side).collect();
+    let is_one_side = move || places.windows(2).all(|pair| pair[0].get() == pair[1].get());
     let has_forecast = run_state.with_playback(partition_preview::has_forecast) == Some(true);
     let preview = move || {
         let rules = run_state
@@ -49,7 +51,9 @@ pub(crate) fn PartitionDialog() -> impl IntoView {
             // In a lesson, this may be the answer to the next question.
             {run_state.guided.allowed_tools.read_untracked().is_none().then(|| view! { <ul class="side-outcomes" aria-label="What each side can do">{preview}</ul> })}
         </div>
-        <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>"Partition the network"</button>
+        <button type="button" class="go" on:click=move |_| apply_partition(run_state, &members)>
+            {move || if is_one_side() { "Heal all links" } else { "Partition the network" }}
+        </button>
     }
 }
 
@@ -139,5 +143,5 @@ fn apply_partition(run_state: RunState, members: &[SideAssignment]) {
     };
     let groups: Vec<Vec<Endpoint>> = (0..MAX_SIDES).map(group).filter(|group| !group.is_empty()).collect();
     run_state.dialog.set(None);
-    interventions::partition(run_state, groups);
+    if groups.len() > 1 { interventions::partition(run_state, groups) } else { interventions::heal_all(run_state) }
 }

@@ -72,7 +72,10 @@ impl Wording<'_> {
                 &format!("{who} had counted only {counted}, so it didn’t acknowledge {client}’s {request}."),
             ),
             TallyState::Stuck => Words::new(
-                &headline(format!("No quorum: {needs}"), "waits"),
+                &match tally.has_leader || is_write {
+                    true => headline(format!("No quorum: {needs}"), "waits"),
+                    false => format!("A {request} lacks its quorum of {needed} {nodes}."),
+                },
                 &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
             ),
             TallyState::Reached => {

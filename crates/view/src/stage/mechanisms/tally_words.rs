@@ -137,8 +137,9 @@ impl Tally {
     /// its timeout.
     fn missed_quorum(&self, request: &str, count: &str, quorum: &str) -> (String, String, Tone) {
         let which = if self.is_previous { "an earlier" } else { "the" };
-        let (title, needs) = if self.is_over { ("Gave up", "needed") } else { ("Stuck", "needs") };
-        (format!("{title} at {count}"), format!("{which} {request} {needs} {quorum}"), Tone::Wait)
+        // The client may time out well before the coordinator gives up.
+        let (title, needs) = if self.is_over { ("Got only", "needed") } else { ("Stuck at", "needs") };
+        (format!("{title} {count}"), format!("{which} {request} {needs} {quorum}"), Tone::Wait)
     }
 
     /// The tally as a sentence.

@@ -1,7 +1,9 @@
 //! Decides which messages are labelled on the stage, and how: those of elections, and those of a request that the user
 //! is likely to follow. Routine traffic has no labels.
 
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{OpId, RecordId};
+use netsplit_sim::protocol::Update;
 
 use crate::playback::Playback;
 use crate::stage::nodes::short_operation;
@@ -68,7 +70,13 @@ fn request_label(playback: &Playback, span: &MessageSpan) -> Option<MessageLabel
     let request = request_of(trace_index, span).filter(|request| is_followed(playback, request))?;
     Some(match span.carried_write {
         Some(op) => {
-            let text = format!("{word} {}", short_operation(&request.operation));
+            let rule = playback.session().scenario().system.capabilities().conflict_rule(&request.operation.key);
+            // Without a CRDT, the coordinator does the addition, and the replicas get its result.
+            let is_sum = span.kind == MessageKind::Version
+                && rule != Some(Conflicts::Counter)
+                && matches!(request.operation.update, Update::Add(_));
+            let text =
+                format!("{word} {}", if is_sum { "sum".to_owned() } else { short_operation(&request.operation) });
             MessageLabel { message: span.message, text, tone: LabelTone::Write(op) }
         }
         None => MessageLabel { message: span.message, text: word.to_owned(), tone },

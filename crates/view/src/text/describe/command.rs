@@ -149,6 +149,7 @@ fn describe_partition(groups: &[Vec<Endpoint>], names: &Names<'_>, tense: Tense<
     let side = |group: &Vec<Endpoint>| list(group.iter().map(|&endpoint| names.endpoint(endpoint)));
     let sides: Vec<String> = groups.iter().map(side).collect();
     match (groups, &sides[..]) {
+        (_, [all]) => format!("{all} {} put on one side", tense("are", "were")),
         ([first, _], [one, other]) => {
             let are = if first.len() == 1 { tense("is", "was") } else { tense("are", "were") };
             format!("{one} {are} cut off from {other}")
