@@ -29,7 +29,7 @@ fn a_timestamp_leaves_the_uncertainty_interval_before_the_acknowledgement() {
     );
     assert_eq!(
         (pins(1_102), first(1_102).label),
-        (vec![(TimestampKind::AcknowledgedWrite, -11_000)], "last ok: 100 ms".to_owned())
+        (vec![(TimestampKind::AcknowledgedWrite, -11_000)], "write: 100 ms".to_owned())
     );
 }
 

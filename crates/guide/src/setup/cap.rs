@@ -157,7 +157,7 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
     if is_unfenced || config.reads != ReadRouting::Primary {
         Cap::STALE_READS
     } else if config.shows_unconfirmed {
-        Cap::cp_for_writes("At most one side writes, but reads can see uncommitted data.")
+        Cap::cp_for_writes("At most one side commits, but reads can see uncommitted data.")
     } else {
         Cap::cp("In a partition, at most one primary answers, so no client ever reads stale data.")
     }

@@ -109,7 +109,12 @@ impl Situation<'_> {
         if !loser.is_gone || lost.last() != loser.op.as_ref() {
             lost.clear();
         }
+        let [won, other] = [winner, loser].map(|version| index.operation(version.op?));
+        let is_earlier = won.zip(other).is_some_and(|(won, other)| {
+            won.is_acknowledged() && won.ended.as_ref().is_some_and(|(end, _)| end.record < other.record)
+        });
         LwwMerge {
+            is_skewed: self.frame.has_counter && is_earlier && !is_tie,
             value: winner.value.clone(),
             winner: winner.client.filter(|_| winner.client != loser.client),
             is_tie,

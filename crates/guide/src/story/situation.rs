@@ -89,7 +89,7 @@ impl<'a> Situation<'a> {
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }
 
-    /// Whether a wipe has let the Raft nodes of a shared counter disagree on what was committed.
+    /// Whether the Raft nodes of a shared counter have disagreed on what was committed.
     pub(super) fn has_forked(&self) -> bool {
         self.frame.has_counter && self.playback.trace_index().has_forked(self.playback.records_at_cursor())
     }

@@ -44,7 +44,7 @@ pub enum Statement {
     ClientLinkUnreliable(ClientId, NodeId),
     /// These Raft nodes have restarted with their disks, and have yet to learn how much of their logs is committed.
     LogsNotApplied(NodeSet),
-    /// After a wipe, Raft nodes have disagreed on what was committed.
+    /// After a wipe or through a deliberate bug, Raft nodes have disagreed on what was committed.
     LogsForked,
     /// This node has a long queue, or several nodes have. The flag says whether it is the leader.
     Overloaded(Option<(NodeId, bool)>),
@@ -208,6 +208,8 @@ pub struct LwwMerge {
     pub value: String,
     /// The client whose write has won, if it isn't also the loser.
     pub winner: Option<ClientId>,
+    /// Whether the winning add had been acknowledged before the losing one began, which only clock skew explains.
+    pub is_skewed: bool,
     /// Whether the timestamps are equal.
     pub is_tie: bool,
     /// Whether every replica holds the value.

@@ -16,8 +16,6 @@ use netsplit_view::trace::index::OperationSpan;
 use super::panel::{StoryPanel, fits};
 use super::statement::{Activity, Obstacle, Statement};
 
-const LOGS_FORKED: &str = "After a wipe, nodes disagreed on what was committed, so nothing is guaranteed any more.";
-
 /// A statement's part of the headline, of the line under it, and of what a phone shows in that line's place. Any of
 /// them may be empty.
 #[derive(Default)]
@@ -88,7 +86,7 @@ impl<'a> Wording<'a> {
             Statement::ClientLinkCut(client, node) => self.client_link(*client, *node, "is cut"),
             Statement::ClientLinkUnreliable(client, node) => self.client_link(*client, *node, partitions::UNRELIABLE),
             Statement::LogsNotApplied(nodes) => logs_not_applied(*nodes),
-            Statement::LogsForked => Words::detail(LOGS_FORKED).with_gist("After the wipe, nothing is guaranteed."),
+            Statement::LogsForked => self.logs_forked(),
             Statement::Overloaded(node) => overloaded(*node),
             Statement::LockHeldTwice(holders) => Words::new("The lock seems to have more than one holder.", holders),
             Statement::Quorum { tally, client, is_at_leader } => self.quorum(tally, *client, *is_at_leader),
@@ -140,6 +138,12 @@ impl<'a> Wording<'a> {
             Statement::RequestsFailed { client, count, timed_out } => self.requests_failed(*client, *count, *timed_out),
             Statement::StaleRead { read, count } => self.stale_read(*read, *count),
         }
+    }
+
+    fn logs_forked(&self) -> Words {
+        let cause = if self.scenario().system.switched_off().is_empty() { "After a wipe" } else { "In this run" };
+        Words::detail(&format!("{cause}, nodes disagreed on what was committed, so nothing is guaranteed any more."))
+            .with_gist(&format!("{cause}, nothing is guaranteed."))
     }
 
     fn client_cut_off(&self, client: ClientId) -> Words {

@@ -247,6 +247,8 @@ fn comes_true(page: &Page<'_>, statement: &Statement) -> Option<bool> {
             let old = NodeSet::EMPTY.with(rivalry.old);
             match rivalry.kind {
                 RivalryKind::SplitBrain if !rivalry.is_ongoing => return None,
+                // With a deliberate bug, the narration only says what has happened, or could.
+                kind if kind.can_acknowledge() && page.has_bug() => return None,
                 kind if kind.can_acknowledge() => later(old),
                 _ => !now(old),
             }

@@ -22,6 +22,7 @@ pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
     let added = merge.correct_total.zip(truth.counter_start()).map(|(total, start)| total - start);
     merge.lost.iter().all(|op| lost(page, *op, false))
         && is_spread
+        && (!merge.is_skewed || page.has_unusual_machine())
         && (!page.is_free_play || merge.has_earlier_losses || page.score.lost_writes.count <= merge.lost.len())
         && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
 }

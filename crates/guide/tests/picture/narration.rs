@@ -118,7 +118,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::ClientCutOff(client) => !truth.all().iter().any(|it| truth.exchanges_messages(*client, it)),
         Statement::ClientLinkCut(client, node) => truth.any_direction(*client, *node, is_cut),
         Statement::ClientLinkUnreliable(client, node) => truth.any_direction(*client, *node, is_unreliable),
-        Statement::LogsForked => page.has_wiped_disk() && truth.leaderless().is_none(),
+        Statement::LogsForked => (page.has_wiped_disk() || page.has_bug()) && truth.leaderless().is_none(),
         Statement::LogsNotApplied(nodes) => nodes.iter().all(|it| awaits_commit_index(page, it)),
         Statement::Overloaded(_) => page.frame.nodes.iter().any(|node| node.queued > 0),
         Statement::LockHeldTwice(_) => page.frame.lock.is_some(),
@@ -256,6 +256,7 @@ fn rivals_hold(page: &Page<'_>, rivals: &Rivals) -> bool {
         && crowns <= page.truth.all().iter().filter(|node| page.truth.leads_in(*node).is_some()).count()
         && (rivalry.kind != RivalryKind::SplitBrain
             || !page.is_free_play
+            || page.has_bug()
             || page.score.writes_at_risk + page.score.lost_writes.count > 0)
         && (!has_voted_twice || rivalry.old_term == rivalry.new_term && page.has_wiped_disk())
         && (!rivals.has_writes_at_risk || page.score.writes_at_risk > 0)

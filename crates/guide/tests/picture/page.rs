@@ -92,6 +92,11 @@ impl Page<'_> {
         session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
     }
 
+    /// Whether one of the protocol's rules is switched off.
+    pub(super) fn has_bug(&self) -> bool {
+        !self.playback.session().scenario().system.switched_off().is_empty()
+    }
+
     /// Whether `quorum` is the least majority of `voters`, and some node knows so many. In a script, some may not vote.
     pub(super) fn is_majority(&self, quorum: u8, voters: u8) -> bool {
         let (voting, nodes) = (usize::from(voters), self.truth.all().len());

@@ -174,5 +174,5 @@ pub(super) fn rivalry_holds(page: &Page<'_>, rivalry: &Rivalry) -> bool {
         page.is_free_play && page.playback.session().scenario().system.as_raft().is_some() && !page.has_wiped_disk();
     let is_crowned = page.frame.node(rivalry.old).is_some_and(|node| node.role == DisplayRole::Leader);
     let has_badge = !page.is_free_play || rivalry.kind != RivalryKind::Zombie || !is_crowned;
-    both_lead && is_replaced && has_badge && (!is_raft || rivalry.kind == RivalryKind::Zombie)
+    both_lead && is_replaced && has_badge && (!is_raft || page.has_bug() || rivalry.kind == RivalryKind::Zombie)
 }

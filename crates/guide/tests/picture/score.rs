@@ -60,7 +60,18 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     }
     let Some(start) = page.truth.counter_start() else { return Ok(()) };
     let lost_sum = requests.iter().filter(|it| lost(it)).map(Request::amount).sum::<i64>();
+    if page.has_bug() && page.playback.session().scenario().system.as_raft().is_some() && lost_sum > 0 {
+        let most = Value::Int(start + page.truth.added().1 - lost_sum);
+        checks.expect(
+            "no Raft node counts a lost add",
+            page.truth.held().concat().iter().all(|it| *it <= most),
+            evidence,
+        )?;
+    }
     check_reads(page, start, lost_sum, checks)?;
+    if score.has_uncounted_losses {
+        return Ok(());
+    }
     check_total(page, start + page.truth.added().0 - lost_sum, checks)
 }
 
@@ -253,6 +264,7 @@ pub(super) fn check_promises(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     }
     if let Controls::Backup { fencing: Some(true), waits_for, .. } = setup.controls
         && !page.has_wiped_disk()
+        && !page.has_bug()
     {
         let is_split = page.frame.mechanisms.rivalry.is_some_and(|it| it.kind == RivalryKind::SplitBrain);
         checks.expect("fencing prevents split brain", !is_split, evidence)?;

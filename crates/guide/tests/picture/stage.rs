@@ -109,7 +109,7 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         }
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
             let has_more = page.truth.world.observation(node.id).is_some_and(|it| it.last_index > it.applied_index);
-            checks.expect("a ring means entries that aren't applied", has_more, evidence)?;
+            checks.expect("a ring means entries that aren't applied", has_more || page.has_bug(), evidence)?;
         }
         if node.disc.pending_hue.is_some() && page.playback.session().scenario().system.as_raft().is_some() {
             let mut adds = page.truth.requests.iter().filter(|it| it.is_add());

@@ -171,6 +171,13 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
 /// Whether a tally is right about who still waits for its request.
 fn check_waiting(page: &Page<'_>, tally: &Tally, request: &Request, checks: &mut Checks) -> Verdict {
     let (truth, title, evidence) = (&page.truth, tally.words().0, || format!("{tally:?}"));
+    if tally.is_acknowledged && tally.is_short() {
+        checks.expect(
+            "a fenced primary isn't shown acknowledging alone",
+            truth.holds_lease(tally.node) != Some(false),
+            evidence,
+        )?;
+    }
     let replica = truth.world.downcast::<Leaderless>().and_then(|it| it.node(tally.node)?.process());
     if replica.is_some_and(|it| it.coordinations().any(|it| it.request.op == request.op)) {
         checks.expect("a coordinator that still waits hasn't given up", !title.contains("Gave up"), evidence)?;

@@ -2,7 +2,7 @@
 
 use std::sync::{Arc, LazyLock};
 
-use netsplit_guide::settings::{InputKind, SettingField, prepare_rerun, sections};
+use netsplit_guide::settings::{InputKind, SettingField, prepare_rerun};
 use netsplit_guide::setup::{Change, Controls, Setup, prepare_change};
 use netsplit_guide::story::first_minute::{START_TIME, partition_command, replay_as_available};
 use netsplit_guide::story::statement::Statement;
@@ -103,16 +103,22 @@ impl Visitor {
             Action::Undo => drop(self.playback.undo()),
             _ => {
                 if let Some(command) = self.command_for(action, &frame) {
-                    self.playback.apply(&command).expect("the page only makes valid commands");
-                    if let Command::Restart(node) = command {
-                        let is_up = self.frame().node(node).is_some_and(|it| it.is_running());
-                        checks.expect("a node that is restarted runs", is_up, || node.to_string())?;
-                    }
+                    self.apply(&command, checks)?;
                 }
             }
         }
         self.observer.check(&self.playback, checks)?;
         self.observer.check_history(&self.playback, checks)
+    }
+
+    fn apply(&mut self, command: &Command, checks: &mut Checks) -> Verdict {
+        let restart = if let Command::Restart(node) = *command { Some((node, self.score())) } else { None };
+        self.playback.apply(command).expect("the page only makes valid commands");
+        let Some((node, before)) = restart else { return Ok(()) };
+        let is_up = self.frame().node(node).is_some_and(|it| it.is_running());
+        checks.expect("a node that is restarted runs", is_up, || node.to_string())?;
+        let is_final = self.score().lost_writes.count >= before.lost_writes.count;
+        checks.expect("a restart brings back no lost write", is_final, || format!("{before:?}"))
     }
 
     fn choose_database(&mut self, index: u8, checks: &mut Checks) -> Verdict {
@@ -146,7 +152,7 @@ impl Visitor {
         StoryPanel::at_cursor(&self.playback, &self.frame(), Audience::Driver).statements
     }
 
-    /// Every way to change one switch or choice of All settings.
+    /// Every way to change one switch or choice of All settings, including the deliberate bugs.
     pub(super) fn other_settings(&self) -> Vec<Action> {
         let scenario = self.playback.session().scenario();
         let changes = |field: SettingField| {
@@ -160,7 +166,7 @@ impl Visitor {
                 .filter(move |it| *it != field.get(scenario))
                 .map(move |it| Action::Setting(field.name(), it))
         };
-        sections(&scenario.system).into_iter().flat_map(|(_, fields)| fields).flat_map(changes).collect()
+        SettingField::all(&scenario.system).flat_map(changes).collect()
     }
 
     /// The colour of each node's strand just before the playhead.

@@ -8,6 +8,8 @@ pub use stale_share::expected_stale_percent;
 
 use std::collections::BTreeSet;
 
+use netsplit_protocols::leaderless::node::Break;
+use netsplit_session::lesson::System;
 use netsplit_sim::base::{OpId, SimDuration, SimTime};
 use netsplit_sim::protocol::Value;
 use netsplit_sim::sim::{Command, Outcome};
@@ -61,6 +63,8 @@ pub struct Score {
     pub waiting: usize,
     pub stale_reads: Incidents,
     pub lost_writes: Incidents,
+    /// Whether more may be lost. A deliberate bug lets replicas overwrite versions, and the trace doesn't say which.
+    pub has_uncounted_losses: bool,
     /// The writes that a deposed primary acknowledged and its successor lacks, and those that one replica has discarded
     /// while another still serves them.
     pub writes_at_risk: usize,
@@ -115,6 +119,8 @@ impl Score {
         for write in readings.violations.lost_writes.iter().chain(discarded) {
             score.lost_writes.add(write.at, write.op, since);
         }
+        score.has_uncounted_losses = matches!(&playback.session().scenario().system, System::Leaderless(it)
+            if it.breaks(Break::LastArrivalWins) || it.breaks(Break::RepairOverwrites));
         score.writes_at_risk = readings.writes_at_risk;
         score.verdict = match &readings.consistency.verdict {
             LinearizabilityResult::NoOperations => Verdict::NoRequests,

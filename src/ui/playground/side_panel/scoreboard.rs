@@ -61,7 +61,10 @@ fn figures(run_state: RunState, score: Memo<Score>) -> AnyView {
         <div class="score-figures">
             {part("tone-wait", |it| (format!("{} of {}", it.answered, it.ended()), "Requests\nanswered", it.unanswered.latest))}
             {part("tone-bad", |it| (it.stale_reads.count.to_string(), "Stale\nreads", it.stale_reads.latest))}
-            {part("tone-bad", |it| (it.lost_writes.count.to_string(), "Lost\nwrites", it.lost_writes.latest))}
+            {part("tone-bad", |it| {
+                let count = if it.has_uncounted_losses { "?".to_owned() } else { it.lost_writes.count.to_string() };
+                (count, "Lost\nwrites", it.lost_writes.latest)
+            })}
             {part("", |it| {
                 let latency = it.latency.map_or_else(|| "– ms".to_owned(), format_duration);
                 (latency, if it.is_mean { "Mean\nlatency" } else { "Median\nlatency" }, None)

@@ -108,6 +108,8 @@ impl<'a> Wording<'a> {
             Update::Write(value) if is_still_served => format!("{who}’s {thing} {value} lost to a later timestamp."),
             Update::Write(value) => format!("{who}’s acknowledged {thing} {value} is gone."),
             Update::Add(amount) if is_still_served => format!("{who}’s acknowledged {amount:+} is at risk."),
+            // One client's adds all look alike, and its card may show a newer one.
+            Update::Add(amount) if total > 0 => format!("An acknowledged {amount:+} from {who} is gone."),
             Update::Add(amount) => format!("{who}’s acknowledged {amount:+} is gone."),
             Update::Exclude(what) if how == LossKind::Undone => {
                 format!("{who} removed the {}, but it is back.", unquoted(what))

@@ -44,10 +44,12 @@ pub(super) fn highest_wins(value: &str) -> Words {
 
 impl Wording<'_> {
     pub(super) fn lww_merge(&self, merge: &LwwMerge) -> Words {
-        const HEADLINE: &str = "LWW merge: the last writer wins.";
+        let general =
+            if merge.is_skewed { "LWW merge: the later timestamp wins." } else { "LWW merge: the last writer wins." };
         let value = quoted(&merge.value);
         let won = match merge.winner.map(|client| self.name(client)) {
             _ if merge.is_tie => format!("The timestamps are equal, and the {value} wins the tie on every replica."),
+            _ if merge.is_skewed => format!("The {value} is older, but clock skew gave it the later timestamp."),
             Some(name) if merge.is_everywhere => {
                 format!("{name}’s timestamp is later, so every replica keeps {} {value}.", possessive(&name))
             }
@@ -61,7 +63,7 @@ impl Wording<'_> {
             Some(name) => format!("{name}’s timestamp is later, so {} {value} wins.", possessive(&name)),
             None => format!("The {value} has the later timestamp, so it wins."),
         };
-        let Some(last) = merge.lost.last().map(|op| self.request(*op)) else { return Words::new(HEADLINE, &won) };
+        let Some(last) = merge.lost.last().map(|op| self.request(*op)) else { return Words::new(general, &won) };
         let which = if merge.has_earlier_losses { "more" } else { "acknowledged" };
         let (what, named) = match merge.lost.len() {
             count @ 2.. if matches!(last.operation.update, Update::Add(_)) => (
@@ -82,7 +84,7 @@ impl Wording<'_> {
         };
         // The first minute ends with its lost write.
         Words::new(
-            &if is_home(&self.scenario().id) { headline_or(named, HEADLINE) } else { HEADLINE.to_owned() },
+            &if is_home(&self.scenario().id) { headline_or(named, general) } else { general.to_owned() },
             &detail,
         )
     }

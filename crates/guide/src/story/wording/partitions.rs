@@ -89,13 +89,15 @@ impl Wording<'_> {
             ..3 => of_two,
             _ => format!("{} nodes each claim to be the {role}.", number_word(crowns)),
         };
+        let is_unpredictable = self.scenario().counter.is_some() && !system.switched_off().is_empty();
         match rivalry.kind {
             _ if has_voted_twice => Words::new(
                 &headline(format!("{old} and {new} both claim to lead {term}.")),
                 "A wiped node forgot its vote and voted again. The protocol’s guarantees no longer hold.",
             ),
-            RivalryKind::SplitBrain if may_have_losses && !has_primary => Words::new(
-                &headline("Split brain: two leaders, two histories.".to_owned()),
+            // With a deliberate bug, the newer history needn't win.
+            RivalryKind::SplitBrain if may_have_losses && !has_primary || is_unpredictable => Words::new(
+                &headline(format!("Split brain: two {roles}, two histories.")),
                 &format!("{old} and {new} have each acknowledged writes that the other lacks."),
             ),
             RivalryKind::SplitBrain => {

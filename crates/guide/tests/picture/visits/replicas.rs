@@ -218,3 +218,22 @@ fn an_owner_with_overlapping_quorums_is_not_said_to_serve_stale_reads() {
     let (_, checks) = expect_no_contradiction(&[database("pnuts"), Action::Quorums(3, 2, 3)]);
     assert!(checks.has_seen("an owner's overlapping quorums aren't called stale"));
 }
+
+#[test]
+fn an_add_on_a_crashed_replica_is_only_at_risk() {
+    use Action::{HealAll, Isolate, ToggleCrash, Watch};
+    let merge = [
+        quiet_partition(Conflicts::LastWriterWins),
+        adds(&[(1, 5), (0, 1)]),
+        vec![ToggleCrash(4), HealAll, Watch(30), Watch(30)],
+    ]
+    .concat();
+    for (then, expected) in [
+        (vec![], (0, 1)),
+        (vec![Isolate(4), ToggleCrash(4)], (0, 1)),
+        (vec![ToggleCrash(4), Watch(40), Watch(40)], (1, 0)),
+    ] {
+        let score = expect_no_contradiction(&[merge.clone(), then].concat()).0.score();
+        assert_eq!((score.lost_writes.count, score.writes_at_risk), expected);
+    }
+}

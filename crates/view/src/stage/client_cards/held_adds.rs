@@ -1,15 +1,14 @@
-//! Finds adds that the cluster has given up on, although a running node still counts them. They are at risk, and not yet
+//! Finds adds that the cluster has given up on, although a node still counts them. They are at risk, and not yet
 //! lost.
 
 use netsplit_check::Facts;
 use netsplit_protocols::backup::node::{Backup, Entry, ReadRouting};
-use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_protocols::leaderless::node::{Leaderless, Versions};
 use netsplit_sim::base::{NodeId, SharedVec};
 use netsplit_sim::sim::NodeSlot;
 
 use crate::family::backup::newest_primary;
 use crate::playback::Playback;
-use crate::stage::held_sums::adds_held_by;
 use crate::trace::index::{AppliedAdd, OperationSpan, plain_versions};
 
 /// How many of a log's last entries are searched. A log that has diverged hardly grows.
@@ -29,11 +28,20 @@ fn is_in_a_fork(playback: &Playback, add: &OperationSpan) -> bool {
         && playback.trace_index().held_adds(playback.records_at_cursor()).any(|held| held == (add.op, None))
 }
 
+/// What each leaderless replica holds of an add's key. One that is down counts too, because a client may build on its
+/// version after the restart.
+fn held_versions<'a>(playback: &'a Playback, add: &'a OperationSpan) -> impl Iterator<Item = &'a Versions> {
+    let replicas = playback.session().cluster().downcast::<Leaderless>().into_iter().flat_map(|world| world.nodes());
+    let held = replicas.filter_map(|(_, slot)| match slot.process() {
+        Some(replica) => replica.versions(&add.operation.key),
+        None => slot.disk().durable().cells.get(&add.operation.key),
+    });
+    held.map(plain_versions)
+}
+
 /// Whether a leaderless replica holds a sibling that includes the add.
 fn is_in_a_sibling(playback: &Playback, add: &OperationSpan) -> bool {
-    let replicas = playback.session().cluster().downcast::<Leaderless>().into_iter().flat_map(|world| world.nodes());
-    let mut held = replicas.filter_map(|(_, slot)| slot.process()?.versions(&add.operation.key));
-    held.any(|versions| playback.trace_index().has_sibling_with(plain_versions(versions), add))
+    held_versions(playback, add).any(|versions| playback.trace_index().has_sibling_with(versions, add))
 }
 
 /// Whether a node has the add in its log, in a cluster whose backups serve reads. A crashed node counts while it is cut off
@@ -54,8 +62,10 @@ fn is_in_a_log(playback: &Playback, add: &OperationSpan) -> bool {
 /// Whether a replica holds an LWW version that includes the add.
 fn is_in_a_later_sum(playback: &Playback, add: &OperationSpan) -> bool {
     let later = later_sums(playback, add);
-    let holds = |node: NodeId| adds_held_by(playback, node).into_iter().flatten().any(|it| later.contains(&it));
-    !later.is_empty() && playback.session().cluster().nodes().into_iter().any(holds)
+    held_versions(playback, add).any(|versions| {
+        let Versions::Lww(register) = versions else { return false };
+        later.iter().any(|sum| sum.result().1 == register.newest().map(|it| it.stamp))
+    })
 }
 
 /// Under LWW, the add itself and the later ones whose sums include it.

@@ -100,6 +100,7 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
     });
     let discarded = deposed.loss.and_then(|loss| loss.entries.first()).map(|it| (it.entry.index, it.entry.term));
     let was_committed = now.index.commits().iter().any(|it| Some((it.index, it.term)) == discarded);
+    let has_bug = !now.playback.session().scenario().system.switched_off().is_empty();
     Some(StepDown {
         node,
         old_term: deposed.old_term,
@@ -108,7 +109,7 @@ pub(super) fn find_step_down(now: &Now<'_>) -> Option<StepDown> {
         sender: deposed.sender.filter(|_| beat == Beat::StepsDown).unwrap_or(leader),
         beat,
         has_conflict: differs || logs.is_some(),
-        may_lose_commits: was_committed || now.has_forked(),
+        may_lose_commits: was_committed || now.has_forked() || has_bug,
         logs,
     })
 }

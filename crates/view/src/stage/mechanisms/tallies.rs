@@ -106,8 +106,12 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     let has_stopped = |node| {
         Some(node) == stopped || view.is_fenced(node) || writes_alone && !view.superseded_leader(node).can_acknowledge()
     };
-    let is_moot =
-        |round: &QuorumRound| round.needed == 1 && (has_stopped(round.node) || awaits_in_sync_set(now, round.node));
+    let is_moot = |round: &QuorumRound| match round.needed {
+        1 => has_stopped(round.node) || awaits_in_sync_set(now, round.node),
+        _ => {
+            view.is_fenced(round.node) && round_tally(now, round).is_some_and(|it| it.is_acknowledged && it.is_short())
+        }
+    };
     let rounds: Vec<&QuorumRound> =
         all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect();
     let (mut tallies, mut tags) = (Vec::new(), Vec::new());

@@ -1,5 +1,5 @@
-//! Follows Raft nodes after wipes have let them disagree on what was committed. A write that the leader lacks isn't lost
-//! then while another node has it: that node may be elected, and it never undoes what it has applied.
+//! Follows Raft nodes after a wipe or a deliberate bug has let them disagree on what was committed. A write that the leader
+//! lacks isn't lost then while another node has it: that node may be elected, and it never undoes what it has applied.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -50,6 +50,13 @@ impl Indexer {
         }
     }
 
+    /// Records a fork if a Raft node has applied the entry from which it truncates its log.
+    pub(super) fn check_truncation(&self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
+        if !self.is_primary_backup && first <= self.nodes[node.slot()].applied.index {
+            tables.fork.get_or_insert(when);
+        }
+    }
+
     /// The requests in each node's log and state machine.
     fn held_requests(&self) -> impl Iterator<Item = OpId> {
         self.nodes.iter().flat_map(|state| {
@@ -82,7 +89,7 @@ impl Indexer {
 
     /// Updates which of the writes that were dropped or stranded some node still has, in its log or its state machine.
     pub(super) fn track_forked_writes(&self, when: TracePoint, tables: &mut Tables) {
-        if !self.has_wiped_disk || self.is_primary_backup || self.latest_leader.is_none() {
+        if !(self.has_wiped_disk || tables.fork.is_some()) || self.is_primary_backup || self.latest_leader.is_none() {
             return;
         }
         let mut held = BTreeSet::new();

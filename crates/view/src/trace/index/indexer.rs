@@ -178,7 +178,7 @@ impl Indexer {
             Kind::Ended { op, outcome } => {
                 on_operation_ended(op, outcome.clone(), when, tables);
                 self.replicas.record_sibling_read(op, when, tables);
-                self.replicas.track_held_adds(op, self.faults.down, when, tables);
+                self.replicas.track_held_adds(op, when, tables);
                 self.find_late_stranded_write(op, when, tables);
                 self.record_forked_read(op, when, tables);
                 if let Some(more) =

@@ -219,6 +219,7 @@ impl Indexer {
     /// Drops the entries from index `first` on from a node's reconstructed log, and records them as lost.
     fn on_truncated(&mut self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
         self.promote_to_foreground(when, tables);
+        self.check_truncation(node, first, when, tables);
         let dropped = self.node(node).log.truncate(first);
         self.record_backup_sum(node, when, tables);
         if dropped.is_empty() {
