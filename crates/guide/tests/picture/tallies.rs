@@ -171,7 +171,7 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
 /// Whether a tally is right about who still waits for its request.
 fn check_waiting(page: &Page<'_>, tally: &Tally, request: &Request, checks: &mut Checks) -> Verdict {
     let (truth, title, evidence) = (&page.truth, tally.words().0, || format!("{tally:?}"));
-    if tally.is_acknowledged && tally.is_short() {
+    if (tally.is_acknowledged || tally.state == TallyState::Reached) && tally.is_short() {
         checks.expect(
             "a fenced primary isn't shown acknowledging alone",
             truth.holds_lease(tally.node) != Some(false),

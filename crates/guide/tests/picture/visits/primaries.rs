@@ -40,3 +40,17 @@ fn writes_are_not_said_to_go_on_where_no_client_is() {
     assert!(visitor.frame().mechanisms.rivalry.is_some(), "the majority has a new primary");
     assert!(checks.has_seen("a class does what it is said to"));
 }
+
+#[test]
+fn a_fenced_source_no_longer_shows_that_it_fell_back_to_asynchronous_replication() {
+    use Action::{Cut, Send, Watch};
+    let (visitor, checks) = expect_no_contradiction(&[
+        database("mysql"),
+        Action::Change(Change::Fencing(true)),
+        Cut(1, 0),
+        Send(0, 1),
+        Watch(70),
+    ]);
+    assert!(checks.has_seen("a fenced primary isn't shown acknowledging alone"));
+    assert!(visitor.frame().mechanisms.tallies.iter().all(|it| !it.words().1.ends_with("with fewer")));
+}

@@ -109,7 +109,8 @@ pub(super) fn find_tallies(now: &Now<'_>, rivalry: Option<Rivalry>) -> (Vec<Tall
     let is_moot = |round: &QuorumRound| match round.needed {
         1 => has_stopped(round.node) || awaits_in_sync_set(now, round.node),
         _ => {
-            view.is_fenced(round.node) && round_tally(now, round).is_some_and(|it| it.is_acknowledged && it.is_short())
+            view.is_fenced(round.node)
+                && round_tally(now, round).is_some_and(|it| it.state == TallyState::Reached && it.is_short())
         }
     };
     let rounds: Vec<&QuorumRound> =
