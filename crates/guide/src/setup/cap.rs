@@ -154,8 +154,10 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
             (false, false) => "Only the primary takes writes, and a restart erases them.",
         });
     }
-    if is_unfenced || config.reads != ReadRouting::Primary {
+    if config.reads != ReadRouting::Primary {
         Cap::STALE_READS
+    } else if is_unfenced {
+        Cap::cp_for_writes("At most one side commits, but an old primary’s reads can be stale.")
     } else if config.shows_unconfirmed {
         Cap::cp_for_writes("At most one side commits, but reads can see uncommitted data.")
     } else {

@@ -19,7 +19,7 @@ use super::first_minute::has_clients_on_both_sides;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 use super::situation::Situation;
 use super::state::ClusterState;
-use super::statement::Statement;
+use super::statement::{Obstacle, Statement};
 
 /// How long the narration waits for an answer on the majority's side before it says that the majority goes on.
 const ANSWER_WAIT: SimDuration = SimDuration::from_secs(2);
@@ -40,6 +40,11 @@ impl Situation<'_> {
     pub(super) fn fenced_failover(&self) -> Option<StoryPanel> {
         let is_fenced = self.frame.mechanisms.rivalry?.kind == RivalryKind::Fenced;
         let panel = self.conflict().filter(|_| is_fenced && !self.frame.sides.is_empty())?;
+        // If the new primary has lost its lease too, the outage is the news.
+        if let Some(blocked @ Statement::LeaderBlocked(_, Obstacle::LeaseExpired)) = self.blocked_leader() {
+            let statements = vec![Statement::State(ClusterState::of(self.frame)), blocked];
+            return Some(StoryPanel { statements, ..panel });
+        }
         Some(self.pacelc_in_partition(panel, false))
     }
 

@@ -84,6 +84,9 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        if text.contains("last read waited") {
+            checks.expect("a failed read is named with its client", text.contains("’s last read"), evidence)?;
+        }
         if text.contains("network split in") {
             checks.expect("a network that has split has several sides", !text.contains("split in 1"), evidence)?;
         }

@@ -7,7 +7,7 @@ use netsplit_session::session::start_world;
 use netsplit_sim::base::{Moment, SimDuration};
 use netsplit_sim::protocol::{OnPartition, Value};
 use netsplit_sim::sim::Command;
-use netsplit_view::panels::scoreboard::Verdict as ScoreVerdict;
+use netsplit_view::panels::scoreboard::{STALE_READ_NOTE, Verdict as ScoreVerdict};
 use netsplit_view::stage::marks::{RoleMark, role_pills};
 use netsplit_view::stage::mechanisms::RivalryKind;
 
@@ -109,6 +109,13 @@ fn check_reads(page: &Page<'_>, start: i64, lost_sum: i64, checks: &mut Checks) 
             (false, true) => (sum + down..=sum + up).contains(value),
         };
         checks.expect("a read is stale if it misses an add", is_right, evidence)?;
+        if is_stale && *value >= sum {
+            checks.expect(
+                "a stale read needn't have missed an acknowledged add",
+                STALE_READ_NOTE.contains("or seen"),
+                evidence,
+            )?;
+        }
         if is_stale && lost_sum > 0 && read.began.1 > page.losses_settled_at && truth.leaderless().is_some() {
             checks.expect("a read that lacks only lost adds isn't stale", *value < sum + up - lost_sum, evidence)?;
         }

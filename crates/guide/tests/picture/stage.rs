@@ -323,6 +323,14 @@ pub(super) fn check_inspector(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = is_zombie == row.role.starts_with("zombie");
         checks.expect("the inspector and the stage name the same zombies", is_right, || format!("{row:?}"))?;
     }
+    for node in page.truth.all().iter().filter(|node| page.truth.holds_lease(*node) == Some(false)) {
+        let disks = page.truth.world.downcast::<Backup>().into_iter().flat_map(|it| it.nodes());
+        let latest = disks.filter_map(|(_, slot)| Some(slot.disk().durable().log.iter_back().next()?.epoch)).max();
+        if latest > page.truth.leads_in(node) && !page.has_wiped_disk() && !page.has_bug() {
+            let is_fenced = pills.iter().any(|pill| pill.node == node && pill.mark == RoleMark::Fenced);
+            checks.expect("a replaced primary without a lease stays fenced", is_fenced, || format!("{pills:?}"))?;
+        }
+    }
     for node in page.truth.all().iter().filter(|node| page.frame.mechanisms.is_fenced(*node)) {
         let sheet = inspect(page.truth.world, page.playback.trace_index(), InspectTarget::Node(node));
         let state = sheet.iter().flat_map(|it| &it.sections).filter(|it| it.title != "What it did lately");

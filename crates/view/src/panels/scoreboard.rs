@@ -23,6 +23,10 @@ use crate::trace::index::{KeyEventKind, OperationSpan};
 /// How long a request is pending before it counts as waiting. Ordinary requests would make the count flicker.
 pub(crate) const NOTICEABLE_WAIT: SimDuration = SimDuration::from_millis(200);
 
+/// What is wrong with a read that counts as stale.
+pub const STALE_READ_NOTE: &str =
+    "This read is stale: it missed a write that had been acknowledged, or seen by another request, before it began.";
+
 /// How often something went wrong.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Incidents {

@@ -170,15 +170,21 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
     shown.side_notes = side_notes::side_notes(&now, &shown);
     if frame.has_counter && seen_by == SeenBy::Observer {
         show_counter(&now, &mut shown);
-        let (hues, zombies) = (siblings::version_hues(&now, &shown), rivalry::zombies(&now, shown.rivalry));
+        let (hues, mut replaced) = (siblings::version_hues(&now, &shown), NodeSet::EMPTY);
+        for leader in rivalry::powerless_leaders(&now, shown.rivalry) {
+            replaced.insert(leader.0);
+            if !shown.superseded.contains(&leader) {
+                shown.superseded.push(leader);
+            }
+        }
         if let Some((client, read)) = shown.sibling_read.as_ref().and_then(|read| siblings::read_siblings(&now, read))
             && let Some(card) = frame.cards.iter_mut().find(|card| card.client == client)
         {
             card.siblings = read;
         }
         let summarize = |frame: &StageFrame| summarize_stage(&frame.nodes, &frame.links, &frame.sides, frame.terms);
-        let before = (shown.step_down.is_some() || !zombies.is_empty()).then(|| summarize(frame));
-        colour_counter(frame, &shown, &hues, zombies);
+        let before = (shown.step_down.is_some() || !replaced.is_empty()).then(|| summarize(frame));
+        colour_counter(frame, &shown, &hues, replaced);
         if let Some(before) = before {
             frame.summary = frame.summary.replacen(&before, &summarize(frame), 1);
         }
@@ -209,10 +215,10 @@ fn show_counter(now: &Now<'_>, shown: &mut Mechanisms) {
 
 /// Gives a leaderless replica the colours of its `versions`, and other nodes that of their side. Draws a leader that is stepping
 /// down as a follower.
-fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hue>], zombies: NodeSet) {
+fn colour_counter(frame: &mut StageFrame, shown: &Mechanisms, versions: &[Vec<Hue>], replaced: NodeSet) {
     let newest = shown.step_down.as_ref().and_then(|step| frame.node(step.leader)?.number);
     for (node, versions) in frame.nodes.iter_mut().zip(versions) {
-        if zombies.contains(node.id) && node.role == DisplayRole::Leader {
+        if replaced.contains(node.id) && node.role == DisplayRole::Leader {
             let label = format!("{}, replaced", node.role_label);
             node.accessible_name = node.accessible_name.replacen(&node.role_label, &label, 1);
             (node.role, node.role_label) = (DisplayRole::StaleLeader, label);

@@ -9,6 +9,7 @@ use leptos::prelude::*;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Key;
 use netsplit_view::panels::inspector::{CausalStep, Inline, InspectorSection, InspectorTable, inspect_as};
+use netsplit_view::panels::scoreboard::STALE_READ_NOTE;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::SeenBy;
 use netsplit_view::stage::mechanisms::Beat;
@@ -98,8 +99,7 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
 fn stale_read_note(run_state: RunState) -> Option<impl IntoView> {
     let Selected::Operation(op) = run_state.selected.get()? else { return None };
     let is_stale = run_state.seen_by.get() == SeenBy::Observer && run_state.anomalous_ops.read().contains(&op);
-    is_stale
-        .then(|| view! { <p>"This read is stale: it missed a write that had been acknowledged before it began."</p> })
+    is_stale.then(|| view! { <p>{STALE_READ_NOTE}</p> })
 }
 
 /// Explains the story's names for keys: the stage's "price" may be `x` to the nodes.

@@ -74,7 +74,7 @@ impl Wording<'_> {
     pub(super) fn read_asked_cut_off_replica(&self, client: ClientId) -> Words {
         let name = self.name(client);
         Words::detail(&format!(
-            "{name}’s side has enough replicas, but the last read waited for one that didn’t reply."
+            "{name}’s last read waited for a replica that didn’t reply, though that side has enough."
         ))
     }
 

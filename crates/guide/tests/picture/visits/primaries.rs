@@ -54,3 +54,16 @@ fn a_fenced_source_no_longer_shows_that_it_fell_back_to_asynchronous_replication
     assert!(checks.has_seen("a fenced primary isn't shown acknowledging alone"));
     assert!(visitor.frame().mechanisms.tallies.iter().all(|it| !it.words().1.ends_with("with fewer")));
 }
+
+#[test]
+fn a_fenced_primary_stays_fenced_after_a_second_failure() {
+    use Action::{Cut, ToggleCrash, Watch};
+    let failover = [database("postgresql"), Action::Change(Change::Nodes(3)), Cut(1, 0), Watch(70)];
+    let new = expect_no_contradiction(&failover).0.frame().mechanisms.rivalry.expect("it has failed over").new;
+    for crashed in [1, 2] {
+        let (visitor, checks) = expect_no_contradiction(&[&failover[..], &[ToggleCrash(crashed), Watch(40)]].concat());
+        let frame = visitor.frame();
+        assert!(frame.mechanisms.is_fenced(frame.nodes[0].id));
+        assert_eq!(checks.has_seen("LeaderBlocked"), usize::from(crashed) != new.slot());
+    }
+}

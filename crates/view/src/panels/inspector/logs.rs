@@ -226,6 +226,9 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
         0 if numbering == Numbering::Offsets && last > end => {
             format!("{leader}’s log lacks {node}’s last {}.", if last == end + 1 { one } else { many })
         }
+        0 if logs.iter().any(|log| log.entries.last().map(|it| it.term) > own.last().map(|it| it.term)) => {
+            format!("{node} considers its log committed, but another node has a newer one.")
+        }
         0 => format!("Every {one} in {node}’s log is committed."),
         1 => format!("{node} is one {one} behind {leader}."),
         count => format!("{node} is {count} {many} behind {leader}, whose log goes on to {}.", numbering.name(end)),

@@ -120,15 +120,14 @@ pub(super) fn superseded_leaders(now: &Now<'_>, rivalry: Option<Rivalry>) -> Vec
     others.map(|node| (node, view.superseded_leader(node))).chain(rivalry.map(|it| (it.old, it.kind))).collect()
 }
 
-/// The leaders that have been replaced and can't acknowledge a write. They stay zombies if their successor, or some of the
-/// nodes that elected it, have crashed since.
-pub(super) fn zombies(now: &Now<'_>, rivalry: Option<Rivalry>) -> NodeSet {
+/// The leaders that have been replaced and can't acknowledge a write. They stay zombies, or fenced, if their
+/// successor or some of the nodes that elected it have crashed since.
+pub(super) fn powerless_leaders(now: &Now<'_>, rivalry: Option<Rivalry>) -> Vec<(NodeId, RivalryKind)> {
     let is_replaced =
         |(term, node): &(u64, NodeId)| elections(now).take_while(|it| it.node != *node).any(|it| it.term > *term);
     let view = view_of(now.playback.session().cluster());
-    let is_zombie = |node: &NodeId| match rivalry {
-        Some(rivalry) if rivalry.old == *node => rivalry.kind == RivalryKind::Zombie,
-        _ => view.superseded_leader(*node) == RivalryKind::Zombie,
-    };
-    now.leaders().filter(is_replaced).map(|(_, node)| node).filter(is_zombie).collect()
+    let kind =
+        |node: NodeId| rivalry.filter(|it| it.old == node).map_or_else(|| view.superseded_leader(node), |it| it.kind);
+    let replaced = now.leaders().filter(is_replaced).map(|(_, node)| (node, kind(node)));
+    replaced.filter(|(_, kind)| !kind.can_acknowledge()).collect()
 }
