@@ -111,6 +111,8 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
         return;
     }
     let (cluster, hue, has_counter) = (playback.session().cluster(), client_hue(client), frame.has_counter);
+    // An add that a partition caught on the other client's side keeps that side's colour.
+    let disc_hue = Some(frame.write_colours.hue_of(op)).filter(|it| has_counter && *it != Hue::Neutral).unwrap_or(hue);
     for node in frame.nodes.iter_mut().filter(|it| it.disc.hue == Hue::Neutral && it.disc.merged_hues.is_none()) {
         let open =
             uncommitted_value(cluster, node.id, &key).filter(|_| !node.disc.is_committed).map(|(value, _)| vec![value]);
@@ -122,7 +124,7 @@ pub(super) fn colour_latest_write(frame: &mut StageFrame, playback: &Playback) {
             && own == value
             && !is_other()
         {
-            (item.hue, node.disc.hue) = (hue, hue);
+            (item.hue, node.disc.hue) = (disc_hue, disc_hue);
         }
     }
     for card in frame.cards.iter_mut().filter(|card| card.client == client && card.hue == Hue::Neutral) {
