@@ -173,6 +173,10 @@ impl StageFrame {
         if let Some(members) = P::membership(world).filter(|_| seen_by == SeenBy::Observer) {
             for node in nodes.iter_mut().filter(|node| node.role != DisplayRole::Storage) {
                 node.is_removed = !members.members().contains(node.id);
+                let is_voter =
+                    || P::voters_known_to(world, NodeSet::EMPTY.with(node.id)).is_some_and(|it| it.contains(node.id));
+                node.is_unaware_of_removal = node.is_removed && is_voter();
+                node.is_removal_pending = node.is_removed && P::is_removal_pending(world, node.id);
                 node.is_learner = members.learners.contains(node.id);
             }
         }

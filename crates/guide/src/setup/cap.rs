@@ -35,6 +35,8 @@ pub struct Cap {
 pub enum BrokenAssumption {
     Disks,
     Clocks,
+    /// A key's only replica orders its writes by a clock, which has been set back.
+    RisingTimestamps,
 }
 
 impl BrokenAssumption {
@@ -43,9 +45,12 @@ impl BrokenAssumption {
     pub fn of(session: &Session) -> Option<Self> {
         let uses_clocks = matches!(session.scenario().system, System::Clocked(_));
         let has_lease = matches!(&session.scenario().system, System::Backup(it) if it.fencing && it.has_failover());
+        let has_one_clock = matches!(&session.scenario().system, System::Leaderless(it)
+            if it.n == 1 && it.conflicts == Conflicts::LastWriterWins && !it.ask_first && !it.one_owner);
         session.active_branch().commands()[..session.applied()].iter().find_map(|(_, command)| match command {
             Command::Wipe(_) => Some(Self::Disks),
             Command::StepWall { .. } | Command::SetDrift { .. } if uses_clocks => Some(Self::Clocks),
+            Command::StepWall { by_us: ..0, .. } if has_one_clock => Some(Self::RisingTimestamps),
             Command::SetDrift { .. } if has_lease => Some(Self::Clocks),
             _ => None,
         })
@@ -76,6 +81,9 @@ impl Cap {
                 "No read is stale as long as nodes keep their disks, but not all of them have."
             }
             Some(BrokenAssumption::Clocks) => "No read is stale as long as all clocks stay within their bound.",
+            Some(BrokenAssumption::RisingTimestamps) => {
+                "Consistent only until the replica’s clock goes back. Then LWW can drop new writes."
+            }
             None => self.explanation,
         }
     }

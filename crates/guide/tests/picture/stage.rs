@@ -320,6 +320,11 @@ pub(super) fn check_inspector(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     let pills = role_pills(&page.frame, false, false, page.truth.world.now().time);
     for row in LogTable::at_cursor(page.playback, &page.frame, NodeId(1)).into_iter().flat_map(|table| table.rows) {
         let is_zombie = pills.iter().any(|pill| pill.node == row.node && pill.mark == RoleMark::Zombie);
+        let raft = page.truth.world.downcast::<Raft>().and_then(|it| it.node(row.node)?.process());
+        if let Some(raft) = raft.filter(|_| row.role == "not a member") {
+            let knows = !raft.configuration().voters.contains(row.node);
+            checks.expect("a node's role in the inspector is the one that it knows", knows, || format!("{row:?}"))?;
+        }
         let is_right = is_zombie == row.role.starts_with("zombie");
         checks.expect("the inspector and the stage name the same zombies", is_right, || format!("{row:?}"))?;
     }

@@ -387,3 +387,13 @@ fn putting_everyone_on_one_side_is_no_split() {
     let (visitor, _) = expect_no_contradiction(&[Action::Watch(10), Action::CutWithClients(5, true), Action::Watch(2)]);
     assert!(matches!(&visitor.statements()[0], Statement::Event(it) if it.text.ends_with("put on one side.")));
 }
+
+#[test]
+fn a_removal_is_pending_until_it_is_committed() {
+    use Action::{Cut, Isolate, ToggleMember, Watch};
+    for (cut, is_pending) in [(Cut(2, 0), true), (Isolate(4), false)] {
+        let frame = expect_no_contradiction(&[cut, ToggleMember(4), Watch(3)]).0.frame();
+        assert!(frame.nodes[4].is_unaware_of_removal);
+        assert_eq!(frame.nodes[4].is_removal_pending, is_pending);
+    }
+}

@@ -111,6 +111,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             .filter(|end| (is_in_minority || has_primary && *end == SimTime::ZERO) && node.role == DisplayRole::Leader);
         // The pill has room for one detail.
         let detail = match term {
+            _ if mark == RoleMark::Removed && node.is_removal_pending => "if committed".to_owned(),
+            _ if mark == RoleMark::Removed && node.is_unaware_of_removal => "unaware".to_owned(),
             _ if has_term && node.is_paused => "paused".to_owned(),
             _ if has_term && node.is_slow => "slow".to_owned(),
             _ if let Some(end) = lease_end.filter(|_| clock.is_none()) => {

@@ -22,6 +22,10 @@ pub struct NodeFrame {
     pub lease_end: Option<SimTime>,
     /// Whether it is outside the cluster's newest membership.
     pub is_removed: bool,
+    /// Whether it is still a voter according to its own log.
+    pub is_unaware_of_removal: bool,
+    /// Whether the change that removes it isn't committed yet, so that a new leader may undo it.
+    pub is_removal_pending: bool,
     /// Whether the cluster has it as a learner. A node that is down or behind doesn't show that in its role.
     pub is_learner: bool,
     /// Whether it has lost its disk, and may not vote until it has followed a primary.
@@ -205,6 +209,8 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         term: None,
         lease_end: None,
         is_removed: false,
+        is_unaware_of_removal: false,
+        is_removal_pending: false,
         is_learner: false,
         is_erased: false,
         awaits_operator: false,

@@ -237,3 +237,11 @@ fn an_add_on_a_crashed_replica_is_only_at_risk() {
         assert_eq!((score.lost_writes.count, score.writes_at_risk), expected);
     }
 }
+
+#[test]
+fn a_single_replica_whose_clock_goes_back_is_not_called_consistent() {
+    use Action::{Quorums, SkewClock, Watch};
+    let set_up = vec![Action::Change(Change::Mode(Mode::Ap)), Quorums(1, 1, 1), Watch(10)];
+    let (visitor, _) = expect_no_contradiction(&[set_up, vec![SkewClock(4, false); 8], vec![Watch(40); 2]].concat());
+    assert!(visitor.score().lost_writes.count > 0);
+}

@@ -177,7 +177,7 @@ fn role(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> String {
         DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => "fenced",
         DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => "zombie",
         DisplayRole::Leader | DisplayRole::StaleLeader => DisplayRole::Leader.label(has_primary),
-        _ if node.is_removed => return "not a member".to_owned(),
+        _ if node.is_removed && !node.is_unaware_of_removal => return "not a member".to_owned(),
         DisplayRole::Candidate if node.is_pre_candidate() => "pre-candidate",
         DisplayRole::Candidate => "candidate",
         DisplayRole::Learner => "learner",
