@@ -118,8 +118,9 @@ pub(crate) fn request(run_state: RunState, end: Endpoint, update: Update) {
         operation: Operation { key: key_for_manual_requests(run_state), update },
         contact,
     });
-    let reachable = run_state.frame.read_untracked().clients[client.slot()].reachable_nodes;
-    if let Some(node) = contact.filter(|node| !reachable.contains(*node)) {
+    let is_reachable =
+        |node| run_state.frame.read_untracked().clients.iter().any(|it| it.reachable_nodes.contains(node));
+    if let Some(node) = contact.filter(|node| !is_reachable(*node)) {
         run_state.main().notice.set(Some(format!("The request is sent, but no client can reach {node}")));
     }
 }

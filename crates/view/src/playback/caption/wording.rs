@@ -31,7 +31,9 @@ type RankedText = Option<(Rank, String)>;
 pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
     let text = match broken.invariant {
         // Some nodes may still have the entry, which the invariant's name would seem to deny.
-        Invariant::CommittedNeverLost => "A majority of the nodes lacked a committed entry.".to_owned(),
+        Invariant::CommittedNeverLost => {
+            first_fitting(&[to_sentence(&broken.seen), "A majority of the nodes lacked a committed entry.".to_owned()])
+        }
         Invariant::AcknowledgedIsCommitted => "The committed log no longer matched what clients were told.".to_owned(),
         Invariant::ClocksWithinBound => "The clock error exceeded the assumed bound.".to_owned(),
         other => first_fitting(&[to_sentence(&broken.seen), format!("An invariant was violated: {}.", other.name())]),
