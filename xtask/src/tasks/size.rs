@@ -57,6 +57,8 @@ pub(super) struct Sizes {
 pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
     let missing =
         |error: std::io::Error| Failure::Missing(format!("{}: {error}; run `cargo xtask build` first", dist.display()));
+    // An interrupted build leaves a folder without a page, which would be within any budget.
+    fs::metadata(dist.join("index.html")).map_err(missing)?;
     let mut sizes = Vec::new();
     for entry in fs::read_dir(dist).map_err(missing)? {
         let file = entry.map_err(missing)?.path();
@@ -132,6 +134,11 @@ mod tests {
 
     fn sizes(gzip: u64, brotli: u64) -> Vec<Sizes> {
         vec![Sizes { name: "a.wasm".to_owned(), raw: gzip * 3, gzip, brotli }]
+    }
+
+    #[test]
+    fn a_folder_without_a_page_has_no_size() {
+        assert!(matches!(measure(&paths::root().join("xtask")), Err(Failure::Missing(_))));
     }
 
     #[test]
