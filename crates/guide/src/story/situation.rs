@@ -146,6 +146,8 @@ impl<'a> Situation<'a> {
                 self.unreliable_client_link().or_else(|| self.cut_off_client()).or_else(|| self.cut_client_link());
             panel.statements.extend(wire.or_else(|| self.unapplied_logs()));
             panel.statements.extend(self.blocked_leader().filter(Statement::is_urgent));
+            let has_loss = matches!(panel.statements.first(), Some(Statement::WriteLost { .. }));
+            panel.statements.extend(self.skewed_clock().filter(|_| has_loss));
             // With the offer to cut, a phone has no room to name the link.
             if panel.statements.iter().any(|it| matches!(it, Statement::ClientLinkCut(..))) {
                 let cuts = panel.choices.iter_mut().filter(|it| **it == StoryChoice::Main(StoryAction::Partition));

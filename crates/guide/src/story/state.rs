@@ -4,6 +4,8 @@ use std::fmt;
 
 use netsplit_protocols::backup::node::{Backup, Lease};
 use netsplit_protocols::clocked::node::Clocked;
+use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::System;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::layout_input::partition_groups;
@@ -125,6 +127,16 @@ impl Situation<'_> {
             is_replica && has_data && !node.is_hidden && node.disc.items.is_empty()
         });
         (self.has_wiped_disk() && !nodes.is_empty()).then_some(Statement::EmptyReplicas(nodes))
+    }
+
+    /// A node whose clock is off, if timestamps decide between the versions of a shared counter.
+    pub(super) fn skewed_clock(&self) -> Option<Statement> {
+        let System::Leaderless(config) = &self.scenario().system else { return None };
+        let uses_clocks = config.conflicts == Conflicts::LastWriterWins && !config.ask_first && !config.one_owner;
+        let skew = |node: &NodeFrame| node.clock_skew.map_or(0, |it| it.ahead_ms);
+        let running = || self.frame.nodes.iter().filter(|it| uses_clocks && self.frame.has_counter && it.is_running());
+        let node = running().find(|it| skew(it) != 0)?;
+        running().any(|it| skew(it) != skew(node)).then_some(Statement::ClockSkewed(node.id))
     }
 
     /// Whether the playground's Raft cluster has half of its nodes or more down.

@@ -129,6 +129,8 @@ pub enum Statement {
     /// This acknowledged write was lost, although a replica may not have heard of that yet. `total` counts all that a
     /// shared counter has lost, and is 0 in other runs.
     WriteLost { write: OpId, how: LossKind, is_still_served: bool, total: usize },
+    /// Last-writer-wins has just lost a write, and this node's clock differs from that of another.
+    ClockSkewed(NodeId),
     /// The client's last `count` requests all timed out, or were all rejected.
     RequestsFailed { client: ClientId, count: usize, timed_out: bool },
     /// This is its client's latest read, and the last of `count` stale ones.
@@ -276,6 +278,7 @@ impl Statement {
                 | Self::ClientLinkUnreliable(..)
                 | Self::LogsNotApplied(_)
                 | Self::LogsForked
+                | Self::ClockSkewed(_)
                 | Self::LeaderBlocked(_, Obstacle::DiskErased | Obstacle::PreviousLease)
         )
     }

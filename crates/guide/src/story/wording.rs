@@ -132,9 +132,8 @@ impl<'a> Wording<'a> {
             Statement::Event(it) => Words::headline(&with_key_labels(&it.text, &self.scenario().story.things)),
             Statement::ValuesMeet([one, other]) => partitions::values_meet(one, other),
             Statement::Removed { node, voters } => removed(*node, *voters),
-            Statement::WriteLost { write, how, is_still_served: is_served, total } => {
-                self.write_lost(*write, *how, *is_served, *total)
-            }
+            Statement::WriteLost { write, how, is_still_served: it, total } => self.lost(*write, *how, *it, *total),
+            Statement::ClockSkewed(node) => clock_skewed(*node),
             Statement::RequestsFailed { client, count, timed_out } => self.requests_failed(*client, *count, *timed_out),
             Statement::StaleRead { read, count } => self.stale_read(*read, *count),
         }
@@ -234,6 +233,10 @@ fn leader_blocked(node: NodeId, obstacle: Obstacle) -> Words {
         Obstacle::PreviousLease => "takes no writes until the previous lease has expired",
     };
     Words::detail(&format!("{node} {why}."))
+}
+
+fn clock_skewed(node: NodeId) -> Words {
+    Words::detail(&format!("{node}’s clock is skewed, so an older write can have the later timestamp, and win."))
 }
 
 fn empty_replicas(nodes: NodeSet) -> Words {

@@ -42,8 +42,15 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 6] =
-        ["Overloaded", "EmptyReplicas", "ReadAskedCutOffReplica", "ClientCutOff", "ClientLinkCut", "LogsNotApplied"];
+    const RARE: [&str; 7] = [
+        "Overloaded",
+        "ClockSkewed",
+        "EmptyReplicas",
+        "ReadAskedCutOffReplica",
+        "ClientCutOff",
+        "ClientLinkCut",
+        "LogsNotApplied",
+    ];
     kinds().filter(|kind| !SCRIPTED_KINDS.contains(kind) && !RARE.contains(kind))
 }
 
@@ -170,6 +177,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::Removed { node, voters } => is_removed(page, *node, *voters),
         Statement::WriteLost { write, is_still_served: true, .. } => truth.request(*write).is_acknowledged(),
         Statement::WriteLost { write, total, .. } => heals::lost(page, *write, false) && is_total(page, *total),
+        Statement::ClockSkewed(node) => has_rule(page, Conflicts::LastWriterWins) && truth.has_odd_clock(*node),
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
     }

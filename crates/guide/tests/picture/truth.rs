@@ -321,6 +321,13 @@ impl Truth<'_> {
         self.leads_in(node).is_some() && !self.is_superseded(node) && waits() == Some(true)
     }
 
+    /// Whether a leaderless node's clock differs from that of another node.
+    pub(super) fn has_odd_clock(&self, node: NodeId) -> bool {
+        let wall =
+            |node: NodeId| Some(self.world.downcast::<Leaderless>()?.node(node)?.clock(self.world.now().time).wall);
+        self.all().iter().any(|other| wall(other) != wall(node))
+    }
+
     /// The leaderless replicas that decline reads of the key, because their disks were erased.
     pub(super) fn catching_up(&self) -> NodeSet {
         let replicas = self.world.downcast::<Leaderless>().into_iter().flat_map(|world| world.nodes());

@@ -101,7 +101,7 @@ impl<'a> Wording<'a> {
         .with_gist(&format!("{whose} timed out, yet committed."))
     }
 
-    pub(super) fn write_lost(&self, write: OpId, how: LossKind, is_still_served: bool, total: usize) -> Words {
+    pub(super) fn lost(&self, write: OpId, how: LossKind, is_still_served: bool, total: usize) -> Words {
         let write = self.request(write);
         let (who, thing) = (self.name(write.client), self.thing(write));
         let headline = match &write.operation.update {

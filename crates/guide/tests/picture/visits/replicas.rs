@@ -245,3 +245,10 @@ fn a_single_replica_whose_clock_goes_back_is_not_called_consistent() {
     let (visitor, _) = expect_no_contradiction(&[set_up, vec![SkewClock(4, false); 8], vec![Watch(40); 2]].concat());
     assert!(visitor.score().lost_writes.count > 0);
 }
+
+#[test]
+fn a_loss_without_a_partition_names_the_skewed_clock() {
+    use Action::{SkewClock, Watch};
+    let actions = [Action::Change(Change::Mode(Mode::Ap)), SkewClock(0, true), SkewClock(0, true), Watch(120)];
+    assert!(expect_no_contradiction(&actions).1.has_seen("ClockSkewed"));
+}
