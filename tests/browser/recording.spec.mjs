@@ -57,7 +57,7 @@ test("the list that `netsplit serve` opens takes a recording too", { tag: "@rare
 test("Kafka has a leader, a log and an in-sync set, and no recording", { tag: "@rare" }, async ({ page }) => {
   await open(page, "?system=kafka&start=10500");
   await expect(page.getByRole("combobox", { name: "Protocol or database" })).toHaveValue("Kafka");
-  await expect(page.locator(".partition-log")).toContainText("n1’s ISR: n1, n2 and n3. High watermark 1.");
+  await expect(page.locator(".partition-log")).toContainText("n1’s ISR: n1, n2 and n3. High watermark 1 (exclusive).");
   expect((await page.locator("body").innerText()).replace("Primary/backup", "")).not.toMatch(/primary|backup|Real recording/i);
   await page.goto("./?page=recording&system=kafka");
   await expect(page.getByRole("alert")).toContainText("There is no recording of “kafka”");

@@ -52,7 +52,7 @@ pub struct NodeFrame {
     pub key_state: Option<ReplicaKeyState>,
     /// What its label says after that key: ", owner". Empty if there is nothing to add.
     pub key_status: String,
-    /// Its progress towards the quorum that it is waiting for: "stored on 2 of 5, needs 3".
+    /// Its progress towards the quorum that it is waiting for: "2 of 5 acks, needs 3".
     pub quorum_progress: Option<QuorumProgress>,
     /// Its wall clock's skew, shown while any clock in the cluster is skewed.
     pub clock_skew: Option<ClockSkew>,
@@ -178,12 +178,12 @@ impl QuorumProgress {
         Self { counted, received: voters.len() as u8, members, needed: members / 2 + 1, voters }
     }
 
-    /// The text under a node: "stored on 2 of 5, needs 3".
+    /// The text under a node: "2 of 5 acks, needs 3".
     #[must_use]
     pub fn label(&self) -> String {
         let Self { counted: of, received: have, members, needed: need, .. } = self;
         match of {
-            QuorumResponse::Stored => format!("stored on {have} of {members}, needs {need}"),
+            QuorumResponse::Stored => format!("{have} of {members} acks, needs {need}"),
             QuorumResponse::Votes => format!("{have} of {members} votes, needs {need}"),
             QuorumResponse::Replies => format!("{have} of {members} replies, needs {need}"),
             QuorumResponse::PreVotes => format!("{have} of {members} would vote, needs {need}"),

@@ -22,7 +22,7 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
         let offsets: Vec<_> = offsets.map(|offset| view! { <span>{offset.to_string()}</span> }).collect();
         let sets = brokers.iter().filter_map(|BrokerLog { node, in_sync, .. }| {
             let (members, watermark) = in_sync.clone()?;
-            Some(view! { <p>{format!("{node}’s ISR: ")}<b>{members}</b>{format!(". High watermark\u{a0}{watermark}.")}</p> })
+            Some(view! { <p>{format!("{node}’s ISR: ")}<b>{members}</b>{format!(". High watermark\u{a0}{watermark} (exclusive).")}</p> })
         });
         Some(view! {
             <div class="board logs partition-log" role="group" aria-label="The log of each broker" tabindex="0">
