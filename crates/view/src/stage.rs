@@ -139,6 +139,10 @@ impl StageFrame {
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
         frame.has_counter = playback.session().scenario().counter.is_some();
+        let members = playback.trace_index().committed_members(playback.records_at_cursor());
+        for node in &mut frame.nodes {
+            node.is_removal_pending = node.is_removed && members.contains(node.id);
+        }
         frame.add_forecast_to_summary(playback);
         show_overlap(&mut frame, playback);
         let data = &playback.session().scenario().world.data;
@@ -176,7 +180,6 @@ impl StageFrame {
                 let is_voter =
                     || P::voters_known_to(world, NodeSet::EMPTY.with(node.id)).is_some_and(|it| it.contains(node.id));
                 node.is_unaware_of_removal = node.is_removed && is_voter();
-                node.is_removal_pending = node.is_removed && P::is_removal_pending(world, node.id);
                 node.is_learner = members.learners.contains(node.id);
             }
         }

@@ -87,11 +87,6 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         false
     }
 
-    /// Whether a removed node is still a member in the latest configuration that is known to be committed.
-    fn is_removal_pending(_: &World<Self>, _: NodeId) -> bool {
-        false
-    }
-
     /// The writes that some node has applied and the newest leader lacks. They are lost when that node rejoins.
     fn diverged_writes(_: &World<Self>) -> Vec<OpId> {
         Vec::new()

@@ -49,18 +49,6 @@ impl ProtocolView for Raft {
         stage::membership(world)
     }
 
-    fn is_removal_pending(world: &World<Self>, node: NodeId) -> bool {
-        let running = world.nodes().filter_map(|(_, slot)| slot.process());
-        let committed = running.filter(|it| it.configuration_index() <= it.commit_index());
-        let latest = committed.max_by_key(|it| it.configuration_index());
-        let newest = world.nodes().filter_map(|(_, slot)| slot.process()).max_by_key(|it| it.commit_index());
-        // A node that lags may know only a configuration from before a committed removal.
-        latest.zip(newest).is_some_and(|(latest, newest)| {
-            latest.configuration().members().contains(node)
-                && newest.configuration().members().len() + 1 >= latest.configuration().members().len()
-        })
-    }
-
     fn voters_known_to(world: &World<Self>, nodes: NodeSet) -> Option<NodeSet> {
         stage::voters_known_to(world, nodes)
     }

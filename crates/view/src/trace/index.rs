@@ -399,6 +399,12 @@ impl TraceIndex {
         acting.or_else(|| self.tables.memberships.first().map(|first| first.voters)).unwrap_or_default()
     }
 
+    /// The voters and learners of the last membership that was committed within the first `seen` records.
+    pub(crate) fn committed_members(&self, seen: u64) -> NodeSet {
+        let latest = self.tables.committed_members.iter().rfind(|(when, _)| when.record.0 < seen);
+        latest.map_or_else(|| self.voters_at(RecordId(0)), |(_, members)| *members)
+    }
+
     /// The membership over time, according to the leader of the latest term. The first element is the initial
     /// membership.
     #[must_use]

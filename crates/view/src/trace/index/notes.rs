@@ -313,6 +313,9 @@ impl Indexer {
             let request = entry.request;
             tables.commits.push(Commit { when, node, index, term: entry.term, request, is_skipped: false });
             last_request = request;
+            if let TracedCommand::Membership { voters, learners } = entry.content {
+                tables.committed_members.push((when, voters.union(learners)));
+            }
             if let Some(op_span) = request.and_then(|request| tables.operation_mut(request.op)) {
                 op_span.committed = op_span.committed.or(Some(when));
             }

@@ -2,7 +2,7 @@
 //! one are reopened. The indexer fills them.
 
 use super::replicas::adds::{AppliedAdd, ClientMerge, SiblingRead};
-use netsplit_sim::base::{NodeId, OpId, RecordId, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
 
 use super::key_events::{KeyEvent, KeyEventKind};
 use super::replicas::conflicts::VersionConflict;
@@ -36,6 +36,8 @@ pub(super) struct Tables {
     pub(super) commit_indexes: Vec<(TracePoint, NodeId, u64)>,
     pub(super) key_events: Vec<KeyEvent>,
     pub(super) memberships: Vec<MembershipChange>,
+    /// The voters and learners of each membership entry, from the moment when it was committed.
+    pub(super) committed_members: Vec<(TracePoint, NodeSet)>,
     pub(super) merges: Vec<Merge>,
     pub(super) quorum_writes: Vec<QuorumWrite>,
     pub(super) locations: Vec<Locations>,
@@ -127,6 +129,7 @@ impl Tables {
         self.forked_reads.retain(|end| !is_new(end));
         self.commits.truncate(self.commits.partition_point(|commit| !is_new(&commit.when)));
         self.commit_indexes.truncate(self.commit_indexes.partition_point(|(when, ..)| !is_new(when)));
+        self.committed_members.retain(|(when, _)| !is_new(when));
         self.memberships.truncate(self.memberships.partition_point(|membership| !is_new(&membership.from)));
         self.quorum_writes.truncate(self.quorum_writes.partition_point(|write| !is_new(&write.when)));
         self.locations.truncate(self.locations.partition_point(|places| !is_new(&places.from)));
