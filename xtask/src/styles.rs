@@ -27,7 +27,28 @@ pub(crate) fn replace_in(page: &Path) -> Outcome {
 /// The sheets that `style/page.css` imports, as one.
 fn sheet() -> Outcome<String> {
     let folder = paths::root().join("style");
-    joined(&read(&folder, "page.css")?, |name| read(&folder, name))
+    joined(&read(&folder, "page.css")?, |name| read(&folder, name).map(|sheet| compacted(&sheet)))
+}
+
+/// A sheet without its comments, indentation and blank lines, which are a quarter of its size after brotli.
+fn compacted(sheet: &str) -> String {
+    let (mut code, mut quote, mut chars) = (String::new(), None, sheet.chars());
+    while let Some(next) = chars.next() {
+        match (next, quote) {
+            ('/', None) if let Some(comment) = chars.as_str().strip_prefix('*') => {
+                chars = comment.split_once("*/").map_or("", |(_, rest)| rest).chars();
+                continue;
+            }
+            ('"' | '\'', None) => quote = Some(next),
+            _ if quote == Some(next) => quote = None,
+            _ => {}
+        }
+        code.push(next);
+        if next == '\\' {
+            code.extend(chars.next());
+        }
+    }
+    code.lines().map(str::trim).filter(|line| !line.is_empty()).flat_map(|line| [line, "\n"]).collect()
 }
 
 fn joined(list: &str, read: impl Fn(&str) -> Outcome<String>) -> Outcome<String> {
@@ -43,6 +64,12 @@ fn read(folder: &Path, name: &str) -> Outcome<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn comments_are_removed_except_in_strings() {
+        let sheet = "/* It's\n   long. */\na {\n\n  content: '\\'/* kept */'; /* Why. */\n  grid-area: 1 / 2;\n}\n";
+        assert_eq!(compacted(sheet), "a {\ncontent: '\\'/* kept */';\ngrid-area: 1 / 2;\n}\n");
+    }
 
     #[test]
     fn sheets_are_joined_in_the_order_of_the_list() {
