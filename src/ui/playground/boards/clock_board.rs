@@ -65,6 +65,7 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
             TimestampKind::AcknowledgedWrite => ("flag", format!("{} ok", thing(key))),
             TimestampKind::Read => ("flag read", "read".to_owned()),
         };
+        let class = if board.axis_percent(*at) < 20.0 { &format!("{class} turned") } else { class };
         axis_segment(class, (board.axis_percent(*at), board.axis_percent(*at)), text)
     });
     let pieces: Vec<AnyView> = bar.into_iter().chain(left).chain(pins).collect();
@@ -81,7 +82,8 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
 }
 
 /// An element on the time axis between two positions, given in per cent.
-fn axis_segment(class: &'static str, (from, to): (f64, f64), text: String) -> AnyView {
+fn axis_segment(class: &str, (from, to): (f64, f64), text: String) -> AnyView {
     let share = |percent: f64| format!("{percent:.1}%");
-    view! { <i class=class style=("--from", share(from)) style=("--width", share(to - from))>{text}</i> }.into_any()
+    view! { <i class=class.to_owned() style=("--from", share(from)) style=("--width", share(to - from))>{text}</i> }
+        .into_any()
 }

@@ -65,7 +65,9 @@ fn clock_row(world: &World<Clocked>, node: NodeId, slot: &NodeSlot<Clocked>, mid
         }
         (Some(_), ..) => "replicates".to_owned(),
         (None, Some(until), _) => format!("lease in {}", format_duration(remaining_wait(until, now))),
-        (None, None, Some((_, took))) if it.time_master().is_none() => format!("write: {}", format_duration(*took)),
+        (None, None, Some((write, took))) if it.time_master().is_none() && it.group(&write.key).leads() => {
+            format!("write: {}", format_duration(*took))
+        }
         _ if it.config().is_hybrid() => format!("+{}", format_duration(now.width())),
         _ => format!("±{}", format_duration(SimDuration(now.width().0 / 2))),
     };
