@@ -145,8 +145,9 @@ pub(super) fn check_request_tallies(page: &Page<'_>, checks: &mut Checks) -> Ver
             )?;
         }
         check_waiting(page, tally, request, checks)?;
-        if tally.state == TallyState::Stuck {
+        if tally.state == TallyState::Stuck && !(page.has_bug() && detail.ends_with("with fewer")) {
             checks.expect("a request that is stuck hasn't succeeded", !request.is_acknowledged(), evidence)?;
+            check_nothing_acknowledged(page, tally, checks)?;
         }
         if let Some((_, ended, _)) =
             request.ended.as_ref().filter(|_| tally.state == TallyState::Stuck && is_calm(page))
@@ -190,4 +191,17 @@ fn check_waiting(page: &Page<'_>, tally: &Tally, request: &Request, checks: &mut
         checks.expect("a coordinator doesn't wait for a request that has ended", !waits, evidence)?;
     }
     Ok(())
+}
+
+/// With a deliberate bug, a leader can acknowledge adds while an earlier one is still stuck.
+fn check_nothing_acknowledged(page: &Page<'_>, tally: &Tally, checks: &mut Checks) -> Verdict {
+    if !page.is_free_play || tally.words().1 != "nothing acknowledged" {
+        return Ok(());
+    }
+    let attempts = |op| page.playback.trace_index().operation(op).into_iter().flat_map(|it| &it.attempts);
+    let began = tally.op.and_then(|op| attempts(op).last()).map(|it| it.started);
+    let mut adds = page.truth.requests.iter().filter(|it| it.is_add() && it.is_acknowledged());
+    let later = adds.find(|add| attempts(add.op).all(|it| it.to == tally.node && Some(it.started) > began));
+    let is_right = later.is_none() || !tally.is_over || !page.has_bug();
+    checks.expect("a stuck leader has acknowledged no later add", is_right, || format!("{tally:?}, {later:?}"))
 }

@@ -95,7 +95,9 @@ fn is_overtaken(now: &Now<'_>, tally: &Tally) -> bool {
         TallyState::Reached => false,
         TallyState::Counting => tally.is_over && !tally.has_leader,
         TallyState::Stuck => {
-            tally.is_acknowledged || tally.subject == TallySubject::Reach && trusts_more() == Some(true)
+            let is_bug = tally.has_leader && !now.playback.session().scenario().system.switched_off().is_empty();
+            tally.is_acknowledged && !(is_bug && tally.subject == TallySubject::Write)
+                || tally.subject == TallySubject::Reach && trusts_more() == Some(true)
         }
     }
 }

@@ -191,7 +191,7 @@ fn is_given_up(now: &Now<'_>, round: &QuorumRound) -> bool {
     let is_alike = |it: &OperationSpan| {
         let is_here =
             |node| now.frame.sides.iter().all(|side| side.nodes.contains(node) == side.nodes.contains(round.node));
-        it.client == request.client
+        (it.client == request.client || matches!(round.kind, RoundKind::Entry(_)))
             && (request.operation.update.is_read() || !it.operation.update.is_read())
             && it.attempts.last().is_some_and(|last| is_here(last.to))
     };

@@ -105,6 +105,8 @@ impl Tally {
             return ("Needs no quorum".to_owned(), detail.to_owned(), Tone::Bad);
         }
         let is_short = self.is_short();
+        // The late answers are drawn too, so the count must say when it was taken.
+        let short = if self.late.is_empty() { needs.clone() } else { format!("At {count}, needs {quorum}") };
         let outcome = match self.is_acknowledged {
             // One client's adds all look alike.
             true if self.is_previous && value.starts_with(['+', '-']) => format!("for the previous {value}"),
@@ -112,8 +114,8 @@ impl Tally {
             false => format!("{value} has its quorum"),
         };
         match self.state {
-            _ if self.is_acknowledged && is_short => (needs, "acknowledged with fewer".to_owned(), Tone::Bad),
-            TallyState::Reached if is_short => (needs, "went ahead with fewer".to_owned(), Tone::Bad),
+            _ if self.is_acknowledged && is_short => (short, "acknowledged with fewer".to_owned(), Tone::Bad),
+            TallyState::Reached if is_short => (short, "went ahead with fewer".to_owned(), Tone::Bad),
             TallyState::Reached if self.has_leader => {
                 let title =
                     if self.late.is_empty() { format!("{count}, committed") } else { format!("Committed at {count}") };
