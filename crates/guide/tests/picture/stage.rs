@@ -24,6 +24,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         check_nodes(page, checks)?;
         check_brokers(page, checks)?;
         check_diverged_logs(page, checks)?;
+        check_equal_replicas(page, checks)?;
         check_side_tallies(page, checks)?;
         check_request_tallies(page, checks)?;
         check_beliefs(page, checks)?;
@@ -81,6 +82,20 @@ fn check_diverged_logs(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         checks.expect("equal sums of diverged logs keep their own colours", is_right, || format!("{node:?}"))?;
     }
     Ok(())
+}
+
+/// Raft nodes that have all applied the same entries don't look as if they had diverged.
+fn check_equal_replicas(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let Some(world) = page.truth.world.downcast::<Raft>().filter(|_| !page.has_wiped_disk() && !page.has_bug()) else {
+        return Ok(());
+    };
+    let running = page.frame.nodes.iter().filter(|it| it.is_running());
+    let held: Vec<_> =
+        running.filter_map(|it| Some((world.node(it.id)?.process()?.commit_index(), it.disc.hue))).collect();
+    if page.frame.sides.is_empty() || held.windows(2).any(|pair| pair[0].0 != pair[1].0) {
+        return Ok(());
+    }
+    checks.expect("equal replicas have one colour", held.windows(2).all(|it| it[0] == it[1]), || format!("{held:?}"))
 }
 
 fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {

@@ -337,10 +337,17 @@ impl<'a> Now<'a> {
         })
     }
 
-    /// When a link between a side and the other nodes was last cut, in either direction.
+    /// When a link between a side and the other nodes was last cut, or a node that joined them stopped.
     fn cut_off_at(&self, side: NodeSet) -> Option<TracePoint> {
-        let rest = self.all_nodes().difference(side);
-        [self.last_cut(side, rest), self.last_cut(rest, side)].into_iter().flatten().map(|cut| cut.from).max()
+        let (rest, running) = (self.all_nodes().difference(side), self.frame.nodes_where(|it| it.is_running()));
+        let was_bridge = |node: NodeId| {
+            let reaches = |nodes: NodeSet| !self.frame.reached_by(node, nodes.intersection(running)).is_empty();
+            !running.contains(node) && reaches(side) && reaches(rest)
+        };
+        let stop = self.outages().iter().rfind(
+            |outage| matches!(outage.fault, OutageKind::Down(node) | OutageKind::Paused(node) if was_bridge(node)),
+        );
+        [self.last_cut(side, rest), self.last_cut(rest, side), stop].into_iter().flatten().map(|it| it.from).max()
     }
 
     fn all_nodes(&self) -> NodeSet {
