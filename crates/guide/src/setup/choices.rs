@@ -203,7 +203,7 @@ impl Setup {
                     }
                     _ => String::new(),
                 };
-                format!("{} That is the usual setup of {usual}; this cluster has {nodes}{scaled}.", known.setup)
+                format!("{} The usual setup has {usual}; this cluster has {nodes}{scaled}.", known.setup)
             }
         }
     }

@@ -12,7 +12,7 @@ use netsplit_view::stage::client_cards::OVERDUE_AFTER;
 use netsplit_view::stage::mechanisms::{RivalryKind, TallyState};
 use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{DisplayRole, Hue, NodeFrame};
-use netsplit_view::trace::index::OperationSpan;
+use netsplit_view::trace::index::{MessageKind, MessageSpan, OperationSpan};
 use netsplit_view::trace::sides::Side;
 
 use super::first_minute::has_clients_on_both_sides;
@@ -95,7 +95,9 @@ impl Situation<'_> {
         let mut statements = vec![Statement::State(ClusterState::of(self.frame))];
         statements.extend(forecast.map(Statement::Forecast));
         let mut tallies = self.frame.mechanisms.side_tallies.iter().filter(|tally| !tally.has_leader);
-        if let Some(client) = self.reader_without_answer(&statements) {
+        if let Some(statement) = self.add_forwarded_across(&statements) {
+            statements.push(statement);
+        } else if let Some(client) = self.reader_without_answer(&statements) {
             statements.push(Statement::ReadAskedCutOffReplica(client));
         } else if tallies.any(|tally| tally.reached < tally.needed && tally.values.len() > 1)
             && self.has_unacknowledged_write()
@@ -103,6 +105,37 @@ impl Situation<'_> {
             statements.push(Statement::UnacknowledgedAddStored);
         }
         StoryPanel::of(statements).offering(heal.map(StoryChoice::Optional))
+    }
+
+    /// Explains an add that is overdue or has failed on a side that the forecast says can write. A node that can't apply it
+    /// forwards it to a replica that it doesn't yet suspect.
+    fn add_forwarded_across(&self, statements: &[Statement]) -> Option<Statement> {
+        let Some(Statement::Forecast(Forecast::Quorums(sides))) = statements.last() else { return None };
+        let (index, seen) = (self.playback.trace_index(), self.playback.records_at_cursor());
+        let (all, messages, now) = (index.operations(), index.messages(), self.playback.session().now().time);
+        let end = |it: &OperationSpan| it.ended.as_ref().map(|(end, _)| end.record.0).filter(|end| *end < seen);
+        // Unless it asks for timestamps, an add's only query is its forward.
+        let applies =
+            self.frame.has_counter && matches!(&self.scenario().system, System::Leaderless(it) if !it.ask_first);
+        self.frame.clients.iter().filter(|_| applies).find_map(|client| {
+            let own = all[..all.partition_point(|it| it.record.0 < seen)].iter().filter(|it| it.client == client.id);
+            let mut adds = own.filter(|it| !it.operation.update.is_read());
+            let add = adds.rfind(|it| end(it).is_some() || now.since(it.invoked_at) > OVERDUE_AFTER)?;
+            if add.invoked_at < self.cut_at || end(add).is_some() && add.is_acknowledged() {
+                return None;
+            }
+            let since = messages[messages.partition_point(|it| it.message < add.record)..].iter();
+            let mut sent = since.take_while(|it| it.message.0 < end(add).unwrap_or(seen));
+            let own =
+                |it: &&MessageSpan| it.kind == MessageKind::Request && it.request.is_some_and(|it| it.op == add.op);
+            let arrival = sent.clone().filter(own).last()?.end?.record;
+            let forward = sent.find(|it| it.kind == MessageKind::Query && it.cause == Some(arrival))?;
+            let (from, to) = (forward.from.node()?, forward.to.node()?);
+            let (side, able) = sides.iter().find(|(running, _)| running.contains(from))?;
+            let is_across = !side.contains(to) && self.frame.node(to)?.is_running();
+            (is_across && client.reachable_nodes.contains(from) && able.writable_keys > 0 && !able.needs_fallbacks)
+                .then_some(Statement::AddForwardedAcross(client.id, to))
+        })
     }
 
     /// A client whose latest read is overdue or has failed on a side that the forecast says can read. Some databases ask only R of

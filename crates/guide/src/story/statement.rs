@@ -80,6 +80,8 @@ pub enum Statement {
     UnacknowledgedAddStored,
     /// This client's latest read has no answer on a side with enough replicas, and it asked one that can't reply.
     ReadAskedCutOffReplica(ClientId),
+    /// This client's latest add has no answer on a side that can write, because it was forwarded to a replica on another.
+    AddForwardedAcross(ClientId, NodeId),
     /// What the cluster's PACELC class does in this partition.
     ClassInPartition(Class, InPartition),
     /// A side without a quorum has a follower that reads locally.
@@ -273,6 +275,7 @@ impl Statement {
             Self::LastLink(..)
                 | Self::CommittedAfterTimeout(_)
                 | Self::ReadAskedCutOffReplica(_)
+                | Self::AddForwardedAcross(..)
                 | Self::ClientCutOff(_)
                 | Self::ClientLinkCut(..)
                 | Self::ClientLinkUnreliable(..)

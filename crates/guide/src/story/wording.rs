@@ -109,6 +109,7 @@ impl<'a> Wording<'a> {
             }
             Statement::UnacknowledgedAddStored => Words::detail("An add that isn’t acknowledged may still be stored."),
             Statement::ReadAskedCutOffReplica(client) => self.read_asked_cut_off_replica(*client),
+            Statement::AddForwardedAcross(client, to) => self.add_forwarded_across(*client, *to),
             Statement::ClassInPartition(class, does) => partitions::class_in_partition(*class, *does),
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
             Statement::Rivals(rivals) => self.rivals(rivals),

@@ -2,7 +2,7 @@
 //! doesn't compile until it has a rule.
 
 use netsplit_guide::story::ClusterState;
-use netsplit_guide::story::statement::{Activity, Obstacle, Recovery, ReplicationLag, Rivals, Statement};
+use netsplit_guide::story::statement::{Activity, InPartition, Obstacle, Recovery, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
 use netsplit_sim::protocol::Class;
@@ -42,7 +42,8 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 7] = [
+    const RARE: [&str; 8] = [
+        "AddForwardedAcross",
         "Overloaded",
         "ClockSkewed",
         "EmptyReplicas",
@@ -150,9 +151,8 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::SidesDiverge { writing, sides, w, conflicts } => diverge(page, *writing, *sides, *w, *conflicts),
         Statement::UnacknowledgedAddStored => truth.requests.iter().any(|it| it.is_add() && !it.is_acknowledged()),
         Statement::ReadAskedCutOffReplica(client) => partitions::has_failed_read(page, *client),
-        Statement::ClassInPartition(class, does) => {
-            partitions::has_class(page, *class) && partitions::class_does(page, *class, *does)
-        }
+        Statement::AddForwardedAcross(client, to) => has_failed_add(page, *client, *to),
+        Statement::ClassInPartition(class, does) => class_holds(page, *class, *does),
         Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
         Statement::Rivals(rivals) => rivals_hold(page, rivals),
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
@@ -181,6 +181,18 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::RequestsFailed { client, count, timed_out } => failures(page, *client, *timed_out) >= *count,
         Statement::StaleRead { read, count } => stale_read_holds(page, *read, *count),
     }
+}
+
+fn class_holds(page: &Page<'_>, class: Class, does: InPartition) -> bool {
+    partitions::has_class(page, class) && partitions::class_does(page, class, does)
+}
+
+/// Whether one of a client's adds has no acknowledgement, and it reaches a node that is cut off from this replica.
+fn has_failed_add(page: &Page<'_>, client: ClientId, replica: NodeId) -> bool {
+    let truth = &page.truth;
+    truth.requests_of(client).any(|it| it.is_add() && !it.is_acknowledged())
+        && truth.replicas().contains(replica)
+        && truth.running().iter().any(|node| truth.exchanges_messages(client, node) && !truth.is_linked(node, replica))
 }
 
 fn is_blocked(page: &Page<'_>, node: NodeId, obstacle: Obstacle) -> bool {

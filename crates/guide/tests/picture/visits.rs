@@ -406,3 +406,18 @@ fn a_removal_stays_committed_when_the_members_restart() {
     let removed = &expect_no_contradiction(&actions).0.frame().nodes[4];
     assert!(removed.is_removed && !removed.is_removal_pending);
 }
+
+#[test]
+fn replicas_look_alike_when_the_node_that_joined_them_crashes() {
+    use Action::{ToggleCrash, ToggleLink, Watch};
+    let star = [(0, 2), (0, 3), (0, 4), (2, 3), (2, 4), (3, 4)].map(|(one, other)| ToggleLink(one, other));
+    let quiet = [Action::Auto(0, false), Action::Auto(1, false), Watch(20)];
+    let actions = [&[database("etcd")][..], &star, &[Watch(80)], &quiet, &[ToggleCrash(1), Watch(20)]].concat();
+    assert!(expect_no_contradiction(&actions).1.has_seen("equal replicas have one colour"));
+}
+
+#[test]
+fn an_add_that_is_forwarded_across_the_partition_is_explained() {
+    let actions = [database("cassandra-quorum"), Action::Isolate(4), Action::Watch(80)];
+    assert!(expect_no_contradiction(&actions).1.has_seen("AddForwardedAcross"));
+}

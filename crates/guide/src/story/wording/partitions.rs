@@ -78,6 +78,13 @@ impl Wording<'_> {
         ))
     }
 
+    pub(super) fn add_forwarded_across(&self, client: ClientId, to: NodeId) -> Words {
+        let name = self.name(client);
+        Words::detail(&format!(
+            "{name}’s side has enough replicas, but an add was forwarded to {to}, which is cut off."
+        ))
+    }
+
     pub(super) fn rivals(&self, rivals: &Rivals) -> Words {
         let Rivals { rivalry, doomed, is_healed, crowns, may_have_losses, has_writes_at_risk, has_voted_twice } =
             *rivals;
