@@ -32,7 +32,12 @@ pub(super) fn check_side_tallies(page: &Page<'_>, checks: &mut Checks) -> Verdic
                 evidence,
             )?;
         }
-        let (_, detail, tone) = tally.words();
+        let (title, detail, tone) = tally.words();
+        if usize::from(tally.members) == truth.all().len() && (1..running.len()).contains(&reached) {
+            let is_named =
+                |node: NodeId| title.starts_with(&format!("{node} reaches {} ", truth.neighbours(node).len()));
+            checks.expect("a partly linked side says whose reach it counts", running.iter().any(is_named), evidence)?;
+        }
         if let Some(value) = detail.strip_prefix("stuck at ").and_then(|it| it.parse().ok()) {
             let is_right = tally
                 .nodes

@@ -421,3 +421,9 @@ fn an_add_that_is_forwarded_across_the_partition_is_explained() {
     let actions = [database("cassandra-quorum"), Action::Isolate(4), Action::Watch(80)];
     assert!(expect_no_contradiction(&actions).1.has_seen("AddForwardedAcross"));
 }
+
+#[test]
+fn a_side_that_is_a_chain_names_its_best_linked_node() {
+    let actions = [Action::CutForMe, Action::Isolate(3), Action::ToggleLink(1, 2), Action::Watch(20)];
+    assert!(expect_no_contradiction(&actions).1.has_seen("a partly linked side says whose reach it counts"));
+}

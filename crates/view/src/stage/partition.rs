@@ -42,6 +42,9 @@ pub fn side_label(side: &Side) -> String {
     if side.total_voters == 0 {
         return if side.nodes.len() > 3 { side_size(side) } else { side_name(side.nodes) };
     }
+    if side.reach < side.size() {
+        return format!("{}, but none reaches more than {}", side_size(side), side.reach);
+    }
     let power = if side.has_quorum() { "majority" } else { "no majority" };
     format!("{}, {power}", side_size(side))
 }

@@ -31,6 +31,8 @@ pub struct SideTally {
     pub values: Vec<i64>,
     pub hue: Hue,
     obstacle: Option<Obstacle>,
+    /// The node whose reach is counted, if cuts within the side keep every node from reaching all the others.
+    best_linked: Option<NodeId>,
     /// Whether one of its nodes shows another value than the present one. A paused node may even be ahead.
     has_other_value: bool,
 }
@@ -63,6 +65,7 @@ impl SideTally {
             values: Vec::new(),
             hue: Hue::Neutral,
             obstacle: None,
+            best_linked: None,
             has_other_value: false,
         }
     }
@@ -75,6 +78,7 @@ impl SideTally {
             return (format!("{count} nodes"), String::new(), Tone::Plain);
         }
         let title = match (self.has_leader, has_quorum) {
+            _ if let Some(node) = self.best_linked => format!("{node} reaches {count}"),
             (true, true) => format!("{count}: quorum"),
             (true, false) => format!("{count}: no quorum"),
             (false, _) => format!("{count}, needs {}", self.needed),
@@ -90,6 +94,9 @@ impl SideTally {
             _ => self.values.iter().map(i64::to_string).collect::<Vec<_>>().join(" → "),
         };
         match self.obstacle {
+            Some(Obstacle::Election) if self.best_linked.is_some() => {
+                (title, "but no leader does".to_owned(), Tone::Wait)
+            }
             Some(Obstacle::Election) => (format!("{count}: majority"), "no leader reaches it".to_owned(), Tone::Wait),
             Some(Obstacle::NoLeaderYet) => (title, "no leader yet".to_owned(), Tone::Wait),
             Some(Obstacle::Lease) => (title, "waits for the lease".to_owned(), Tone::Wait),
@@ -154,7 +161,10 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
         let holders = now.frame.nodes.iter().filter(|it| side.nodes.contains(it.id) && it.role != DisplayRole::Down);
         let differs =
             |it: &NodeFrame| !it.disc.is_committed || it.disc.items.first().map(|item| &item.text) != newest.as_ref();
+        let counted = config.map_or(side.running_voters, |_| running().filter(is_replica).map(|it| it.id).collect());
+        let is_best = |node: &NodeId| reach(now, *node, counted) == reached && usize::from(reached) < counted.len();
         SideTally {
+            best_linked: counted.iter().find(is_best),
             obstacle,
             has_other_value: newest.is_some() && holders.filter(|it| config.is_none() || is_replica(it)).any(differs),
             nodes: side.nodes,
@@ -172,8 +182,12 @@ pub(super) fn side_tallies(now: &Now<'_>, hues: &[(NodeSet, Hue)]) -> Vec<SideTa
 /// The most of these replicas that one of them reaches directly. One that is catching up after losing its disk can store an
 /// add, but can't coordinate one.
 fn reach_of_replicas(now: &Now<'_>, replicas: NodeSet) -> u8 {
-    let reach = |node: NodeId| 1 + now.frame.reached_by(node, replicas.without(node)).len() as u8;
-    ready_replicas(now, replicas).iter().map(reach).max().unwrap_or(0)
+    ready_replicas(now, replicas).iter().map(|node| reach(now, node, replicas)).max().unwrap_or(0)
+}
+
+/// How many of these nodes one of them reaches directly, including itself.
+fn reach(now: &Now<'_>, node: NodeId, among: NodeSet) -> u8 {
+    1 + now.frame.reached_by(node, among.without(node)).len() as u8
 }
 
 /// Those of these replicas that aren't catching up.
