@@ -360,7 +360,7 @@ fn the_counter_says_when_a_retry_can_count_twice() {
     let InputKind::Choice(options) = retries.input_kind() else { panic!("it is a choice") };
     let warns = |option: &ChoiceOption| {
         retries.set(&mut home, option.key).expect("it is an option");
-        describe_counter(&home, &[]).is_some_and(|(_, how)| how.contains("twice"))
+        describe_counter(&home, &[]).is_some_and(|(_, how)| how.contains("every attempt"))
     };
     assert_eq!(options.iter().map(warns).collect::<Vec<_>>(), [false, true, false]);
 }

@@ -221,7 +221,7 @@ pub fn describe_counter(scenario: &Scenario, cards: &[ClientCardContent]) -> Opt
     let retrying = || scenario.world.clients.iter().filter(|client| client.retry.after_unknown);
     let uses_ids = scenario.system.has_sessions() && scenario.system.switched_off().is_empty();
     let how = match scenario.system.capabilities().conflict_rule(&key) {
-        _ if retrying().any(|client| !client.session) => "A retry has no ID, so an add can count twice.",
+        _ if retrying().any(|client| !client.session) => "A retry has no ID, so every attempt can count.",
         _ if retrying().next().is_some() && uses_ids => "A retry has an ID, so each add counts once.",
         _ if retrying().next().is_some() => "A retried add can count twice.",
         Some(Conflicts::Counter) => "Each add raises one replica’s own count.",
