@@ -162,7 +162,9 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
             (false, false) => "Only the primary takes writes, and a restart erases them.",
         });
     }
-    if config.reads != ReadRouting::Primary {
+    if config.reads != ReadRouting::Primary && (config.wait_for_replica_count > 0 || config.has_in_sync_set()) {
+        Cap::cp_for_writes("A read from a backup can be stale, or see an uncommitted write.")
+    } else if config.reads != ReadRouting::Primary {
         Cap::STALE_READS
     } else if is_unfenced {
         Cap::cp_for_writes("At most one side commits, but an old primary’s reads can be stale.")

@@ -126,7 +126,14 @@ impl Situation<'_> {
         });
         let (is_remote, mut lag, client, replica) = trips.max()?;
         lag.0 /= 2;
-        Some(ReplicationLag { client, lag, replica, is_remote, site: map.site(leader)?.name.to_string() })
+        Some(ReplicationLag {
+            serves_uncommitted: map.serves_uncommitted,
+            client,
+            lag,
+            replica,
+            is_remote,
+            site: map.site(leader)?.name.to_string(),
+        })
     }
 }
 

@@ -158,7 +158,9 @@ impl Situation<'_> {
             let forwarded = forwarder.map(|it| (it.id, self.frame.nodes_where(|_| true)));
             index.asked_replicas(read.op).or(forwarded).is_some_and(|(coordinator, asked)| {
                 let side = sides.iter().find(|(running, able)| {
-                    running.contains(coordinator) && able.readable_keys > 0 && !able.needs_fallbacks
+                    running.difference(able.poorly_linked).contains(coordinator)
+                        && able.readable_keys > 0
+                        && !able.needs_fallbacks
                 });
                 side.is_some_and(|(running, _)| !asked.difference(*running).is_empty())
             })
@@ -231,11 +233,14 @@ impl Situation<'_> {
             leader.filter(|leader| has_shown && !is_stuck(leader.id) && leader.lease_end != Some(SimTime::ZERO))
         else {
             let state = ClusterState::of(self.frame);
-            let statement = match self.is_only_cut || is_recent {
-                true => Statement::JustSplit { state, quorum, voters, has_primary },
-                false => Statement::State(state),
+            let statements = match leader.and(self.blocked_leader()) {
+                Some(wait @ Statement::LeaderBlocked(_, Obstacle::InSyncReplica(_))) => {
+                    vec![Statement::State(state), wait]
+                }
+                _ if self.is_only_cut || is_recent => vec![Statement::JustSplit { state, quorum, voters, has_primary }],
+                _ => vec![Statement::State(state)],
             };
-            return StoryPanel::of(vec![statement]).offering(self.heal_action().map(StoryChoice::Optional));
+            return StoryPanel::of(statements).offering(self.heal_action().map(StoryChoice::Optional));
         };
         self.majority_goes_on(leader.id, majority).offering(next)
     }

@@ -171,7 +171,9 @@ impl Situation<'_> {
         } else if primary.backups_in_touch(primary.leadership()?, now) < usize::from(primary.config().least_in_touch) {
             Obstacle::TooFewBackups
         } else {
-            return None;
+            let awaited = primary.awaited_backups().filter(|_| primary.config().has_in_sync_set())?;
+            let reached = self.frame.reached_by(node, self.frame.nodes_where(NodeFrame::is_running));
+            Obstacle::InSyncReplica(awaited.difference(reached).iter().next()?)
         };
         Some(Statement::LeaderBlocked(node, obstacle))
     }

@@ -26,7 +26,7 @@ pub enum Statement {
     State(ClusterState),
     /// Half of a Raft cluster's nodes or more are down.
     NoMajorityRunning,
-    /// The newest leader or primary is running, but takes no writes.
+    /// The newest leader or primary is running, but can't acknowledge new writes.
     LeaderBlocked(NodeId, Obstacle),
     /// Links are cut, but the running nodes still reach each other.
     HowToPartition,
@@ -147,7 +147,7 @@ pub enum Activity {
     Reads,
 }
 
-/// Why a leader takes no writes.
+/// Why a leader can't acknowledge new writes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Obstacle {
     LeaseExpired,
@@ -155,6 +155,8 @@ pub enum Obstacle {
     DiskErased,
     /// The lease of an earlier term may still be valid.
     PreviousLease,
+    /// It waits for this in-sync replica, which is stopped or cut off from it.
+    InSyncReplica(NodeId),
 }
 
 /// The least time that a commit takes from the leader to the replica that a client reads.
@@ -166,6 +168,8 @@ pub struct ReplicationLag {
     pub replica: NodeId,
     /// Whether that replica is in another region than the client.
     pub is_remote: bool,
+    /// Whether it serves writes that aren't committed yet.
+    pub serves_uncommitted: bool,
     /// The leader's location.
     pub site: String,
 }

@@ -230,6 +230,9 @@ fn leader_blocked(node: NodeId, obstacle: Obstacle) -> Words {
     let why = match obstacle {
         Obstacle::LeaseExpired => "couldn’t renew its lease, so it rejects writes",
         Obstacle::TooFewBackups => "has heard from too few backups lately, so it rejects writes",
+        Obstacle::InSyncReplica(it) => {
+            &format!("can’t reach {it}, and new writes wait as long as {it} counts as in sync")
+        }
         Obstacle::DiskErased => "has lost its data, so it rejects every request",
         Obstacle::PreviousLease => "takes no writes until the previous lease has expired",
     };

@@ -200,6 +200,9 @@ fn is_blocked(page: &Page<'_>, node: NodeId, obstacle: Obstacle) -> bool {
         Obstacle::LeaseExpired => page.truth.holds_lease(node) == Some(false),
         Obstacle::TooFewBackups => page.truth.holds_lease(node) == Some(true),
         Obstacle::DiskErased => page.truth.is_erased(node) && page.has_wiped_disk(),
+        Obstacle::InSyncReplica(it) => {
+            page.truth.awaits_backup(node, it) && !(page.truth.running().contains(it) && page.truth.is_linked(node, it))
+        }
         Obstacle::PreviousLease => page.truth.awaits_lease(node),
     }
 }

@@ -1,6 +1,6 @@
 //! What the stage claims: the nodes' values and badges, the clients' cards and wires, the merge card and the legend.
 
-use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::backup::node::{Backup, ReadRouting};
 use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_protocols::raft::node::{Command as LogCommand, Proposal, Raft, RaftRole};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
@@ -25,6 +25,7 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         check_brokers(page, checks)?;
         check_diverged_logs(page, checks)?;
         check_equal_replicas(page, checks)?;
+        check_lag(page, checks)?;
         check_side_tallies(page, checks)?;
         check_request_tallies(page, checks)?;
         check_beliefs(page, checks)?;
@@ -96,6 +97,21 @@ fn check_equal_replicas(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         return Ok(());
     }
     checks.expect("equal replicas have one colour", held.windows(2).all(|it| it[0] == it[1]), || format!("{held:?}"))
+}
+
+/// The map says that a backup is behind only if it can't serve what its primary has yet to commit.
+fn check_lag(page: &Page<'_>, checks: &mut Checks) -> Verdict {
+    let Some((world, map)) = page.truth.world.downcast::<Backup>().zip(page.frame.map.as_ref()) else { return Ok(()) };
+    let running = || world.nodes().filter_map(|(_, slot)| slot.process());
+    let is_ahead = running().filter(|it| it.leadership().is_some()).any(|primary| {
+        let last = |it: &Backup| it.log().iter_back().next().and_then(|entry| entry.request);
+        let has_last = |it: &Backup| it.leadership().is_none() && last(it).is_some() && last(it) == last(primary);
+        primary.commit_index() < primary.log().len() as u64 && running().any(has_last)
+    });
+    if !is_ahead || world.protocol().reads == ReadRouting::Primary || page.has_bug() {
+        return Ok(());
+    }
+    checks.expect("a backup that is ahead isn't said to be behind", map.serves_uncommitted, || format!("{map:?}"))
 }
 
 fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {

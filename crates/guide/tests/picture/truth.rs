@@ -130,12 +130,11 @@ impl Truth<'_> {
             && !config.shows_unconfirmed
             && it.store().next().is_some())
         .then_some(())?;
-        // A restart makes it forget its commit index.
+        // Its own commit index lags, and a restart resets it.
         let acknowledged = (1..)
             .zip(it.log().iter())
             .filter(|(_, it)| it.request.is_some_and(|it| self.request(it.op).is_acknowledged()));
-        let committed =
-            if it.commit_index() > 0 { it.commit_index() } else { acknowledged.last().map_or(0, |it| it.0) };
+        let committed = it.commit_index().max(acknowledged.last().map_or(0, |it| it.0));
         let adds = it.log().iter().take(committed as usize).filter_map(|entry| match entry.content {
             EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => Some(amount),
             _ => None,
@@ -319,6 +318,12 @@ impl Truth<'_> {
             Some(process.groups().first()?.previous_lease_end()?.l > process.interval(clock)?.earliest)
         };
         self.leads_in(node).is_some() && !self.is_superseded(node) && waits() == Some(true)
+    }
+
+    /// Whether every write of a primary waits for this backup.
+    pub(super) fn awaits_backup(&self, primary: NodeId, backup: NodeId) -> bool {
+        let process = self.world.downcast::<Backup>().and_then(|it| it.node(primary)?.process());
+        process.and_then(Backup::awaited_backups).is_some_and(|awaited| awaited.contains(backup))
     }
 
     /// Whether a leaderless node's clock differs from that of another node.

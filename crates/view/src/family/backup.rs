@@ -39,6 +39,10 @@ impl ProtocolView for Backup {
         Terms::of_database(world.protocol().options().terminology)
     }
 
+    fn serves_uncommitted(world: &World<Self>) -> bool {
+        is_synchronous(world.protocol()) && world.protocol().reads != ReadRouting::Primary
+    }
+
     fn is_fenced(world: &World<Self>, node: NodeId) -> bool {
         let lease = |slot: &NodeSlot<Self>| Some(slot.process()?.lease(slot.clock(world.now().time).monotonic));
         world.node(node).and_then(lease) == Some(Lease::Expired)
@@ -169,8 +173,8 @@ impl ProtocolView for Backup {
     }
 }
 
-/// The sum of the adds that a backup has applied, although its primary hides them from reads until they commit.
-pub(crate) fn hidden_adds(playback: &Playback, node: NodeId) -> Option<i64> {
+/// The amount of each entry that a backup has applied, although its primary hides it from reads until it commits.
+pub(crate) fn hidden_adds(playback: &Playback, node: NodeId) -> Option<Vec<i64>> {
     let it = playback
         .session()
         .cluster()
@@ -183,21 +187,28 @@ pub(crate) fn hidden_adds(playback: &Playback, node: NodeId) -> Option<i64> {
         EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => amount,
         _ => 0,
     };
-    // After a restart, it has yet to hear how much of its log is committed. That is at least what was acknowledged.
+    // It hears of a commit only with a later message, but must not seem to lack an acknowledged add until then.
     let is_acknowledged = |entry: &Entry| {
         let end = entry.request.and_then(|it| playback.trace_index().operation(it.op)?.ended.as_ref());
         matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
     };
     let open = it.log().iter_back().take(it.log().len().saturating_sub(known_commit_index(it) as usize));
-    let hidden = open.take_while(|entry| it.commit_index() > 0 || !is_acknowledged(entry));
-    Some(hidden.map(amount).fold(0, i64::saturating_add))
+    let hidden = open.take_while(|entry| !is_acknowledged(entry));
+    Some(hidden.map(amount).collect())
 }
 
 /// The index up to which a node knows its log to be committed. An asynchronous primary sends only what it has
 /// committed, but a synchronous one reports the commit with a later message.
 pub(crate) fn known_commit_index(node: &Backup) -> u64 {
-    let is_synchronous = node.config().wait_for_replica_count > 0 || node.config().has_in_sync_set();
-    if is_synchronous || node.leadership().is_some() { node.commit_index() } else { node.log().len() as u64 }
+    if is_synchronous(node.config()) || node.leadership().is_some() {
+        node.commit_index()
+    } else {
+        node.log().len() as u64
+    }
+}
+
+fn is_synchronous(config: &BackupConfig) -> bool {
+    config.wait_for_replica_count > 0 || config.has_in_sync_set()
 }
 
 /// Whether a node's process believes that it is the primary.

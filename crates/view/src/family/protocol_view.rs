@@ -87,6 +87,11 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
         false
     }
 
+    /// Whether followers serve a write as soon as they have it, while the leader still waits for its commit.
+    fn serves_uncommitted(_: &World<Self>) -> bool {
+        false
+    }
+
     /// The writes that some node has applied and the newest leader lacks. They are lost when that node rejoins.
     fn diverged_writes(_: &World<Self>) -> Vec<OpId> {
         Vec::new()

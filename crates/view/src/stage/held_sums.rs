@@ -5,6 +5,7 @@ use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Update, Value};
 
 use super::values_on_discs::displayed_key;
+use crate::family::backup::hidden_adds;
 use crate::family::run_view::view_of;
 use crate::playback::Playback;
 use crate::trace::index::{ADDS_SEARCHED, AppliedAdd, ENTRIES_SEARCHED, TracedCommand, plain_versions};
@@ -42,9 +43,10 @@ pub(crate) fn adds_held_by(playback: &Playback, node: NodeId) -> Vec<Option<&App
 pub(crate) fn adds_applied_by(playback: &Playback, node: NodeId) -> Option<Vec<(OpId, i64)>> {
     let view = view_of(playback.session().cluster());
     let (last, committed) = view.log_tail(node, 1)?;
-    let uncommitted = last.last()?.index.saturating_sub(committed) as usize;
+    let beyond_commit = last.last()?.index.saturating_sub(committed) as usize;
+    let uncommitted = hidden_adds(playback, node).map_or(beyond_commit, |hidden| hidden.len());
     let (entries, _) = view.log_tail(node, uncommitted + ENTRIES_SEARCHED)?;
-    let applied = entries.iter().rev().filter(|entry| entry.index <= committed);
+    let applied = entries.iter().rev().skip(uncommitted);
     let adds = applied.filter_map(|entry| match &entry.content {
         TracedCommand::Operation(operation) if let Update::Add(amount) = operation.update => {
             Some((entry.request?.op, amount))

@@ -32,6 +32,8 @@ pub struct MapFrame {
     /// For each client, its contact node and the responses that its writes wait for. Without clients, there is one
     /// entry for a write through the first node.
     pub write_quorums: Vec<(Option<ClientId>, NodeId, WriteQuorum)>,
+    /// Whether a replica can serve a write before the leader does, and so isn't always behind it.
+    pub serves_uncommitted: bool,
 }
 
 impl MapFrame {
@@ -54,7 +56,12 @@ impl MapFrame {
         let awaited = clients
             .into_iter()
             .filter_map(|(client, contact)| Some((client, contact, P::write_quorum(world, contact)?)));
-        Some(Self { write_quorums: awaited.collect(), round_trips: RoundTrips::from_world(world), sites })
+        Some(Self {
+            write_quorums: awaited.collect(),
+            round_trips: RoundTrips::from_world(world),
+            sites,
+            serves_uncommitted: P::serves_uncommitted(world),
+        })
     }
 
     /// The geographic location of a node or client, if it has one.

@@ -38,7 +38,7 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
             typed.map_or_else(|| cluster.values(node, &key).unwrap_or_default(), |text| vec![Value::Text(text.into())]);
         // As in Raft, the shared counter is drawn without uncommitted adds, or a backup would seem ahead of its primary.
         if let ([Value::Int(total)], true) = (&mut values[..], frame.has_counter) {
-            *total = total.saturating_sub(hidden_adds(playback, node).unwrap_or(0));
+            *total = hidden_adds(playback, node).into_iter().flatten().fold(*total, i64::saturating_sub);
         }
         values
     };

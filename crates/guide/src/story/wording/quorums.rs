@@ -123,6 +123,10 @@ impl Wording<'_> {
                 "{} is connected to {replica}, in another region, so each read still takes a round trip there.",
                 self.name(*client),
             ),
+            Some(ReplicationLag { client, replica, serves_uncommitted: true, .. }) => &format!(
+                "{} reads from {replica}, which serves each write as it arrives, even before the primary commits it.",
+                self.name(*client),
+            ),
             Some(ReplicationLag { client, lag, replica, site, .. }) => &format!(
                 "{} reads from {replica}, which hears of each commit at least {} after the leader in {site}.",
                 self.name(*client),

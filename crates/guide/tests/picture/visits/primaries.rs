@@ -1,6 +1,8 @@
 //! Visits to the databases that have a primary.
 
-use netsplit_guide::setup::{Change, Mode};
+use netsplit_guide::setup::{Change, Mode, Protocol};
+use netsplit_guide::story::statement::{Obstacle, Statement};
+use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
 
 use super::{Action, database, expect_no_contradiction};
@@ -66,4 +68,27 @@ fn a_fenced_primary_stays_fenced_after_a_second_failure() {
         assert!(frame.mechanisms.is_fenced(frame.nodes[0].id));
         assert_eq!(checks.has_seen("LeaderBlocked"), usize::from(crashed) != new.slot());
     }
+}
+
+#[test]
+fn a_synchronous_backup_on_the_map_can_be_ahead_of_its_primary() {
+    let setup = [Change::Protocol(Protocol::Backup), Change::Synchronous(true), Change::Mode(Mode::Pacelc)];
+    let (_, checks) = expect_no_contradiction(&[&setup.map(Action::Change)[..], &[Action::Watch(40)]].concat());
+    assert!(checks.has_seen("a backup that is ahead isn't said to be behind"));
+}
+
+#[test]
+fn a_kafka_leader_is_said_to_wait_for_a_follower_that_is_cut_off() {
+    let (visitor, _) = expect_no_contradiction(&[database("kafka"), Action::Isolate(2), Action::Watch(40)]);
+    assert!(visitor.statements().contains(&Statement::LeaderBlocked(NodeId(1), Obstacle::InSyncReplica(NodeId(3)))));
+}
+
+#[test]
+fn a_synchronous_standby_shows_an_add_once_it_is_acknowledged() {
+    use Action::{Auto, Send, Watch};
+    let map = Action::Change(Change::Mode(Mode::Pacelc));
+    let actions =
+        [database("postgresql-synchronous"), map, Auto(0, false), Auto(1, false), Watch(20), Send(0, 1), Watch(2)];
+    let nodes = expect_no_contradiction(&actions).0.frame().nodes;
+    assert_eq!(nodes[1].disc, nodes[0].disc);
 }

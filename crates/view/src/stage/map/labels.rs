@@ -125,7 +125,7 @@ impl MapFrame {
                 continue;
             };
             if labels.placed.iter().all(|label| label.text != name) {
-                let is_read = |node: &NodeId| contacts.contains(&Contact::ReadsNear(*node));
+                let is_read = |node: &NodeId| !self.serves_uncommitted && contacts.contains(&Contact::ReadsNear(*node));
                 let lag =
                     who.node().filter(is_read).and_then(|node| self.lag(node, trips)).filter(|lag| lag.0 >= 5_000);
                 let note = lag.filter(|_| !layout.is_tall).map(|lag| format!(" ≥ {} behind", format_whole_ms(lag)));

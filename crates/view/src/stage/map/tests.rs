@@ -27,6 +27,7 @@ fn world() -> MapFrame {
     let quorum =
         WriteQuorum { coordinator: NODES[0], responders: NodeSet::first(3), required: 1, kind: QuorumKind::Majority };
     MapFrame {
+        serves_uncommitted: false,
         sites: ends.zip(sites).collect(),
         round_trips: trips([95, 172, 228, 172, 1]),
         write_quorums: vec![(Some(BOB), NODES[0], quorum)],
