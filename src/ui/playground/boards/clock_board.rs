@@ -65,7 +65,8 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
             TimestampKind::AcknowledgedWrite => ("flag", format!("{} ok", thing(key))),
             TimestampKind::Read => ("flag read", "read".to_owned()),
         };
-        let class = if board.axis_percent(*at) < 20.0 { &format!("{class} turned") } else { class };
+        let is_clipped = is_near_edge && board.axis_percent(*at) < 3.5 * text.len() as f64;
+        let class = if is_clipped { &format!("{class} turned") } else { class };
         axis_segment(class, (board.axis_percent(*at), board.axis_percent(*at)), text)
     });
     let pieces: Vec<AnyView> = bar.into_iter().chain(left).chain(pins).collect();
