@@ -92,6 +92,13 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
                 evidence,
             )?;
         }
+        if matches!(page.told.statements.first(), Some(Statement::Rivals(_))) && text.contains("can’t acknowledge") {
+            // A majority may have stored its last entry before the election.
+            checks.expect("a zombie only fails to acknowledge new writes", text.contains("new writes"), evidence)?;
+        }
+        if text.contains("that lacked") {
+            checks.expect("dropped adds are called acknowledged", text.contains("acknowledged add"), evidence)?;
+        }
         if text.contains("last read waited") {
             checks.expect("a failed read is named with its client", text.contains("’s last read"), evidence)?;
         }

@@ -39,7 +39,7 @@ static DATABASES: LazyLock<Vec<KnownSystem>> = LazyLock::new(known_systems);
 const STAGE: StageSize = StageSize { width: 872.0, height: 460.0 };
 
 pub(super) struct Visitor {
-    playback: Playback,
+    pub(super) playback: Playback,
     /// The scenarios that changes of settings have replaced.
     earlier: Vec<Arc<Scenario>>,
     observer: Observer,
@@ -79,7 +79,9 @@ impl Visitor {
                     let n = (*n).min(frame.nodes.len() as u8);
                     self.change(&Change::Quorums { n, r: n.min(*r), w: n.min(*w) }, checks)?;
                     let text = Setup::of(self.playback.session().scenario()).cap.explanation;
-                    let is_right = !text.contains("minority") || text.contains("R or W") && 2 * r.max(w) >= n;
+                    let is_half = text.contains("both halves") && usize::from(2 * n.min(*w)) == frame.nodes.len();
+                    let is_right =
+                        !text.contains("minority") || is_half || text.contains("R or W") && 2 * r.max(w) >= n;
                     checks
                         .expect("a quorum that a minority can't reach is that large", is_right, || text.to_owned())?;
                 }

@@ -98,9 +98,13 @@ impl Wording<'_> {
                 format!("So far, only part of the cluster holds {returned}.")
             }
             Some(_) if values.iter().all(|value| *value == values[0]) => {
-                format!("A read returns {returned}: equal sums of different adds. The next add builds on one of them.")
+                format!(
+                    "The replicas hold {returned}: equal sums of different adds. The next add builds on one of them."
+                )
             }
-            Some(_) => format!("A read returns {returned}. If you play on, the next add builds on the {greatest} one."),
+            Some(_) => {
+                format!("A read returns {returned}, until the next add arrives and builds on the {greatest} one.")
+            }
             None => format!(
                 "Neither write had seen the other, so a read returns {returned}, and the client has to merge them."
             ),
@@ -122,10 +126,10 @@ impl Wording<'_> {
             1 => "an add".to_owned(),
             count => format!("{} adds", number_word(count).to_lowercase()),
         };
-        let (client, whose) = (self.name(client), self.whose_adds(dropped));
+        let (client, whose) = (self.name(client), self.whose_adds(dropped).replace(" adds", " acknowledged adds"));
         Words::new(
             &headline_or(format!("{client}’s merge dropped {adds}."), "A client’s merge dropped acknowledged adds."),
-            &format!("The database kept the siblings, but {client} built on only one, which lacked {whose}."),
+            &format!("The siblings were kept, but {client} built on one that lacked {whose}."),
         )
     }
 }

@@ -132,25 +132,25 @@ impl Wording<'_> {
             }
             RivalryKind::Fenced => Words::new(
                 &format!("{old} is fenced, so there is no split brain."),
-                &format!("{old} has no lease any more, so it can’t acknowledge writes. {new} was promoted in {term}."),
+                &format!(
+                    "{old} has no lease any more, so it can’t acknowledge new writes. {new} was promoted in {term}."
+                ),
             ),
             RivalryKind::Zombie => {
                 let detail = if has_writes_at_risk {
-                    format!(
-                        "{old} can’t acknowledge writes any more, but {new} has taken over without some earlier ones."
-                    )
+                    format!("{old} can’t acknowledge new writes, but {new} has taken over without some earlier ones.")
                 } else if has_primary || may_have_losses || !system.switched_off().is_empty() {
                     format!(
-                        "{new} has taken over in {term}. {old} can’t acknowledge writes any more, so there is no split brain."
+                        "{new} has taken over in {term}. {old} can’t acknowledge new writes, so there is no split brain."
                     )
                 } else {
                     format!(
-                        "A majority elected {new}. Unlike in split brain, {old} can’t acknowledge a write, so no \
+                        "A majority elected {new}. Unlike in split brain, {old} can’t acknowledge new writes, so no \
                          acknowledged write is lost."
                     )
                 };
                 Words::new(&format!("Zombie leader: {old} thinks it still leads."), &detail)
-                    .with_gist(&format!("No split brain: {old} can’t acknowledge any write."))
+                    .with_gist(&format!("No split brain: {old} can’t acknowledge new writes."))
             }
         }
     }

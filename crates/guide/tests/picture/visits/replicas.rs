@@ -1,6 +1,6 @@
 //! Visits to leaderless replicas: their versions, merges and stale reads.
 
-use netsplit_guide::setup::{Change, Mode};
+use netsplit_guide::setup::{Change, Mode, cap};
 use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::Statement;
 use netsplit_protocols::leaderless::node::Conflicts;
@@ -251,4 +251,12 @@ fn a_loss_without_a_partition_names_the_skewed_clock() {
     use Action::{SkewClock, Watch};
     let actions = [Action::Change(Change::Mode(Mode::Ap)), SkewClock(0, true), SkewClock(0, true), Watch(120)];
     assert!(expect_no_contradiction(&actions).1.has_seen("ClockSkewed"));
+}
+
+#[test]
+fn the_switch_says_that_both_halves_of_four_nodes_can_write() {
+    let actions = [database("dynamo"), Action::Change(Change::Nodes(4)), Action::Cut(2, 0), Action::Watch(80)];
+    let (visitor, checks) = expect_no_contradiction(&actions);
+    assert!(checks.has_seen("SidesDiverge"));
+    assert!(cap(visitor.playback.session().scenario()).explanation.contains("both halves"));
 }
