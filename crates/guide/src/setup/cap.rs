@@ -200,8 +200,9 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
         Cap::STALE_READS
     } else if config.quorums_overlap() && !has_fallbacks {
         Cap::neither("R + W > N makes quorums overlap, but that isn’t linearizability.")
-    } else if 2 * config.w == nodes && (has_fallbacks || config.n == nodes) && !config.ask_first {
-        // The PACELC class only asks what a minority can do.
+    } else if 2 * config.w == nodes && (has_fallbacks && config.n > config.w || config.n == nodes) && !config.ask_first
+    {
+        // The PACELC class only asks what a minority can do. An add needs a replica, so each half must have one.
         Cap::neither("A minority of the nodes can’t write, but both halves of an even split can.")
     } else {
         Cap::neither("R or W is too high for a minority of the replicas, yet reads can be stale.")

@@ -259,4 +259,7 @@ fn the_switch_says_that_both_halves_of_four_nodes_can_write() {
     let (visitor, checks) = expect_no_contradiction(&actions);
     assert!(checks.has_seen("SidesDiverge"));
     assert!(cap(visitor.playback.session().scenario()).explanation.contains("both halves"));
+    // Two replicas can both be in one half.
+    let (visitor, _) = expect_no_contradiction(&[&actions[..2], &[Action::Quorums(2, 2, 2)]].concat());
+    assert!(!cap(visitor.playback.session().scenario()).explanation.contains("both halves"));
 }
