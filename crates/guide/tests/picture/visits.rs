@@ -1,5 +1,6 @@
 //! Visits that lead to a state which the swarm seldom reaches, and in which the picture was once wrong.
 
+mod members;
 mod primaries;
 mod replicas;
 mod wipes;
@@ -386,25 +387,6 @@ fn a_new_leader_is_said_to_wait_for_the_previous_lease() {
 fn putting_everyone_on_one_side_is_no_split() {
     let (visitor, _) = expect_no_contradiction(&[Action::Watch(10), Action::CutWithClients(5, true), Action::Watch(2)]);
     assert!(matches!(&visitor.statements()[0], Statement::Event(it) if it.text.ends_with("put on one side.")));
-}
-
-#[test]
-fn a_removal_is_pending_until_it_is_committed() {
-    use Action::{Cut, Isolate, ToggleMember, Watch};
-    for (cut, is_pending) in [(Cut(2, 0), true), (Isolate(4), false)] {
-        let frame = expect_no_contradiction(&[cut, ToggleMember(4), Watch(3)]).0.frame();
-        assert!(frame.nodes[4].is_unaware_of_removal);
-        assert_eq!(frame.nodes[4].is_removal_pending, is_pending);
-    }
-}
-
-#[test]
-fn a_removal_stays_committed_when_the_members_restart() {
-    use Action::{Isolate, ToggleCrash, ToggleMember, Watch};
-    let restarts = (0..4).chain(0..4).map(ToggleCrash);
-    let actions: Vec<_> = [ToggleMember(4), Watch(10), Isolate(4)].into_iter().chain(restarts).collect();
-    let removed = &expect_no_contradiction(&actions).0.frame().nodes[4];
-    assert!(removed.is_removed && !removed.is_removal_pending);
 }
 
 #[test]
