@@ -17,7 +17,7 @@ switches! {
     IgnoreLogUpToDateness = "ignore_log_up_to_dateness",
     /// A leader commits an entry of an older term once a majority holds it (section 5.4.2 and figure 8).
     CommitOldTermsByCounting = "commit_old_terms_by_counting",
-    /// A server applies entries as soon as they are in its log, committed or not (section 5.3).
+    /// A follower applies entries as soon as they are in its log, committed or not (section 5.3).
     ApplyBeforeCommit = "apply_before_commit",
     /// A leader counts an entry as replicated as soon as it has sent it (section 5.3).
     CountSentAsMatched = "count_sent_as_matched",
