@@ -129,6 +129,22 @@ fn compare(nodes: u8, system: &System) {
 }
 
 #[test]
+fn a_system_whose_halves_both_write_is_available() {
+    let usual = LeaderlessConfig::default;
+    for (system, expected) in [
+        (leaderless((4, 2, 2), false, usual()), "PA/EL"),
+        (leaderless((3, 2, 2), true, usual()), "PA/EL"),
+        (leaderless((3, 2, 2), true, like_one_copy()), "PA/EC"),
+        (leaderless((3, 2, 2), false, usual()), "PC/EL"),
+        (raft(FollowerReads::Refuse), "PC/EC"),
+        (backup(2, ReadRouting::Primary, Failover::Automatic), "PC/EC"),
+    ] {
+        assert_eq!(system.class(4).map(|class| class.name()), Some(expected), "{system:?}");
+        compare(4, &system);
+    }
+}
+
+#[test]
 fn slow_quorum_systems_measure_as_their_settings_predict() {
     for (r, w) in [1, 2, 3].into_iter().flat_map(|r| [1, 2, 3].map(|w| (r, w))) {
         for rest in [LeaderlessConfig::default(), like_one_copy()] {

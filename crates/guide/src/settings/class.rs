@@ -7,7 +7,6 @@ use netsplit_protocols::leaderless::node::{Conflicts, Detector, LeaderlessConfig
 use netsplit_protocols::raft::node::{AppFeatures, RaftConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId};
-use netsplit_sim::protocol::pacelc::minority;
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
 use netsplit_sim::sim::{Command, Contact, LinkSpec};
 use netsplit_view::stage::text_key_among;
@@ -25,10 +24,9 @@ const OVERLAPPING_QUORUM: u8 = 2;
 #[must_use]
 pub fn class_obstacle(class: Class, scenario: &Scenario) -> Option<&'static str> {
     match (class.when_cut, class.otherwise) {
-        (OnPartition::Answer, Otherwise::Wait) if minority(scenario.world.nodes) < OVERLAPPING_QUORUM => Some(
-            "needs at least five nodes, because its read and write quorums overlap in two replicas and a \
-             single node has only one",
-        ),
+        (OnPartition::Answer, Otherwise::Wait) if scenario.world.nodes < 2 * OVERLAPPING_QUORUM => {
+            Some("needs at least four nodes, so that both sides of a partition can have a quorum of two")
+        }
         (OnPartition::Refuse, Otherwise::BeFast) if shared_text_key(scenario).is_some() => {
             Some("runs as a primary with replicas, which cannot hold a text that several users edit")
         }
@@ -273,7 +271,7 @@ mod tests {
                 }
             }
         }
-        assert!(class_obstacle(PA_EC, &of(4)).is_some() && class_obstacle(PA_EC, &of(5)).is_none());
+        assert!(class_obstacle(PA_EC, &of(3)).is_some() && class_obstacle(PA_EC, &of(4)).is_none());
     }
 
     #[test]

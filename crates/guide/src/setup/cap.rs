@@ -1,11 +1,10 @@
 //! Whether a scenario's settings are CP, AP or neither, and why. This is stricter than the PACELC class, which has no
-//! "neither": CP needs linearizability, and AP needs a minority that serves both reads and writes and merges afterwards.
+//! "neither": CP needs linearizability, and AP needs two sides that both serve reads and writes, and merge afterwards.
 
 use netsplit_protocols::backup::node::{BackupConfig, ReadRouting};
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::Session;
-use netsplit_sim::protocol::pacelc::minority;
 use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_sim::sim::Command;
 
@@ -179,8 +178,8 @@ fn backup_cap(config: &BackupConfig, nodes: u8) -> Cap {
 fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) -> Cap {
     let nodes = scenario.world.nodes;
     let has_fallbacks = config.sloppy && config.n < nodes;
-    let minority_reads = config.r <= minority(nodes) && (has_fallbacks || 2 * config.r <= config.n);
-    if class.when_cut == OnPartition::Answer && minority_reads {
+    let both_sides_read = 2 * config.r <= nodes && (has_fallbacks || 2 * config.r <= config.n);
+    if class.when_cut == OnPartition::Answer && both_sides_read {
         // Only a CRDT can add to the counter on a node that doesn't hold it.
         let fallbacks_write = has_fallbacks && (scenario.counter.is_none() || config.conflicts == Conflicts::Counter);
         Cap::ap(if config.r.max(config.w) == 1 && (fallbacks_write || config.n == nodes) {
@@ -200,10 +199,6 @@ fn leaderless_cap(config: &LeaderlessConfig, scenario: &Scenario, class: Class) 
         Cap::STALE_READS
     } else if config.quorums_overlap() && !has_fallbacks {
         Cap::neither("R + W > N makes quorums overlap, but that isn’t linearizability.")
-    } else if 2 * config.w == nodes && (has_fallbacks && config.n > config.w || config.n == nodes) && !config.ask_first
-    {
-        // The PACELC class only asks what a minority can do. An add needs a replica, so each half must have one.
-        Cap::neither("A minority of the nodes can’t write, but both halves of an even split can.")
     } else {
         Cap::neither("R or W is too high for a minority of the replicas, yet reads can be stale.")
     }

@@ -196,14 +196,15 @@ impl Setup {
         match scenario.world.nodes {
             nodes if nodes == known.nodes => known.setup.clone(),
             nodes => {
-                let usual = count(known.nodes.into(), "node", "nodes");
+                let nodes = count(nodes.into(), "node", "nodes");
                 let scaled = match &scenario.system {
                     System::Backup(it) if known.system != scenario.system => {
                         format!(", and waits for {} backups", it.wait_for_replica_count)
                     }
+                    System::Raft(_) | System::Clocked(_) => ", each a replica".to_owned(),
                     _ => String::new(),
                 };
-                format!("{} The usual setup has {usual}; this cluster has {nodes}{scaled}.", known.setup)
+                format!("This cluster has {nodes}{scaled}. With the usual {}: {}", known.nodes, known.setup)
             }
         }
     }

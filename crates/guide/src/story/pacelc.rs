@@ -61,9 +61,6 @@ impl Situation<'_> {
         let lacks_primary = scenario.system.has_leaders() && !self.frame.nodes.iter().any(can_lead);
         let rule = scenario.system.capabilities().conflict_rule(&manual_key(scenario));
         let keeps_conflicts = rule.is_some_and(|rule| rule != Conflicts::LastWriterWins);
-        // In an even split, both halves can have enough replicas although no minority has.
-        let have_two_writers = matches!(&forecast, Some(Forecast::Quorums(sides))
-            if sides.iter().filter(|(_, able)| able.writable_keys > 0).count() > 1);
         let minority_waits = panel.statements.contains(&Statement::MajorityCommits { minority_waits: true });
         let does = match (class.when_cut, class.otherwise) {
             (OnPartition::Answer, _) if is_available && both_write => InPartition::BothDiverge,
@@ -74,7 +71,6 @@ impl Situation<'_> {
             // The clients' side may be about to promote a primary.
             (OnPartition::Answer, _) if matches!(forecast, Some(Forecast::LonePrimary { .. })) => return panel,
             (OnPartition::Answer, _) => InPartition::WritersOutOfReach,
-            _ if have_two_writers => return panel,
             _ if raft.is_none() => InPartition::OneSideWrites,
             _ if !has_quorum => InPartition::NoQuorum,
             _ if may_stall => return panel,

@@ -79,9 +79,7 @@ impl Visitor {
                     let n = (*n).min(frame.nodes.len() as u8);
                     self.change(&Change::Quorums { n, r: n.min(*r), w: n.min(*w) }, checks)?;
                     let text = Setup::of(self.playback.session().scenario()).cap.explanation;
-                    let is_half = text.contains("both halves") && usize::from(2 * n.min(*w)) == frame.nodes.len();
-                    let is_right =
-                        !text.contains("minority") || is_half || text.contains("R or W") && 2 * r.max(w) >= n;
+                    let is_right = !text.contains("minority") || text.contains("R or W") && 2 * r.max(w) >= n;
                     checks
                         .expect("a quorum that a minority can't reach is that large", is_right, || text.to_owned())?;
                 }
@@ -128,7 +126,7 @@ impl Visitor {
         self.change(&Change::Database(Box::new(known.clone())), checks)?;
         let session = self.playback.session();
         let (text, nodes) = (Setup::describe_database(session.scenario(), known), session.scenario().world.nodes);
-        let is_right = nodes == known.nodes || text.ends_with(&format!("this cluster has {nodes}."));
+        let is_right = nodes == known.nodes || text.starts_with(&format!("This cluster has {nodes} node"));
         checks.expect("a database's description fits the number of nodes", is_right, || text)?;
         let repairs = session.cluster().downcast::<Leaderless>().is_some_and(|it| it.protocol().anti_entropy.is_some());
         let denial = known.missing.iter().find(|it| it.contains("-entropy") && it.contains("n't modelled"));

@@ -3,9 +3,9 @@
 //! - Without a partition, it is consistent (EC) only if the clients' history is linearizable. Reads after acknowledged
 //!   writes are not enough to tell, so clients also read during a write and after an interrupted one, and write in turn
 //!   through nodes with skewed clocks.
-//! - With a minority partitioned off, it is available (A) if it acknowledges what a consistent system must not: writes
-//!   to one key on both sides, or a write that is lost once the partition heals. It doesn't matter which other requests
-//!   are rejected.
+//! - With a minority or half of the nodes partitioned off, it is available (A) if it acknowledges what a consistent
+//!   system must not: writes to one key on both sides, or a write that is lost once the partition heals. It doesn't
+//!   matter which other requests are rejected.
 //!
 //! The scenario keeps its system, network, disks and seed. Its clients and faults are replaced: each node gets one
 //! co-located client, which reads from that node or from the nearest one that responds.
@@ -108,7 +108,7 @@ pub async fn measure_pacelc(
 #[doc(hidden)]
 #[must_use]
 pub fn experiment_count(nodes: u8) -> u64 {
-    if nodes < 2 { 0 } else { 1 + 2 * u64::from(nodes) + minorities(nodes).len() as u64 }
+    if nodes < 2 { 0 } else { 1 + 2 * u64::from(nodes) + groups_to_cut_off(nodes).len() as u64 }
 }
 
 /// Like [`measure_pacelc`], and tells `progress` how many of the [`experiment_count`] experiments are done.
@@ -147,7 +147,7 @@ pub async fn measure_pacelc_with_progress(
     let mut retrying = Probe::new(&with_probes(scenario, true), &mut goes_on);
     retrying.warm_up().await?;
     let mut cut = probe::PartitionStats::default();
-    for (done, away) in (1 + 2 * u64::from(nodes)..).zip(minorities(nodes)) {
+    for (done, away) in (1 + 2 * u64::from(nodes)..).zip(groups_to_cut_off(nodes)) {
         progress(done);
         cut.add(&retrying.fork().probe_partition(&away).await?);
     }
@@ -191,11 +191,13 @@ async fn find_subtle_anomaly<G: AsyncFnMut() -> bool>(
     Ok((!whole.fork().write_with_clock_skew().await?).then_some(Anomaly::InTurn))
 }
 
-/// Maximal minorities, chosen so that every node is in at least one.
-fn minorities(nodes: u8) -> Vec<Vec<NodeId>> {
+/// Maximal minorities, chosen so that every node is in at least one, and half of the nodes if that is more. Two halves
+/// can each have a write quorum although no minority has.
+fn groups_to_cut_off(nodes: u8) -> Vec<Vec<NodeId>> {
     let size = minority(nodes);
     let from = |first: u8| (first..first + size).map(|at| NodeId(at % nodes + 1)).collect();
-    (0..nodes).step_by(usize::from(size)).map(from).collect()
+    let half = (nodes / 2 > size).then(|| (1..=nodes / 2).map(NodeId).collect());
+    (0..nodes).step_by(usize::from(size)).map(from).chain(half).collect()
 }
 
 fn median(mut all: Vec<SimDuration>) -> Option<SimDuration> {
@@ -211,9 +213,10 @@ mod tests {
     fn each_node_is_cut_off_with_a_minority() {
         let all = |nodes| {
             let ids = |group: Vec<NodeId>| group.into_iter().map(|node| node.0).collect::<Vec<u8>>();
-            minorities(nodes).into_iter().map(ids).collect::<Vec<_>>()
+            groups_to_cut_off(nodes).into_iter().map(ids).collect::<Vec<_>>()
         };
         assert_eq!(all(5), [vec![1, 2], vec![3, 4], vec![5, 1]]);
+        assert_eq!(all(4), [vec![1], vec![2], vec![3], vec![4], vec![1, 2]]);
         assert_eq!(all(3), [[1], [2], [3]]);
         assert_eq!(all(2), [[1], [2]]);
     }

@@ -97,12 +97,12 @@ fn a_class_claims_no_more_than_its_quorums_and_conflict_rule_allow() {
     let change = |change| vec![Action::Change(change)];
     let crdt = [change(Change::Conflicts(Conflicts::Counter)), vec![Quorums(5, 1, 2)]].concat();
     let halves = [change(Change::Nodes(4)), vec![Quorums(4, 1, 2)]].concat();
-    for settings in [crdt, halves] {
+    for (settings, may_lose_writes) in [(crdt, false), (halves, true)] {
         let cut = vec![Watch(5), Cut(2, 0), Watch(40), Watch(20)];
         let actions = [change(Change::Mode(Mode::Ap)), settings, change(Change::Mode(Mode::Pacelc)), cut].concat();
         let (visitor, checks) = expect_no_contradiction(&actions);
         assert!(visitor.frame().map.is_some() && checks.has_seen("SidesDiverge"), "{:?}", visitor.statements());
-        assert!(!checks.has_seen("ClassInPartition"));
+        assert_eq!(checks.has_seen("ClassInPartition"), may_lose_writes);
     }
 }
 
@@ -254,12 +254,9 @@ fn a_loss_without_a_partition_names_the_skewed_clock() {
 }
 
 #[test]
-fn the_switch_says_that_both_halves_of_four_nodes_can_write() {
+fn four_nodes_whose_halves_both_write_are_ap() {
     let actions = [database("dynamo"), Action::Change(Change::Nodes(4)), Action::Cut(2, 0), Action::Watch(80)];
     let (visitor, checks) = expect_no_contradiction(&actions);
     assert!(checks.has_seen("SidesDiverge"));
-    assert!(cap(visitor.playback.session().scenario()).explanation.contains("both halves"));
-    // Two replicas can both be in one half.
-    let (visitor, _) = expect_no_contradiction(&[&actions[..2], &[Action::Quorums(2, 2, 2)]].concat());
-    assert!(!cap(visitor.playback.session().scenario()).explanation.contains("both halves"));
+    assert_eq!(cap(visitor.playback.session().scenario()).mode, Some(Mode::Ap));
 }

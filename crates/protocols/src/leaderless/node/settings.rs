@@ -1,7 +1,6 @@
 //! The settings of leaderless replication, each described once.
 
 use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::pacelc::minority;
 use netsplit_sim::protocol::settings::{
     ChoiceOption, Consequence, Field, NumberLimits, Section, Setting, SettingType, Settings,
 };
@@ -84,7 +83,7 @@ impl Settings for LeaderlessConfig {
         let asks_first = self.ask_first && self.conflicts == Conflicts::LastWriterWins;
         let need = if asks_first { self.r.max(self.w) } else { self.w };
         let has_replicas = 2 * need <= self.n || self.sloppy && self.detector != Detector::Off;
-        let conflicts = has_replicas && need <= minority(nodes) && !self.one_owner;
+        let conflicts = has_replicas && 2 * need <= nodes && !self.one_owner;
         let when_cut = if conflicts { OnPartition::Answer } else { OnPartition::Refuse };
         let otherwise = if self.is_linearizable() { Otherwise::Wait } else { Otherwise::BeFast };
         self.break_it.is_empty().then_some(Class::new(when_cut, otherwise))
