@@ -31,7 +31,10 @@ impl Situation<'_> {
     fn merge(&self, merge: &MergeCard) -> Option<StoryPanel> {
         let statement = match &merge.rule {
             MergeRule::Lww { timestamps: [one, other] } => Statement::LwwMerge(self.lww_merge(merge, one.0 == other.0)),
-            MergeRule::Counter { .. } => Statement::CounterMerge { has_losses: merge.has_losses },
+            MergeRule::Counter { .. } => Statement::CounterMerge {
+                has_losses: merge.has_losses,
+                has_stopped_node: self.frame.nodes.iter().any(|it| !it.is_running()),
+            },
             MergeRule::Set { .. } if merge.conflicts == Conflicts::Union => self.union_merge(merge),
             MergeRule::Set { .. } => Statement::SetMerge,
             MergeRule::Siblings if merge.conflicts == Conflicts::Highest => {

@@ -310,6 +310,7 @@ impl<'a> Situation<'a> {
         let mut statements = match latest_news(self.playback, SimTime::ZERO, recently, None) {
             Some(news) => vec![news, state],
             None if fault.is_some() || unreliable.is_some() => vec![state],
+            None if self.lacks_primary() => vec![state, Statement::NoPrimary],
             // A replay is about to cut the links itself.
             None if self.is_home() && self.has_commands_ahead() || is_playground(scenario) && !self.is_inviting() => {
                 vec![state, self.empty_replicas().unwrap_or_else(|| introduce_cluster(self.playback, self.frame))]

@@ -151,6 +151,15 @@ impl Situation<'_> {
             && 2 * down >= nodes.len()
     }
 
+    /// Whether the primary of a shared counter has gone, and no node has taken its place.
+    pub(super) fn lacks_primary(&self) -> bool {
+        let world = self.playback.session().cluster().downcast::<Backup>().filter(|_| self.frame.has_counter);
+        let is_backup = |node: &NodeFrame| {
+            world.and_then(|it| it.node(node.id)?.process()).is_some_and(|it| it.leadership().is_none())
+        };
+        self.frame.nodes.iter().all(is_backup)
+    }
+
     /// Why the running leader of a shared counter takes no writes, if it takes none.
     pub(super) fn blocked_leader(&self) -> Option<Statement> {
         let applies = self.frame.has_counter && self.scenario().system.switched_off().is_empty();

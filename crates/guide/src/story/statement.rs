@@ -26,6 +26,8 @@ pub enum Statement {
     State(ClusterState),
     /// Half of a Raft cluster's nodes or more are down.
     NoMajorityRunning,
+    /// All nodes are running and connected, and all are backups.
+    NoPrimary,
     /// The newest leader or primary is running, but can't acknowledge new writes.
     LeaderBlocked(NodeId, Obstacle),
     /// Links are cut, but the running nodes still reach each other.
@@ -91,8 +93,9 @@ pub enum Statement {
 
     /// Two versions have just met, and the later timestamp has won.
     LwwMerge(LwwMerge),
-    /// Two versions of a CRDT counter have just met. A wiped disk may have lost other adds before that.
-    CounterMerge { has_losses: bool },
+    /// Two versions of a CRDT counter have just met. A wiped disk may have lost other adds before that, and a stopped
+    /// node may hold some that neither version has.
+    CounterMerge { has_losses: bool, has_stopped_node: bool },
     /// Two versions of a CRDT set have just met.
     SetMerge,
     /// Two lists have just become their union, which may have brought back a removed item.

@@ -13,6 +13,7 @@ use netsplit_view::stage::nodes::SERVICE_TIME;
 use netsplit_view::text::describe::{Names, format_duration, list, with_key_labels};
 use netsplit_view::trace::index::OperationSpan;
 
+use self::partitions::sides_diverge;
 use super::panel::{StoryPanel, fits};
 use super::statement::{Activity, Obstacle, Statement};
 
@@ -77,6 +78,7 @@ impl<'a> Wording<'a> {
             Statement::EmptyReplicas(nodes) => empty_replicas(*nodes),
             Statement::State(state) => Words::headline(&state.to_string()),
             Statement::NoMajorityRunning => Words::detail(partitions::NO_MAJORITY_RUNNING),
+            Statement::NoPrimary => Words::detail("No node is the primary at the moment, so no new write can succeed."),
             Statement::LeaderBlocked(node, obstacle) => leader_blocked(*node, *obstacle),
             Statement::HowToPartition => Words::detail(partitions::HOW_TO_PARTITION),
             Statement::LastLink(one, other) => partitions::last_link(*one, *other),
@@ -104,9 +106,7 @@ impl<'a> Wording<'a> {
                 partitions::minority(*leader, *minority, *zombie, *quorum)
             }
             Statement::EverySideAnswers(conflicts) => partitions::every_side_answers(*conflicts),
-            Statement::SidesDiverge { writing, sides, w, conflicts } => {
-                partitions::sides_diverge(*writing, *sides, *w, *conflicts)
-            }
+            Statement::SidesDiverge { writing, sides, w, conflicts } => sides_diverge(*writing, *sides, *w, *conflicts),
             Statement::UnacknowledgedAddStored => Words::detail("An add that isn’t acknowledged may still be stored."),
             Statement::ReadAskedCutOffReplica(client) => self.read_asked_cut_off_replica(*client),
             Statement::AddForwardedAcross(client, to) => self.add_forwarded_across(*client, *to),
@@ -114,7 +114,7 @@ impl<'a> Wording<'a> {
             Statement::FollowersServeReads => Words::detail("Cut-off followers still serve reads, which can be stale."),
             Statement::Rivals(rivals) => self.rivals(rivals),
             Statement::LwwMerge(merge) => self.lww_merge(merge),
-            Statement::CounterMerge { has_losses } => merges::counter_merge(*has_losses),
+            Statement::CounterMerge { has_losses, has_stopped_node: it } => merges::counter_merge(*has_losses, *it),
             Statement::SetMerge => merges::set_merge(),
             Statement::UnionMerge(undone) => merges::union_merge(undone.as_ref()),
             Statement::HighestWins(value) => merges::highest_wins(value),

@@ -27,8 +27,11 @@ pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
         && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
 }
 
-pub(super) fn counter_merge(page: &Page<'_>, has_losses: bool) -> bool {
-    has_rule(page, Conflicts::Counter) && (has_losses || page.score.lost_writes.count == 0)
+pub(super) fn counter_merge(page: &Page<'_>, has_losses: bool, has_stopped_node: bool) -> bool {
+    !page.is_free_play
+        || has_rule(page, Conflicts::Counter)
+            && (has_losses || page.score.lost_writes.count == 0)
+            && has_stopped_node == (page.truth.running() != page.truth.all())
 }
 
 /// Whether a replica holds the item whose removal a union has undone.

@@ -4,8 +4,9 @@
 use netsplit_guide::story::ClusterState;
 use netsplit_guide::story::statement::{Activity, InPartition, Obstacle, Recovery, ReplicationLag, Rivals, Statement};
 use netsplit_protocols::leaderless::node::Conflicts;
+use netsplit_session::lesson::System;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, SimDuration};
-use netsplit_sim::protocol::Class;
+use netsplit_sim::protocol::{Class, OnPartition};
 use netsplit_sim::sim::{Command, Kind, Link, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::partition_preview::Forecast;
 use netsplit_view::playback::caption::{Caption, Rank};
@@ -42,7 +43,8 @@ fn kinds() -> impl Iterator<Item = &'static str> {
 
 /// The kinds of statement that a long swarm must have checked. The rare ones have visits of their own.
 pub(super) fn kinds_in_free_play() -> impl Iterator<Item = &'static str> {
-    const RARE: [&str; 8] = [
+    const RARE: [&str; 9] = [
+        "NoPrimary",
         "AddForwardedAcross",
         "Overloaded",
         "ClockSkewed",
@@ -128,6 +130,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::EmptyReplicas(nodes) => page.has_wiped_disk() && nodes.iter().all(|it| truth.values(it).is_empty()),
         Statement::State(state) => is_script || state_holds(page, *state),
         Statement::NoMajorityRunning => 2 * truth.running().len() <= truth.all().len(),
+        Statement::NoPrimary => truth.all().iter().all(|it| truth.leads_in(it).is_none()),
         Statement::LeaderBlocked(node, obstacle) => is_blocked(page, *node, *obstacle),
         Statement::HowToPartition => truth.cut_links() > 0 && truth.groups(truth.running()).len() < 2,
         Statement::LastLink(one, other) => is_last_link(page, *one, *other),
@@ -163,7 +166,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
         Statement::FollowersServeReads => partitions::has_cut_off_follower(page),
         Statement::Rivals(rivals) => rivals_hold(page, rivals),
         Statement::LwwMerge(merge) => heals::lww_merge(page, merge),
-        Statement::CounterMerge { has_losses } => is_script || heals::counter_merge(page, *has_losses),
+        Statement::CounterMerge { has_losses, has_stopped_node: it } => heals::counter_merge(page, *has_losses, *it),
         Statement::SetMerge => !has_rule(page, Conflicts::Union),
         Statement::UnionMerge(undone) => has_rule(page, Conflicts::Union) && heals::is_back(page, undone.as_ref()),
         Statement::HighestWins(_) => has_rule(page, Conflicts::Highest),
@@ -278,7 +281,10 @@ fn cluster_holds(page: &Page<'_>, nodes_and_replicas: (usize, usize), clients: &
 }
 
 fn quorum_holds(page: &Page<'_>, tally: &Tally, client: ClientId, is_at_leader: bool) -> bool {
+    let system = &page.playback.session().scenario().system;
+    let gives_up_waiting = matches!(system, System::Backup(it) if it.semi_sync_timeout.is_some());
     tally.op.is_some_and(|op| page.truth.request(op).client == client)
+        && !(gives_up_waiting && page.told.headline.starts_with("No quorum: a write needs"))
         && (!is_at_leader || page.truth.leads_in(tally.node).is_some())
         && partitions::tally_holds(page, tally)
 }
@@ -316,7 +322,9 @@ fn minority_holds(page: &Page<'_>, leader: NodeId, minority: NodeSet, zombie: Op
 fn diverge(page: &Page<'_>, writing: usize, sides: usize, w: u8, conflicts: Conflicts) -> bool {
     let truth = &page.truth;
     let groups = truth.groups(truth.running()).len();
+    let scenario = page.playback.session().scenario();
     (2..=groups).contains(&writing)
+        && scenario.system.class(scenario.world.nodes).is_none_or(|it| it.when_cut == OnPartition::Answer)
         && (sides > 2 || groups == 2 && truth.groups(truth.all()).len() <= 2)
         && truth.leaderless().is_some_and(|config| config.w == w)
         && has_rule(page, conflicts)

@@ -103,8 +103,8 @@ fn figure(run_state: RunState, shown: Memo<Figure>, tone: &'static str, cause: O
 
 const LINEARIZABLE: &str = "the cluster has behaved like a single node. Every read saw all the writes that had been \
                             acknowledged before it began.";
-const UNSEEN_LOSS: &str = "an acknowledged write was lost or missed, but no answer shows it. The responses in this run are \
-                           linearizable, although the system doesn’t guarantee that.";
+const UNSEEN_LOSS: &str = "an acknowledged write was lost or missed, but no answer proves it: nobody read in time, or \
+                           other writes explain the answers. The system doesn’t guarantee linearizability.";
 const NOT_LINEARIZABLE: &str = "a single node that keeps its data couldn’t have given these answers. One wrong answer is enough, even if no write is lost.";
 
 /// The verdict, which explains its term. A bad one also leads to the request that made it so.

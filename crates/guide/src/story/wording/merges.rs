@@ -11,9 +11,13 @@ use crate::story::demo::is_home;
 use crate::story::panel::headline_or;
 use crate::story::statement::LwwMerge;
 
-pub(super) fn counter_merge(has_losses: bool) -> Words {
+pub(super) fn counter_merge(has_losses: bool, has_stopped_node: bool) -> Words {
     if has_losses {
         let how = "The merge keeps each node’s larger count. It can’t bring back adds that no replica has any more.";
+        return Words::new("CRDT merge: two counters become one.", how);
+    }
+    if has_stopped_node {
+        let how = "The merge keeps each node’s larger count. An add that only a stopped node holds is missing until it returns.";
         return Words::new("CRDT merge: two counters become one.", how);
     }
     let how = "A conflict-free replicated data type: every node counts its own adds, and its larger count is the \

@@ -1,5 +1,6 @@
 //! The words for a partition: what its sides do, and the rival leaders that it leads to.
 
+use netsplit_protocols::backup::node::Terminology;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::System;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
@@ -130,12 +131,7 @@ impl Wording<'_> {
                     ),
                 )
             }
-            RivalryKind::Fenced => Words::new(
-                &format!("{old} is fenced, so there is no split brain."),
-                &format!(
-                    "{old} has no lease any more, so it can’t acknowledge new writes. {new} was promoted in {term}."
-                ),
-            ),
+            RivalryKind::Fenced => fenced(old, new, &term, system),
             RivalryKind::Zombie => {
                 let detail = if has_writes_at_risk {
                     format!("{old} can’t acknowledge new writes, but {new} has taken over without some earlier ones.")
@@ -154,6 +150,17 @@ impl Wording<'_> {
             }
         }
     }
+}
+
+fn fenced(old: NodeId, new: NodeId, term: &str, system: &System) -> Words {
+    let meaning = match system {
+        System::Backup(it) if it.options.terminology == Terminology::MongoDb => "which models MongoDB’s step-down",
+        _ => "so it can’t acknowledge new writes",
+    };
+    Words::new(
+        &format!("{old} is fenced, so there is no split brain."),
+        &format!("{old} has no lease any more, {meaning}. {new} was promoted in {term}."),
+    )
 }
 
 pub(super) const NO_MAJORITY_RUNNING: &str = "No majority of the nodes is running, so no new write can commit.";

@@ -22,6 +22,19 @@ fn one_replica(node: NodeId, client: &str, is_write: bool) -> Words {
     )
 }
 
+/// What a node did on reaching a quorum that commits nothing.
+fn conclusion(tally: &Tally, client: &str) -> String {
+    match tally.contact {
+        _ if tally.has_leader && !tally.is_acknowledged => "knew that it still leads".to_owned(),
+        contact if contact == tally.node => format!("answered {client}"),
+        contact => format!("let {contact} answer {client}"),
+    }
+}
+
+fn is_semi_synchronous(system: &System) -> bool {
+    matches!(system, System::Backup(it) if it.semi_sync_timeout.is_some() && !it.has_in_sync_set())
+}
+
 impl Wording<'_> {
     pub(super) fn quorum(&self, tally: &Tally, client: ClientId, is_at_leader: bool) -> Words {
         let (node, needed, members, client) = (tally.node, tally.needed, tally.members, self.name(client));
@@ -71,6 +84,10 @@ impl Wording<'_> {
                 &format!("A {request} missed its quorum of {needed} {nodes}."),
                 &format!("{who} had counted only {counted}, so it didn’t acknowledge {client}’s {request}."),
             ),
+            TallyState::Stuck if is_write && is_semi_synchronous(&self.scenario().system) => Words::new(
+                &format!("For now, {needs}"),
+                &format!("{who} has counted only {counted}. After a timeout, replication turns asynchronous."),
+            ),
             TallyState::Stuck => Words::new(
                 &match tally.has_leader || is_write {
                     true => headline(format!("No quorum: {needs}"), "waits"),
@@ -79,13 +96,8 @@ impl Wording<'_> {
                 &format!("{who} has counted only {counted}, so it can’t acknowledge {client}’s {request}."),
             ),
             TallyState::Reached => {
-                let done = match tally.contact {
-                    _ if commits => format!("committed the {value}"),
-                    _ if tally.has_leader && !tally.is_acknowledged => "knew that it still leads".to_owned(),
-                    contact if contact == node => format!("answered {client}"),
-                    contact => format!("let {contact} answer {client}"),
-                };
                 let rest = if needed < members { ", without waiting for the rest" } else { "" };
+                let done = if commits { format!("committed the {value}") } else { conclusion(tally, &client) };
                 let detail = format!("{who} {done} as soon as it had counted {counted}{rest}.");
                 let reached = format!("Quorum reached: {needed} of the {members} {nodes} were enough.");
                 Words::new(&headline(reached, "waited"), &detail)

@@ -92,3 +92,17 @@ fn a_synchronous_standby_shows_an_add_once_it_is_acknowledged() {
     let nodes = expect_no_contradiction(&actions).0.frame().nodes;
     assert_eq!(nodes[1].disc, nodes[0].disc);
 }
+
+#[test]
+fn a_running_cluster_without_a_primary_says_so() {
+    use Action::{Reinstall, Watch};
+    let restart = vec![database("redis"), Watch(10), Reinstall(0, 1)];
+    assert!(expect_no_contradiction(&[restart, vec![Watch(10); 10]].concat()).1.has_seen("NoPrimary"));
+}
+
+#[test]
+fn a_semi_synchronous_write_is_said_to_wait_only_until_its_timeout() {
+    use Action::{Send, ToggleCrash, Watch};
+    let actions = [database("mysql"), ToggleCrash(1), ToggleCrash(2), Send(0, 1), Watch(5)];
+    assert!(expect_no_contradiction(&actions).1.has_seen("Quorum"));
+}

@@ -50,7 +50,7 @@ impl Rivalry {
         match self.kind {
             RivalryKind::Fenced => Some(("No split brain", "the old primary is fenced")),
             RivalryKind::Zombie if self.has_primary => Some(("No split brain", "the old primary can’t acknowledge")),
-            RivalryKind::Zombie => Some(("No split brain", "only the majority can acknowledge")),
+            RivalryKind::Zombie => Some(("No split brain", "only a majority can commit a write")),
             RivalryKind::TwoPrimaries => None,
             RivalryKind::SplitBrain if self.is_ongoing => Some(("Split brain", "both sides acknowledge writes")),
             RivalryKind::SplitBrain => Some(("Split brain", "both have acknowledged writes")),
