@@ -201,10 +201,12 @@ impl Setup {
                     System::Backup(it) if known.system != scenario.system => {
                         format!(", and waits for {} backups", it.wait_for_replica_count)
                     }
+                    // N doesn't grow with the cluster, so the description still holds.
+                    System::Leaderless(_) => return format!("This cluster has {nodes}. {}", known.setup),
                     System::Raft(_) | System::Clocked(_) => ", each a replica".to_owned(),
                     _ => String::new(),
                 };
-                format!("This cluster has {nodes}{scaled}. With the usual {}: {}", known.nodes, known.setup)
+                format!("This cluster has {nodes}{scaled}. The usual setup: {}", known.setup)
             }
         }
     }

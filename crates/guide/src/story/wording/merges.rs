@@ -17,7 +17,7 @@ pub(super) fn counter_merge(has_losses: bool, has_stopped_node: bool) -> Words {
         return Words::new("CRDT merge: two counters become one.", how);
     }
     if has_stopped_node {
-        let how = "The merge keeps each node’s larger count. An add that only a stopped node holds is missing until it returns.";
+        let how = "The merge keeps each node’s larger count. If a stopped node holds further adds, they follow when it returns.";
         return Words::new("CRDT merge: two counters become one.", how);
     }
     let how = "A conflict-free replicated data type: every node counts its own adds, and its larger count is the \

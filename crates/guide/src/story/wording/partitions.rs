@@ -154,7 +154,9 @@ impl Wording<'_> {
 
 fn fenced(old: NodeId, new: NodeId, term: &str, system: &System) -> Words {
     let meaning = match system {
-        System::Backup(it) if it.options.terminology == Terminology::MongoDb => "which models MongoDB’s step-down",
+        System::Backup(it) if it.options.terminology == Terminology::MongoDb => {
+            "so it rejects writes (real MongoDB would step down)"
+        }
         _ => "so it can’t acknowledge new writes",
     };
     Words::new(
