@@ -41,6 +41,14 @@ pub(super) fn is_back(page: &Page<'_>, undone: Option<&Element>) -> bool {
 
 pub(super) fn holds_all(page: &Page<'_>, values: &[String], is_everywhere: bool) -> bool {
     let has_all = |held: &Vec<Value>| values.iter().all(|value| held.iter().any(|it| it.to_string() == *value));
+    // An add that is already under way may replace the siblings before a read arrives.
+    let detail = &page.told.detail;
+    if page.truth.requests.iter().any(|it| it.is_add() && it.ended.is_none())
+        && detail.starts_with("A read returns")
+        && !detail.contains("until the next add")
+    {
+        return false;
+    }
     page.truth.held().iter().any(|held| held.len() > 1 && (!page.is_free_play || has_all(held)))
         && (!page.is_free_play || !is_everywhere || page.truth.held().iter().all(has_all))
 }

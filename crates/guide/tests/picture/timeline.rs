@@ -66,6 +66,21 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         let is_right = !page.is_free_play || !slider.contains(&format!("{} leads", node.id));
         checks.expect("the slider doesn't say that a replaced leader leads", is_right, || slider.clone())?;
     }
+    check_notes(page, &timeline, checks)
+}
+
+fn check_notes(page: &Page<'_>, timeline: &Timeline, checks: &mut Checks) -> Verdict {
+    let periods = connectivity_periods(&TimelineInput::from_playback(page.playback, SeenBy::Observer, true));
+    let name = timeline.notes.iter().find(|it| it.text == "Partition" && page.is_free_play);
+    if let (Some(name), [(start, _)], 1) =
+        (name, &timeline.partitions[..], periods.iter().filter(|it| it.is_partitioned()).count())
+    {
+        let mut elections = timeline.notes.iter().filter(|it| it.text.ends_with(" elected") && it.y == name.y);
+        let is_right = elections.all(|it| it.dot <= Some(*start) || it.left > name.left);
+        checks.expect("a partition is named before the election that it led to", is_right, || {
+            format!("{:?}", timeline.notes)
+        })?;
+    }
     let commands = page.playback.session().active_branch().commands();
     for note in timeline.notes.iter().filter(|note| page.is_free_play && note.text.ends_with(" resumes")) {
         let is_meant =

@@ -216,7 +216,7 @@ pub(super) fn place_notes(
         let (beside, within) = ([at + GAP, at - GAP - width], if is_heal { at - 0.1 } else { at });
         let inside = match kind {
             0 if is_heal => vec![beside[1]],
-            0 => shifted_places(at, shifts, input.window_at.filter(|now| time <= now).map(&x)),
+            0 => shifted_places(at, shifts, input.window_at.and_then(|now| next_mark(*time, now, &kinds[2], x))),
             _ => beside.to_vec(),
         };
         let fits =
@@ -242,10 +242,15 @@ pub(super) fn place_notes(
     notes
 }
 
-/// Where the name of a partition that began at `at` may start. Beyond the `playhead`, it would seem to lie ahead.
-fn shifted_places(at: f64, shifts: u8, playhead: Option<f64>) -> Vec<f64> {
+/// The x coordinate of the playhead or of one of the `events`, whichever the window shows first from `time` on.
+fn next_mark(time: SimTime, now: SimTime, events: &[(SimTime, String)], x: &dyn Fn(SimTime) -> f64) -> Option<f64> {
+    events.iter().map(|it| it.0).chain([now]).filter(|it| *it >= time && x(*it) >= 0.0).min().map(x)
+}
+
+/// Where the name of a partition that began at `at` may start. Beyond the `next` mark, it would seem to come after that.
+fn shifted_places(at: f64, shifts: u8, next: Option<f64>) -> Vec<f64> {
     let places = (1..=shifts).map(|times| at + f64::from(times) * MAX_SHIFT);
-    places.filter(|left| playhead.is_none_or(|playhead| *left < playhead)).collect()
+    places.filter(|left| next.is_none_or(|next| *left < next)).collect()
 }
 
 /// Describes a moment, after `seen` trace records, for screen reader users of the timeline's slider: "7.412 s, n4 leads

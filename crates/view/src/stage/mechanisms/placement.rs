@@ -21,6 +21,9 @@ const LOW_HEIGHT: f32 = 280.0;
 /// The smallest size of a merge card in its full form.
 const CARD_SIZE: (f32, f32) = (296.0, 192.0);
 
+/// The height of the card with two logs where room is short.
+const LOW_LOGS: f32 = 76.0;
+
 /// The most pips that a tally names. More would make it half as wide as the stage.
 const NAMED_PIPS: u8 = 6;
 
@@ -262,7 +265,7 @@ impl<'a> Placer<'a, '_> {
         let pill = Rect::around(to.minus(way.times(0.3 * far.min(260.0))), 92.0, 34.0);
         let middle = self.layout.sheet().centre();
         let outwards = if old.centre.x < middle.x { -1.0 } else { 1.0 };
-        let fallen = old.centre.plus(Point::new(outwards * (old.radius + 60.0), -old.radius));
+        let fallen = old.centre.plus(Point::new(outwards * (old.radius + 60.0), -0.4 * old.radius));
         // The crown comes first, so that it stays where it fell while the others change.
         self.add(self.layout.free_rect(fallen, (44.0, 44.0), &[]), Overlay::Crown);
         let mut has_room = true;
@@ -273,7 +276,18 @@ impl<'a> Placer<'a, '_> {
             let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
             let taken: Vec<Rect> = along.chain([pill]).chain(self.taken.iter().copied()).collect();
             let card = self.layout.free_rect(middle, (width, 92.0), &taken);
-            let low = self.layout.middle_rect((width, 78.0)).filter(|_| card.is_none());
+            // Far from the old leader, the card would seem to belong to another node.
+            let near = card.filter(|it| it.clamp(old.centre).distance(old.centre) < 3.5 * old.radius);
+            let attach = |y: f32| {
+                let rect = self.attached(step.node, (width, LOW_LOGS), y - old.centre.y)?;
+                (!taken.iter().any(|it| it.overlaps(rect))).then_some(rect)
+            };
+            let offset = LOW_LOGS / 2.0 + 3.0;
+            let card = near
+                .or_else(|| attach(old.outline.y - offset))
+                .or_else(|| attach(old.outline.bottom() + offset))
+                .or(card);
+            let low = self.layout.middle_rect((width, LOW_LOGS)).filter(|_| card.is_none());
             has_room = low.is_none();
             self.add(card.or(low), Overlay::Logs(step, logs));
         }
