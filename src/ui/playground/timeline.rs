@@ -68,7 +68,10 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         let (clock, width) = (run_state.status.get(), slider.width.get());
         let second = run_state.comparison.read().as_ref().map(|comparison| comparison.run_state);
         let shape = match second {
-            _ if slider.height.get() < FULL_HEIGHT => TimelineShape::Compact,
+            _ if slider.height.get() < TimelineSize { width, shape: TimelineShape::Phone }.height() => {
+                TimelineShape::Compact
+            }
+            _ if slider.height.get() < FULL_HEIGHT => TimelineShape::Phone,
             Some(_) => TimelineShape::Half,
             None => TimelineShape::Full,
         };

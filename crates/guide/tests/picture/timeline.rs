@@ -137,9 +137,9 @@ fn check_strands(page: &Page<'_>, colours: &StrandColours, checks: &mut Checks) 
 }
 
 fn names_outcome(page: &Page<'_>, label: &str, request: &Request) -> bool {
-    let problem = ["waiting", "rejected", "timed out", "no result"].into_iter().find(|it| label.ends_with(it));
+    let problem = ["waiting", "waits", "rejected", "timed out", "no result"].into_iter().find(|it| label.ends_with(it));
     match (&request.ended, request.returned()) {
-        (None, _) => problem == Some("waiting"),
+        (None, _) => matches!(problem, Some("waiting" | "waits")),
         (Some((.., Outcome::Failed(_))), _) => problem == Some("rejected"),
         (Some((.., Outcome::Unknown)), _) => names_unknown(page, label, request),
         (_, Some(values)) => {

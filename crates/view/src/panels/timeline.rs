@@ -74,7 +74,9 @@ pub enum TimelineShape {
     Full,
     /// One of two runs that share the height. It has no notes.
     Half,
-    /// The same for phones.
+    /// A single run on a phone, also without notes.
+    Phone,
+    /// The same where height is short.
     Compact,
 }
 
@@ -142,6 +144,7 @@ impl TimelineSize {
         match self.shape {
             TimelineShape::Full => 104.0,
             TimelineShape::Half => 50.0,
+            TimelineShape::Phone => 76.0,
             TimelineShape::Compact => 56.0,
         }
     }
@@ -152,6 +155,7 @@ impl TimelineSize {
         match self.shape {
             TimelineShape::Full => 75.0,
             TimelineShape::Half => 41.0,
+            TimelineShape::Phone => 59.0,
             TimelineShape::Compact => 45.0,
         }
     }

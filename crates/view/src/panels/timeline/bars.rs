@@ -78,6 +78,7 @@ impl Lanes {
             TimelineShape::Full if clients > 2 => (&[12.0, 29.0, 46.0], 15.0),
             TimelineShape::Full => (&[17.0, 39.0], 18.0),
             TimelineShape::Half => (&[8.5, 24.5], 14.0),
+            TimelineShape::Phone => (&[14.5, 35.5], 17.0),
             TimelineShape::Compact => (&[9.0, 26.0], 15.0),
         };
         let is_last_shared = clients > ys.len();
@@ -105,7 +106,8 @@ impl Lanes {
 
     /// The name of each lane after its y coordinate. A phone has room for an initial.
     pub(super) fn names(&self, input: &TimelineInput<'_>) -> Vec<(f64, String)> {
-        let length = if self.size.shape == TimelineShape::Compact { 1 } else { usize::MAX };
+        let length =
+            if matches!(self.size.shape, TimelineShape::Phone | TimelineShape::Compact) { 1 } else { usize::MAX };
         let own = self.owners.iter().map(|owner| input.names.client(*owner).chars().take(length).collect());
         let shared = (self.is_last_shared && length > 1).then(|| "Others".to_owned());
         self.ys.iter().copied().zip(own.chain(shared)).collect()
@@ -198,8 +200,9 @@ fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes,
                 && others.all(|it| is_apart(it.left, it.right))
         };
         let place = |width: f64| {
-            let has_room = bar.height >= LABEL_HEIGHT && width + 2.0 * INSET <= bar.right - bar.left;
-            let inside = has_room.then(|| (bar.left + bar.right - width) / 2.0);
+            let start = bar.left.max(0.0);
+            let has_room = bar.height >= LABEL_HEIGHT && width + 2.0 * INSET <= bar.right - start;
+            let inside = has_room.then(|| (start + bar.right - width) / 2.0);
             // A request that was made on purpose is worth a label that sticks out of its bar.
             let is_wide = request.is_scheduled && bar.height >= LABEL_HEIGHT && bar.right - bar.left > 4.0 * PADDING;
             let over_edge = is_wide.then_some([bar.left + PADDING, bar.right - PADDING - width]);

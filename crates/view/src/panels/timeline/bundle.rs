@@ -60,6 +60,7 @@ impl StrandBundle {
         let (room, thickness, widest_gap, bend) = match size.shape {
             TimelineShape::Full => (36.0, 17.0, 18.0, 26.0),
             TimelineShape::Half => (16.0, 11.0, 5.0, 20.0),
+            TimelineShape::Phone => (23.0, 15.0, 8.0, 20.0),
             TimelineShape::Compact => (20.0, 13.0, 7.0, 20.0),
         };
         let pitch = f64::min(4.4, thickness / count as f64);

@@ -32,7 +32,7 @@ const GROWTH_FACTOR: f64 = 1.25;
 const MESSAGES_SEARCHED: usize = 48;
 
 /// The length of a window, and that of one narrower than `NARROW_WIDTH` pixels.
-const WINDOWS: [SimDuration; 2] = [SimDuration::from_secs(6), SimDuration::from_secs(4)];
+const WINDOWS: [SimDuration; 2] = [SimDuration::from_secs(6), SimDuration::from_millis(3_750)];
 const NARROW_WIDTH: f64 = 400.0;
 
 /// A time at which something happens, with its position on the timeline.

@@ -199,7 +199,10 @@ pub(crate) fn bar_words(op_span: &OperationSpan, status: ResponseStatus, has_lat
         }
         _ => problem.to_owned(),
     };
-    std::iter::once(full).chain((!short.is_empty()).then(|| (String::new(), short))).collect()
+    // On a phone, a bar that is still growing has room for very little.
+    let shortest = if status == ResponseStatus::Overdue { "waits" } else { "" };
+    let others = [short, shortest.to_owned()].into_iter().filter(|it| !it.is_empty());
+    std::iter::once(full).chain(others.map(|it| (String::new(), it))).collect()
 }
 
 #[cfg(test)]
