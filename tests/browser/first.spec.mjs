@@ -101,6 +101,7 @@ test.describe("with reduced motion", () => {
     await expect(page.locator(".scoreboard")).toContainText(/0\s+Lost\s+writes/);
     await press(page, "Read them");
     await says(page, /^Siblings: \w+’s read returned two values\.$/);
+    await expect(page.locator(".cable .now")).toHaveClass(/short/);
     await page.getByRole("button", { name: /Drop .* Alice’s adds/ }).click();
     await says(page, /^\w+’s merge dropped/);
   });

@@ -159,6 +159,10 @@ fn TimelineView() -> impl IntoView {
         picture::draw(Memo::new(move |_| timelines.read().get(at).cloned().unwrap_or_default()), playhead, shift)
     };
     let half_second = Memo::new(move |_| timelines.read().first().and_then(|it| it.window).map(|it| it.1.round()));
+    // A window keeps its newest labels at the playhead, which makes way for them.
+    let is_short = Memo::new(
+        move |_| matches!(&timelines.read()[..], [only] if only.window.is_some() && only.has_label_at(playhead.get() - shift.get())),
+    );
     let press = move |event: PointerEvent| {
         let (x, y) = slider.pointer_position(&event);
         let heal = timelines.read_untracked().first().and_then(|it| it.heal_at(x - shift.get_untracked(), y));
@@ -187,7 +191,7 @@ fn TimelineView() -> impl IntoView {
         >
             {picture::by_index(count.into(), Arc::new(draw))}
             <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
-            <div class="now" style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
+            <div class="now" class:short=move || is_short.get() style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
             {move || half_second.get().map(|width| view! { <div class="ruler" style:width=format!("{width}px") aria-hidden="true">"0.5 s"</div> })}
         </div>
     }

@@ -181,6 +181,14 @@ impl Timeline {
         self.notes.iter().filter(is_hit).find_map(|note| note.heal)
     }
 
+    /// Whether a line at `x` would cross a label beside a bar, or come between the two.
+    #[must_use]
+    pub fn has_label_at(&self, x: f64) -> bool {
+        self.bars.iter().any(|bar| {
+            bar.label.as_ref().is_some_and(|it| it.left > bar.right && (bar.left..it.left + it.width).contains(&x))
+        })
+    }
+
     /// Lays out the timeline on a given scale, so that two runs can share one playhead.
     #[must_use]
     pub fn on_scale(

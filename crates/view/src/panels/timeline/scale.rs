@@ -34,6 +34,8 @@ const MESSAGES_SEARCHED: usize = 48;
 /// The length of a window, and that of one narrower than `NARROW_WIDTH` pixels.
 const WINDOWS: [SimDuration; 2] = [SimDuration::from_secs(6), SimDuration::from_millis(3_750)];
 const NARROW_WIDTH: f64 = 400.0;
+/// The fraction of a window that the run may fill. The rest is for the label of the newest request.
+const WINDOW_FILL: f64 = 0.88;
 
 /// A time at which something happens, with its position on the timeline.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -130,7 +132,7 @@ impl TimeScale {
 
     fn moved_to(self, cursor: Option<SimTime>, end: SimTime, length: SimDuration) -> Self {
         let window = cursor.map(|cursor| {
-            let latest = end.0.saturating_sub((length.0 as f64 * MAX_FILL) as u64);
+            let latest = end.0.saturating_sub((length.0 as f64 * WINDOW_FILL) as u64);
             let pages = (latest + length.0 / 50).saturating_sub(cursor.0).div_ceil(length.0 / 2);
             (SimTime(latest.saturating_sub(pages * length.0 / 2)), length)
         });
