@@ -156,7 +156,7 @@ impl Score {
             Self { is_since_move: true, .. } => return None,
             // A violation that the counts don't explain matters more than who is waiting.
             Self { waiting: 1.., .. } if !is_wrong || self.lost_writes.count + self.stale_reads.count > 0 => {
-                "more are pending".to_owned()
+                "requests pending".to_owned()
             }
             _ if is_wrong && self.lost_writes.count > 1 => "writes were lost".to_owned(),
             _ if is_wrong && self.lost_writes.count > 0 => "a write was lost".to_owned(),

@@ -39,6 +39,7 @@ const ROWS: [f64; 2] = [22.0, -17.0];
 /// Only this many recent notes of each kind are tried, because a flapping link causes hundreds.
 const MAX_NOTES: usize = 12;
 
+const PARTITION: &str = "Partition";
 /// The note under a read and a write that overlap.
 const CONCURRENT: &str = "concurrent";
 
@@ -51,7 +52,7 @@ fn partition_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) ->
         1 if has_cut_links(period) => "Reconnected",
         1 => "Healed",
         sides if at > 0 && sides < periods[at - 1].groups.len() => "Partly healed",
-        _ => "Partition",
+        _ => PARTITION,
     };
     let changes = periods.iter().enumerate().filter(|(at, period)| *at > 0 || period.is_partitioned());
     changes.map(|(at, period)| (period.from, name(at, period).to_owned())).collect()
@@ -170,6 +171,33 @@ fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
     notes
 }
 
+/// The notes about partitions, faults and other events. In a window that ends at `right`, a partition shares its note
+/// with an election that would otherwise leave its name no room.
+fn all_notes(
+    input: &TimelineInput<'_>,
+    periods: &[ConnectivityPeriod],
+    right: f64,
+    x: &dyn Fn(SimTime) -> f64,
+    measure: &dyn Fn(&str) -> f64,
+) -> [Vec<(SimTime, String)>; 3] {
+    let (mut partitions, faults, mut events) =
+        (partition_notes(input, periods), fault_notes(input, periods), event_notes(input));
+    if let Some(at) = partitions.iter().rposition(|it| it.1 == PARTITION)
+        && let Some(next) = events.iter().position(|it| it.0 > partitions[at].0)
+        && input.window_at >= Some(events[next].0)
+    {
+        let (began, both) = (partitions[at].0, format!("{PARTITION}, then {}", events[next].1));
+        let left = x(began).max(0.0) + MAX_SHIFT;
+        let others = partitions.iter().chain(&faults).chain(&events[next + 1..]).filter(|it| it.0 > began);
+        let end = others.map(|it| x(it.0) - MAX_SHIFT - measure(&it.1)).fold(right, f64::min);
+        if (0.0..left + measure(PARTITION) + GAP).contains(&x(events[next].0)) && left + measure(&both) < end {
+            partitions[at].1 = both;
+            events.remove(next);
+        }
+    }
+    [partitions, faults, events]
+}
+
 /// Lays out the notes that fit, each at its time: between the sides of a partition if they leave room, and otherwise
 /// below or above the strands. Of each kind, the latest come first.
 pub(super) fn place_notes(
@@ -199,7 +227,7 @@ pub(super) fn place_notes(
     let rows = |at: f64| {
         ROWS.into_iter().take(if periods[0].client_groups.len() > 2 || bundle.is_split_at(at) { 1 } else { 2 })
     };
-    let kinds = [partition_notes(input, periods), fault_notes(input, periods), event_notes(input)];
+    let kinds = all_notes(input, periods, right, x, measure);
     // In a window, the band shows where a partition began, so its name can make way for an election.
     let (order, shifts) = if input.window_at.is_some() { ([1, 2, 0], WINDOW_SHIFTS) } else { ([0, 1, 2], 1) };
     for (kind, (time, text)) in

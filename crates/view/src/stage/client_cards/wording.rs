@@ -200,8 +200,12 @@ pub(crate) fn bar_words(op_span: &OperationSpan, status: ResponseStatus, has_lat
         _ => problem.to_owned(),
     };
     // On a phone, a bar that is still growing has room for very little.
-    let shortest = if status == ResponseStatus::Overdue { "waits" } else { "" };
-    let others = [short, shortest.to_owned()].into_iter().filter(|it| !it.is_empty());
+    let others = match status {
+        ResponseStatus::Overdue => [short, "waits".to_owned()],
+        ResponseStatus::Ok if update.is_read() && !short.is_empty() => [format!("read {short}"), short],
+        _ => [short, String::new()],
+    };
+    let others = others.into_iter().filter(|it| !it.is_empty());
     std::iter::once(full).chain(others.map(|it| (String::new(), it))).collect()
 }
 

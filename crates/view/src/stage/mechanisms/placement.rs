@@ -260,9 +260,9 @@ impl<'a> Placer<'a, '_> {
     /// Places the term that deposes a leader, its crown, and the card with both logs.
     fn add_step_down(&mut self, step: &'a StepDown) {
         let Some((old, new)) = self.layout.node(step.node).zip(self.layout.node(step.sender)) else { return };
-        let (way, far) = (old.centre.minus(new.centre).unit(), old.centre.distance(new.centre));
+        let way = old.centre.minus(new.centre).unit();
         let (from, to) = (new.centre.plus(way.times(new.radius)), old.centre.minus(way.times(old.halo_radius())));
-        let pill = Rect::around(to.minus(way.times(0.3 * far.min(260.0))), 92.0, 34.0);
+        let pill = Rect::around(from.towards(to, 0.5), 92.0, 34.0);
         let middle = self.layout.sheet().centre();
         let outwards = if old.centre.x < middle.x { -1.0 } else { 1.0 };
         let fallen = old.centre.plus(Point::new(outwards * (old.radius + 60.0), -0.4 * old.radius));
@@ -271,11 +271,12 @@ impl<'a> Placer<'a, '_> {
         let mut has_room = true;
         if let Some(logs) = &step.logs {
             let cells = usize::from(logs.common.is_some()) + logs.own.len().max(logs.replacements.len());
-            let width = 92.0 + 43.0 * cells as f32;
+            let width = 92.0 + 39.0 * cells as f32;
             // The card keeps clear of the arrow. Where there isn't room for both, the card says more.
             let along = (0..=12_u8).map(|step| Rect::around(from.towards(to, f32::from(step) / 12.0), 12.0, 12.0));
             let taken: Vec<Rect> = along.chain([pill]).chain(self.taken.iter().copied()).collect();
-            let card = self.layout.free_rect(middle, (width, 92.0), &taken);
+            let wish = middle.towards(old.centre, 0.2);
+            let card = self.layout.free_rect(wish, (width, 88.0), &taken);
             // Far from the old leader, the card would seem to belong to another node.
             let near = card.filter(|it| it.clamp(old.centre).distance(old.centre) < 3.5 * old.radius);
             let attach = |y: f32| {
