@@ -65,13 +65,16 @@ test.describe("without what it needs", () => {
     await page.mouse.click(at.x, at.y);
     await expect(link(page, "n1", "n2")).toHaveAttribute("aria-label", "Link n1–n2, cut. Heal");
     await details(page, "All settings");
+    // The release page loads this tab's code on demand, and must draw it before drawing breaks.
+    const keyboard = page.getByRole("button", { name: "Keyboard", exact: true });
+    await expect(keyboard).toBeVisible();
     await page.evaluate(() => {
       const refuse = () => {
         throw new Error("body");
       };
       for (const name of ["createElement", "createElementNS", "createTextNode"]) Document.prototype[name] = refuse;
     });
-    await page.getByRole("button", { name: "Keyboard", exact: true }).click();
+    await keyboard.click();
     await expect(page.locator("#trouble")).toContainText("a bug in Netsplit, not a mistake of yours");
     const address = await page.locator("#trouble-link").inputValue();
     await page.goto("about:blank");
