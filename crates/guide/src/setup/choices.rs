@@ -203,7 +203,6 @@ impl Setup {
                     }
                     // N doesn't grow with the cluster, so the description still holds.
                     System::Leaderless(_) => return format!("This cluster has {nodes}. {}", known.setup),
-                    System::Raft(_) | System::Clocked(_) => ", each a replica".to_owned(),
                     _ => String::new(),
                 };
                 format!("This cluster has {nodes}{scaled}. The usual setup: {}", known.setup)

@@ -70,11 +70,8 @@ pub(super) fn check(page: &Page<'_>, checks: &mut Checks) -> Verdict {
 }
 
 fn check_notes(page: &Page<'_>, timeline: &Timeline, checks: &mut Checks) -> Verdict {
-    let periods = connectivity_periods(&TimelineInput::from_playback(page.playback, SeenBy::Observer, true));
     let name = timeline.notes.iter().find(|it| it.text == "Partition" && page.is_free_play);
-    if let (Some(name), [(start, _)], 1) =
-        (name, &timeline.partitions[..], periods.iter().filter(|it| it.is_partitioned()).count())
-    {
+    if let (Some(name), [(start, _)]) = (name, &timeline.partitions[..]) {
         let mut elections = timeline.notes.iter().filter(|it| it.text.ends_with(" elected") && it.y == name.y);
         let is_right = elections.all(|it| it.dot <= Some(*start) || it.left > name.left);
         checks.expect("a partition is named before the election that it led to", is_right, || {
