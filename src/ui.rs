@@ -14,6 +14,7 @@ mod playground;
 use leptos::prelude::*;
 
 use self::kit::{panic_screen, url_parameters};
+use self::playground::later;
 
 /// Mounts the page. From here on, a panic is also shown on the page. In a web worker, it serves a sweep's runs instead.
 pub fn mount() {
@@ -22,21 +23,32 @@ pub fn mount() {
     }
     panic_screen::install_panic_hook();
     let query = url_parameters::Query::read();
-    if !pages::are_needed(&query) {
-        return mount_to_body(|| {
-            pages::provide(None);
-            view! { <app::App query /> }
-        });
+    if query == url_parameters::Query::default() {
+        return mount_with(query, None, None);
     }
     wasm_bindgen_futures::spawn_local(async move {
-        match pages::load().await {
-            Ok(module) => mount_to_body(move || {
-                pages::provide(Some(module));
-                view! { <app::App query /> }
-            }),
-            Err(pages::LoadError) => panic_screen::show_error(
+        let loaded = match pages::are_needed(&query) {
+            true => pages::load().await.map(|pages| (pages.playground, Some(pages))),
+            false => later::load().await.map(|code| (code, None)),
+        };
+        match loaded {
+            Ok((code, pages)) => mount_with(query, Some(code), pages),
+            Err(later::LoadError) => panic_screen::show_error(
                 "Part of its program could not be loaded. Check the connection, then load the page again.",
             ),
         }
+    });
+}
+
+/// Mounts the page with the later modules that its address needs.
+fn mount_with(
+    query: url_parameters::Query,
+    code: Option<&'static later::LaterCode>,
+    pages: Option<pages::PagesModule>,
+) {
+    mount_to_body(move || {
+        later::Later::provide(code);
+        pages.into_iter().for_each(pages::provide);
+        view! { <app::App query /> }
     });
 }

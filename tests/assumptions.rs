@@ -8,7 +8,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::{Consistency, Invariant, Undecided, Verdict};
+use netsplit_check::{Consistency, Invariant, InvariantInfo, Undecided, Verdict};
 use netsplit_guide::settings;
 use netsplit_protocols::leaderless::node as leaderless;
 use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
@@ -35,7 +35,7 @@ fn all_rules() -> impl Iterator<Item = Fault> {
         let count = System::named(name).expect("it is listed").rules().len();
         (0..count).map(move |rule| Fault::Rule { system, rule })
     };
-    System::NAMES.iter().enumerate().flat_map(rules)
+    System::RELEASED_NAMES.iter().enumerate().flat_map(rules)
 }
 
 impl Fault {
@@ -43,13 +43,13 @@ impl Fault {
 
     /// The rule's name and what it does.
     fn rule(system: usize, rule: usize) -> (String, &'static str) {
-        let it = settings::rules(&System::named(System::NAMES[system]).expect("it is listed"))[rule];
+        let it = settings::rules(&System::named(System::RELEASED_NAMES[system]).expect("it is listed"))[rule];
         (it.name(), it.help_text())
     }
 
     fn name(self) -> String {
         match self {
-            Self::Rule { system, rule } => match (System::NAMES[system], Self::rule(system, rule).0) {
+            Self::Rule { system, rule } => match (System::RELEASED_NAMES[system], Self::rule(system, rule).0) {
                 ("raft", rule) => format!("`{rule}`"),
                 (system, rule) => format!("`{rule}` ({system})"),
             },
@@ -75,7 +75,7 @@ impl Fault {
 struct FaultyRun {
     scenario: Scenario,
     fault: Fault,
-    broken: Vec<Invariant>,
+    broken: Vec<InvariantInfo>,
     not_linearizable: bool,
     /// The anomaly that clients of sets and counters see, where linearizability does not apply.
     also_seen: &'static str,
@@ -107,7 +107,7 @@ fn fault(scenario: &Scenario) -> Option<Fault> {
     let beyond = scenario.system.as_raft().is_some_and(|raft| !may_drift(raft));
     let hostile =
         [(has(&is_lie), Fault::LyingDisk), (loses_disks(scenario), Fault::WipedReturn), (beyond, Fault::Drift)];
-    let system = System::NAMES.iter().position(|name| *name == scenario.system.name()).expect("it is listed");
+    let system = System::RELEASED_NAMES.iter().position(|name| *name == scenario.system.name()).expect("it is listed");
     let (all, off) = (scenario.system.rules(), scenario.system.switched_off());
     let rule = |name: &&str| Fault::Rule { system, rule: all.iter().position(|it| it == name).expect("it is listed") };
     let rules: Vec<Fault> = off.iter().map(rule).collect();
@@ -192,7 +192,7 @@ fn every_rule_and_every_assumption_is_needed() {
         assert!(is_red(fault), "no scenario shows what {} breaks", fault.name());
     }
     for invariant in Invariant::ALL {
-        assert!(shown.iter().any(|shown| shown.broken.contains(&invariant)), "no scenario breaks {invariant}");
+        assert!(shown.iter().any(|shown| shown.broken.contains(&invariant.into())), "no scenario breaks {invariant}");
     }
 }
 
@@ -220,10 +220,10 @@ fn without_the_fault_the_same_runs_violate_nothing() {
     }
 }
 
-fn ids(invariants: &[Invariant]) -> String {
+fn ids(invariants: &[InvariantInfo]) -> String {
     let mut sorted = invariants.to_vec();
-    sorted.sort_unstable();
-    let ids: Vec<&str> = sorted.iter().map(|invariant| invariant.id()).collect();
+    sorted.sort_by_key(|info| Invariant::ALL.iter().position(|invariant| info == invariant));
+    let ids: Vec<&str> = sorted.iter().map(|invariant| invariant.id).collect();
     if ids.is_empty() { "nothing in this run".to_owned() } else { ids.join(", ") }
 }
 
@@ -234,7 +234,7 @@ fn link(scenario: &Scenario) -> String {
 fn invariants_table(shown: &[FaultyRun]) -> String {
     let mut text = "| | says | assumes | broken by, in scenario |\n|---|---|---|---|\n".to_owned();
     for invariant in Invariant::ALL {
-        let breaks = shown.iter().filter(|shown| shown.broken.contains(&invariant));
+        let breaks = shown.iter().filter(|shown| shown.broken.contains(&invariant.into()));
         let by: Vec<String> =
             breaks.map(|shown| format!("{}: {}", shown.fault.name(), link(&shown.scenario))).collect();
         let (meaning, assumes) = (invariant.meaning(), invariant.assumes());

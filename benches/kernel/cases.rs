@@ -84,6 +84,7 @@ pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
         stores: None,
         counter: None,
         story: Default::default(),
+        extras: Vec::new(),
     }
 }
 

@@ -16,5 +16,6 @@ fn main() {
         for folder in ["scenarios", "earlier-scenarios", "load", "lessons", "interviews"] {
             println!("cargo::rerun-if-changed=assets/{folder}");
         }
+        println!("cargo::rerun-if-changed=crates/families/src");
     }
 }

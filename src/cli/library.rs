@@ -25,63 +25,90 @@ pub(super) struct Library {
 /// The texts of a folder's files, by file name.
 type Sources = BTreeMap<String, Cow<'static, [u8]>>;
 
-/// The sources in a folder below `assets`. `build.rs` sets `embeds_assets`.
+/// The sources in a folder of the checkout. `build.rs` sets `embeds_assets`.
 macro_rules! sources {
     ($folder:tt) => {
-        LazyLock::new(|| {
-            cfg_select! {
-                embeds_assets => embedded(&const { include_dir::include_dir!($folder) }),
-                _ => read_folder(&$folder.replace("$CARGO_MANIFEST_DIR", env!("CARGO_MANIFEST_DIR"))),
-            }
-        })
+        cfg_select! {
+            embeds_assets => embedded(&const { include_dir::include_dir!($folder) }),
+            _ => read_folder(&checkout($folder)),
+        }
     };
+}
+
+/// The sources of one kind in `assets`, and those that the families keep in a folder of that name.
+#[cfg(embeds_assets)]
+fn with_families(mut own: Sources, kind: &str) -> Sources {
+    static FAMILIES: Dir<'static> = include_dir::include_dir!("$CARGO_MANIFEST_DIR/crates/families/src");
+    own.extend(FAMILIES.dirs().filter_map(|family| family.get_dir(family.path().join(kind))).flat_map(embedded));
+    own
+}
+
+#[cfg(not(embeds_assets))]
+fn with_families(mut own: Sources, kind: &str) -> Sources {
+    let folders = entries(&checkout("$CARGO_MANIFEST_DIR/crates/families/src")).map(|family| family.path().join(kind));
+    own.extend(folders.filter(|it| it.is_dir()).flat_map(|it| read_folder(&it)));
+    own
 }
 
 /// The names and contents of the files in a folder that is embedded in the program.
-fn embedded(folder: &Dir<'static>) -> Sources {
-    folder.files().map(|file| (file.path().to_string_lossy().into_owned(), file.contents().into())).collect()
+fn embedded(folder: &'static Dir<'static>) -> Sources {
+    let read = |file: &'static include_dir::File<'static>| {
+        Some((file.path().file_name()?.to_str()?.to_owned(), file.contents().into()))
+    };
+    folder.files().filter_map(read).collect()
 }
 
-/// Reads the names and contents of the files in a folder of the checkout. Panics if the folder can't be read.
 #[cfg(not(embeds_assets))]
-fn read_folder(folder: &str) -> Sources {
-    let entries = std::fs::read_dir(folder)
-        .unwrap_or_else(|error| panic!("a debug build needs its checkout, but can't read {folder}: {error}"));
+fn checkout(folder: &str) -> std::path::PathBuf {
+    folder.replace("$CARGO_MANIFEST_DIR", env!("CARGO_MANIFEST_DIR")).into()
+}
+
+/// The entries of a folder of the checkout. Panics if it can't be read.
+#[cfg(not(embeds_assets))]
+fn entries(folder: &std::path::Path) -> impl Iterator<Item = std::fs::DirEntry> + use<> {
+    let unreadable = |error| panic!("a debug build needs its checkout, but can't read {}: {error}", folder.display());
+    std::fs::read_dir(folder).unwrap_or_else(unreadable).flatten()
+}
+
+/// Reads the names and contents of the files in a folder of the checkout.
+#[cfg(not(embeds_assets))]
+fn read_folder(folder: &std::path::Path) -> Sources {
     let read = |entry: std::fs::DirEntry| {
         Some((entry.file_name().into_string().ok()?, std::fs::read(entry.path()).ok()?.into()))
     };
-    entries.flatten().filter_map(read).collect()
+    entries(folder).filter_map(read).collect()
 }
 
 pub(super) static SCENARIOS: Library = Library {
     noun: "scenario",
     folder: "scenarios",
     extension: "toml",
-    sources: sources!("$CARGO_MANIFEST_DIR/assets/scenarios"),
+    sources: LazyLock::new(|| with_families(sources!("$CARGO_MANIFEST_DIR/assets/scenarios"), "scenarios")),
 };
 
 pub(super) static LOAD_SCENARIOS: Library = Library {
     noun: "scenario",
     folder: "load",
     extension: "toml",
-    sources: sources!("$CARGO_MANIFEST_DIR/assets/load"),
+    sources: LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/load")),
 };
 
 /// The scenarios as earlier releases had them, for the links that those releases made.
-static EARLIER_SCENARIOS: LazyLock<Sources> = sources!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios");
+static EARLIER_SCENARIOS: LazyLock<Sources> =
+    LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios"));
 
 pub(super) static LESSONS: Library = Library {
     noun: "lesson",
     folder: "lessons",
     extension: "md",
-    sources: sources!("$CARGO_MANIFEST_DIR/assets/lessons"),
+    sources: LazyLock::new(|| with_families(sources!("$CARGO_MANIFEST_DIR/assets/lessons"), "lessons")),
 };
 
 pub(super) static INTERVIEWS: Library = Library {
     noun: "question",
     folder: "interviews",
     extension: "toml",
-    sources: sources!("$CARGO_MANIFEST_DIR/assets/interviews"),
+    sources: LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/interviews")),
 };
 
 pub(super) static SYSTEMS: Library = Library {

@@ -58,6 +58,7 @@ impl From<io::Error> for Failure {
 
 /// Parses the arguments, runs the subcommand, and turns its result into the exit code.
 fn main() -> ExitCode {
+    netsplit_families::install();
     interrupt::install();
     let arguments = Arguments::parse();
     // A server has no end to wait for, the recorder shows its own progress, and a spinner would overwrite a history

@@ -7,7 +7,7 @@ use netsplit_session::lesson::editions::earlier_edition;
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::{RecordError, Replay, RunRecord, ScenarioRef};
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 use netsplit_view::playback::changed_run_notice::divergence_notice;
 
 use crate::library::{self, SCENARIOS};
@@ -76,7 +76,7 @@ pub(super) fn scenario(record: &RunRecord) -> Result<Scenario, Failure> {
 
 /// The user's commands to apply on top of a scenario, and when the run ends.
 pub(super) struct RunPlan {
-    pub(super) commands: Vec<(Moment, Command)>,
+    pub(super) commands: Vec<(Moment, Action)>,
     pub(super) end: Moment,
     /// The message to print if the replay diverges from the saved run.
     pub(super) divergence: Option<String>,

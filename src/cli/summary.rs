@@ -213,9 +213,9 @@ fn summarize_claim(verdict: &netsplit_session::lesson::ClaimVerdict) -> ClaimSum
 }
 
 /// Converts a violated invariant into its entry in the run's summary.
-fn summarize_violation(broken: &netsplit_check::InvariantBroken, report: &RunReport) -> ViolationSummary {
+fn summarize_violation(broken: &netsplit_check::InvariantViolation, report: &RunReport) -> ViolationSummary {
     ViolationSummary {
-        id: broken.invariant.id(),
+        id: broken.invariant.id,
         name: broken.invariant.to_string(),
         is_claimed: report.is_claimed(broken),
         time_us: broken.at.time.0,

@@ -1,5 +1,5 @@
 //! Everything that the playground doesn't need: lessons, interviews, embeds and the lists. In the release page their code is a
-//! second WebAssembly module, which is loaded if the address asks for one of them, or when the playground opens a [`LazyView`].
+//! WebAssembly module of its own, which is loaded if the address asks for one of them.
 
 pub(crate) mod batch_runs;
 pub(crate) mod databases;
@@ -26,11 +26,10 @@ use self::load::LoadPage;
 use self::recording::RecordingPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
 use crate::ui::kit::url_parameters::{Query, Route};
-use crate::ui::playground::dialogs::render_dialog;
-use crate::ui::playground::lazy_views::{LazyModule, LazyView, ModuleState};
-use crate::ui::playground::side_panel::details::{log_tab, settings_tab};
+use crate::ui::playground::later::{self, LaterCode, LoadError};
+use crate::ui::playground::page_panels::{PagePanel, RenderPanel};
 
-/// A page whose code is in the second module.
+/// A page other than the playground.
 pub(crate) enum OtherPage {
     Runs(Query),
     Catalogue,
@@ -48,23 +47,14 @@ pub(crate) enum OtherPage {
     InterviewAddress(Query),
 }
 
-/// Context: the ways into the second module. The splitter moves whatever only these functions reach, so nothing may call them by
-/// name.
+/// Context: the ways into the module. The splitter moves whatever only these functions reach, so nothing may call them by name.
 #[derive(Clone, Copy)]
-pub(crate) struct SecondModule {
+pub(crate) struct PagesModule {
     render: fn(OtherPage) -> AnyView,
-    render_lazy: fn(LazyView) -> AnyView,
+    render_panel: fn(PagePanel) -> AnyView,
     serve_runs: fn(),
-}
-
-/// The second module could not be loaded.
-pub(crate) struct LoadError;
-
-#[cfg(feature = "split")]
-impl From<wasm_split_helpers::SplitLoaderError> for LoadError {
-    fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
-        Self
-    }
+    /// The pages need all of the playground.
+    pub(crate) playground: &'static LaterCode,
 }
 
 /// Whether the address asks for anything but the playground. Pages change only by loading an address, so this holds for the visit.
@@ -72,17 +62,17 @@ pub(crate) fn are_needed(query: &Query) -> bool {
     query.route() != Route::Main || query.is_scene || query.lesson.is_some() || query.is_interview()
 }
 
-/// Loads the second module. The macro makes this function asynchronous.
+/// Loads the module. The macro makes this function asynchronous.
 #[cfg(feature = "split")]
 #[wasm_split_helpers::wasm_split(other_pages, fallible)]
-pub(crate) fn load() -> Result<SecondModule, LoadError> {
-    Ok(SecondModule { render, render_lazy, serve_runs: run_pool::serve })
+pub(crate) fn load() -> Result<PagesModule, LoadError> {
+    Ok(PagesModule { render, render_panel, serve_runs: run_pool::serve, playground: later::link() })
 }
 
 /// Builds other than the release page have one module, so there is nothing to load.
 #[cfg(not(feature = "split"))]
-pub(crate) async fn load() -> Result<SecondModule, LoadError> {
-    Ok(SecondModule { render, render_lazy, serve_runs: run_pool::serve })
+pub(crate) async fn load() -> Result<PagesModule, LoadError> {
+    Ok(PagesModule { render, render_panel, serve_runs: run_pool::serve, playground: later::link() })
 }
 
 /// What the program does in a web worker.
@@ -93,22 +83,16 @@ pub(crate) async fn work() {
     }
 }
 
-/// Makes the second module's pages, panels and dialogs available to the components below, or else a way to load it.
-pub(crate) fn provide(module: Option<SecondModule>) {
-    let state = module.map_or(ModuleState::Absent, |module| ModuleState::Loaded(module.render_lazy));
-    let load = |state: RwSignal<ModuleState>| {
-        wasm_bindgen_futures::spawn_local(async move {
-            state.set(load().await.map_or(ModuleState::Failed, |module| ModuleState::Loaded(module.render_lazy)));
-        });
-    };
-    provide_context(LazyModule { state: RwSignal::new(state), load });
-    module.into_iter().for_each(provide_context);
+/// Makes the module's pages and panels available to the components below.
+pub(crate) fn provide(module: PagesModule) {
+    provide_context(RenderPanel(module.render_panel));
+    provide_context(module);
 }
 
 impl OtherPage {
     /// Renders the page. `mount` has loaded its code, because the address asks for it.
     pub(crate) fn view(self) -> AnyView {
-        (expect_context::<SecondModule>().render)(self)
+        (expect_context::<PagesModule>().render)(self)
     }
 }
 
@@ -130,14 +114,10 @@ fn render(page: OtherPage) -> AnyView {
     }
 }
 
-/// Renders a part of the main page that its first screen doesn't need.
-fn render_lazy(view: LazyView) -> AnyView {
-    match view {
-        LazyView::LogTab => log_tab(),
-        LazyView::SettingsTab => settings_tab(),
-        LazyView::Dialog(dialog) => render_dialog(dialog),
-        LazyView::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
-        LazyView::Interview => view! { <InterviewPanel /> }.into_any(),
-        LazyView::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
+fn render_panel(panel: PagePanel) -> AnyView {
+    match panel {
+        PagePanel::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+        PagePanel::Interview => view! { <InterviewPanel /> }.into_any(),
+        PagePanel::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
     }
 }

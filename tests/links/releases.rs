@@ -163,7 +163,7 @@ fn the_sample_runs_cover_every_command() {
     for story in stories::all() {
         let record = story.session.record(story.scenario.clone());
         assert!(record.at.time > SimTime(0) && record.at.events > 40, "{}: nothing happens", story.name);
-        kinds.extend(record.commands.iter().map(|(_, command)| stories::kind(command)));
+        kinds.extend(record.commands.iter().filter_map(|(_, action)| action.command()).map(stories::kind));
     }
     assert_eq!(kinds.len(), KINDS, "only {kinds:?}");
 }

@@ -78,7 +78,7 @@ fn a_failed_replay_keeps_reporting_the_offending_command() {
     let at = Moment { time: SimTime::from_millis(10), events: 5 };
     let session = run_with_commands(1, &[], 0);
     let bad = Command::Cut(LinkSpec::both(NodeId(1), NodeId(8)));
-    let record = RunRecord { commands: vec![(at, bad)], applied: 1, at, ..record(&session) };
+    let record = RunRecord { commands: vec![(at, bad.into())], applied: 1, at, ..record(&session) };
     let mut replay = Replay::new(session.scenario(), record).expect("the scenario can run");
     for _ in 0..2 {
         let error = replay.advance_some(1_000).expect_err("there is no n8");
@@ -92,8 +92,8 @@ fn a_lenient_replay_skips_impossible_commands() {
     let whole = run_with_commands(2, &[(500, cut()), (1_500, Command::HealAll)], 2_000);
     let mut record = record(&whole);
     let at = record.commands[0].0;
-    record.commands.insert(1, (at, Command::Crash { node: NodeId(8), keep_some: false }));
-    record.commands.push((record.at, Command::Restart(NodeId(8))));
+    record.commands.insert(1, (at, Command::Crash { node: NodeId(8), keep_some: false }.into()));
+    record.commands.push((record.at, Command::Restart(NodeId(8)).into()));
     record.applied = 3;
     let mut replay = Replay::new(whole.scenario(), record).expect("the scenario can run");
     while !replay.advance_lenient(100) {}
@@ -108,7 +108,8 @@ fn a_record_of_another_version_is_replayed_by_its_times() {
     let session = run_with_commands(1, &[], 0);
     let moment = |ms, events| Moment { time: SimTime::from_millis(ms), events };
     for (command_at, at) in [(moment(500, 1), moment(600, 2)), (moment(500, 1 << 40), moment(600, 1 << 41))] {
-        let record = RunRecord { commands: vec![(command_at, Command::HealAll)], applied: 1, at, ..record(&session) };
+        let record =
+            RunRecord { commands: vec![(command_at, Command::HealAll.into())], applied: 1, at, ..record(&session) };
         let mut replay = Replay::new(session.scenario(), record).expect("the scenario can run");
         let mut slices = 0;
         while !replay.advance_some(50).expect("links can always be healed") {

@@ -91,6 +91,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
         stores: None,
         counter: None,
         story: Default::default(),
+        extras: Vec::new(),
     }
 }
 

@@ -26,6 +26,10 @@ pub(crate) const ENGINE: Inputs = Inputs {
     except: &[
         "crates/*/tests",
         "crates/*/benches",
+        "crates/families/src/*/lessons",
+        "crates/families/src/*/scenarios",
+        "crates/families/src/*/tests",
+        "crates/families/src/*/tests.rs",
         "crates/format",
         "crates/recorder",
         "crates/test-assets",
@@ -46,6 +50,7 @@ pub(crate) const CONTENT: Inputs = Inputs::of(&[
     "assets/load",
     "assets/scenarios",
     "assets/systems",
+    "crates/families/src",
 ]);
 
 impl Inputs {

@@ -1,4 +1,4 @@
-//! Splits the release page's program with `wasm_split`, so that the playground doesn't load the code of the other pages.
+//! Splits the release page's program with `wasm_split`, so that the first screen loads only its own code.
 //!
 //! The splitter must run between Cargo and wasm-bindgen, where Trunk has no hook. So this repeats Trunk's last steps, and replaces
 //! the program and its script in the built page.
@@ -12,11 +12,14 @@ use std::fs;
 use std::path::Path;
 use std::thread;
 
-/// The name of the second module, as `src/ui/pages.rs` declares it.
-const MODULE: &str = "other_pages";
+/// The later modules, as `src/ui/playground/later.rs` and `src/ui/pages.rs` declare them.
+const MODULES: [&str; 2] = ["playground", "other_pages"];
 
-/// How the name of the second module's file starts in the built page.
-pub(crate) const LAZY_PREFIX: &str = "netsplit-other-pages-";
+/// The code that both later modules need.
+const SHARED: &str = "shared";
+
+/// How the names of the later modules' files start in the built page.
+pub(crate) const LAZY_PREFIX: &str = "netsplit-later-";
 
 /// Stands for the hash in the script while that is being hashed.
 const NO_HASH_YET: &str = "HASH-OF-THE-PROGRAM";
@@ -34,14 +37,14 @@ const WASM_OPT: [&str; 5] = [
     "--reorder-functions-by-name",
 ];
 
-/// Replaces the program in the page at `dist` with the two optimised modules of `program`, which is Cargo's output.
+/// Replaces the program in the page at `dist` with the optimised modules of `program`, which is Cargo's output.
 pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> Outcome {
     let work = paths::target().join("split");
     let _ = fs::remove_dir_all(&work);
     fs::create_dir_all(&work).map_err(cannot("make", &work))?;
     process::run(tools.command("wasm-split-cli").arg(program).arg(&work), "wasm-split-cli")?;
     let mut bindgen = tools.command("wasm-bindgen");
-    // The second module imports the table, the memory and the stack pointer of the first.
+    // A later module imports the table, the memory and the stack pointer of the first.
     bindgen.args(["--target=web", "--no-typescript", "--keep-lld-exports", "--out-dir"]).arg(&work);
     process::run(bindgen.arg(work.join("main.wasm")), "wasm-bindgen")?;
 
@@ -50,14 +53,33 @@ pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> O
         process::run(tools.command("wasm-opt").args(WASM_OPT).arg(from).arg("-o").arg(&to), "wasm-opt")?;
         fs::read(&to).map_err(cannot("read", &to))
     };
-    let (first, second) = thread::scope(|scope| {
-        let second = scope.spawn(|| optimise(format!("split_{MODULE}.wasm"), "second.wasm"));
+    let sources =
+        [(SHARED, shared_chunk(&work)?)].into_iter().chain(MODULES.map(|name| (name, format!("split_{name}.wasm"))));
+    let (first, later) = thread::scope(|scope| {
+        let start = |(name, file): (&'static str, String)| {
+            scope.spawn(move || Ok((name, optimise(file, &format!("{name}.wasm"))?)))
+        };
+        let later: Vec<_> = sources.map(start).collect();
         let first = optimise("main_bg.wasm".to_owned(), "first.wasm");
-        (first, second.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
+        let joined = later.into_iter().map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
+        (first, joined.collect::<Outcome<Vec<_>>>())
     });
     let (mut script, mut first) = (minified_script(tools, &work)?.into_bytes(), first?);
     number_imports([&mut script, &mut first]);
-    install(dist, &String::from_utf8_lossy(&script), &first, &second?)
+    install(dist, &String::from_utf8_lossy(&script), &first, &later?)
+}
+
+/// The name of the file in which the splitter has put the code that both later modules need.
+fn shared_chunk(work: &Path) -> Outcome<String> {
+    let names = fs::read_dir(work)
+        .map_err(cannot("list", work))?
+        .flatten()
+        .filter_map(|file| file.file_name().into_string().ok());
+    let chunks: Vec<String> = names.filter(|name| name.starts_with("chunk_")).collect();
+    let [chunk] = &chunks[..] else {
+        return Err(Failure::Step(format!("two later modules share one chunk, but the splitter wrote {chunks:?}")));
+    };
+    Ok(chunk.clone())
 }
 
 /// wasm-bindgen ends the name of each import with a hash of 16 digits, in the script and in the program. Hashes don't
@@ -84,32 +106,29 @@ fn number_imports(files: [&mut [u8]; 2]) {
 /// wasm-bindgen's script in the folder `work`, with our loader, and minified.
 fn minified_script(tools: &Toolbox, work: &Path) -> Outcome<String> {
     let file = work.join("main.js");
-    let script = with_loader(&fs::read_to_string(&file).map_err(cannot("read", &file))?, &lazy_name(NO_HASH_YET))?;
+    let script = with_loader(&fs::read_to_string(&file).map_err(cannot("read", &file))?)?;
     fs::write(&file, script).map_err(cannot("write", &file))?;
     process::output(tools.command("esbuild").args(["--minify", "--format=esm"]).arg(file), "esbuild")
 }
 
 /// Replaces Trunk's script and program. Browsers cache these files for ever, and Trunk's hash only covers Cargo's
 /// output, so they get a hash of their final contents.
-fn install(dist: &Path, script: &str, first: &[u8], second: &[u8]) -> Outcome {
-    let (old, hash) = (program_hash(dist)?, format!("{:016x}", fnv1a(&[script.as_bytes(), first, second].concat())));
+fn install(dist: &Path, script: &str, first: &[u8], later: &[(&str, Vec<u8>)]) -> Outcome {
+    let contents: Vec<&[u8]> = [script.as_bytes(), first].into_iter().chain(later.iter().map(|it| &it.1[..])).collect();
+    let (old, hash) = (program_hash(dist)?, format!("{:016x}", fnv1a(&contents.concat())));
     let names = |hash: &str| [".js", "_bg.wasm"].map(|ending| dist.join(format!("netsplit-page-{hash}{ending}")));
     names(&old).iter().try_for_each(|file| fs::remove_file(file).map_err(cannot("remove", file)))?;
     let index = dist.join("index.html");
     let html = fs::read_to_string(&index).map_err(cannot("read", &index))?.replace(&old, &hash);
     let ([script_file, first_file], script) = (names(&hash), script.replace(NO_HASH_YET, &hash));
-    let files = [
-        (index, html.as_bytes()),
-        (script_file, script.as_bytes()),
-        (first_file, first),
-        (dist.join(lazy_name(&hash)), second),
-    ];
-    files.iter().try_for_each(|(file, bytes)| fs::write(file, bytes).map_err(cannot("write", file)))
+    let files = [(index, html.as_bytes()), (script_file, script.as_bytes()), (first_file, first)];
+    let later = later.iter().map(|(name, bytes)| (dist.join(lazy_name(name, &hash)), &bytes[..]));
+    files.into_iter().chain(later).try_for_each(|(file, bytes)| fs::write(&file, bytes).map_err(cannot("write", &file)))
 }
 
-/// The name of the second module's file.
-fn lazy_name(hash: &str) -> String {
-    format!("{LAZY_PREFIX}{hash}.wasm")
+/// The name of a later module's file.
+fn lazy_name(module: &str, hash: &str) -> String {
+    format!("{LAZY_PREFIX}{}-{hash}.wasm", module.replace('_', "-"))
 }
 
 /// The hash in the program's name.
@@ -120,13 +139,17 @@ fn program_hash(dist: &Path) -> Outcome<String> {
     found.ok_or_else(|| Failure::Step(format!("{} has no program", dist.display())))
 }
 
-/// wasm-bindgen's script, with its import of the splitter's loader replaced by ours, which fetches the file `lazy`.
-fn with_loader(script: &str, lazy: &str) -> Outcome<String> {
+/// wasm-bindgen's script, with its import of the splitter's loader replaced by ours.
+fn with_loader(script: &str) -> Outcome<String> {
     let import = script.lines().find(|line| line.starts_with("import * as ") && line.contains("__wasm_split.js"));
     let (import, name) = import
         .and_then(|line| Some((line, line.split_whitespace().nth(3)?)))
         .ok_or_else(|| Failure::Step("the program has no split point: it needs the feature `split`".to_owned()))?;
-    let own = format!("const {name} = {{ __wasm_split_load_{MODULE}: loadModule(\"./{lazy}\", () => wasm) }};");
+    let entry = |module: &str| {
+        let [shared, own] = [SHARED, module].map(|it| lazy_name(it, NO_HASH_YET));
+        format!("__wasm_split_load_{module}: loadModule([\"./{shared}\", \"./{own}\"], () => wasm)")
+    };
+    let own = format!("const {name} = {{ {} }};", MODULES.map(entry).join(", "));
     Ok(script.replacen(import, &format!("{LOADER}{own}"), 1))
 }
 
@@ -135,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_change_to_any_of_the_three_files_changes_their_names() {
+    fn a_change_to_any_of_the_files_changes_their_names() {
         let dist = paths::target().join("tmp/split-names");
         let installed = |script: &str, first: &[u8], second: &[u8]| {
             let _ = fs::remove_dir_all(&dist);
@@ -143,7 +166,8 @@ mod tests {
             for name in ["index.html", "netsplit-page-0123abcd.js", "netsplit-page-0123abcd_bg.wasm"] {
                 fs::write(dist.join(name), "netsplit-page-0123abcd.js").expect("a file can be written");
             }
-            install(&dist, &format!("{script}{}", lazy_name(NO_HASH_YET)), first, second).expect("they are replaced");
+            install(&dist, &format!("{script}{}", lazy_name(SHARED, NO_HASH_YET)), first, &[(SHARED, second.to_vec())])
+                .expect("they are replaced");
             let read = |name: &str| fs::read_to_string(dist.join(name)).expect("the page names a file that exists");
             let lazy = read(&read("index.html"));
             assert_eq!(read(lazy.trim_start_matches(script)).as_bytes(), second);
@@ -168,11 +192,10 @@ mod tests {
     }
 
     #[test]
-    fn the_script_loads_the_second_module_itself() {
-        let script =
-            with_loader("import * as import1 from \"./__wasm_split.js\"\nlet wasm;\n", "b.wasm").expect("it is split");
+    fn the_script_loads_the_later_modules_itself() {
+        let script = with_loader("import * as import1 from \"./__wasm_split.js\"\nlet wasm;\n").expect("it is split");
         assert!(
-            script.contains("const import1 = { __wasm_split_load_other_pages: loadModule(\"./b.wasm\""),
+            script.contains("const import1 = { __wasm_split_load_playground: loadModule([\"./netsplit-later-shared-"),
             "{script}"
         );
         assert!(script.ends_with("let wasm;\n") && !script.contains("import *"), "{script}");
@@ -180,6 +203,6 @@ mod tests {
 
     #[test]
     fn a_program_without_a_split_point_is_an_error() {
-        assert!(with_loader("let wasm;\n", "b.wasm").expect_err("nothing is imported").to_string().contains("`split`"));
+        assert!(with_loader("let wasm;\n").expect_err("nothing is imported").to_string().contains("`split`"));
     }
 }

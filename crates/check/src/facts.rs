@@ -9,6 +9,8 @@ use netsplit_sim::sim::{NodeStatus, Outcome, Tally};
 use super::consistency::Consistency;
 use super::verdict::Verdict;
 
+pub use world::link_deferred;
+
 /// Protocol-independent queries about a cluster's current state and its clients' history. Checkers and a scenario's
 /// claims (its assertions) use them.
 pub trait Facts {

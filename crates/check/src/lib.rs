@@ -27,6 +27,7 @@ mod set_full;
 mod setup;
 mod staleness;
 mod verdict;
+mod violation;
 
 pub use causal::{BadPattern, CausalLevel, Causality, causality};
 pub use causal_reverse::causal_reverse;
@@ -34,6 +35,8 @@ pub use consistency::Consistency;
 pub use convergence::convergence;
 pub use counter::{CounterRead, LiveCounters, counter_bounds};
 pub use facts::Facts;
+#[doc(hidden)]
+pub use facts::link_deferred;
 pub use history::{Dialect, History, HistoryEvent, HistoryKind, HistoryValue, RecordedOp, error_keyword};
 pub use invariant::{Invariant, InvariantBroken, Monitors};
 pub use leaderships::{LeadershipPeriod, Leaderships};
@@ -52,6 +55,8 @@ pub use set_full::{ElementOutcome, SetFull, SetMember, set_full};
 pub use setup::Setup;
 pub use staleness::{StaleRead, Staleness, staleness};
 pub use verdict::{Undecided, Verdict, Violation};
+#[doc(hidden)]
+pub use violation::{InvariantInfo, InvariantViolation, MonitorReport};
 
 #[doc(hidden)]
 pub use crate::compat::root::*;

@@ -1,9 +1,11 @@
 //! `[[at]]`: commands at fixed times, one in each entry.
 
+mod holding;
+
 use netsplit_session::lesson::{move_command, region};
 use netsplit_sim::base::{Drift, Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::AdminCommand;
-use netsplit_sim::sim::{Command, Site};
+use netsplit_sim::sim::{Action, Command, Site};
 
 use super::cluster::link_and_patch;
 use super::keys::{FieldKind, Form, KeyChoice, TableDef, TomlItem};
@@ -21,7 +23,7 @@ pub(super) const ENTRIES_MAX: usize = 1_000;
 
 /// Reads a scenario's `[[at]]` entries, its timed commands, in file order. Checks each against the nodes that exist at
 /// its time; `nodes` and `clients` are the initial counts.
-pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<InStore<(SimTime, Command)>> {
+pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<InStore<(SimTime, Action)>> {
     let list = LenientList(List { of: TIMED_COMMAND, min: 0, max: ENTRIES_MAX });
     let entries = form.optional("at", list, "Scheduled commands. Those with the same time run in file order.");
     let mut entries = entries.unwrap_or_default();
@@ -32,17 +34,17 @@ pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<I
     let mut sites = form.reader().map(|reader| reader.names.sites()).unwrap_or_default();
     for (at, _) in order {
         let Some(InStore { it: (time, command), .. }) = &mut entries[at] else { continue };
-        if let Command::Move { who, to, .. } = command {
+        if let Action::Command(Command::Move { who, to, .. }) = command {
             // Others may have moved before.
             let (who, to) = (*who, to.clone());
-            *command = move_command(who, to.clone(), &sites);
+            *command = move_command(who, to.clone(), &sites).into();
             sites.retain(|(other, _)| *other != who);
             sites.push((who, to));
         }
         if let Err(error) = command.check(nodes, clients) {
             form.problem_of_entry("at", at, None, format!("at {}, {error}", SimDuration(time.0)));
         }
-        if matches!(command, Command::AddNode) {
+        if *command == Command::AddNode {
             nodes = nodes.saturating_add(1);
         }
     }
@@ -50,7 +52,7 @@ pub(super) fn schedule(form: &mut Form<'_, '_>, nodes: u8, clients: u8) -> Vec<I
 }
 
 /// A scenario's `[[at]]` table: one command, such as a crash, and the time at which it runs.
-const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
+const TIMED_COMMAND: TableDef<InStore<(SimTime, Action)>> = TableDef {
     name: "at entry",
     heading: "[[at]]",
     doc: "One command, and when it is carried out.",
@@ -59,10 +61,8 @@ const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
         let doc = "Which store the command goes to, if there are several; the first by default. Faults of nodes, \
             links and clocks affect all stores.";
         let store = store_of(form, doc);
-        let mut choice = form.choice("a command");
-        add_commands(&mut choice);
-        let command = choice.end();
-        let is_asked = command.as_ref().is_none_or(Command::is_store_request);
+        let command = action_keys(form).end();
+        let is_asked = command.as_ref().is_none_or(Action::is_store_request);
         if !is_asked && form.table().is_some_and(|table| table.get("store").is_some()) {
             form.problem("store", "this command affects the nodes, and so every store on them: remove `store`");
         }
@@ -70,13 +70,17 @@ const TIMED_COMMAND: TableDef<InStore<(SimTime, Command)>> = TableDef {
     },
 };
 
-/// Registers the TOML key of every simulator command as one of the mutually exclusive keys in `choice`.
-pub(super) fn add_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
-    add_link_commands(choice);
-    add_process_commands(choice);
-    add_node_commands(choice);
-    add_client_commands(choice);
-    add_admin_commands(choice);
+/// Declares the TOML key of every action, as alternatives.
+pub(super) fn action_keys<'f, 'a, 's>(form: &'f mut Form<'a, 's>) -> KeyChoice<'f, 'a, 's, Action> {
+    let mut choice = form.choice("a command");
+    add_link_commands(&mut choice);
+    add_process_commands(&mut choice);
+    add_node_commands(&mut choice);
+    add_client_commands(&mut choice);
+    add_admin_commands(&mut choice);
+    let mut choice = choice.widen();
+    holding::add_keys(&mut choice);
+    choice
 }
 
 /// Registers the TOML keys of the network commands, such as `cut`, `heal` and `partition`, as alternatives.

@@ -70,6 +70,7 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
         schedule,
         claims: claims.into_iter().flatten().collect(),
     };
+    let extras = said.extras();
     let mut stores = said.build_stores(stores?).into_iter();
     let first = stores.next()?;
     let others: Vec<ExtraStore> = stores.collect();
@@ -87,7 +88,22 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     };
     let (id, title, summary) = Default::default();
     let (format, system, claims) = (SCENARIO_FORMAT, first.system, first.claims);
-    Some(Scenario { format, id, title, summary, seed, until, system, world, faults, claims, stores, story, counter })
+    Some(Scenario {
+        format,
+        id,
+        title,
+        summary,
+        seed,
+        until,
+        system,
+        world,
+        faults,
+        claims,
+        stores,
+        story,
+        counter,
+        extras,
+    })
 }
 
 /// Reads what each of the scenario's `clients` adds to their shared counter, if they have one.

@@ -1,8 +1,9 @@
 //! Predicates: statements about a run at one moment, written as tables with one key.
 
+mod family;
 mod links;
 
-use netsplit_check::{Consistency, Invariant};
+use netsplit_check::Consistency;
 use netsplit_session::lesson::{ClaimedOutcome, Comparison, Fact, Literal, Predicate, ProcessState};
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Role};
@@ -72,7 +73,6 @@ pub(super) const PREDICATE: TableDef<RawPredicate> = TableDef {
           inside `all`, `any` or `not`.",
     form: |form| {
         reject_leader_predicates(form);
-        reject_foreign_invariants(form);
         let mut choice = form.choice("a fact");
         add_node_facts(&mut choice);
         add_log_facts(&mut choice);
@@ -80,9 +80,7 @@ pub(super) const PREDICATE: TableDef<RawPredicate> = TableDef {
         add_client_facts(&mut choice);
         add_history_facts(&mut choice);
         links::add_link_facts(&mut choice);
-        choice.case("broken", INVARIANT, "This invariant has been violated at some point so far.", |invariant| {
-            Fact::Broken(invariant).into()
-        });
+        family::add_family_facts(&mut choice);
         let several = List { of: SingleFact, min: 1, max: LITERALS_MAX };
         choice.case("all", several, "All of these hold.", RawPredicate::All);
         choice.case("any", several, "At least one of these holds.", RawPredicate::Any);
@@ -105,16 +103,6 @@ fn reject_leader_predicates(form: &mut Form<'_, '_>) {
         if form.table().is_some_and(|table| table.get(name).is_some()) {
             form.problem(name, format!("`{name}` doesn't apply here: {} has no leaders", system.name()));
         }
-    }
-}
-
-/// Rejects invariants of other protocols, which can never be violated here.
-fn reject_foreign_invariants(form: &mut Form<'_, '_>) {
-    let system = form.reader().and_then(|reader| reader.names.system.clone());
-    let id = form.table().and_then(|table| table.get("broken")).and_then(|item| item.get_ref().as_str());
-    let Some((system, invariant)) = system.zip(id.and_then(Invariant::from_id)) else { return };
-    if !system.has_invariant(invariant) {
-        form.problem("broken", format!("{invariant} is not an invariant of {}", system.name()));
     }
 }
 
@@ -192,21 +180,6 @@ fn add_history_facts(choice: &mut PredicateChoice<'_, '_, '_>) {
 
 /// The keywords for consistency models, such as `linearizable`, in the `satisfies` and `violates` predicates.
 const CONSISTENCY: Keywords<Consistency> = Keywords { what: "a consistency guarantee", words: &Consistency::WORDS };
-
-/// The invariant ids, such as `R1`, that the `broken` predicate accepts.
-const INVARIANT: Keywords<Invariant> = Keywords { what: "an invariant", words: &INVARIANTS };
-
-/// Each invariant by its id, with its statement.
-const INVARIANTS: [(&str, Invariant, &str); Invariant::ALL.len()] = {
-    let mut words = [("", Invariant::ElectionSafety, ""); Invariant::ALL.len()];
-    let mut at = 0;
-    while at < words.len() {
-        let invariant = Invariant::ALL[at];
-        words[at] = (invariant.id(), invariant, invariant.meaning());
-        at += 1;
-    }
-    words
-};
 
 /// The keywords for a node's role, such as leader, in the `role` predicate.
 const ROLES: Keywords<Role> = Keywords { what: "a role", words: &Role::ALL };

@@ -265,7 +265,13 @@ pub(crate) struct KeyChoice<'f, 'a, 's, T> {
     found: Vec<(&'static str, Range<usize>, Option<T>)>,
 }
 
-impl<T> KeyChoice<'_, '_, '_, T> {
+impl<'f, 'a, 's, T> KeyChoice<'f, 'a, 's, T> {
+    /// Continues the group with keys of a wider type.
+    pub(crate) fn widen<U: From<T>>(self) -> KeyChoice<'f, 'a, 's, U> {
+        let found = self.found.into_iter().map(|(name, span, value)| (name, span, value.map(U::from))).collect();
+        KeyChoice { form: self.form, what: self.what, names: self.names, found }
+    }
+
     /// Declares one of the mutually exclusive keys. If it is present, its value is parsed as `kind` and converted by
     /// `make`.
     pub(crate) fn case<K: FieldKind>(

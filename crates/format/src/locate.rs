@@ -31,6 +31,7 @@ fn spans_of(error: &ScenarioError, scenario: &Scenario, table: &DeTable<'_>) -> 
     let path = match error {
         ScenarioError::Setting { system, key, .. } => return setting_spans(error, scenario, table, [system, key]),
         ScenarioError::Value { field, .. } => field,
+        ScenarioError::Family { .. } | ScenarioError::FamilySetting { .. } => "system",
         ScenarioError::LinkRule { .. } => "network.link",
         ScenarioError::Command { .. } => "at",
         ScenarioError::Nodes { .. } => "cluster.nodes",

@@ -3,7 +3,7 @@
 use netsplit_session::lesson::{Claim, ExtraStore, Stores, System};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_sim::sim::{ClientConfig, Command};
+use netsplit_sim::sim::{Action, ClientConfig, Extra};
 
 use super::data::InitialData;
 use super::keys::{Form, TableDef};
@@ -74,11 +74,20 @@ pub(super) fn stores(form: &mut Form<'_, '_>) -> Option<Vec<StoreDef>> {
 /// The clients, commands and claims of all stores, in file order.
 pub(super) struct StoreEntries {
     pub(super) clients: Vec<InStore<ClientConfig>>,
-    pub(super) schedule: Vec<InStore<(SimTime, Command)>>,
+    pub(super) schedule: Vec<InStore<(SimTime, Action)>>,
     pub(super) claims: Vec<InStore<Claim>>,
 }
 
 impl StoreEntries {
+    /// The timed actions that aren't commands.
+    pub(super) fn extras(&self) -> Vec<(SimTime, Extra)> {
+        let extra = |entry: &InStore<(SimTime, Action)>| match &entry.it {
+            (time, Action::Extra(extra)) => Some((*time, extra.clone())),
+            (_, Action::Command(_)) => None,
+        };
+        self.schedule.iter().filter_map(extra).collect()
+    }
+
     /// Builds the stores, each with the entries that belong to it.
     pub(super) fn build_stores(&self, stores: Vec<StoreDef>) -> Vec<ExtraStore> {
         stores.into_iter().enumerate().filter_map(|(at, store)| self.build_store(at, store)).collect()
@@ -89,13 +98,14 @@ impl StoreEntries {
     fn build_store(&self, at: usize, store: StoreDef) -> Option<ExtraStore> {
         let StoreDef { name, system, data } = store;
         let workload = |client: &InStore<ClientConfig>| client.it.workload.clone().filter(|_| client.store == at);
-        let is_here = |entry: &&InStore<(SimTime, Command)>| entry.store == at || !entry.it.1.is_store_request();
+        let is_here = |entry: &&InStore<(SimTime, Action)>| entry.store == at || !entry.it.1.is_store_request();
+        let command = |entry: &InStore<(SimTime, Action)>| Some((entry.it.0, entry.it.1.command()?.clone()));
         Some(ExtraStore {
             name,
             system: system?,
             data,
             workloads: self.clients.iter().map(workload).collect(),
-            schedule: self.schedule.iter().filter(is_here).map(|entry| entry.it.clone()).collect(),
+            schedule: self.schedule.iter().filter(is_here).filter_map(command).collect(),
             claims: self.claims.iter().filter(|claim| claim.store == at).map(|claim| claim.it.clone()).collect(),
         })
     }

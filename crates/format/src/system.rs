@@ -1,9 +1,9 @@
 //! `[system]`: the protocol that runs, with the settings that it defines.
 
 use netsplit_protocols::families;
-use netsplit_session::lesson::{Configures, KnownSystem, System};
+use netsplit_session::lesson::{Configures, Family, KnownSystem, System};
 use netsplit_sim::base::SimDuration;
-use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Setting, SettingType, Settings, Unit};
+use netsplit_sim::protocol::settings::{ChoiceOption, Field, NumberLimits, Setting, SettingType, Unit};
 
 use super::keys::{FieldKind, Form, TableDef, TomlItem};
 use super::kinds::{DurationKind, DurationRange, Flag, Integer, List, Percent};
@@ -13,71 +13,96 @@ use super::reader::FileReader;
 use super::schema_model::{SchemaBuilder, SchemaType};
 
 /// A protocol whose settings can be written in files.
-pub(crate) trait FileConfigurable: Configures {
+pub trait FileConfigurable: Configures {
     /// Reads a setting that is a table or a list into the configuration.
     fn table(_: &Setting<Self>, _: &mut Form<'_, '_>, _: &mut Self) {}
 }
 
-macro_rules! tables {
-    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// Exactly one protocol.
-        pub(crate) const SYSTEM: TableDef<System> = TableDef {
-            name: "system",
-            heading: "[system]",
-            doc: "Which protocol runs. One table, or `system.known = \"redis\"` for the settings of a database. With both, \
-                  the table changes the database's settings.",
-            form: |form| {
-                let known = read_known(form);
-                let mut choice = form.choice("a protocol");
-                $({
-                    let table = TableDef {
-                        name: $name,
-                        heading: concat!("[system.", $name, "]"),
-                        doc: "Its settings.",
-                        form: |form| {
-                            let known = form.reader().and_then(|reader| reader.names.known.clone());
-                            let base = known.as_ref().and_then(netsplit_protocols::$module::node::$Config::of);
-                            Some(settings(form, base.unwrap_or_default()))
-                        },
-                    };
-                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::from);
-                })+
-                let own = choice.end_optional();
-                combine(form, known, own, &[$($name),+])
-            },
-        };
+/// What a family's settings look like in files.
+pub struct FormatPart {
+    about: &'static str,
+    table: TableDef<System>,
+    change: TableDef<System>,
+}
 
-        /// Changes to a system; settings that are left out stay as they are in the scenario.
-        pub(crate) const SYSTEM_CHANGE: TableDef<System> = TableDef {
-            name: "system change",
-            heading: "`system`",
-            doc: "Changes to the system. The protocol may differ from the scenario's: the cluster, clients, seed and \
-                  faults stay the same, and commands that don't apply to it are skipped.",
+impl FormatPart {
+    /// The tables of the configuration `C`. [`format_part!`](crate::format_part) makes up their names and headings.
+    #[must_use]
+    pub const fn of<C: FileConfigurable>([name, heading, change_name, change_heading]: [&'static str; 4]) -> Self {
+        let table = TableDef {
+            name,
+            heading,
+            doc: "Its settings.",
             form: |form| {
-                let known = read_known(form);
-                let mut choice = form.choice("a protocol");
-                $({
-                    let table = TableDef {
-                        name: concat!($name, " change"),
-                        heading: concat!("`", $name, "`"),
-                        doc: "Changes to its settings. Omitted ones keep the scenario's values, or their defaults if \
-                            the scenario runs a different protocol.",
-                        form: |form| {
-                            let system = form.reader().and_then(|it| it.names.known.clone().or(it.names.system.clone()));
-                            let base = system.as_ref().and_then(netsplit_protocols::$module::node::$Config::of);
-                            Some(settings(form, base.unwrap_or_default()))
-                        },
-                    };
-                    choice.case($name, table, netsplit_protocols::$module::node::$Config::ABOUT, System::from);
-                })+
-                let own = choice.end_optional();
-                combine(form, known, own, &[$($name),+])
+                let known = form.reader().and_then(|reader| reader.names.known.clone());
+                Some(settings(form, known.as_ref().and_then(C::of).unwrap_or_default()).into())
             },
         };
+        let change = TableDef {
+            name: change_name,
+            heading: change_heading,
+            doc: "Changes to its settings. Omitted ones keep the scenario's values, or their defaults if the scenario runs \
+                  a different protocol.",
+            form: |form| {
+                let system = form.reader().and_then(|it| it.names.known.clone().or(it.names.system.clone()));
+                Some(settings(form, system.as_ref().and_then(C::of).unwrap_or_default()).into())
+            },
+        };
+        Self { about: C::ABOUT, table, change }
+    }
+}
+
+/// The [`FormatPart`] of the family with this name and configuration.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! format_part {
+    ($name:literal, $Config:ty) => {
+        $crate::system::FormatPart::of::<$Config>([
+            $name,
+            concat!("[system.", $name, "]"),
+            concat!($name, " change"),
+            concat!("`", $name, "`"),
+        ])
     };
 }
 
-families!(tables);
+macro_rules! released_parts {
+    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        const RELEASED_PARTS: &[FormatPart] = &[$(format_part!($name, netsplit_protocols::$module::node::$Config)),+];
+    };
+}
+
+families!(released_parts);
+
+/// Exactly one protocol.
+pub(crate) const SYSTEM: TableDef<System> = TableDef {
+    name: "system",
+    heading: "[system]",
+    doc: "Which protocol runs. One table, or `system.known = \"redis\"` for the settings of a database. With both, the table \
+          changes the database's settings.",
+    form: |form| read_system(form, |part| part.table),
+};
+
+/// Changes to a system; settings that are left out stay as they are in the scenario.
+pub(crate) const SYSTEM_CHANGE: TableDef<System> = TableDef {
+    name: "system change",
+    heading: "`system`",
+    doc: "Changes to the system. The protocol may differ from the scenario's: the cluster, clients, seed and faults stay \
+          the same, and commands that don't apply to it are skipped.",
+    form: |form| read_system(form, |part| part.change),
+};
+
+/// Reads `known`, and the table of one protocol.
+fn read_system(form: &mut Form<'_, '_>, table_of: fn(&FormatPart) -> TableDef<System>) -> Option<System> {
+    let (known, names) = (read_known(form), System::names());
+    let later = Family::installed().into_iter().map(|family| family.part::<FormatPart>());
+    let mut choice = form.choice("a protocol");
+    for (name, part) in names.iter().zip(RELEASED_PARTS.iter().chain(later)) {
+        choice.case(name, table_of(part), part.about, |system| system);
+    }
+    let own = choice.end_optional();
+    combine(form, known, own, &names)
+}
 
 /// Reads `known`, whose settings are the defaults for a protocol's table beside it.
 fn read_known(form: &mut Form<'_, '_>) -> Option<KnownSystem> {

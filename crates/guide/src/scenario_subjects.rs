@@ -1,7 +1,7 @@
 //! All scenarios, grouped by subject.
 
-use netsplit_session::lesson::ScenarioEntry;
 use netsplit_session::lesson::editions::is_superseded;
+use netsplit_session::lesson::{Family, ScenarioEntry, System};
 
 /// The title of each subject, and how the ids of its scenarios begin. The longest beginning that fits decides. The last
 /// subject takes all other scenarios, such as an author's own.
@@ -36,14 +36,19 @@ const SUBJECTS: [(&str, &str); 13] = [
     ("More scenarios", ""),
 ];
 
-/// The subjects that have scenarios, each with its title. Every current scenario is in exactly one.
+/// The subjects that have scenarios, each with its title. Every current scenario is in exactly one. A family from the
+/// registry is the subject of those whose ids begin with its name.
 #[must_use]
 pub fn by_subject(all: &[ScenarioEntry]) -> Vec<(&'static str, Vec<&ScenarioEntry>)> {
-    let mut groups: Vec<_> = SUBJECTS.iter().map(|(title, _)| (*title, Vec::new())).collect();
+    let of_family = |family: &'static Family| Some((System::named(family.name)?.title(), family.name));
+    let (named, rest) = SUBJECTS.split_at(SUBJECTS.len() - 1);
+    let families = Family::installed().into_iter().filter_map(of_family);
+    let subjects: Vec<_> = named.iter().copied().chain(families).chain(rest.iter().copied()).collect();
+    let mut groups: Vec<_> = subjects.iter().map(|(title, _)| (*title, Vec::new())).collect();
     for entry in all.iter().filter(|entry| !is_superseded(&entry.id)) {
         let fit =
-            |at: &usize| SUBJECTS[*at].1.split(' ').filter(|start| entry.id.starts_with(start)).map(str::len).max();
-        groups[(0..SUBJECTS.len()).max_by_key(fit).unwrap_or_default()].1.push(entry);
+            |at: &usize| subjects[*at].1.split(' ').filter(|start| entry.id.starts_with(start)).map(str::len).max();
+        groups[(0..subjects.len()).max_by_key(fit).unwrap_or_default()].1.push(entry);
     }
     groups.retain(|(_, entries)| !entries.is_empty());
     groups

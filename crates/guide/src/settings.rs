@@ -26,9 +26,7 @@ use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::needs::unmet_need;
 use netsplit_session::lesson::{Configures, Scenario, ScenarioError, System};
 use netsplit_sim::protocol::Class;
-use netsplit_sim::protocol::settings::{
-    self as described, ChoiceOption, NumberLimits, Section, SettingType, Settings, Unit,
-};
+use netsplit_sim::protocol::settings::{self as described, ChoiceOption, NumberLimits, Section, SettingType, Unit};
 use netsplit_view::panels::disabled_rules::rule_name;
 
 use crate::setup::resize_system;
@@ -74,27 +72,51 @@ pub fn sections(system: &System) -> Vec<SettingGroup> {
     all
 }
 
-/// Generates the functions that list settings, with one match arm for each protocol family.
-macro_rules! family_settings {
-    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// The setting groups that are specific to the system's protocol.
-        fn protocol_sections(system: &System) -> Vec<SettingGroup> {
-            match system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::SECTIONS.iter().map(to_group).collect(),)+
-            }
-        }
+/// A protocol's configuration, whose settings the page can show.
+pub trait ProtocolSettings: Configures {}
 
-        /// The rules of a system that can be switched off, each a switch that is on while the rule is off.
-        #[must_use]
-        pub fn rules(system: &System) -> Vec<SettingField> {
-            match system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::RULES.iter().flat_map(fields_for).collect(),)+
-            }
+/// A family's settings as input fields, without the type of its configuration.
+pub struct SettingsPart {
+    sections: fn() -> Vec<SettingGroup>,
+    rules: fn() -> Vec<SettingField>,
+}
+
+impl SettingsPart {
+    #[must_use]
+    pub const fn of<C: ProtocolSettings>() -> Self {
+        Self {
+            sections: || C::SECTIONS.iter().map(to_group).collect(),
+            rules: || C::RULES.iter().flat_map(fields_for).collect(),
+        }
+    }
+}
+
+macro_rules! define_part_of {
+    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        $(impl ProtocolSettings for netsplit_protocols::$module::node::$Config {})+
+
+        /// `None` if the system's family isn't installed.
+        fn part_of(system: &System) -> Option<&'static SettingsPart> {
+            Some(match system {
+                $(System::$Family(_) => &const { SettingsPart::of::<netsplit_protocols::$module::node::$Config>() },)+
+                System::Other(config) => config.family()?.part(),
+            })
         }
     };
 }
 
-families!(family_settings);
+families!(define_part_of);
+
+/// The setting groups that are specific to the system's protocol.
+pub(crate) fn protocol_sections(system: &System) -> Vec<SettingGroup> {
+    part_of(system).map_or_else(Vec::new, |part| (part.sections)())
+}
+
+/// The rules of a system that can be switched off, each a switch that is on while the rule is off.
+#[must_use]
+pub fn rules(system: &System) -> Vec<SettingField> {
+    part_of(system).map_or_else(Vec::new, |part| (part.rules)())
+}
 
 /// Converts a section of setting descriptions to its name and input fields.
 fn to_group<C: SettingsHolder>(section: &'static Section<C>) -> SettingGroup {
@@ -125,6 +147,11 @@ impl SettingField {
             Some(RangeEnd::Min) => format!("{}, shortest", self.setting.name()),
             Some(RangeEnd::Max) => format!("{}, longest", self.setting.name()),
         }
+    }
+
+    /// The setting's own name and its key in files. The two ends of a range share them.
+    pub(crate) fn setting_names(self) -> [&'static str; 2] {
+        [self.setting.name(), self.setting.key()]
     }
 
     /// The words before and after the value on the page. The two ends of a range share one phrase.
@@ -307,21 +334,15 @@ trait SettingsHolder: Clone + 'static {
     fn store_in(self, scenario: &mut Scenario);
 }
 
-macro_rules! protocol_configs {
-    ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        $(impl SettingsHolder for netsplit_protocols::$module::node::$Config {
-            fn from_scenario(scenario: &Scenario) -> Option<Cow<'_, Self>> {
-                Self::of(&scenario.system).map(Cow::Owned)
-            }
+impl<C: ProtocolSettings> SettingsHolder for C {
+    fn from_scenario(scenario: &Scenario) -> Option<Cow<'_, Self>> {
+        Self::of(&scenario.system).map(Cow::Owned)
+    }
 
-            fn store_in(self, scenario: &mut Scenario) {
-                scenario.system = self.into();
-            }
-        })+
-    };
+    fn store_in(self, scenario: &mut Scenario) {
+        scenario.system = self.into();
+    }
 }
-
-families!(protocol_configs);
 
 /// A setting description with its configuration type erased.
 trait AnySetting: Sync {

@@ -23,7 +23,7 @@ use netsplit_session::lesson::{KnownSystem, Scenario, ScenarioError};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{ClientId, Moment, SimTime};
 use netsplit_sim::protocol::Class;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::{Action, Command, Extra, LinkPatch, LinkSpec};
 
 use crate::settings::{Rerun, prepare_rerun_with, reassign_cut_off_clients};
 
@@ -61,7 +61,7 @@ pub enum Change {
 struct Draft<'a> {
     scenario: Scenario,
     /// The user's interventions.
-    commands: Vec<(Moment, Command)>,
+    commands: Vec<(Moment, Action)>,
     cursor: SimTime,
     /// Every version of the scenario so far, the current one last.
     versions: Vec<&'a Scenario>,
@@ -119,7 +119,8 @@ pub fn only_adds(session: &Session) -> bool {
             [] => it.mix.write + it.mix.cas + it.mix.append == 0,
             errand => errand.iter().all(|action| is_add_or_read(&action.operation.update)),
         });
-    let commands = scenario.world.schedule.iter().map(|(_, it)| it).chain(given.iter().map(|(_, it)| it));
+    let commands =
+        scenario.world.schedule.iter().map(|(_, it)| it).chain(given.iter().filter_map(|(_, it)| it.command()));
     let mut requests =
         commands.filter_map(|it| if let Command::Invoke { operation, .. } = it { Some(operation) } else { None });
     scenario.counter.is_some() || mixes.into_iter().all(|it| it) && requests.all(|it| is_add_or_read(&it.update))
@@ -133,6 +134,25 @@ impl Draft<'_> {
     /// Edits every command, whether scheduled or given by the user, and drops those for which `edit` returns false.
     fn edit_commands(&mut self, edit: &mut dyn FnMut(&mut SimTime, &mut Command) -> bool) {
         self.scenario.world.schedule.retain_mut(|(time, command)| edit(time, command));
-        self.commands.retain_mut(|(moment, command)| edit(&mut moment.time, command));
+        self.scenario.extras.retain_mut(|(time, extra)| edit_extra(time, extra, edit));
+        self.commands.retain_mut(|(moment, action)| match action {
+            Action::Command(command) => edit(&mut moment.time, command),
+            Action::Extra(extra) => edit_extra(&mut moment.time, extra, edit),
+        });
     }
+}
+
+/// Moves and renumbers an action on held messages as `edit` would a command for the same link.
+fn edit_extra(time: &mut SimTime, extra: &mut Extra, edit: &mut dyn FnMut(&mut SimTime, &mut Command) -> bool) -> bool {
+    let (from, to) = match extra {
+        Extra::Hold { link, .. } => (&mut link.from, &mut link.to),
+        Extra::Deliver(message) | Extra::Drop(message) => (&mut message.from, &mut message.to),
+        Extra::HoldAll(_) | Extra::DeliverAll => return edit(time, &mut Command::HealAll),
+    };
+    let mut alike = Command::SetLink { wire: LinkSpec::one_way(*from, *to), patch: LinkPatch::default() };
+    let is_kept = edit(time, &mut alike);
+    if let Command::SetLink { wire, .. } = alike {
+        (*from, *to) = (wire.from, wire.to);
+    }
+    is_kept
 }

@@ -3,6 +3,7 @@
 //! user's answer to a prediction.
 
 mod aftermath;
+mod as_it_happens;
 mod comparison;
 mod demo;
 pub mod first_minute;

@@ -119,7 +119,9 @@ pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTim
         System::Raft(it) => Hosted::<Raft>::warm_up(World::new(&world, &it.clone().into(), seed), settle, now),
         System::Backup(it) => Hosted::<Backup>::warm_up(World::new(&world, &it.clone().into(), seed), settle, now),
         System::Leaderless(config) => Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), settle, now),
-        System::Redlock(_) | System::Clocked(_) => unreachable!("a valid scenario has no such shards"),
+        System::Redlock(_) | System::Clocked(_) | System::Other(_) => {
+            unreachable!("a valid scenario has no such shards")
+        }
     }
 }
 

@@ -1,6 +1,10 @@
 //! The monitors of all protocol families behind one type, so that a caller can check a run without knowing its protocol.
 
-use netsplit_check::{Invariant, InvariantBroken, Monitors};
+use std::any::Any;
+use std::fmt::Debug;
+use std::panic::{RefUnwindSafe, UnwindSafe};
+
+use netsplit_check::{Invariant, InvariantBroken, InvariantViolation, MonitorReport, Monitors};
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::World;
 
@@ -23,6 +27,8 @@ macro_rules! monitors {
         #[derive(Clone, Debug, Default)]
         pub struct Invariants {
             $($module: <crate::$module::node::$Family as Monitored>::Monitors,)+
+            /// The state of a later family's monitor, and what that has found.
+            later: (Option<Box<dyn MonitorState>>, Vec<InvariantViolation>),
         }
 
         impl Invariants {
@@ -66,5 +72,43 @@ impl Invariants {
     /// Checks the invariants of a leaderless cluster after an event, and records violations.
     pub fn check_leaderless(&mut self, world: &World<Leaderless>) {
         self.check(world);
+    }
+}
+
+/// What a later family's monitor remembers between events.
+#[doc(hidden)]
+pub trait MonitorState: Any + Debug + Send + Sync + UnwindSafe + RefUnwindSafe {
+    fn boxed_clone(&self) -> Box<dyn MonitorState>;
+}
+
+impl<T: Any + Clone + Debug + Send + Sync + UnwindSafe + RefUnwindSafe> MonitorState for T {
+    fn boxed_clone(&self) -> Box<dyn MonitorState> {
+        Box::new(self.clone())
+    }
+}
+
+impl Clone for Box<dyn MonitorState> {
+    fn clone(&self) -> Self {
+        (**self).boxed_clone()
+    }
+}
+
+#[doc(hidden)]
+impl Invariants {
+    /// The violations of any family's invariants, in the order in which they were seen.
+    pub fn violations(&self) -> impl Iterator<Item = InvariantViolation> {
+        self.broken().iter().map(Into::into).chain(self.later.1.iter().cloned())
+    }
+
+    /// Runs the monitor of a family that isn't in this crate, with the state that it left after the previous event.
+    pub fn check_later<P: Protocol, M: MonitorState + Default>(
+        &mut self,
+        world: &World<P>,
+        check: fn(&mut M, &World<P>, &mut MonitorReport<'_>),
+    ) {
+        let (state, found) = &mut self.later;
+        let state: &mut dyn Any = &mut **state.get_or_insert_with(|| Box::new(M::default()));
+        let state = state.downcast_mut().expect("a run has one protocol");
+        check(state, world, &mut MonitorReport::new(found, world.now()));
     }
 }

@@ -1,6 +1,7 @@
-//! The protocol families, one folder each, and the list from which most code with a case for each family is generated.
+//! The five protocol families that the library has, one folder each, and the list from which code with a case for each of them is
+//! generated. A new family goes into the crate `families` instead.
 //!
-//! A family has a `node` (the protocol and its settings) and `monitors` (its invariants) here. The crates `format`, `swarm` and
+//! Each has a `node` (the protocol and its settings) and `monitors` (its invariants) here. The crates `format`, `swarm` and
 //! `view` each have a module `family` with the rest.
 
 pub mod backup;
@@ -11,6 +12,8 @@ pub mod leaderless;
 pub mod raft;
 pub mod redlock;
 
+#[doc(hidden)]
+pub use invariants::MonitorState;
 pub use invariants::{Invariants, Monitored};
 
 #[doc(hidden)]

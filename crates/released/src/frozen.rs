@@ -184,7 +184,7 @@ shared! {
     bool, u8, u32, u64, usize, String, [String; 2], &'static str,
     base::ClientId, base::Endpoint, base::Moment, base::NodeId, base::SimDuration, base::SimTime,
     protocol::Class, protocol::Key, protocol::Role, protocol::Value,
-    sim::Command, sim::CommandError, sim::DropReason, sim::LinkSpec, sim::NetworkConfig, sim::Workload, sim::WorldConfig,
+    sim::CommandError, sim::DropReason, sim::LinkSpec, sim::NetworkConfig, sim::Workload, sim::WorldConfig,
     sim::fault_plan::FaultPlan,
     netsplit_check::Consistency, netsplit_check::Invariant,
     clocked::node::ClockedConfig, leaderless::node::LeaderlessConfig, redlock::node::RedlockConfig,
@@ -192,6 +192,21 @@ shared! {
     lesson::PartitionBehaviour, lesson::ProcessState, lesson::PublishedClass, lesson::Remedy,
     lesson::text::Block, lesson::text::TextSpan,
     session::BranchId, session::homework::GoalGrade,
+    (base::SimTime, sim::Command), (base::ClientId, sim::Workload), (protocol::Key, protocol::Value), (protocol::Key, String),
+    (String, session::homework::GoalGrade),
+}
+
+/// The engine's lists of interventions hold actions.
+impl Frozen for sim::Command {
+    type Engine = sim::Action;
+
+    fn up(&self) -> sim::Action {
+        self.into()
+    }
+
+    fn released_fields(engine: &sim::Action) -> Option<Self> {
+        engine.command().cloned()
+    }
 }
 
 /// A released configuration carries its options in `break_it`. The engine keeps them beside it.
@@ -261,17 +276,24 @@ impl<T: Frozen> Frozen for Arc<T> {
     }
 }
 
-impl<A: Frozen, B: Frozen> Frozen for (A, B) {
-    type Engine = (A::Engine, B::Engine);
+/// The pairs that are converted. There is no rule for all pairs, because a scenario's timed commands stay commands.
+macro_rules! pairs {
+    ($(($A:ty, $B:ty)),+) => {$(
+        impl Frozen for ($A, $B) {
+            type Engine = (<$A as Frozen>::Engine, <$B as Frozen>::Engine);
 
-    fn up(&self) -> Self::Engine {
-        (self.0.up(), self.1.up())
-    }
+            fn up(&self) -> Self::Engine {
+                (self.0.up(), self.1.up())
+            }
 
-    fn released_fields((a, b): &Self::Engine) -> Option<Self> {
-        Some((A::released_fields(a)?, B::released_fields(b)?))
-    }
+            fn released_fields((a, b): &Self::Engine) -> Option<Self> {
+                Some((<$A>::released_fields(a)?, <$B>::released_fields(b)?))
+            }
+        }
+    )+};
 }
+
+pairs!((base::Moment, sim::Command), (crate::lesson::WaitUntil, crate::session::walk::EntryPoint));
 
 #[cfg(test)]
 #[expect(unreachable_pub, reason = "the macros declare public types")]

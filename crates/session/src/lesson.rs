@@ -9,6 +9,7 @@ mod defaults;
 mod distance;
 #[doc(hidden)]
 pub mod editions;
+mod family;
 pub mod hands;
 mod known;
 pub mod needs;
@@ -34,6 +35,7 @@ pub use compiled::{
     Citation, GlossaryEntry, LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Level, Section,
 };
 pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
+pub use family::{Family, FamilyConfig, FamilyNode, Part, SettingValue};
 pub use known::{KnownSystem, MeasuredSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy};
 #[doc(hidden)]
 pub use known::{Outcomes, Recorded, SystemCard};

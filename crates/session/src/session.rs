@@ -19,7 +19,8 @@ pub mod walk;
 
 #[cfg(not(target_arch = "wasm32"))]
 pub use any_world::JsonRecord;
-pub use any_world::{AnyFlight, AnyRecord, AnyWorld, start_world};
+pub(crate) use any_world::start_as;
+pub use any_world::{AnyFlight, AnyRecord, AnyWorld, Simulated, link_deferred, start_world};
 pub use branch::{Branch, BranchId};
 pub use checkpoints::CheckpointSpacing;
 pub use ensemble::{Difference, Ensemble};

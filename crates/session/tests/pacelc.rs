@@ -30,6 +30,7 @@ fn scenario(nodes: u8, system: System) -> Scenario {
         stores: None,
         counter: None,
         story: Default::default(),
+        extras: Vec::new(),
     }
 }
 

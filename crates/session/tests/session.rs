@@ -37,6 +37,7 @@ fn scenario() -> Scenario {
         stores: None,
         counter: None,
         story: Default::default(),
+        extras: Vec::new(),
     }
 }
 
@@ -224,7 +225,7 @@ fn a_record_replays_to_its_moment_and_hash_through_its_bytes() {
 #[test]
 fn a_record_with_an_invalid_command_reports_which_one() {
     let at = Moment { time: ms(10), events: 5 };
-    let record = RunRecord { commands: vec![(at, cut(1, 8))], applied: 1, at, ..record(&session(1)) };
+    let record = RunRecord { commands: vec![(at, cut(1, 8).into())], applied: 1, at, ..record(&session(1)) };
     let error = Session::replay(&scenario(), &record).expect_err("there is no n8");
     assert!(matches!(error, SessionError::Replay { number: 1, .. }), "{error}");
 }
@@ -236,7 +237,7 @@ fn a_hostile_moment_neither_panics_nor_hangs() {
         Moment { time: SimTime(0), events: 1_000 },
         Moment { time: ms(5_000), events: 0 },
     ] {
-        let record = RunRecord { commands: vec![(at, cut(1, 2))], applied: 1, at, ..record(&session(1)) };
+        let record = RunRecord { commands: vec![(at, cut(1, 2).into())], applied: 1, at, ..record(&session(1)) };
         let replayed = Session::replay(&scenario(), &record).expect("the command itself is possible");
         assert!(replayed.now().time <= ms(5_000));
     }

@@ -2,6 +2,8 @@
 //! Depends on no other layer.
 
 mod bidi;
+#[doc(hidden)]
+pub mod deferred;
 mod distribution;
 mod ids;
 pub mod packing;

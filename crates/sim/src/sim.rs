@@ -1,6 +1,7 @@
 //! The simulated world: event queue, network, disks, clocks, faults, clients, trace. Owns true time and randomness;
 //! knows no concrete protocol.
 
+mod action;
 mod client;
 mod clock;
 mod command;
@@ -20,6 +21,8 @@ mod waits;
 mod workload;
 mod world;
 
+#[doc(hidden)]
+pub use action::{Action, ActionError, Extra, HeldMessage};
 pub use client::{AttemptEnd, ClientView, OpenOperation, Outcome, Tally};
 pub use clock::Clock;
 pub use command::{Command, CommandError, Direction, LinkPatch, LinkSpec};
@@ -39,6 +42,8 @@ pub use record::{DropReason, Kind, Location, Payload, Record};
 pub use site::Site;
 pub use trace::{TRACE_HASH_NAME, Trace, TraceCursor, TraceRecord};
 pub use workload::{ClientPool, Mix, Pace, UserAction, ValueKind, Workload};
+#[doc(hidden)]
+pub use world::TraceFold;
 pub use world::{Counters, Halt, World};
 
 #[doc(hidden)]

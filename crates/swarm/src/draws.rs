@@ -42,7 +42,7 @@ pub(crate) enum DrawTopic {
 }
 
 /// A deterministic stream of random draws for one fault class, seed and topic.
-pub(crate) struct Draws {
+pub struct Draws {
     stream: Stream,
     next: u64,
 }
@@ -64,29 +64,29 @@ impl Draws {
     }
 
     /// A uniform random number from `min` to `max`, both inclusive.
-    pub(crate) fn range(&mut self, min: u64, max: u64) -> u64 {
+    pub fn range(&mut self, min: u64, max: u64) -> u64 {
         let word = self.next_u64();
         range(word, min, max.max(min))
     }
 
     /// Whether an event with this probability, in per cent, happens.
-    pub(crate) fn percent(&mut self, chance: u64) -> bool {
+    pub fn percent(&mut self, chance: u64) -> bool {
         self.range(1, 100) <= chance
     }
 
     /// A uniformly random element of `of`.
-    pub(crate) fn pick<T: Copy>(&mut self, of: &[T]) -> T {
+    pub fn pick<T: Copy>(&mut self, of: &[T]) -> T {
         of[self.range(0, of.len() as u64 - 1) as usize]
     }
 
     /// A uniform random duration from `min` to `max`, both inclusive.
-    pub(crate) fn duration(&mut self, min: SimDuration, max: SimDuration) -> SimDuration {
+    pub fn duration(&mut self, min: SimDuration, max: SimDuration) -> SimDuration {
         SimDuration(self.range(min.0, max.0))
     }
 
     /// A log-uniform random duration between two numbers of microseconds: each power of two is equally likely, so short
     /// durations are as frequent as long ones.
-    pub(crate) fn log_uniform(&mut self, min: u64, max: u64) -> SimDuration {
+    pub fn log_uniform(&mut self, min: u64, max: u64) -> SimDuration {
         let (low, high) = (min.max(1).ilog2(), max.max(1).ilog2());
         let size = self.range(u64::from(low), u64::from(high)) as u32;
         let bottom = (1_u64 << size).max(min);
@@ -95,7 +95,7 @@ impl Draws {
     }
 
     /// A uniform random simulated time from `min` to `max`, both inclusive.
-    pub(crate) fn time(&mut self, min: SimTime, max: SimTime) -> SimTime {
+    pub fn time(&mut self, min: SimTime, max: SimTime) -> SimTime {
         SimTime(self.range(min.0, max.0))
     }
 

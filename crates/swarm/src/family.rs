@@ -5,3 +5,4 @@ pub(crate) mod clocked;
 pub(crate) mod leaderless;
 pub(crate) mod raft;
 pub(crate) mod redlock;
+pub(crate) mod registered;

@@ -16,12 +16,14 @@ mod verdict;
 
 pub use crate::family::leaderless::{ReplicaCoverage, draw_leaderless, run_leaderless_seed};
 pub use crate::family::raft::{Assumptions, Coverage, PATIENCE, assumptions, draw, run_seed};
+pub use crate::family::registered::{Plan, Swarmed};
 pub use class::FaultClass;
+pub use draws::Draws;
 use netsplit_sim::base::ClientId;
 use netsplit_sim::sim::ClientConfig;
 pub use reduce::{Reduced, reduce};
 pub(crate) use trial::{ConfigTemplate, Fuzzable};
-pub use trial::{Trial, draw_for, draw_like, fingerprint_of, try_scenario};
+pub use trial::{SwarmPart, Trial, draw_for, draw_like, fingerprint_of, try_scenario};
 pub use verdict::{Failure, FailureKind};
 
 /// The name of the client that tests for progress once all faults are healed.

@@ -78,6 +78,7 @@ pub(crate) fn draw(class: FaultClass, seed: u32, system: System, nodes: u8, draw
         claims: class.demands_progress().then(|| progress_claim(probe, heal_at, until)).into_iter().collect(),
         stores: None,
         counter: None,
+        extras: Vec::new(),
         story: Default::default(),
     }
 }
@@ -207,10 +208,12 @@ pub(crate) fn judge(scenario: &Scenario) -> Trial {
 fn find_failures(scenario: &Scenario, report: &RunReport) -> Vec<Failure> {
     let Some(terms) = scenario.system.locks() else { return Vec::new() };
     // Raft's own leases depend on clocks, and are tested by Raft's main swarm.
-    let broken =
-        report.broken.iter().filter(|it| !matches!(it.invariant, Invariant::LeaseSafety | Invariant::ReadSafety));
-    let failure = |it: &netsplit_check::InvariantBroken| Failure {
-        kind: FailureKind::Invariant(it.invariant.id().to_owned()),
+    let broken = report
+        .broken
+        .iter()
+        .filter(|it| it.invariant != Invariant::LeaseSafety && it.invariant != Invariant::ReadSafety);
+    let failure = |it: &netsplit_check::InvariantViolation| Failure {
+        kind: FailureKind::Invariant(it.invariant.id.to_owned()),
         at: it.at.time,
         what: format!("{}: {}", it.invariant, it.seen),
     };

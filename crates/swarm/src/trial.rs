@@ -8,7 +8,7 @@ use netsplit_sim::sim::Counters;
 
 use super::class::FaultClass;
 use super::verdict::Failure;
-use crate::{Coverage, ReplicaCoverage};
+use crate::{Coverage, ReplicaCoverage, Swarmed};
 
 /// The result of one randomly generated test run: its failures, trace hash and coverage counts.
 #[derive(Clone, Debug)]
@@ -106,66 +106,93 @@ impl<C: Fuzzable> ConfigTemplate<'_, C> {
     }
 }
 
-macro_rules! define_swarm_dispatch {
+/// How a family is tested, without the type of its configuration.
+pub struct SwarmPart {
+    /// Draws a scenario with all settings of a system, or only with its switched-off rules.
+    draw: fn(&System, bool, FaultClass, u32) -> Scenario,
+    judge: fn(&Scenario) -> Trial,
+    assumption_bits: fn(&Scenario) -> u32,
+    schedule_operator_orders: fn(&mut Scenario),
+    simplify: fn(&mut System, usize) -> bool,
+}
+
+impl SwarmPart {
+    /// The part of a family from the registry, whose configuration is `C`.
+    #[must_use]
+    pub const fn of<C: Swarmed>() -> Self {
+        Self::of_fuzzable::<C>()
+    }
+
+    const fn of_fuzzable<C: Fuzzable>() -> Self {
+        Self {
+            draw: |system, keeps_settings, class, seed| {
+                let config = &C::of(system).expect("the part belongs to this system");
+                let like = if keeps_settings {
+                    ConfigTemplate::AllSettings(config)
+                } else {
+                    ConfigTemplate::BrokenRules(config)
+                };
+                <C as Fuzzable>::draw(class, seed, like)
+            },
+            judge: C::judge,
+            assumption_bits: C::assumption_bits,
+            schedule_operator_orders: C::schedule_operator_orders,
+            simplify: |system, at| {
+                let Some((mut config, step)) = C::of(system).zip(C::SIMPLIFICATIONS.get(at)) else { return false };
+                step(&mut config);
+                *system = config.into();
+                true
+            },
+        }
+    }
+}
+
+macro_rules! define_part_of {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// Draws the scenario of a class and a seed. The rules that are switched off in `system` are switched off in
-        /// it.
-        #[must_use]
-        pub fn draw_for(system: &System, class: FaultClass, seed: u32) -> Scenario {
+        fn part_of(system: &System) -> &'static SwarmPart {
             match system {
-                $(System::$Family(rules) => {
-                    netsplit_protocols::$module::node::$Config::draw(class, seed, ConfigTemplate::BrokenRules(&rules.clone().into()))
-                })+
-            }
-        }
-
-        /// Draws the scenario of a class and a seed with the settings of a known database, rescaled to the time scale
-        /// that the seed draws.
-        #[must_use]
-        pub fn draw_like(known: &System, class: FaultClass, seed: u32) -> Scenario {
-            match known {
-                $(System::$Family(known) => {
-                    netsplit_protocols::$module::node::$Config::draw(class, seed, ConfigTemplate::AllSettings(&known.clone().into()))
-                })+
-            }
-        }
-
-        /// Runs a scenario with its own seed and judges it.
-        #[must_use]
-        pub fn try_scenario(scenario: &Scenario) -> Trial {
-            match &scenario.system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::judge(scenario),)+
-            }
-        }
-
-        /// The safety assumptions that a scenario meets, as its family's bit set.
-        pub(super) fn assumption_bits(scenario: &Scenario) -> u32 {
-            match &scenario.system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::assumption_bits(scenario),)+
-            }
-        }
-
-        /// Schedules the operator commands that a scenario needs after healing, such as manual failovers, in place of
-        /// any others.
-        pub(super) fn schedule_operator_orders(scenario: &mut Scenario) {
-            match &scenario.system {
-                $(System::$Family(_) => netsplit_protocols::$module::node::$Config::schedule_operator_orders(scenario),)+
-            }
-        }
-
-        /// Applies one step that simplifies the settings. Returns false if there are no more steps.
-        pub(super) fn simplify(system: &mut System, at: usize) -> bool {
-            match system {
-                $(System::$Family(config) => {
-                    let step = netsplit_protocols::$module::node::$Config::SIMPLIFICATIONS.get(at);
-                    step.map(|step| step(config)).is_some()
-                })+
+                $(System::$Family(_) => &const { SwarmPart::of_fuzzable::<netsplit_protocols::$module::node::$Config>() },)+
+                System::Other(config) => config.family().expect("its family is installed").part(),
             }
         }
     };
 }
 
-families!(define_swarm_dispatch);
+families!(define_part_of);
+
+/// Draws the scenario of a class and a seed. The rules that are switched off in `system` are switched off in it.
+#[must_use]
+pub fn draw_for(system: &System, class: FaultClass, seed: u32) -> Scenario {
+    (part_of(system).draw)(system, false, class, seed)
+}
+
+/// Draws the scenario of a class and a seed with the settings of a known database, rescaled to the time scale that the seed
+/// draws.
+#[must_use]
+pub fn draw_like(known: &System, class: FaultClass, seed: u32) -> Scenario {
+    (part_of(known).draw)(known, true, class, seed)
+}
+
+/// Runs a scenario with its own seed and judges it.
+#[must_use]
+pub fn try_scenario(scenario: &Scenario) -> Trial {
+    (part_of(&scenario.system).judge)(scenario)
+}
+
+/// The safety assumptions that a scenario meets, as its family's bit set.
+pub(super) fn assumption_bits(scenario: &Scenario) -> u32 {
+    (part_of(&scenario.system).assumption_bits)(scenario)
+}
+
+/// Schedules the operator commands that a scenario needs after healing, such as manual failovers, in place of any others.
+pub(super) fn schedule_operator_orders(scenario: &mut Scenario) {
+    (part_of(&scenario.system).schedule_operator_orders)(scenario);
+}
+
+/// Applies one step that simplifies the settings. Returns false if there are no more steps.
+pub(super) fn simplify(system: &mut System, at: usize) -> bool {
+    (part_of(system).simplify)(system, at)
+}
 
 /// A hash of one test run's fault class, seed and trace. Its sum over many runs identifies them all, whatever their
 /// order and however they are distributed: the sums of the shards add up to the sum of all.

@@ -19,6 +19,7 @@ fn with_all_rules(scenario: &Scenario) -> Scenario {
         System::Backup(config) => config.break_it = Default::default(),
         System::Redlock(config) => config.break_it = Default::default(),
         System::Clocked(config) => config.break_it = Default::default(),
+        System::Other(_) => panic!("no family is installed"),
     }
     scenario
 }
@@ -109,7 +110,7 @@ fn reduction_preserves_leaderless_failures() {
 /// all faults are healed. The reduced scenario keeps that partition and no earlier fault.
 #[test]
 fn a_node_that_stays_isolated_is_detected() {
-    for family in System::NAMES {
+    for family in System::RELEASED_NAMES {
         let system = System::named(family).expect("it is listed");
         let (scenario, failure) = (1..=50).find_map(|seed| cut_off(&system, seed)).expect("50 seeds find it out");
         println!("{family}: {}: {}", failure.kind, failure.what);

@@ -1,4 +1,5 @@
-//! How the page and the log show each protocol family.
+//! How the page and the log show each protocol family. The library's five have a module each. A family from the registry
+//! implements [`FamilyView`] instead.
 
 pub(crate) mod backup;
 pub(crate) mod clocked;
@@ -6,4 +7,8 @@ pub(crate) mod leaderless;
 pub(crate) mod protocol_view;
 pub(crate) mod raft;
 pub(crate) mod redlock;
+pub(crate) mod registered;
 pub(crate) mod run_view;
+
+pub use registered::{FamilyView, Headline, MessageTag, NodeValue, ValueChange};
+pub use run_view::{ViewPart, headline, link_deferred};

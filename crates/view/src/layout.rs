@@ -16,6 +16,7 @@ mod low_stage;
 mod map;
 mod messages;
 mod neighbours;
+mod node_cards;
 mod node_positions;
 mod overlays;
 mod role_pills;
@@ -33,6 +34,7 @@ pub use link_curves::LinkLayout;
 pub use map::{MapLayout, MapSites};
 pub use messages::{FallingMessage, MessagePosition};
 pub use neighbours::Direction;
+pub use node_cards::{CardForm, CardSize};
 pub use node_positions::{NodeLayout, nearest_node_index};
 pub use role_pills::{PillForm, PillLayout};
 pub use tears::{SheetPiece, Tear};
@@ -99,6 +101,8 @@ pub struct StageContents<'a> {
     pub is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom, which leaves the whole width to the nodes.
     pub has_slim_cards: bool,
+    /// The nodes' cards, if they are drawn as cards. Clients, roles and tears are then left out.
+    pub node_cards: &'a [(NodeId, CardSize)],
 }
 
 /// The positions of the nodes, links and clients on the stage (the cluster diagram).
@@ -133,6 +137,8 @@ pub struct Layout {
     pub heal_handle: Option<(Point, f32)>,
     /// The world map, if it is drawn on the sheet.
     pub map: Option<MapLayout>,
+    /// The form of the nodes' cards, and the factor by which they are scaled. `None` if the nodes are discs.
+    pub card_form: Option<(CardForm, f32)>,
 }
 
 impl Layout {
@@ -151,6 +157,10 @@ impl Layout {
             is_upright: upright::suits(width, height, contents),
             ..Self::default()
         };
+        if !contents.node_cards.is_empty() {
+            layout.place_node_cards(contents);
+            return layout;
+        }
         match &contents.map {
             Some(sites) => layout.place_on_map(contents, sites),
             None => layout.place_on_sheet(contents),

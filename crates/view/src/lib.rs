@@ -1,6 +1,6 @@
 //! What the page shows of a run, as plain values. It knows nothing of signals or the DOM, so it is tested natively.
 
-mod family;
+pub mod family;
 pub mod layout;
 pub mod panels;
 pub mod playback;

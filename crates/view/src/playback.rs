@@ -17,7 +17,7 @@ pub(crate) mod pauses;
 mod saved_view;
 mod side_by_side;
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_session::lesson::{Scenario, WaitUntil};
 use netsplit_session::session::Session;
 use netsplit_session::session::walk::{self, EntryPoint, StepProgress};
@@ -169,9 +169,9 @@ impl Playback {
     }
 
     /// The invariant violations up to the playback position.
-    pub fn violations(&self) -> impl Iterator<Item = &InvariantBroken> {
+    pub fn violations(&self) -> impl Iterator<Item = InvariantViolation> {
         let now = self.session.now();
-        self.lookahead.violations().iter().filter(move |broken| broken.at <= now)
+        self.lookahead.violations().filter(move |broken| broken.at <= now)
     }
 
     /// The current plan of which simulated time is shown at which screen time.
@@ -377,7 +377,7 @@ impl Playback {
         self.lookahead.catch_up_with(&self.session);
         self.restart_pace();
         let now = self.session.now().time;
-        let broken: Vec<InvariantBroken> = self.violations().cloned().collect();
+        let broken: Vec<InvariantViolation> = self.violations().collect();
         let names = Names::new(self.session.cluster().config());
         self.captions = CaptionScheduler::default();
         self.last_notable =
@@ -427,7 +427,8 @@ impl Playback {
     fn update_captions(&mut self) {
         let (now, events) = (self.total_screen_time(), self.events_before_cursor());
         let names = Names::new(self.session.cluster().config());
-        let broken: Vec<Caption> = self.violations().skip(self.offered.1).map(caption::for_violation).collect();
+        let broken: Vec<Caption> =
+            self.violations().skip(self.offered.1).map(|it| caption::for_violation(&it)).collect();
         for event in self.offered.0..events {
             if let Some(caption) = caption::for_event(self.lookahead.trace_index(), &names, event) {
                 self.captions.offer(caption, now);

@@ -6,8 +6,10 @@ pub mod client_cards;
 pub(crate) mod clients;
 pub mod clock_board;
 pub(crate) mod clocks;
+pub mod diagram;
 mod disc_content;
 pub mod disc_text;
+pub mod held_messages;
 mod held_sums;
 mod latest_request;
 pub mod layout_input;
@@ -45,7 +47,7 @@ pub use overlap::show_overlap;
 pub use partition::{side_label, side_name, side_size};
 pub use text_on_sheet::{TextVersion, newly_merged_chars};
 pub use value_colours::WriteColours;
-pub(crate) use value_colours::client_hue;
+pub use value_colours::client_hue;
 pub use versions::{
     DisplayedVersion, Participation, ParticipationStatus, ReplicaKeyState, VersionEntry, text_key, text_key_among,
 };
@@ -57,6 +59,7 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet};
 use netsplit_sim::sim::World;
 
 use self::client_cards::{ClientCardContent, cards_at_cursor, last_contacted_node};
+use self::diagram::Diagram;
 use self::locks::{LockFrame, show_tokens};
 use self::map::MapFrame;
 use self::mechanisms::{Mechanisms, show_mechanisms};
@@ -119,6 +122,10 @@ pub struct StageFrame {
     pub mechanisms: Mechanisms,
     /// The locations and round-trip times. `None` if the run has no locations.
     pub map: Option<MapFrame>,
+    /// The nodes' cards, if the family draws any in place of the ring.
+    pub diagram: Option<Diagram>,
+    /// The directed links that hold their messages, which only the observer knows.
+    pub held_links: Vec<(Endpoint, Endpoint)>,
     /// A summary in a sentence or two, for screen readers.
     pub summary: String,
     /// The words of the database that is running.
@@ -139,6 +146,15 @@ impl StageFrame {
     pub fn at_cursor(playback: &Playback, seen_by: SeenBy) -> Self {
         let mut frame = Self::from_cluster(playback.session().cluster(), seen_by);
         frame.has_counter = playback.session().scenario().counter.is_some();
+        if playback.session().scenario().system.family().is_some() {
+            // Rival leaders, quorums and conflicts are inferred from messages that only the library's families have.
+            values_on_discs::show_reported_values(&mut frame, playback, seen_by);
+            if frame.diagram.is_none() {
+                frame.cards = cards_at_cursor(playback, &frame.write_colours, seen_by);
+                frame.keep_contacts(playback);
+            }
+            return frame;
+        }
         let members = playback.trace_index().committed_members(playback.records_at_cursor());
         for node in &mut frame.nodes {
             node.is_removal_pending = node.is_removed && members.contains(node.id);
@@ -152,11 +168,7 @@ impl StageFrame {
         frame.cards = cards_at_cursor(playback, &frame.write_colours, seen_by);
         frame.lock = LockFrame::at_cursor(playback, seen_by);
         show_tokens(&mut frame, playback);
-        // Keep a client's link on the node that got its last request, to show which node responded.
-        for client in &mut frame.clients {
-            client.contact =
-                last_contacted_node(playback, client.id).filter(|_| !client.is_hidden).unwrap_or(client.contact);
-        }
+        frame.keep_contacts(playback);
         if frame.has_counter && seen_by == SeenBy::Observer {
             clients::explain_cut_wires(&mut frame);
             frame.last_link = partition::last_link(&frame);
@@ -190,10 +202,22 @@ impl StageFrame {
         let links = links::link_frames(world, seen_by, map.as_ref());
         let clients = clients::client_frames(world, seen_by);
         let sides = if seen_by == SeenBy::Observer { partition::find_sides(world) } else { Vec::new() };
-        let summary = screen_reader_summary::summarize_stage(&nodes, &links, &sides, P::terms(world));
-        let mut frame = Self { nodes, links, clients, sides, map, summary, ..Self::default() };
+        let held_links = if seen_by == SeenBy::Observer { world.held_links().to_vec() } else { Vec::new() };
+        let mut frame = Self { nodes, links, clients, sides, map, held_links, ..Self::default() };
+        if let Some(diagram) = P::diagram(world, seen_by == SeenBy::Observer) {
+            frame.show_diagram(diagram, seen_by);
+        }
+        frame.summary =
+            screen_reader_summary::summarize_stage(&frame.nodes, &frame.links, &frame.sides, P::terms(world));
         frame.add_locations_to_names();
         frame
+    }
+
+    /// Keeps each client's link on the node that got its last request, to show which node responded.
+    fn keep_contacts(&mut self, playback: &Playback) {
+        for client in self.clients.iter_mut().filter(|client| !client.is_hidden) {
+            client.contact = last_contacted_node(playback, client.id).unwrap_or(client.contact);
+        }
     }
 
     /// Appends what the sides of a partition can do. For majority-based systems, the summary already covers it.

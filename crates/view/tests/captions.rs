@@ -6,7 +6,7 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, Session, run_scenario};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimTime};
@@ -23,7 +23,7 @@ use super::runs::{build_index, scenario, scenarios};
 struct CaptionedRun {
     index: TraceIndex,
     config: WorldConfig,
-    broken: Vec<InvariantBroken>,
+    broken: Vec<InvariantViolation>,
     pace: Pace,
     until: SimTime,
 }
@@ -33,7 +33,7 @@ fn story(scenario: &Scenario) -> CaptionedRun {
     story_of(&*report.cluster, report.broken, scenario.until)
 }
 
-fn story_of(cluster: &dyn AnyWorld, broken: Vec<InvariantBroken>, until: SimTime) -> CaptionedRun {
+fn story_of(cluster: &dyn AnyWorld, broken: Vec<InvariantViolation>, until: SimTime) -> CaptionedRun {
     let mut pace = Pace::new(Speed::Story { skip_quiet: true }, SimTime::ZERO);
     // The world goes on beyond the scenario's end, as on the stage, so that its last moments can be planned.
     let mut beyond = cluster.clone_world();

@@ -98,7 +98,9 @@ fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
             branch.advance(SimTime(scenario.until.0 * tenth / 10));
             let mut other = branch.clone();
             let at = other.record_count();
-            other.apply(&Command::Isolate(Endpoint::Node(netsplit_sim::base::NodeId(1)))).expect("there is an n1");
+            other
+                .apply(&Command::Isolate(Endpoint::Node(netsplit_sim::base::NodeId(1))).into())
+                .expect("there is an n1");
             other.advance(scenario.until);
             let mut cut = build_index(&*first);
             cut.truncate(at);
@@ -124,8 +126,8 @@ fn slow_indexes_of_random_branches_equal_fresh_ones() {
         while branch.record_count() < target && branch.step_until(scenario.until) {}
         let at = branch.record_count();
         let node = netsplit_sim::base::NodeId(seed as u8 % 3 + 1);
-        branch.apply(&Command::Crash { node, keep_some: true }).expect("there are three nodes");
-        branch.apply(&Command::HealAll).expect("it can always be asked");
+        branch.apply(&Command::Crash { node, keep_some: true }.into()).expect("there are three nodes");
+        branch.apply(&Command::HealAll.into()).expect("it can always be asked");
         branch.advance(scenario.until);
         let mut cut = build_index(&*first);
         cut.truncate(at);

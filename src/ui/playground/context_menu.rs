@@ -14,6 +14,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement, KeyboardEvent};
 
 use super::interventions;
+use super::later::awaited_view;
 use super::run_state::{RunState, Selected, use_run_state};
 use crate::ui::playground::stage::layout_state::LayoutState;
 use crate::ui::playground::stage::{Gestures, OpenMenu, focus_on};
@@ -33,11 +34,14 @@ pub(crate) fn ContextMenu() -> impl IntoView {
         pressed.set_value(Some(Point::new(event.client_x() as f32, event.client_y() as f32)));
     });
     on_cleanup(move || handle.remove());
-    move || gestures.menu.get().map(|opened| untrack(|| menu_view(opened, pressed.get_value()).into_any()))
+    move || {
+        let opened = gestures.menu.get()?;
+        Some(untrack(|| awaited_view(move |code| (code.menu)(opened, pressed.get_value()))))
+    }
 }
 
 /// Renders the menu `opened` near the last pointer press, `pressed`.
-fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
+pub(crate) fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> AnyView {
     let (run_state, gestures, placing) =
         (use_run_state(), expect_context::<Gestures>(), expect_context::<LayoutState>());
     let list = NodeRef::<Div>::new();
@@ -89,6 +93,7 @@ fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> impl IntoView {
             <div role="menu" aria-label=title>{groups.into_iter().map(|group| group_view(group, cue, close)).collect_view()}</div>
         </div>
     }
+    .into_any()
 }
 
 /// The field for the value that the entry `write` sends. Enter chooses that entry.

@@ -14,7 +14,8 @@ use self::partition_preview::PartitionDialog;
 use super::run_state::{Dialog, use_run_state};
 use crate::ui::kit::copy_field::CopyField;
 use crate::ui::kit::modal::modal;
-use crate::ui::playground::lazy_views::LazyView;
+use crate::ui::playground::later::awaited_view;
+use crate::ui::playground::page_panels::PagePanel;
 use crate::ui::playground::side_by_side::ComparisonDialog;
 use keyboard_help::KeyboardHelp;
 use preferences::Preferences;
@@ -25,10 +26,9 @@ pub(crate) use share::{page_url, share_url};
 #[component]
 pub(crate) fn Dialogs() -> impl IntoView {
     let run_state = use_run_state();
-    move || run_state.dialog.get().map(|dialog| LazyView::Dialog(dialog).view())
+    move || run_state.dialog.get().map(|dialog| awaited_view(move |code| (code.dialog)(dialog.clone())))
 }
 
-/// Renders a dialog. Only the second module may call this.
 pub(crate) fn render_dialog(dialog: Dialog) -> AnyView {
     let run_state = use_run_state();
     let (title, body) = match dialog {
@@ -38,7 +38,7 @@ pub(crate) fn render_dialog(dialog: Dialog) -> AnyView {
         Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
         Dialog::Comparison => ("A second run beside this one", view! { <ComparisonDialog /> }.into_any()),
         Dialog::BlockedWindow(address) => ("No new window", view! { <BlockedWindow address /> }.into_any()),
-        Dialog::HandIn(file, tasks) => ("Hand in", LazyView::HandIn(file, tasks).view()),
+        Dialog::HandIn(file, tasks) => ("Hand in", PagePanel::HandIn(file, tasks).view()),
     };
     modal(title, body, Callback::new(move |()| run_state.dialog.set(None))).into_any()
 }

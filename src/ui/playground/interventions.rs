@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::hands::manual_value;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
-use netsplit_sim::sim::{Command, Site};
+use netsplit_sim::sim::{Command, Contact, Site};
 use netsplit_view::stage::client_cards::{WriteKind, form_key};
 use netsplit_view::stage::network_edits;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
@@ -128,7 +128,15 @@ pub(crate) fn request(run_state: RunState, end: Endpoint, update: Update) {
 /// The client that sends a request to a node: the first that can reach it, preferably an idle one.
 fn pick_client(run_state: RunState, node: NodeId) -> Option<ClientId> {
     let frame = run_state.frame.get_untracked();
-    let fitness = |client: &&ClientFrame| (!client.reachable_nodes.contains(node), client.pending_count > 0);
+    let scenario = run_state.scenario()?;
+    // Where a node's card stands for its client, no other may use it.
+    let is_its_own = |id: ClientId| {
+        frame.diagram.is_some()
+            && scenario.world.clients.get(id.slot()).is_some_and(|it| it.contact == Contact::Pinned(node))
+    };
+    let fitness = |client: &&ClientFrame| {
+        (!is_its_own(client.id), !client.reachable_nodes.contains(node), client.pending_count > 0)
+    };
     frame.clients.iter().min_by_key(fitness).map(|client| client.id)
 }
 

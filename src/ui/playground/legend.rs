@@ -52,6 +52,8 @@ pub(crate) fn Legend() -> impl IntoView {
 fn entry(entry: &LegendEntry) -> AnyView {
     let (class, icon) = match entry.mark {
         Mark::Value(hue) => (hue.class(), None),
+        Mark::OpenValue(_) => ("is-open", None),
+        Mark::HoldingLink => ("is-holding", None),
         Mark::Merged => ("is-merged", None),
         Mark::Uncommitted => ("is-uncommitted", None),
         Mark::Pending => ("is-pending", None),
@@ -70,8 +72,12 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::Planned => ("is-planned", None),
         Mark::Remark => ("is-remark", None),
     };
-    let class =
-        if icon.is_none() && entry.mark != Mark::Remark { format!("{class} has-sample") } else { class.to_owned() };
+    let hue = if let Mark::OpenValue(hue) = entry.mark { hue.class() } else { "" };
+    let class = if icon.is_none() && entry.mark != Mark::Remark {
+        format!("{class} {hue} has-sample")
+    } else {
+        class.to_owned()
+    };
     view! { <span class=class>{icon.map(|name| view! { <Icon name /> })}{entry.text.clone()}</span> }.into_any()
 }
 

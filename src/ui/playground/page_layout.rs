@@ -6,12 +6,13 @@ pub(crate) mod opened_files;
 use crate::ui::kit::header::ResetRun;
 use crate::ui::playground::show_me;
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use netsplit_guide::story::HOME_SCENARIO;
 
 use super::dialogs::Dialogs;
-use super::lazy_views::LazyView;
 use super::legend::Legend;
 use super::network_buttons::NetworkButtons;
+use super::page_panels::PagePanel;
 use super::run_state::{Dialog, RunState, use_run_state};
 use crate::ui::kit::deferred::use_deferred_mount;
 use crate::ui::kit::header::{Header, ShareRun};
@@ -43,7 +44,11 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     saved.listen_for_drops(run_state);
     let details = provide_details(run_state);
     let mount = use_deferred_mount();
-    mount.on_mounted(move || listen_for_undo_keys(run_state));
+    mount.on_mounted(move || {
+        listen_for_undo_keys(run_state);
+        // A failure here goes unreported. Whatever needs the code tries again.
+        spawn_local(async move { _ = run_state.later.fetch().await });
+    });
     // Opening a file sets the same state again, and the panel must keep the focus then.
     let shown = Memo::new(move |_| loaded.get());
     // The still frame of `index.html` covers this one until there is something to show.
@@ -68,8 +73,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                 <div class="side-panel">
                     {move || match shown.get() {
                         LoadState::Scenario => view! { <ScenarioPanel /> }.into_any(),
-                        LoadState::Lesson(lesson, step, linked) => LazyView::Lesson(lesson, step, linked).view(),
-                        LoadState::Interview => LazyView::Interview.view(),
+                        LoadState::Lesson(lesson, step, linked) => PagePanel::Lesson(lesson, step, linked).view(),
+                        LoadState::Interview => PagePanel::Interview.view(),
                         _ => ().into_any(),
                     }}
                 </div>
@@ -77,6 +82,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
             <Show when=move || mount.is_mounted()>
                 <Dialogs />
             </Show>
+            {move || run_state.later.is_awaited().then(|| view! { <p class="loading" role="status">"Loading…"</p> })}
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
         </div>
     }

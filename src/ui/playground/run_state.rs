@@ -27,6 +27,7 @@ use netsplit_view::stage::{SeenBy, StageFrame};
 use netsplit_view::text::describe::with_key_labels;
 use netsplit_view::text::terms::Terms;
 
+use super::later::Later;
 use crate::ui::kit::animation_loop::{AnimationLoop, NextFrame};
 use crate::ui::kit::deferred::{DeferredMount, use_deferred_mount};
 use crate::ui::kit::panic_screen;
@@ -65,6 +66,7 @@ pub(crate) struct RunState {
     /// opened it.
     owner: StoredValue<Option<Owner>>,
     mount: DeferredMount,
+    pub(crate) later: Later,
     /// Whether the stage has ever moved.
     has_moved: StoredValue<bool>,
     /// How many events and commands the run had processed when `frame` was built.
@@ -151,6 +153,7 @@ impl RunState {
             reasons: RwSignal::new(Vec::new()),
             owner: StoredValue::new(Owner::current()),
             mount: use_deferred_mount(),
+            later: expect_context(),
             has_moved: StoredValue::new(false),
             frame_position: StoredValue::new((0, 0)),
             last_publish_ms: StoredValue::new(f64::MIN),

@@ -67,6 +67,10 @@ pub(crate) fn ShowMe() -> impl IntoView {
 
 /// Replaces the run with one of the playground's scenarios. Undo and the browser's Back return to the previous run.
 pub(crate) fn open(run_state: RunState, id: &'static str) {
+    run_state.when_loaded(move |code| (code.open_demo)(run_state, id));
+}
+
+pub(crate) fn open_now(run_state: RunState, id: &'static str) {
     spawn_local(async move {
         if let Err(error) = replace_with_scenario(run_state, id).await {
             run_state.notice.set(Some(format!("That run can’t be opened: {error}")));

@@ -15,6 +15,7 @@ use netsplit_view::trace::decisive_moment::{MomentSubject, describe_moment};
 
 use crate::ui::kit::time_labels;
 use crate::ui::playground::boards::apps::Apps;
+use crate::ui::playground::later::background_view;
 use crate::ui::playground::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::playground::stage::{RulesOff, Stage};
 pub(crate) use open_comparison::{ComparisonButton, ComparisonDialog, compare_with_contrasting_class};
@@ -23,6 +24,8 @@ pub(crate) use open_comparison::{ComparisonButton, ComparisonDialog, compare_wit
 #[component]
 pub(crate) fn Stages() -> impl IntoView {
     let run_state = use_run_state();
+    // A second run can only be opened by later code.
+    let code = move || run_state.later.code().map(|code| &code.comparison);
     let has_twin = Memo::new(move |_| run_state.comparison.read().is_some());
     let found = Memo::new(move |_| {
         let comparison = run_state.comparison.get()?;
@@ -33,13 +36,13 @@ pub(crate) fn Stages() -> impl IntoView {
         let second = comparison.run_state;
         run_state.frame.track();
         second.frame.track();
-        find_divergence(run_state, second)
+        (code()?.find_divergence)(run_state, second)
     });
     // The effect's value: whether the two had diverged when last checked; `None` while there was one run only.
     Effect::new(move |had_parted: Option<Option<bool>>| {
         let comparison = run_state.comparison.get()?;
         let Some(found) = found.get().filter(|found| !found.is_unrelated) else { return Some(false) };
-        highlight_divergence(run_state, &comparison, found.difference);
+        (code()?.highlight_divergence)(run_state, &comparison, found.difference);
         // A story keeps playing, and explains the difference itself.
         let is_told = run_state.reader.read_untracked().is_some();
         let is_new = had_parted == Some(Some(false)) && comparison.lesson_start.is_none() && !is_told;
@@ -57,30 +60,51 @@ pub(crate) fn Stages() -> impl IntoView {
     view! {
         <div class="stages" class:two=has_twin class:stores=has_two_stores>
             <div class="beside" class:run-card=has_twin>
-                {move || pair().map(|pair| run_card::heading(run_state, &pair, 0, found))}
+                {move || pair().and_then(|pair| Some((code()?.heading)(run_state, &pair, found)))}
+                <RulesOff />
+                <Stage />
+                {background_view(|code| (code.apps)())}
+                {move || pair().and_then(|pair| Some((code()?.results)(run_state, &pair)))}
+            </div>
+            {move || pair().and_then(|pair| Some((code()?.second_run)(run_state, pair, found)))}
+        </div>
+    }
+}
+
+/// The functions that only a pair of runs needs, for [`LaterCode`](super::later::LaterCode).
+pub(crate) struct ComparisonCode {
+    find_divergence: fn(RunState, RunState) -> Option<Divergence>,
+    highlight_divergence: fn(RunState, &ComparisonRun, Difference),
+    heading: fn(RunState, &ComparisonRun, Memo<Option<Divergence>>) -> AnyView,
+    results: fn(RunState, &ComparisonRun) -> AnyView,
+    second_run: fn(RunState, ComparisonRun, Memo<Option<Divergence>>) -> AnyView,
+}
+
+pub(crate) const CODE: ComparisonCode = ComparisonCode {
+    find_divergence,
+    highlight_divergence,
+    heading: |run_state, pair, found| run_card::heading(run_state, pair, 0, found).into_any(),
+    results: |run_state, pair| run_card::results(run_state, pair, 0).into_any(),
+    second_run,
+};
+
+/// The comparison run's card, and the bar under both.
+fn second_run(run_state: RunState, comparison: ComparisonRun, found: Memo<Option<Divergence>>) -> AnyView {
+    let (named, results) = (comparison.clone(), run_card::results(run_state, &comparison, 1));
+    let second = comparison.run_state;
+    view! {
+        <div class="beside run-card">
+            {move || run_card::heading(run_state, &named, 1, found)}
+            <Provider value=second>
                 <RulesOff />
                 <Stage />
                 <Apps />
-                {move || pair().map(|pair| run_card::results(run_state, &pair, 0))}
-            </div>
-            {move || pair().map(|comparison| {
-                let (named, results) = (comparison.clone(), run_card::results(run_state, &comparison, 1));
-                let second = comparison.run_state;
-                view! {
-                    <div class="beside run-card">
-                        {move || run_card::heading(run_state, &named, 1, found)}
-                        <Provider value=second>
-                            <RulesOff />
-                            <Stage />
-                            <Apps />
-                        </Provider>
-                        {results}
-                    </div>
-                    <ComparisonBar comparison found />
-                }
-            })}
+            </Provider>
+            {results}
         </div>
+        <ComparisonBar comparison found />
     }
+    .into_any()
 }
 
 /// The first difference between two runs, as far as both were shown.

@@ -4,6 +4,7 @@
 mod clients;
 mod drag_preview;
 pub(crate) mod gestures;
+mod held_messages;
 mod highlights;
 mod hints;
 mod keyboard_navigation;
@@ -14,6 +15,7 @@ mod links;
 mod map;
 mod mechanisms;
 mod messages;
+mod node_cards;
 mod nodes;
 mod rules_off;
 mod sheet;
@@ -27,6 +29,7 @@ use crate::ui::playground::boards::locks::LockBoard;
 use crate::ui::playground::boards::log_board::LogBoardView;
 use crate::ui::playground::boards::partition_log::PartitionLogBoard;
 use crate::ui::playground::context_menu::ContextMenu;
+use crate::ui::playground::later::background_view;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 use crate::ui::playground::side_panel::lanes::reasons;
 use clients::{ClientCards, Clients};
@@ -37,6 +40,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::svg::Svg;
 
+use held_messages::HeldMessages;
 use labels::Labels;
 use layout_state::LayoutState;
 use lights::LinkLights;
@@ -45,6 +49,7 @@ use map::MapLabels;
 pub(crate) use map::fetch_coast;
 use mechanisms::{Mechanisms, visible_mechanisms};
 use messages::Messages;
+use node_cards::NodeCards;
 use nodes::Nodes;
 pub(crate) use rules_off::RulesOff;
 use sheet::{HealHandle, Sheet};
@@ -77,9 +82,7 @@ pub(crate) fn Stage() -> impl IntoView {
             <p id=id("help") class="unseen">
                 "Arrow keys go from node to node, square brackets through its links. Enter opens actions, Space cuts or heals a link."
             </p>
-            <LockBoard />
-            <ClockBoardView />
-            <LogBoardView /> <PartitionLogBoard />
+            {background_view(|code| (code.stage.boards)())}
             <div class="window"><div
                 class="ground"
                 class:tall=is_tall
@@ -106,23 +109,40 @@ pub(crate) fn Stage() -> impl IntoView {
                     <Sheet />
                     <Links /> <LinkLights />
                     <Texts /> <Nodes /> <Clients />
-                    <DragPreview /> <HealHandle /> {move || reason_badges(run_state, placing)}
+                    <DragPreview /> <HealHandle /> {move || (run_state.later.code()?.stage.reason_badges)(run_state, placing)}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
-                <MapLabels hints />
+                {background_view(move |code| (code.stage.map_labels)(hints))}
                 <Labels hints />
                 <Messages />
                 <ClientCards />
                 <Mechanisms />
-                {map::latency_source_link(placing)}
+                {background_view(|code| (code.stage.overlays)())}
             </div></div>
             <Show when=move || mount.is_mounted()>
                 <ContextMenu />
-                <Siblings />
+                {background_view(|code| (code.stage.siblings)())}
             </Show>
         </section>
     }
 }
+
+/// The parts of the stage that are empty on the first screen, for [`LaterCode`](super::later::LaterCode).
+pub(crate) struct StageCode {
+    boards: fn() -> AnyView,
+    map_labels: fn(Memo<hints::Hints>) -> AnyView,
+    overlays: fn() -> AnyView,
+    siblings: fn() -> AnyView,
+    reason_badges: fn(RunState, LayoutState) -> Option<AnyView>,
+}
+
+pub(crate) const CODE: StageCode = StageCode {
+    boards: || view! { <LockBoard /> <ClockBoardView /> <LogBoardView /> <PartitionLogBoard /> }.into_any(),
+    map_labels: |hints| view! { <MapLabels hints /> }.into_any(),
+    overlays: || view! { <NodeCards /> <HeldMessages /> {map::latency_source_link(expect_context())} }.into_any(),
+    siblings: || view! { <Siblings /> }.into_any(),
+    reason_badges,
+};
 
 /// The badges that number the causes of a bad response, while there are any.
 fn reason_badges(run_state: RunState, placing: LayoutState) -> Option<AnyView> {

@@ -15,7 +15,7 @@ use netsplit_view::playback::Playback;
 use crate::ui::kit::prefs;
 use crate::ui::playground::run_state::RunState;
 pub(crate) use head::NarrationPanel;
-pub(crate) use question::ScenarioPanel;
+pub(crate) use question::{ScenarioPanel, question_panel};
 
 /// Starts the home run, which was just loaded. It plays if `plays` is set, unless the user prefers reduced motion.
 pub(crate) fn start_first_minute(run_state: RunState, plays: bool) {

@@ -126,8 +126,8 @@ fn stages(server: &Server) -> Vec<Vec<File>> {
     };
     let named = quoted("", &[".css", ".js", ".wasm", ".svg"]);
     let mut requested = quoted(named.iter().find(|name| name.ends_with(".js")).expect("there is a script"), &[".wasm"]);
-    requested.retain(|name| name.contains("other-pages"));
-    assert_eq!((named.len(), requested.len()), (4, 1), "{named:?} {requested:?}");
+    requested.retain(|name| name.contains("later-other-pages") || name.contains("later-shared"));
+    assert_eq!((named.len(), requested.len()), (4, 2), "{named:?} {requested:?}");
     requested.extend(["lessons/index.bin", "lessons/the-cut.bin"].map(str::to_owned));
     let file = |path: String| File { bytes: server.get(&path, TAKES_GZIP).body.len(), path };
     [vec!["?lesson=the-cut".to_owned()], named, requested].map(|paths| paths.into_iter().map(file).collect()).into()

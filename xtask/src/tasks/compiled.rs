@@ -25,14 +25,17 @@ const KINDS: [Kind; 4] = [
     Kind {
         folder: "scenarios",
         arguments: &["scenario", "build", "--gallery", "assets/gallery.toml"],
-        sources: (&["assets/scenarios", "assets/load"], ".toml"),
+        sources: (&["assets/scenarios", "assets/load", "crates/families/src"], ".toml"),
         shared: Inputs::of(&["assets/gallery.toml", "assets/earlier-scenarios"]),
     },
     Kind {
         folder: "lessons",
         arguments: &["lesson", "build", "--no-proof"],
-        sources: (&["assets/lessons"], ".md"),
-        shared: Inputs::of(&["assets/scenarios"]),
+        sources: (&["assets/lessons", "crates/families/src"], ".md"),
+        shared: Inputs {
+            within: &["assets/scenarios", "crates/families/src"],
+            except: &["crates/families/src/*/lessons"],
+        },
     },
     Kind {
         folder: "interviews",

@@ -1,11 +1,20 @@
 //! Implements `Facts`, the observer's queries about a cluster, for a simulated world.
 
+use netsplit_sim::base::deferred::Deferred;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::data::WireSize as _;
+use netsplit_sim::deferred;
 use netsplit_sim::protocol::{Key, Observation, Protocol, Value};
 use netsplit_sim::sim::{Kind, Link, LinkHealth, NodeStatus, Outcome, Payload, Tally, World};
 
 use crate::{Consistency, Datum, Facts, History, Model, Observed, Setup, Verdict, staleness};
+
+static CHECK: Deferred<fn(Consistency, &Observed, &Setup) -> Verdict> = Deferred::unlinked();
+
+/// Links the consistency checkers, which the release page loads after its first screen.
+pub fn link_deferred() {
+    CHECK.link(Consistency::check);
+}
 
 impl<P: Protocol> Facts for World<P> {
     fn nodes(&self) -> Vec<NodeId> {
@@ -49,7 +58,7 @@ impl<P: Protocol> Facts for World<P> {
 
     fn verdict(&self, consistency: Consistency) -> Verdict {
         let (observed, setup) = history(self);
-        consistency.check(&observed, &setup)
+        deferred!(CHECK, Consistency::check)(consistency, &observed, &setup)
     }
 
     fn satisfies(&self, consistency: Consistency) -> Option<bool> {

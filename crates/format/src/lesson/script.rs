@@ -3,11 +3,12 @@
 
 use std::ops::Range;
 
+use netsplit_session::lesson::hands::HANDLING_TIME;
 use netsplit_session::lesson::{
-    Claim, ComparisonStart, Fact, Origin, Predicate, Scenario, ScenarioChange, ScriptAction, Variant, WaitUntil,
+    Claim, ComparisonStart, Origin, Predicate, Scenario, ScenarioChange, ScriptAction, Variant, WaitUntil,
 };
 use netsplit_sim::base::{ClientId, NodeId, SimDuration};
-use netsplit_sim::sim::{Command, Workload};
+use netsplit_sim::sim::{Action, Command, Workload};
 
 use super::text::Paragraph;
 use crate::claim::{NAME, read_quantified};
@@ -34,7 +35,27 @@ const DEFAULT_LIMIT: SimDuration = SimDuration::from_secs(20);
 const LENGTH: DurationKind = DurationKind { min: SimDuration(1), max: LIMIT_MAX };
 
 /// A lesson's script: a list of commands and waits, carried out in order.
-pub(super) const SCRIPT: List<TableDef<ScriptAction>> = List { of: ACTION, min: 1, max: ACTIONS_MAX };
+pub(super) const SCRIPT: ScriptKind = ScriptKind(List { of: ACTION, min: 1, max: ACTIONS_MAX });
+
+/// Parses a script. Each delivery is followed by the time that also passes when a learner delivers a message.
+#[derive(Clone, Copy)]
+pub(super) struct ScriptKind(List<TableDef<ScriptAction>>);
+
+impl FieldKind for ScriptKind {
+    type Value = Vec<ScriptAction>;
+
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<Self::Value> {
+        let with_wait = |act: ScriptAction| {
+            let delivers = matches!(&act, ScriptAction::Do(Action::Extra(extra)) if extra.delivers());
+            std::iter::once(act).chain(delivers.then_some(ScriptAction::Wait(HANDLING_TIME)))
+        };
+        Some(self.0.read(item, reader)?.into_iter().flat_map(with_wait).collect())
+    }
+
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        self.0.describe(schema)
+    }
+}
 
 /// The `[[claim]]` list of a lesson step or of one of its runs: assertions that must hold while it plays.
 pub(super) const CLAIMS: List<TableDef<Claim>> = List { of: CLAIM, min: 1, max: 20 };
@@ -48,9 +69,7 @@ const ACTION: TableDef<ScriptAction> = TableDef {
         let wait = form.optional("wait", LENGTH, "Advances time by this much.");
         let holds = form.optional("until", PREDICATE, "Advances time until this holds.");
         let limit = form.optional("limit", LENGTH, "The time limit for `until`. Defaults to `\"20s\"`.");
-        let mut choice = form.choice("a command");
-        command::add_commands(&mut choice);
-        let command = choice.end_optional();
+        let command = command::action_keys(form).end_optional();
         let holds = holds.and_then(|raw| continuous_predicate(form, "until", raw));
         match (wait, holds, command) {
             (Some(length), None, None) => Some(ScriptAction::Wait(length)),
@@ -76,13 +95,13 @@ const ACTION: TableDef<ScriptAction> = TableDef {
 
 /// Turns a command into a script action, if the nodes and clients in it exist. If it adds a node, later keys may refer
 /// to that.
-fn command_action(form: &mut Form<'_, '_>, command: Command) -> Option<ScriptAction> {
+fn command_action(form: &mut Form<'_, '_>, command: Action) -> Option<ScriptAction> {
     let names = form.reader().map(|reader| (reader.names.nodes, reader.names.clients.len() as u8));
     if let Some(Err(error)) = names.map(|(nodes, clients)| command.check(nodes, clients)) {
         form.problem("", error.to_string());
         return None;
     }
-    if matches!(command, Command::AddNode) {
+    if command == Command::AddNode {
         set_node_count(form, names.map(|(nodes, _)| nodes.saturating_add(1)));
     }
     Some(ScriptAction::Do(command))
@@ -104,7 +123,7 @@ fn continuous_predicate(form: &mut Form<'_, '_>, key: &str, raw: RawPredicate) -
 
 /// Validates a predicate that is evaluated at the end of a run. It must not need monitored invariants.
 pub(super) fn final_predicate(form: &mut Form<'_, '_>, key: &str, predicate: Predicate) -> Option<Predicate> {
-    if predicate.literals().iter().any(|literal| matches!(literal.fact, Fact::Broken(_))) {
+    if predicate.literals().iter().any(|literal| literal.fact.invariant_id().is_some()) {
         form.problem(key, "`broken` is only for scenarios: lessons check the invariants automatically");
         return None;
     }

@@ -276,6 +276,9 @@ impl Seen {
             Fact::LastTook { .. } => "last took",
             Fact::Believes(_) => "believes",
             Fact::Believers(_) => "believers",
+            Fact::Violated(_) | Fact::Measure { .. } => {
+                panic!("no family is installed, so `netsplit-families` tests these")
+            }
         });
     }
 }

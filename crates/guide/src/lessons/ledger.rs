@@ -211,7 +211,8 @@ fn describe_counts(answered: usize, ended: usize, stale: usize, lost: usize) -> 
 fn was_partitioned(playback: &Playback) -> bool {
     let (session, now) = (playback.session(), playback.session().now());
     let planned = session.scenario().world.schedule.iter().filter(|(at, _)| *at <= now.time).map(|(_, it)| it);
-    let given = session.active_branch().commands().iter().filter(|(at, _)| *at <= now).map(|(_, it)| it);
+    let given =
+        session.active_branch().commands().iter().filter(|(at, _)| *at <= now).filter_map(|(_, it)| it.command());
     planned
         .chain(given)
         .any(|it| matches!(it, Command::Cut(_) | Command::CutMany(_) | Command::Partition { .. } | Command::Isolate(_)))

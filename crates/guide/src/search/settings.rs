@@ -2,35 +2,42 @@
 
 use netsplit_load::settings::Kind as LoadKind;
 use netsplit_load::{LoadScenario, Setting};
-use netsplit_protocols::backup::node::BackupConfig;
-use netsplit_protocols::clocked::node::ClockedConfig;
-use netsplit_protocols::leaderless::node::LeaderlessConfig;
-use netsplit_protocols::raft::node::RaftConfig;
-use netsplit_protocols::redlock::node::RedlockConfig;
-use netsplit_sim::protocol::settings::{ChoiceOption, SettingType, Settings};
+use netsplit_session::lesson::{Family, System};
+use netsplit_sim::protocol::settings::ChoiceOption;
 
 use super::documents::{Document, Kind, load_url};
 use super::words::stems;
-use crate::settings::explain;
+use crate::settings::{InputKind, explain, protocol_sections};
+
+/// The scenarios to which the settings of the library's families lead. Any other family has a scenario with its own name.
+const SCENARIOS: [(&str, &str); 5] = [
+    ("raft", "five-nodes-writing"),
+    ("backup", "failover-keeps-write"),
+    ("leaderless", "quorums-meet"),
+    ("clocked", "commit-wait"),
+    ("redlock", "redlock-one-down"),
+];
 
 /// The documents of all protocols' settings, and of the load settings if there are load scenarios.
 pub(super) fn documents(under_load: &[LoadScenario]) -> Vec<Document> {
     let mut all: Vec<Document> = Setting::ALL.iter().filter_map(|it| of_load(*it, under_load)).collect();
-    add_protocol::<RaftConfig>(&mut all, "five-nodes-writing");
-    add_protocol::<BackupConfig>(&mut all, "failover-keeps-write");
-    add_protocol::<LeaderlessConfig>(&mut all, "quorums-meet");
-    add_protocol::<ClockedConfig>(&mut all, "commit-wait");
-    add_protocol::<RedlockConfig>(&mut all, "redlock-one-down");
+    let later = Family::installed().into_iter().map(|family| (family.name, family.name));
+    for (name, scenario) in SCENARIOS.into_iter().chain(later) {
+        all.extend(System::named(name).iter().flat_map(|system| of_protocol(system, scenario)));
+    }
     all
 }
 
-/// Adds a protocol's settings, which lead to a scenario in which they can be changed.
-fn add_protocol<C: Settings>(all: &mut Vec<Document>, scenario: &str) {
-    for setting in C::SECTIONS.iter().flat_map(|section| section.settings).filter(|it| !it.name.is_empty()) {
-        let options = if let SettingType::Choice(options, _) = setting.value { options } else { &[] };
-        let help = format!("{} It’s under All settings, for {}.", explain(setting.sentence), C::NAME);
-        all.push(document(format!("?scenario={scenario}"), [setting.name, setting.key, &help], options));
-    }
+/// A protocol's settings, which lead to a scenario in which they can be changed.
+fn of_protocol(system: &System, scenario: &str) -> Vec<Document> {
+    let fields = protocol_sections(system).into_iter().flat_map(|(_, fields)| fields);
+    let documents = fields.filter(|field| !field.continues_phrase()).map(|field| {
+        let options = if let InputKind::Choice(options) = field.input_kind() { options } else { &[] };
+        let help = format!("{} It’s under All settings, for {}.", field.explanation(), system.title());
+        let [name, key] = field.setting_names();
+        document(format!("?scenario={scenario}"), [name, key, &help], options)
+    });
+    documents.collect()
 }
 
 /// A load setting leads to a scenario that changes it, or else to one that could. Of several, it takes the one whose

@@ -8,7 +8,7 @@ use netsplit_protocols::raft::node::{AppFeatures, RaftConfig};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId};
 use netsplit_sim::protocol::{Class, Key, OnPartition, Otherwise};
-use netsplit_sim::sim::{Command, Contact, LinkSpec};
+use netsplit_sim::sim::{Action, Command, Contact, LinkSpec};
 use netsplit_view::stage::text_key_among;
 
 use super::{NetworkPreset, presets};
@@ -124,12 +124,14 @@ pub fn describe_implementation(scenario: &Scenario) -> String {
 
 /// Switches clients that use the nearest node to the next reachable one if a command cuts them off from it, as real
 /// users would.
-pub fn reassign_cut_off_clients(scenario: &mut Scenario, commands: &[(Moment, Command)]) {
+pub fn reassign_cut_off_clients(scenario: &mut Scenario, commands: &[(Moment, Action)]) {
     let nodes = scenario.world.nodes;
     for (slot, client) in scenario.world.clients.iter_mut().enumerate() {
         let (Contact::Near(first) | Contact::ReadsNear(first)) = client.contact else { continue };
         let own = Endpoint::Client(ClientId(slot as u8));
-        let is_reached = |node: &NodeId| !commands.iter().any(|(_, command)| cuts_link(command, own, (*node).into()));
+        let is_reached = |node: &NodeId| {
+            !commands.iter().filter_map(|(_, it)| it.command()).any(|command| cuts_link(command, own, (*node).into()))
+        };
         let mut round = (0..nodes).map(|step| NodeId((first.0 - 1 + step) % nodes + 1));
         let next = round.find(is_reached).unwrap_or(first);
         client.contact =
@@ -251,6 +253,7 @@ mod tests {
             stores: None,
             counter: None,
             story: Default::default(),
+            extras: Vec::new(),
         }
     }
 
@@ -319,8 +322,8 @@ mod tests {
         first.world.clients = vec![ClientConfig::default(), ClientConfig::default()];
         let mut there = with_class(PA_EL, &first, &[]);
         let [alice, n1, n2, n5] = [ClientId(0).into(), NodeId(1).into(), NodeId(2).into(), NodeId(5).into()];
-        let mut contact = |command| {
-            reassign_cut_off_clients(&mut there, &[(Moment::default(), command)]);
+        let mut contact = |command: Command| {
+            reassign_cut_off_clients(&mut there, &[(Moment::default(), command.into())]);
             there.world.clients[0].contact
         };
         assert_eq!(contact(Command::Isolate(n1)), Contact::Near(NodeId(5)), "nothing lies between them");

@@ -5,8 +5,8 @@ use netsplit_session::lesson::{Scenario, ScenarioError};
 use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Update};
-use netsplit_sim::sim::Command;
-use netsplit_view::text::describe::{Names, describe_command};
+use netsplit_sim::sim::{Action, Command};
+use netsplit_view::text::describe::{Names, describe_command, describe_intervention};
 
 /// Appended to the title of a scenario whose protocol or settings were changed. It is part of the format of links and
 /// saved runs, which have no other record of the change, so it must not be reworded.
@@ -42,7 +42,7 @@ pub fn prepare_rerun(session: &Session, scenario: Scenario) -> Result<Rerun, Vec
 pub(crate) fn prepare_rerun_with(
     session: &Session,
     scenario: Scenario,
-    given: &[(Moment, Command)],
+    given: &[(Moment, Action)],
     now: SimTime,
 ) -> Result<Rerun, Vec<ScenarioError>> {
     let (mut scenario, mut left_out) = drop_inapplicable(scenario);
@@ -63,17 +63,17 @@ pub(crate) fn prepare_rerun_with(
             nodes += 1;
         }
         // The only write to a counter is a client's merge of siblings, which belongs to the run in which it read them.
-        let is_write = matches!(it, Command::Invoke { operation, .. } if matches!(operation.update, Update::Write(_)));
+        let is_write = matches!(it.command(), Some(Command::Invoke { operation, .. }) if matches!(operation.update, Update::Write(_)));
         if is_write && scenario.counter.is_some() {
             continue;
         }
-        let changes_members = adds_node(it)
-            || matches!(it, Command::Order { order, .. } if !matches!(order, AdminCommand::Transfer { .. }));
+        let changes_members = *it == Command::AddNode
+            || matches!(it.command(), Some(Command::Order { order, .. }) if !matches!(order, AdminCommand::Transfer { .. }));
         if it.check(nodes, clients).is_err() || changes_members && !scenario.system.changes_members() {
-            left_out.push(describe_command(it, &Names::new(&scenario.world)));
+            left_out.push(describe_intervention(it, &Names::new(&scenario.world)));
             continue;
         }
-        nodes += u8::from(adds_node(it));
+        nodes += u8::from(*it == Command::AddNode);
         // Other settings produce other events, so only the time carries over.
         commands.push((Moment { time: moment.time, events: u64::MAX }, it.clone()));
     }
@@ -98,6 +98,8 @@ fn adds_node(command: &Command) -> bool {
 /// Removes whatever refers to nodes that don't exist, as well as the scenario's claims (assertions about the run) and
 /// its prediction question, which assume the author's settings. Also returns descriptions of the removed commands.
 fn drop_inapplicable(mut scenario: Scenario) -> (Scenario, Vec<String>) {
+    let (nodes, clients) = (scenario.world.nodes, scenario.world.clients.len() as u8);
+    scenario.extras.retain(|(_, extra)| extra.check(nodes, clients).is_ok());
     scenario.claims.clear();
     scenario.story.bet = None;
     let mut left_out = Vec::new();

@@ -25,6 +25,7 @@ fn scenario() -> Scenario {
         stores: None,
         counter: None,
         story: Default::default(),
+        extras: Vec::new(),
     }
 }
 
@@ -151,7 +152,7 @@ fn a_problem_belongs_to_a_setting() {
 
 #[test]
 fn a_preset_is_recognised_and_can_run() {
-    let systems = || System::NAMES.iter().filter_map(|name| System::named(name));
+    let systems = || System::RELEASED_NAMES.iter().filter_map(|name| System::named(name));
     for key in networks::column_keys() {
         let mut all = systems().flat_map(|system| SettingField::all(&system).collect::<Vec<_>>());
         assert!(
@@ -243,7 +244,7 @@ fn commands_for_removed_nodes_are_dropped_and_listed() {
 
 #[test]
 fn each_phrase_has_a_placeholder_per_value() {
-    for name in System::NAMES {
+    for name in System::RELEASED_NAMES {
         for setting in SettingField::all(&System::named(name).expect("it is in the list")) {
             let places =
                 if setting.range_end.is_some() { 2 } else { usize::from(setting.input_kind() != InputKind::Switch) };

@@ -49,12 +49,14 @@ impl BrokenAssumption {
         let has_one_clock = matches!(&session.scenario().system, System::Leaderless(it)
             if it.n == 1 && it.conflicts == Conflicts::LastWriterWins && !it.ask_first && !it.one_owner);
         let broken =
-            session.active_branch().commands()[..session.applied()].iter().find_map(|(_, command)| match command {
-                Command::Wipe(_) => Some(Self::Disks),
-                Command::StepWall { .. } | Command::SetDrift { .. } if uses_clocks => Some(Self::Clocks),
-                Command::StepWall { by_us: ..0, .. } if has_one_clock => Some(Self::RisingTimestamps),
-                Command::SetDrift { .. } if has_lease => Some(Self::Clocks),
-                _ => None,
+            session.active_branch().commands()[..session.applied()].iter().find_map(|(_, action)| {
+                match action.command()? {
+                    Command::Wipe(_) => Some(Self::Disks),
+                    Command::StepWall { .. } | Command::SetDrift { .. } if uses_clocks => Some(Self::Clocks),
+                    Command::StepWall { by_us: ..0, .. } if has_one_clock => Some(Self::RisingTimestamps),
+                    Command::SetDrift { .. } if has_lease => Some(Self::Clocks),
+                    _ => None,
+                }
             });
         let cluster = session.cluster();
         let has_stopped_node = cluster.nodes().into_iter().any(|node| cluster.status(node) != Some(NodeStatus::Up));
@@ -151,6 +153,11 @@ pub fn cap(scenario: &Scenario) -> Cap {
         (system, _) if !system.switched_off().is_empty() => {
             Cap::neither("A safety rule is switched off, so nothing is guaranteed.")
         }
+        (System::Other(_), None) => Cap::neither("This protocol isn’t a general data store, so it has no class."),
+        (System::Other(_), Some(class)) => match class.when_cut {
+            OnPartition::Refuse => Cap::cp("During a partition, requests may wait or fail."),
+            OnPartition::Answer => Cap::ap("During a partition, replicas answer on their own."),
+        },
         (System::Redlock(_), _) | (_, None) => {
             Cap::neither("A lock needs a majority, and is only as safe as the clocks.")
         }

@@ -40,7 +40,7 @@ impl Protocol {
             System::Backup(_) => Some(Self::Backup),
             System::Leaderless(_) => Some(Self::Leaderless),
             System::Clocked(_) => Some(Self::Clocked),
-            System::Redlock(_) => None,
+            System::Redlock(_) | System::Other(_) => None,
         }
     }
 
@@ -80,6 +80,8 @@ pub enum Controls {
         conflicts: Conflicts,
     },
     Locks,
+    /// The family is from the registry, and has its settings under All settings.
+    None,
 }
 
 /// The state of the switch and the Setup tab.
@@ -107,9 +109,11 @@ impl Setup {
     #[must_use]
     pub fn of(scenario: &Scenario) -> Self {
         let (system, world) = (&scenario.system, &scenario.world);
-        let has_locks = Protocol::of(system).is_none() || world.clients.iter().any(|client| client.holder.is_some());
+        let has_locks =
+            matches!(system, System::Redlock(_)) || world.clients.iter().any(|client| client.holder.is_some());
         let mode = switch_position(scenario);
         let controls = match system {
+            System::Other(_) => Controls::None,
             _ if has_locks => Controls::Locks,
             _ if mode == Some(Mode::Pacelc) => Controls::Classes(system.class(world.nodes)),
             System::Raft(raft) => Controls::Quorum {
@@ -136,7 +140,7 @@ impl Setup {
         let variant = match system {
             System::Raft(_) if has_locks => "as a lock service",
             System::Raft(raft) if raft.follower_reads.may_be_stale() => "with local reads",
-            System::Raft(_) => "",
+            System::Raft(_) | System::Other(_) => "",
             System::Backup(it) if it.has_failover() => "with failover",
             System::Backup(_) => "without failover",
             System::Leaderless(it) if it.one_owner => "but keys have owners",
@@ -151,10 +155,13 @@ impl Setup {
             protocol: Protocol::of(system),
             variant,
             nodes: world.nodes,
-            is_fixed: has_locks || scenario.stores.is_some(),
+            is_fixed: has_locks || Protocol::of(system).is_none() || scenario.stores.is_some(),
             has_broken_rule: !system.switched_off().is_empty(),
             can_add_client: world.clients.len() < CLIENT_NAMES.len(),
-            can_take_load: !has_locks && scenario.stores.is_none() && can_take_load(scenario),
+            can_take_load: !has_locks
+                && Protocol::of(system).is_some()
+                && scenario.stores.is_none()
+                && can_take_load(scenario),
             load: load_of(scenario),
             controls,
         }

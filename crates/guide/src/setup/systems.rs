@@ -243,7 +243,7 @@ fn election_timers(system: &mut System) -> Option<(&mut TimeSpan, &mut SimDurati
     match system {
         System::Raft(it) => Some((&mut it.config.election_timeout, &mut it.config.heartbeat_interval)),
         System::Clocked(it) => Some((&mut it.election_timeout, &mut it.heartbeat_interval)),
-        System::Leaderless(_) | System::Backup(_) | System::Redlock(_) => None,
+        System::Leaderless(_) | System::Backup(_) | System::Redlock(_) | System::Other(_) => None,
     }
 }
 
@@ -270,7 +270,7 @@ pub(crate) fn resize_system(system: &mut System, from: u8, to: u8) {
             it.least_in_touch = it.least_in_touch.min(backups);
             it.witness = it.witness.map(|witness| witness.min(to));
         }
-        System::Raft(_) | System::Redlock(_) | System::Clocked(_) => {}
+        System::Raft(_) | System::Redlock(_) | System::Clocked(_) | System::Other(_) => {}
     }
 }
 

@@ -27,7 +27,7 @@ const REPLAY_LEAD_IN: SimDuration = SimDuration::from_millis(100);
 pub fn progress_step(playback: &Playback) -> usize {
     let session = playback.session();
     let is_available = session.scenario().system.capabilities().merges_writes();
-    let mut applied = session.active_branch().commands()[..session.applied()].iter().map(|(_, command)| command);
+    let mut applied = session.active_branch().commands()[..session.applied()].iter().filter_map(|(_, it)| it.command());
     match applied.rfind(|command| command.cuts_links() || **command == Command::HealAll) {
         Some(Command::HealAll) => 3,
         _ if is_available => 2,
@@ -72,7 +72,7 @@ pub(super) fn has_clients_on_both_sides(frame: &StageFrame) -> bool {
 pub fn replay_as_available(playback: &Playback, earlier: &[Arc<Scenario>]) -> Result<Rerun, Vec<ScenarioError>> {
     let mut prepared = prepare_change(playback.session(), &Change::Mode(Mode::Ap), earlier)?;
     let mut commands = prepared.record.commands.iter().filter(|(moment, _)| moment.time <= prepared.cursor_time);
-    if let Some((cut, _)) = commands.rfind(|(_, command)| command.cuts_links()) {
+    if let Some((cut, _)) = commands.rfind(|(_, it)| it.command().is_some_and(Command::cuts_links)) {
         prepared.cursor_time = SimTime(cut.time.0.saturating_sub(REPLAY_LEAD_IN.0));
     }
     Ok(prepared)

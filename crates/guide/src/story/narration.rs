@@ -11,6 +11,7 @@ use netsplit_view::stage::layout_input::partition_groups;
 use netsplit_view::stage::locks::LockFrame;
 use netsplit_view::stage::{Hue, NodeFrame, StageFrame};
 
+use super::as_it_happens;
 use super::news::latest_news;
 use super::panel::{StoryAction, StoryChoice, StoryPanel, fits};
 use super::rejection::rejection_panel;
@@ -87,10 +88,14 @@ impl StoryPanel {
         let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
         let (state, fault) = (ClusterState::of(frame).to_string(), ClusterState::fault(frame));
         let protocol = || format!("This cluster uses {}.", scenario.system.title());
+        let news = || running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false);
+        if let Some(panel) = as_it_happens::narrate(playback, frame, audience, news) {
+            return panel.reworded(frame);
+        }
         let mut panel = match audience {
             Audience::Predictor => Self::new(&state, &protocol()),
             Audience::Learner => {
-                let panel = running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false).fitted(&state);
+                let panel = news().fitted(&state);
                 let panel = rejection_panel(playback, frame, &panel).unwrap_or(panel);
                 if panel.detail.is_empty() { Self { detail: protocol(), ..panel } } else { panel }
             }
@@ -108,10 +113,15 @@ impl StoryPanel {
             Audience::Driver => Situation::new(playback, frame).narrate(),
         };
         panel.is_status = fault.is_none() && panel.headline == state;
-        for text in [&mut panel.headline, &mut panel.detail, &mut panel.gist] {
+        panel.reworded(frame)
+    }
+
+    /// The same narration in the words of the database that is running.
+    fn reworded(mut self, frame: &StageFrame) -> Self {
+        for text in [&mut self.headline, &mut self.detail, &mut self.gist] {
             *text = frame.terms.reword(text);
         }
-        panel
+        self
     }
 
     /// The client that has just read siblings, and what it could write back. `None` unless the run has paused for that.

@@ -67,6 +67,10 @@ pub enum StoryAction {
     HealAll,
     /// Pause where the next message arrives.
     NextMessage,
+    /// Deliver all held messages, and go on holding new ones.
+    DeliverAll,
+    /// Deliver them, and let all links work as usual.
+    StopHolding,
     ReplayWithoutQuorum,
     ReplayWithQuorum,
     ReplayWithFencing,
@@ -114,6 +118,8 @@ impl StoryAction {
             Self::Heal => "Heal the partition",
             Self::HealAll => "Heal all links",
             Self::NextMessage => "Next message",
+            Self::DeliverAll => "Deliver all",
+            Self::StopHolding => "Stop holding",
             Self::ReplayWithoutQuorum => "Replay without a quorum",
             Self::ReplayWithQuorum => "Replay with a quorum",
             Self::ReplayWithFencing => "Replay with fencing",

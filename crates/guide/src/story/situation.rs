@@ -86,7 +86,9 @@ impl<'a> Situation<'a> {
     /// Whether a node's disk has been erased, which voids the protocol's guarantees.
     pub(super) fn has_wiped_disk(&self) -> bool {
         let session = self.playback.session();
-        session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+        session.active_branch().commands()[..session.applied()]
+            .iter()
+            .any(|(_, it)| matches!(it.command(), Some(Command::Wipe(_))))
     }
 
     /// Whether the Raft nodes of a shared counter have disagreed on what was committed.

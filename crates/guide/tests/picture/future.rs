@@ -38,7 +38,7 @@ impl<'a> Trial<'a> {
     }
 
     fn apply(&mut self, command: &Command) {
-        self.world.apply(command).expect("it names what exists");
+        self.world.apply(&command.into()).expect("it names what exists");
     }
 
     /// Whether any of these nodes acknowledges a request from a client that reaches no others.
@@ -109,7 +109,7 @@ fn is_handover_on_its_way(page: &Page<'_>) -> bool {
     let session = page.playback.session();
     let commands = session.active_branch().commands()[..session.applied()].iter().rev();
     let mut recent = commands.take_while(|(at, _)| session.now().time.since(at.time) < SimDuration::from_millis(200));
-    page.truth.has_acting_primary() && recent.any(|(_, it)| matches!(it, Command::Order { .. }))
+    page.truth.has_acting_primary() && recent.any(|(_, it)| matches!(it.command(), Some(Command::Order { .. })))
 }
 
 /// What the Partition dialog says of the sides that exist. It assumes that all links work within a side, and none between.

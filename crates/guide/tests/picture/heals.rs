@@ -102,7 +102,10 @@ pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> V
     }
     let mut before = page.playback.session().clone();
     let applied = &page.playback.session().active_branch().commands()[..before.applied()];
-    let heal = applied.iter().rposition(|(_, it)| !matches!(it, Command::Invoke { .. })).expect("something has healed");
+    let heal = applied
+        .iter()
+        .rposition(|(_, it)| !matches!(it.command(), Some(Command::Invoke { .. })))
+        .expect("something has healed");
     before.seek_moment(applied[heal].0);
     while before.applied() < heal && before.step() {}
     let truth = Truth { world: before.cluster(), requests: &[], key: page.truth.key.clone(), has_counter: true };

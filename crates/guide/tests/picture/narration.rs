@@ -255,7 +255,8 @@ fn is_total(page: &Page<'_>, total: usize) -> bool {
 /// Whether a node has applied nothing of its log, and its disk wasn't erased when it last stopped.
 fn awaits_commit_index(page: &Page<'_>, node: NodeId) -> bool {
     let session = page.playback.session();
-    let mut commands = session.active_branch().commands()[..session.applied()].iter().map(|(_, it)| it);
+    let mut commands =
+        session.active_branch().commands()[..session.applied()].iter().filter_map(|(_, it)| it.command());
     let stop = commands.rfind(|it| matches!(it, Command::Wipe(own) | Command::Crash { node: own, .. } if *own == node));
     page.truth.has_unapplied_log(node) && !matches!(stop, Some(Command::Wipe(_)))
 }

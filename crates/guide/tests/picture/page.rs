@@ -83,13 +83,17 @@ impl Page<'_> {
     /// Whether a node has been made slow, or its clock has been moved.
     pub(super) fn has_unusual_machine(&self) -> bool {
         let commands = self.playback.session().active_branch().commands();
-        commands.iter().any(|(_, it)| matches!(it, Command::SetService { .. } | Command::StepWall { .. }))
+        commands
+            .iter()
+            .any(|(_, it)| matches!(it.command(), Some(Command::SetService { .. } | Command::StepWall { .. })))
     }
 
     /// Whether a node has lost its disk. It has then forgotten its term, and Raft's guarantees don't hold.
     pub(super) fn has_wiped_disk(&self) -> bool {
         let session = self.playback.session();
-        session.active_branch().commands()[..session.applied()].iter().any(|(_, it)| matches!(it, Command::Wipe(_)))
+        session.active_branch().commands()[..session.applied()]
+            .iter()
+            .any(|(_, it)| matches!(it.command(), Some(Command::Wipe(_))))
     }
 
     /// Whether one of the protocol's rules is switched off.

@@ -81,7 +81,8 @@ fn check_reads(page: &Page<'_>, start: i64, lost_sum: i64, checks: &mut Checks) 
     // A restart can bring back an add that counted as lost during the last read.
     let mut commands = page.playback.session().active_branch().commands().iter();
     let last = truth.requests.last().map(|it| it.began.1);
-    let has_restart = commands.any(|(at, it)| matches!(it, Command::Restart(_)) && Some(at.time) >= last);
+    let has_restart =
+        commands.any(|(at, it)| matches!(it.command(), Some(Command::Restart(_))) && Some(at.time) >= last);
     let is_undisturbed = page.playback.session().active_branch().commands().iter().all(|(at, _)| Some(at.time) < last);
     let at_risk = if truth.leaderless().is_some() && !has_restart { 0 } else { score.writes_at_risk };
     for read in truth.requests {
@@ -231,10 +232,10 @@ pub(super) fn check_invariants(page: &Page<'_>, checks: &mut Checks) -> Verdict 
     let (mut replay, mut invariants) = (page.playback.session().clone(), Invariants::default());
     start_world(replay.scenario(), replay.seed()).check_invariants(&mut invariants);
     replay.seek_moment(Moment::default());
-    while invariants.broken().is_empty() && replay.step_until(first.at.time) {
+    while invariants.violations().next().is_none() && replay.step_until(first.at.time) {
         replay.cluster().check_invariants(&mut invariants);
     }
-    checks.expect("a broken rule is broken in a replay", invariants.broken().first() == Some(first), || {
+    checks.expect("a broken rule is broken in a replay", invariants.violations().next().as_ref() == Some(first), || {
         format!("{shown:?}")
     })
 }

@@ -5,7 +5,7 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_protocols::raft::node::{Command as LogCommand, Proposal, Raft, RaftRole};
 use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::protocol::{Refusal, Value};
-use netsplit_sim::sim::{Kind, LinkHealth, NodeStatus, Outcome};
+use netsplit_sim::sim::{Command, Kind, LinkHealth, NodeStatus, Outcome};
 use netsplit_view::panels::inspector::{InspectTarget, LogSlot, LogTable, inspect};
 use netsplit_view::stage::client_cards::{ClientCardContent, ResponseStatus};
 use netsplit_view::stage::legend::legend_entries;
@@ -274,7 +274,7 @@ fn check_side_colours(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         side.iter().any(|node| !page.truth.any_direction(client, node, |link| link.health() == LinkHealth::Cut))
     };
     // After several partitions, a side keeps the colour of the version that it has built on.
-    if commands.iter().filter(|(_, it)| it.cuts_links()).count() > 1 {
+    if commands.iter().filter(|(_, it)| it.command().is_some_and(Command::cuts_links)).count() > 1 {
         return Ok(());
     }
     for side in [one.nodes, other.nodes] {

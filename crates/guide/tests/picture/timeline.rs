@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, RecordId, SimTime};
-use netsplit_sim::sim::{Command, NodeStatus, Outcome};
+use netsplit_sim::sim::{Action, Command, NodeStatus, Outcome};
 use netsplit_view::panels::timeline::{
     RequestBar, StrandColours, Timeline, TimelineInput, TimelineShape, TimelineSize, connectivity_periods,
     slider_value_text,
@@ -80,8 +80,7 @@ fn check_notes(page: &Page<'_>, timeline: &Timeline, checks: &mut Checks) -> Ver
     }
     let commands = page.playback.session().active_branch().commands();
     for note in timeline.notes.iter().filter(|note| page.is_free_play && note.text.ends_with(" resumes")) {
-        let is_meant =
-            |(_, it): &(_, Command)| matches!(it, Command::Resume(node) if note.text.starts_with(&format!("{node} ")));
+        let is_meant = |(_, it): &(_, Action)| matches!(it.command(), Some(Command::Resume(node)) if note.text.starts_with(&format!("{node} ")));
         checks.expect("a node that resumes was resumed", commands.iter().any(is_meant), || format!("{note:?}"))?;
     }
     Ok(())

@@ -4,7 +4,7 @@ use netsplit_protocols::leaderless::node::{Conflicts, Leaderless, LeaderlessNote
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::Value;
-use netsplit_sim::sim::{Kind, TraceCursor};
+use netsplit_sim::sim::{Command, Kind, TraceCursor};
 use netsplit_view::panels::timeline::{StrandColours, TimelineInput, connectivity_periods};
 use netsplit_view::stage::{Hue, SeenBy};
 
@@ -77,7 +77,7 @@ fn check_held_versions(page: &Page<'_>, versions: &[Version], checks: &mut Check
                     .active_branch()
                     .commands()
                     .iter()
-                    .any(|(at, it)| it.cuts_links() && between.contains(&at.time))
+                    .any(|(at, it)| it.command().is_some_and(Command::cuts_links) && between.contains(&at.time))
             };
             versions.iter().any(|it| it.base == Some(old.stamp) && has_ended(it.op) && !is_cut_off(it.op))
         };

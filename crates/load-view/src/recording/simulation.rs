@@ -78,7 +78,7 @@ fn cluster_led_by_n1(known: &KnownSystem, system: &System, seed: u32) -> Box<dyn
 }
 
 fn apply(cluster: &mut dyn AnyWorld, command: &Command) {
-    cluster.apply(command).expect("the command names only the cluster's own nodes and clients");
+    cluster.apply(&command.into()).expect("the command names only the cluster's own nodes and clients");
 }
 
 fn partition() -> Command {

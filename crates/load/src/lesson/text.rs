@@ -28,6 +28,7 @@ impl LoadLesson {
             claims: Vec::new(),
             stores: None,
             counter: None,
+            extras: Vec::new(),
             story: Default::default(),
         };
         Lesson {

@@ -30,7 +30,7 @@ frozen! {
 impl Claim {
     /// The invariants that the claim expects to be violated. Violating them doesn't fail the run.
     pub fn expected_violations(&self) -> impl Iterator<Item = Invariant> {
-        self.up().expected_violations().collect::<Vec<_>>().into_iter()
+        self.up().expected_violations().filter_map(Invariant::from_id).collect::<Vec<_>>().into_iter()
     }
 }
 
@@ -295,8 +295,10 @@ impl<'a> FactContext<'a> {
 
     fn up(&self) -> engine::lesson::FactContext<'a> {
         engine::lesson::FactContext {
+            facts: self.facts,
             invariants: self.invariants,
-            ..engine::lesson::FactContext::without_invariants(self.facts, self.epoch)
+            epoch: self.epoch,
+            measured: None,
         }
     }
 }
@@ -344,7 +346,7 @@ impl ClaimMonitor {
 
     /// Evaluates the claims in the state of the run at time `now`.
     pub fn check(&mut self, now: SimTime, facts: &dyn Facts, invariants: &Invariants) {
-        self.engine.check(now, facts, invariants);
+        self.engine.check(now, FactContext { facts, invariants: Some(invariants), epoch: 0 }.up());
     }
 
     /// The verdicts, in the order of the claims. A claim whose period was never reached does not hold.

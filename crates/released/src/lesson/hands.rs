@@ -11,7 +11,13 @@ use crate::lesson::{Scenario, Tool};
 
 #[doc(hidden)]
 pub use crate::renamed::lesson_hands::*;
-pub use netsplit_session::lesson::hands::{AppKind, command_keyword, manual_value};
+pub use netsplit_session::lesson::hands::{AppKind, manual_value};
+
+/// The keyword for a command in scenario and lesson files.
+#[must_use]
+pub fn command_keyword(command: &Command) -> &'static str {
+    netsplit_session::lesson::hands::action_keyword(&command.up())
+}
 
 /// The page's tools, such as the one that cuts links, with which a user can send this command directly.
 #[must_use]

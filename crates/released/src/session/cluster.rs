@@ -14,7 +14,8 @@ use netsplit_session::session::{AnyWorld, Run, SessionOptions};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Observation, Protocol, Value};
 use netsplit_sim::sim::{
-    Command, CommandError, Counters, Halt, MemoryLimit, NodeStatus, Outcome, Tally, World, WorldConfig,
+    Action, ActionError, Command, CommandError, Counters, Halt, MemoryLimit, NodeStatus, Outcome, Tally, World,
+    WorldConfig,
 };
 
 use crate::frozen::Frozen;
@@ -315,8 +316,8 @@ impl Run for ClusterRun {
         self.0.advance_to(moment);
     }
 
-    fn apply(&mut self, command: &Command) -> Result<(), CommandError> {
-        self.0.apply(command)
+    fn apply(&mut self, action: &Action) -> Result<(), ActionError> {
+        with_world!(&mut self.0, world => world.apply_action(action))
     }
 
     fn trace_hash(&self) -> u64 {

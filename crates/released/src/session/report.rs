@@ -64,6 +64,13 @@ impl RunReport {
             ..
         } = report;
         let cluster = Cluster::from_world(cluster);
+        let released = |id: &str| Invariant::from_id(id).expect("a released protocol has released invariants");
+        let broken = broken.into_iter().map(|it| InvariantBroken {
+            invariant: released(it.invariant.id),
+            at: it.at,
+            seen: it.seen,
+        });
+        let (broken, claimed_broken) = (broken.collect(), claimed_broken.iter().map(|id| released(id)).collect());
         Self { cluster, end, trace_hash, counters, claims, broken, claimed_broken, leaderships, halted }
     }
 }

@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::{ClientId, SimDuration};
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_sim::sim::{Command, NetworkConfig, Workload};
+use netsplit_sim::sim::{Action, NetworkConfig, Workload};
 use serde::{Deserialize, Serialize};
 
 use super::claim::Predicate;
@@ -66,7 +66,7 @@ impl ScenarioChange {
 #[serde(rename_all = "snake_case")]
 pub enum ScriptAction {
     /// Carries out a command.
-    Do(Command),
+    Do(Action),
     /// Lets time pass.
     Wait(SimDuration),
     /// Lets time pass until a condition holds, up to a limit.

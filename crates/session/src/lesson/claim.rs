@@ -5,7 +5,7 @@ mod describe;
 mod fact;
 mod names;
 
-use netsplit_check::{Invariant, Undecided};
+use netsplit_check::Undecided;
 use netsplit_sim::base::SimTime;
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
@@ -30,13 +30,10 @@ pub struct Claim {
 }
 
 impl Claim {
-    /// The invariants that the claim expects to be violated. Violating them doesn't fail the run.
-    pub fn expected_violations(&self) -> impl Iterator<Item = Invariant> {
+    /// The ids of the invariants that the claim expects to be violated. Violating them doesn't fail the run.
+    pub fn expected_violations(&self) -> impl Iterator<Item = &str> {
         let literals = if self.quantifier == Quantifier::Never { &[] } else { self.predicate.literals() };
-        literals.iter().filter(|literal| literal.holds).filter_map(|literal| match literal.fact {
-            Fact::Broken(invariant) => Some(invariant),
-            _ => None,
-        })
+        literals.iter().filter(|literal| literal.holds).filter_map(|literal| literal.fact.invariant_id())
     }
 }
 

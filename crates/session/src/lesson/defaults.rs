@@ -26,6 +26,7 @@ impl Default for Scenario {
             stores: None,
             story: Story::default(),
             counter: None,
+            extras: Vec::new(),
         }
     }
 }

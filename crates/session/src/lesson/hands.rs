@@ -1,8 +1,9 @@
 //! What a user can do to a run manually: which tool sends which command, and which operations the page offers. Both the
 //! page and the proof that a learner can reach a goal follow these rules.
 
+use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{AdminCommand, Element, Key, Operation, Update, Value};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::{Action, Command, Extra};
 
 use super::scenario::Scenario;
 use super::step::Tool;
@@ -57,9 +58,26 @@ impl AppKind {
     }
 }
 
-/// The keyword for a command in scenario and lesson files.
+/// How much time passes after a user or a script has delivered held messages, so that the receivers can write to their disks
+/// and reply.
+pub const HANDLING_TIME: SimDuration = SimDuration::from_millis(20);
+
+/// The keyword for an action in scenario and lesson files.
 #[must_use]
-pub fn command_keyword(command: &Command) -> &'static str {
+pub fn action_keyword(action: &Action) -> &'static str {
+    match action {
+        Action::Command(command) => command_keyword(command),
+        Action::Extra(Extra::Hold { on: true, .. }) => "hold",
+        Action::Extra(Extra::Hold { on: false, .. }) => "release",
+        Action::Extra(Extra::HoldAll(true)) => "hold_all",
+        Action::Extra(Extra::HoldAll(false)) => "release_all",
+        Action::Extra(Extra::Deliver(_)) => "deliver",
+        Action::Extra(Extra::Drop(_)) => "drop",
+        Action::Extra(Extra::DeliverAll) => "deliver_all",
+    }
+}
+
+fn command_keyword(command: &Command) -> &'static str {
     match command {
         Command::Cut(_) => "cut",
         Command::CutMany(_) => "cut_many",
@@ -102,7 +120,8 @@ pub fn command_keyword(command: &Command) -> &'static str {
 
 /// The page's tools, such as the one that cuts links, with which a user can send this command directly.
 #[must_use]
-pub fn tools_for(command: &Command) -> &'static [Tool] {
+pub fn tools_for(action: &Action) -> &'static [Tool] {
+    let Action::Command(command) = action else { return &[Tool::Messages] };
     match command {
         Command::Cut(_) => &[Tool::Links, Tool::Knife],
         Command::CutMany(_) => &[Tool::Knife],
@@ -132,21 +151,22 @@ pub fn tools_for(command: &Command) -> &'static [Tool] {
 /// The tools that can achieve the same effect as this command, possibly in several actions. For example, a partition
 /// can be made by cutting many links.
 #[must_use]
-pub fn equivalent_tools(command: &Command) -> &'static [Tool] {
+pub fn equivalent_tools(action: &Action) -> &'static [Tool] {
+    let Action::Command(command) = action else { return tools_for(action) };
     match command {
         Command::Partition { .. } => &[Tool::Partition, Tool::Knife, Tool::Links],
         Command::Isolate(_) => &[Tool::Isolate, Tool::Partition, Tool::Knife, Tool::Links],
         Command::CutMany(_) => &[Tool::Knife, Tool::Links],
         Command::HealMany(_) => &[Tool::Heal, Tool::Links, Tool::Isolate],
         Command::HealAll => &[Tool::Heal, Tool::Links],
-        one => tools_for(one),
+        _ => tools_for(action),
     }
 }
 
 /// Whether a user who may use only these tools of the page can send a command.
 #[must_use]
-pub fn permits(tools: &[Tool], command: &Command) -> bool {
-    tools_for(command).iter().any(|tool| tools.contains(tool))
+pub fn permits(tools: &[Tool], action: &Action) -> bool {
+    tools_for(action).iter().any(|tool| tools.contains(tool))
 }
 
 /// The key that a user's manual reads and writes use: the first in the scenario's data, or `x` if there is none.
@@ -176,6 +196,9 @@ pub fn closest_manual_operation(
     let is_own = wanted.key == manual_key(scenario);
     match &wanted.update {
         update if app.is_some_and(|app| app.offers(update)) => Some(wanted.clone()),
+        Update::CompareAndSet { expect: None, .. } if is_own && scenario.system.capabilities().is_write_once() => {
+            Some(wanted.clone())
+        }
         Update::Write(_) if has_conflict => Some(wanted.clone()),
         Update::Write(_) if is_own => {
             Some(Operation { key: wanted.key.clone(), update: Update::Write(manual_value(asked)) })

@@ -99,6 +99,7 @@ impl KnownSystem {
             claims: Vec::new(),
             stores: None,
             counter: None,
+            extras: Vec::new(),
             story: Story::default(),
         }
     }

@@ -12,17 +12,22 @@ pub fn unmet_need(systems: &[System], key: &str) -> Option<&'static str> {
     macro_rules! of_its_family {
         ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
             match systems.first()? {
-                $(System::$Family(_) => unmet::<netsplit_protocols::$module::node::$Config>(systems, key),)+
+                $(System::$Family(_) => {
+                    unmet(systems.iter().filter_map(netsplit_protocols::$module::node::$Config::of).collect(), key)
+                })+
+                System::Other(first) => {
+                    let others = systems.iter().filter_map(|it| if let System::Other(it) = it { Some(it) } else { None });
+                    first.table().unmet_need(&others.filter(|it| it.name == first.name).collect::<Vec<_>>(), key)
+                }
             }
         };
     }
     families!(of_its_family)
 }
 
-fn unmet<C: Configures>(systems: &[System], key: &str) -> Option<&'static str> {
+pub(super) fn unmet<C: Settings>(configs: Vec<C>, key: &str) -> Option<&'static str> {
     let setting = C::SECTIONS.iter().flat_map(|section| section.settings).find(|setting| setting.key == key)?;
-    let changed_in: Vec<C> = systems.iter().filter_map(C::of).filter(|config| is_changed(setting, config)).collect();
-    Need::unmet(C::NEEDS, key, changed_in.iter())
+    Need::unmet(C::NEEDS, key, configs.iter().filter(|config| is_changed(setting, config)))
 }
 
 /// Whether a setting differs from the protocol's default. A table can't be compared, and counts as changed.

@@ -8,6 +8,7 @@ use netsplit_sim::sim::{ClientConfig, Command, Contact, Limits, LinkSettings, Lo
 use super::claim::{Claim, Fact, Predicate, Quantifier};
 use super::scenario::{SCENARIO_FORMAT, Scenario, ScenarioError};
 use super::stores::Stores;
+use super::system::System;
 
 /// The longest value that a workload may write, in bytes.
 const VALUE_BYTES_MAX: u32 = 65_536;
@@ -24,6 +25,7 @@ impl Scenario {
         self.check_sizes(&mut found);
         self.check_world(&mut found);
         self.check_schedule(&mut found);
+        self.check_family(&mut found);
         let system = self.system.name();
         let setting = |(key, problem)| ScenarioError::Setting { system, key, problem };
         found.list.extend(self.system.problems(self.world.nodes).into_iter().map(setting));
@@ -61,13 +63,28 @@ impl Scenario {
             found.add(ScenarioError::Until { found: self.until });
         }
         let sizes = [
-            ("at", self.world.schedule.len()),
+            ("at", self.world.schedule.len() + self.extras.len()),
             ("data", self.world.data.len()),
             ("network.link", self.world.network.rules.len()),
             ("claim", self.claims.len()),
         ];
         for (field, _) in sizes.into_iter().filter(|(_, size)| *size > ENTRIES_MAX) {
             found.add_value_error(field, "has more than 10,000 entries");
+        }
+    }
+
+    /// Checks that a family from the registry is installed, knows its settings, and can run this scenario.
+    fn check_family(&self, found: &mut ErrorList) {
+        let System::Other(config) = &self.system else { return };
+        // Names can come from anyone's link.
+        let shortened = |name: &str| name.chars().filter(char::is_ascii_graphic).take(40).collect();
+        let Some(family) = config.family() else {
+            return found.add(ScenarioError::Family { name: shortened(&config.name) });
+        };
+        if let Some(key) = family.settings.invalid_entry(config) {
+            found.add(ScenarioError::FamilySetting { system: family.name, key: shortened(key) });
+        } else if let Some((field, problem)) = (family.scenario_problem)(self) {
+            found.add_value_error(field, problem);
         }
     }
 
@@ -139,6 +156,11 @@ impl Scenario {
                 nodes = nodes.saturating_add(1);
             }
         }
+        for (at, extra) in &self.extras {
+            if let Err(error) = extra.check(nodes, self.client_count()) {
+                found.add(ScenarioError::Command { at: *at, error });
+            }
+        }
     }
 
     /// Checks that an assertion about the run names only times, nodes, clients and features that the scenario has.
@@ -161,8 +183,12 @@ impl Scenario {
             if literal.fact.needs_leaders() && !self.system.has_leaders() {
                 found.add_value_error("claim", "is about leaders or terms, which this system does not have");
             }
-            if let Fact::Broken(invariant) = &literal.fact
-                && !self.system.has_invariant(*invariant)
+            if matches!(&literal.fact, Fact::Measure { name, .. } if self.system.measures().iter().all(|it| it.0 != name))
+            {
+                found.add_value_error("claim", "refers to a measure that this system doesn't have");
+            }
+            if let Some(id) = literal.fact.invariant_id()
+                && self.system.invariants().iter().all(|it| it.id != id)
             {
                 found.add_value_error("claim", "refers to an invariant that doesn't apply to this system");
             }

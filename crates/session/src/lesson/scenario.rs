@@ -3,7 +3,7 @@
 
 use netsplit_sim::base::{SimTime, sort_by_key};
 use netsplit_sim::sim::fault_plan::{Baseline, FaultPlan};
-use netsplit_sim::sim::{CommandError, WorldConfig};
+use netsplit_sim::sim::{CommandError, Extra, WorldConfig};
 use serde::{Deserialize, Serialize};
 
 use super::claim::Claim;
@@ -48,6 +48,9 @@ pub struct Scenario {
     /// reading, whatever their mix, and a client without an amount only reads.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub counter: Option<Vec<u32>>,
+    /// The timed actions that aren't commands, such as holding a link. They apply to every store.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub extras: Vec<(SimTime, Extra)>,
 }
 
 /// Why a compiled scenario cannot run.
@@ -96,6 +99,12 @@ pub enum ScenarioError {
         field: &'static str,
         problem: &'static str,
     },
+    /// This program has no such protocol family.
+    #[error("this version of Netsplit has no protocol `{name}`")]
+    Family { name: String },
+    /// A setting that the family doesn't have, or a value that it doesn't allow.
+    #[error("system.{system}.{key}: this version of Netsplit has no such setting, or doesn't allow its value")]
+    FamilySetting { system: &'static str, key: String },
 }
 
 impl Scenario {

@@ -4,6 +4,7 @@ mod capabilities;
 mod options;
 mod written;
 
+use netsplit_check::{Invariant, InvariantInfo};
 use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::families;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
@@ -13,6 +14,7 @@ use netsplit_sim::protocol::{Class, Key, LockPolicy, Role};
 use serde::{Deserialize, Serialize};
 
 use self::written::Written;
+use super::{Family, FamilyConfig};
 
 pub use capabilities::Capabilities;
 pub use options::{BackupSettings, RaftSettings};
@@ -26,20 +28,22 @@ pub enum System {
     Backup(BackupSettings),
     Redlock(RedlockConfig),
     Clocked(ClockedConfig),
+    /// A family from the registry.
+    Other(FamilyConfig),
 }
 
 macro_rules! system {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
         impl System {
-            /// The names of all protocols in files.
-            pub const NAMES: &'static [&'static str] = &[$($name),+];
+            /// The names in files of the library's protocols.
+            pub const RELEASED_NAMES: &'static [&'static str] = &[$($name),+];
 
             /// The protocol with this name, with default settings.
             #[must_use]
             pub fn named(name: &str) -> Option<Self> {
                 match name {
                     $($name => Some(netsplit_protocols::$module::node::$Config::default().into()),)+
-                    _ => None,
+                    _ => Family::named(name).map(|_| Self::Other(FamilyConfig { name: name.to_owned(), settings: Vec::new() })),
                 }
             }
 
@@ -48,6 +52,7 @@ macro_rules! system {
             pub fn rules(&self) -> Vec<&'static str> {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::RULES.iter().map(|rule| rule.key).collect(),)+
+                    Self::Other(it) => it.table().rules(),
                 }
             }
 
@@ -56,6 +61,7 @@ macro_rules! system {
             pub fn title(&self) -> &'static str {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::NAME,)+
+                    Self::Other(it) => it.table().constants().title,
                 }
             }
 
@@ -64,6 +70,7 @@ macro_rules! system {
             pub fn cost(&self, rule: &str) -> Consequence {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::cost(rule),)+
+                    Self::Other(it) => it.table().cost(rule),
                 }
             }
 
@@ -71,6 +78,7 @@ macro_rules! system {
             pub fn switch_off(&mut self, rule: &str) -> bool {
                 match self {
                     $(Self::$Family(config) => switch_off::<netsplit_protocols::$module::node::$Config>(config, rule),)+
+                    Self::Other(it) => it.table().switch_off(it, rule),
                 }
             }
 
@@ -79,6 +87,7 @@ macro_rules! system {
             pub fn name(&self) -> &'static str {
                 match self {
                     $(Self::$Family(_) => $name,)+
+                    Self::Other(it) => it.family().map_or("unknown", |family| family.name),
                 }
             }
 
@@ -87,6 +96,7 @@ macro_rules! system {
             pub fn switched_off(&self) -> Vec<&'static str> {
                 match self {
                     $(Self::$Family(config) => switched_off::<netsplit_protocols::$module::node::$Config>(config),)+
+                    Self::Other(it) => it.table().switched_off(it),
                 }
             }
 
@@ -95,6 +105,7 @@ macro_rules! system {
             pub fn roles(&self) -> &'static [Role] {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::ROLES,)+
+                    Self::Other(it) => it.table().constants().roles,
                 }
             }
 
@@ -103,6 +114,7 @@ macro_rules! system {
             pub fn has_sessions(&self) -> bool {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::HAS_SESSIONS,)+
+                    Self::Other(it) => it.table().constants().has_sessions,
                 }
             }
 
@@ -111,6 +123,7 @@ macro_rules! system {
             pub fn has_levels(&self) -> bool {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::HAS_LEVELS,)+
+                    Self::Other(it) => it.table().constants().has_levels,
                 }
             }
 
@@ -119,6 +132,7 @@ macro_rules! system {
             pub fn changes_members(&self) -> bool {
                 match self {
                     $(Self::$Family(_) => netsplit_protocols::$module::node::$Config::CHANGES_MEMBERS,)+
+                    Self::Other(it) => it.table().constants().changes_members,
                 }
             }
 
@@ -128,6 +142,7 @@ macro_rules! system {
             pub fn has_text_at(&self, key: &Key) -> bool {
                 match self {
                     $(Self::$Family(config) => config.has_text_at(key),)+
+                    Self::Other(it) => it.table().has_text_at(it, key),
                 }
             }
 
@@ -136,6 +151,7 @@ macro_rules! system {
             pub fn locks(&self) -> Option<LockPolicy> {
                 match self {
                     $(Self::$Family(config) => <netsplit_protocols::$module::node::$Config as Settings>::locks(config),)+
+                    Self::Other(it) => it.table().locks(it),
                 }
             }
 
@@ -144,6 +160,7 @@ macro_rules! system {
             pub fn has_elections(&self) -> bool {
                 match self {
                     $(Self::$Family(config) => config.has_elections(),)+
+                    Self::Other(it) => it.table().has_elections(it),
                 }
             }
 
@@ -154,6 +171,7 @@ macro_rules! system {
                 match self {
                     _ if nodes < 2 => None,
                     $(Self::$Family(config) => config.class(nodes),)+
+                    Self::Other(it) => it.table().class(it, nodes),
                 }
             }
 
@@ -162,6 +180,7 @@ macro_rules! system {
             pub fn capabilities(&self) -> &dyn Capabilities {
                 match self {
                     $(Self::$Family(settings) => settings,)+
+                    Self::Other(it) => it,
                 }
             }
 
@@ -170,6 +189,7 @@ macro_rules! system {
             pub fn problems(&self, nodes: u8) -> Vec<(&'static str, &'static str)> {
                 match self {
                     $(Self::$Family(config) => netsplit_protocols::$module::node::$Config::from(config.clone()).problems(nodes),)+
+                    Self::Other(it) => it.table().problems(it, nodes),
                 }
             }
         }
@@ -197,7 +217,7 @@ pub trait Configures: Settings + Into<System> {
 }
 
 /// Disables the safety rule with this name in a protocol's configuration. Returns false if there is no such rule.
-fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
+pub(super) fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
     let Some(Setting { value: SettingType::Switch(field), .. }) = C::RULES.iter().find(|it| it.key == rule) else {
         return false;
     };
@@ -206,12 +226,43 @@ fn switch_off<C: Settings>(config: &mut C, rule: &str) -> bool {
 }
 
 /// The names of the safety rules that are disabled in a protocol's configuration.
-fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
+pub(super) fn switched_off<C: Settings>(config: &C) -> Vec<&'static str> {
     let is_off = |rule: &&Setting<C>| matches!(rule.value, SettingType::Switch(Field { get, .. }) if get(config));
     C::RULES.iter().filter(is_off).map(|rule| rule.key).collect()
 }
 
 impl System {
+    /// The names of all protocols in files.
+    #[must_use]
+    pub fn names() -> Vec<&'static str> {
+        Self::RELEASED_NAMES.iter().copied().chain(Family::installed().iter().map(|family| family.name)).collect()
+    }
+
+    /// Its family, if that is an installed one from the registry.
+    #[must_use]
+    pub fn family(&self) -> Option<&'static Family> {
+        if let Self::Other(config) = self { config.family() } else { None }
+    }
+
+    /// The label that a family from the registry gives one of its rules.
+    #[must_use]
+    pub fn rule_label(&self, rule: &str) -> Option<&'static str> {
+        self.family()?.settings.rule_label(rule)
+    }
+
+    /// The invariants that are checked in its runs.
+    #[must_use]
+    pub fn invariants(&self) -> Vec<InvariantInfo> {
+        let released = Invariant::ALL.into_iter().filter(|it| self.has_invariant(*it)).map(Into::into);
+        released.chain(self.family().into_iter().flat_map(|family| family.invariants).copied()).collect()
+    }
+
+    /// The names and meanings of the numbers that claims about its runs can measure.
+    #[must_use]
+    pub fn measures(&self) -> &'static [(&'static str, &'static str)] {
+        self.family().map_or(&[], |family| family.measures)
+    }
+
     /// Whether it has leaders and terms, so that claims can be about them.
     #[must_use]
     pub fn has_leaders(&self) -> bool {
@@ -220,7 +271,7 @@ impl System {
 
     /// Whether an invariant applies to this system.
     #[must_use]
-    pub fn has_invariant(&self, invariant: netsplit_check::Invariant) -> bool {
+    pub fn has_invariant(&self, invariant: Invariant) -> bool {
         invariant.system() == self.name() || invariant.system() == "locks" && self.locks().is_some()
     }
 

@@ -1,7 +1,6 @@
 //! Evaluates claims: checks every state of a run in order, and reports at the end which claims hold.
 
-use netsplit_check::{Facts, Undecided};
-use netsplit_protocols::Invariants;
+use netsplit_check::Undecided;
 use netsplit_sim::base::SimTime;
 use serde::Serialize;
 
@@ -76,10 +75,10 @@ impl ClaimMonitor {
     }
 
     /// Evaluates the claims in the state of the run at time `now`.
-    pub fn check(&mut self, now: SimTime, facts: &dyn Facts, invariants: &Invariants) {
+    pub fn check(&mut self, now: SimTime, state: FactContext<'_>) {
         for watched in &mut self.claims {
             if now >= watched.claim.from {
-                watched.start_term.get_or_insert_with(|| highest_term(facts));
+                watched.start_term.get_or_insert_with(|| highest_term(state.facts));
             }
             let until = watched.claim.until.unwrap_or(self.end);
             let is_early = match watched.claim.quantifier {
@@ -89,7 +88,7 @@ impl ClaimMonitor {
             if is_early || now > until {
                 continue;
             }
-            let context = FactContext { facts, invariants: Some(invariants), epoch: watched.start_term.unwrap_or(0) };
+            let context = FactContext { epoch: watched.start_term.unwrap_or(0), ..state };
             let judged = watched.claim.predicate.evaluate(&context);
             (watched.holds_now, watched.undecided) = (judged == Ok(true), judged.err());
             let first = if watched.holds_now { &mut watched.first_true_at } else { &mut watched.first_false_at };

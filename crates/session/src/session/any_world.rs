@@ -6,13 +6,18 @@ use std::any::Any;
 use std::fmt;
 
 use netsplit_check::{Facts, History};
+use netsplit_protocols::raft::node::Raft;
 use netsplit_protocols::{Invariants, families};
-use netsplit_sim::base::{ClientId, Endpoint, RecordId, SimTime};
+use netsplit_sim::base::deferred::Deferred;
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
+use netsplit_sim::deferred;
 use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{ClientView, Counters, Footprint, Link, MemoryLimit, Record, World, WorldConfig};
 
 use super::{Difference, Run};
-use crate::lesson::{Scenario, System};
+use crate::lesson::{Configures, Scenario, System};
+
+pub use of_protocol::Simulated;
 
 /// A simulated cluster, without the type of its protocol.
 pub trait AnyWorld: Run + Facts {
@@ -33,6 +38,15 @@ pub trait AnyWorld: Run + Facts {
 
     /// The messages in flight, in no particular order.
     fn flights(&self) -> Vec<AnyFlight>;
+
+    /// The directed links that hold their messages.
+    fn held_links(&self) -> &[(Endpoint, Endpoint)];
+
+    /// The messages that they hold, oldest first.
+    fn held_messages(&self) -> Vec<AnyFlight>;
+
+    /// One of its family's measures, at a node or in the whole cluster.
+    fn measure(&self, name: &str, node: Option<NodeId>) -> Option<u64>;
 
     /// The records of the trace from `first` on.
     fn records_from(&self, first: RecordId) -> Box<dyn Iterator<Item = AnyRecord> + '_>;
@@ -137,22 +151,49 @@ impl Clone for Box<dyn AnyWorld> {
     }
 }
 
-macro_rules! define_start_world {
+/// The world of a scenario's run with a seed, before its first event.
+///
+/// # Panics
+/// When its family isn't installed, which [`Scenario::problems`] reports.
+#[must_use]
+pub fn start_world(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
+    match &scenario.system {
+        // The page's first screen only needs Raft.
+        System::Raft(_) => start_as::<Raft>(scenario, seed),
+        _ => deferred!(START_ANY, start_any)(scenario, seed),
+    }
+}
+
+/// Starts a scenario that runs protocol `P`.
+pub(crate) fn start_as<P: Protocol<Config: Configures>>(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld>
+where
+    World<P>: AnyWorld,
+{
+    let config = P::Config::of(&scenario.system).expect("the scenario runs this protocol");
+    let mut world = World::<P>::new(&scenario.world_config(seed), &config, seed);
+    scenario.counter.iter().for_each(|amounts| world.share_counter(amounts));
+    world.schedule_extras(&scenario.extras);
+    Box::new(world)
+}
+
+macro_rules! define_start_any {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// The world of a scenario's run with a seed, before its first event.
-        #[must_use]
-        pub fn start_world(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
-            let world = scenario.world_config(seed);
+        fn start_any(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
             match &scenario.system {
-                $(System::$Family(settings) => {
-                    let config = settings.clone().into();
-                    let mut world = World::<netsplit_protocols::$module::node::$Family>::new(&world, &config, seed);
-                    scenario.counter.iter().for_each(|amounts| world.share_counter(amounts));
-                    Box::new(world)
-                })+
+                $(System::$Family(_) => start_as::<netsplit_protocols::$module::node::$Family>(scenario, seed),)+
+                System::Other(config) => (config.family().expect("its family is installed").start)(scenario, seed),
             }
         }
     };
 }
 
-families!(define_start_world);
+families!(define_start_any);
+
+static START_ANY: Deferred<fn(&Scenario, u32) -> Box<dyn AnyWorld>> = Deferred::unlinked();
+
+/// Links the code that the release page loads later: the other families, and Raft's monitors.
+pub fn link_deferred() {
+    START_ANY.link(start_any);
+    of_protocol::link_deferred();
+    netsplit_check::link_deferred();
+}

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use netsplit_sim::base::Moment;
-use netsplit_sim::sim::{Command, MemoryUsage};
+use netsplit_sim::sim::{Action, MemoryUsage};
 
 use super::Run;
 use super::checkpoints::{BranchPosition, Checkpoints};
@@ -18,7 +18,7 @@ pub struct Branch {
     pub(super) id: BranchId,
     pub(super) name: String,
     pub(super) parent: Option<(BranchId, Moment)>,
-    pub(super) commands: Vec<(Moment, Command)>,
+    pub(super) commands: Vec<(Moment, Action)>,
     pub(super) checkpoints: Checkpoints,
     /// The furthest position to which it was ever run.
     pub(super) furthest: BranchPosition,
@@ -48,7 +48,7 @@ impl Branch {
 
     /// Its commands in order, with their moments.
     #[must_use]
-    pub fn commands(&self) -> &[(Moment, Command)] {
+    pub fn commands(&self) -> &[(Moment, Action)] {
         &self.commands
     }
 

@@ -9,13 +9,13 @@ mod outcomes;
 mod submission;
 
 use netsplit_sim::base::Moment;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 use serde::{Deserialize, Serialize};
 use xxhash_rust::xxh64::xxh64;
 
 use super::Session;
 use super::walk::{LessonCursor, is_reached};
-use crate::lesson::hands::{command_keyword, permits};
+use crate::lesson::hands::{action_keyword, permits};
 use crate::lesson::{Lesson, LessonStep, packed};
 
 pub use edition::{asks_the_same, before_added_steps, task_hash};
@@ -58,7 +58,7 @@ pub struct StepWork {
 /// step.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct GoalActions {
-    pub commands: Vec<(Moment, Command)>,
+    pub commands: Vec<(Moment, Action)>,
     /// When the goal was reached.
     pub until: Moment,
 }
@@ -134,7 +134,7 @@ impl GoalActions {
         };
         for (moment, command) in &self.commands {
             if !permits(&step.allow, command) {
-                return Err(format!("the step has no tool for `{}`", command_keyword(command)));
+                return Err(format!("the step has no tool for `{}`", action_keyword(command)));
             }
             go_to(&mut run, *moment)?;
             run.apply(command).map_err(|error| error.to_string())?;

@@ -3,7 +3,7 @@
 
 use netsplit_sim::base::Moment;
 use netsplit_sim::base::packing::{self, UnpackError};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 use serde::{Deserialize, Serialize};
 
 use crate::lesson::{Scenario, Stores};
@@ -25,7 +25,7 @@ pub struct RunRecord {
     pub scenario: ScenarioRef,
     pub seed: u32,
     /// The commands in order, each with its moment.
-    pub commands: Vec<(Moment, Command)>,
+    pub commands: Vec<(Moment, Action)>,
     /// The moment that the run had reached.
     pub at: Moment,
     /// How many of the commands had been carried out by then.
@@ -41,7 +41,7 @@ pub struct RunRecord {
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StoreRun {
     /// The commands that this store took part in, in order, each with its moment in this run.
-    pub commands: Vec<(Moment, Command)>,
+    pub commands: Vec<(Moment, Action)>,
     /// The moment that the run had reached.
     pub at: Moment,
     /// How many of the commands had been carried out by then.
@@ -168,7 +168,7 @@ impl RunRecord {
         if self.commands.len() > COMMANDS_MAX {
             return Err(RecordError::TooManyCommands(self.commands.len()));
         }
-        let in_order = |pair: &[(Moment, Command)]| {
+        let in_order = |pair: &[(Moment, Action)]| {
             let ((before, _), (after, _)) = (&pair[0], &pair[1]);
             before.time <= after.time && before.events <= after.events
         };
@@ -199,6 +199,8 @@ fn engine_version(body: &[u8]) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_sim::sim::Command;
+
     use super::*;
     use netsplit_sim::base::{NodeId, SimTime};
     use netsplit_sim::sim::LinkSpec;
@@ -210,8 +212,8 @@ mod tests {
             scenario: ScenarioRef::Named("minority-cut".to_owned()),
             seed: 7,
             commands: vec![
-                (moment(5, 2), Command::Cut(LinkSpec::both(NodeId(1), NodeId(2)))),
-                (moment(5, 2), Command::HealAll),
+                (moment(5, 2), Command::Cut(LinkSpec::both(NodeId(1), NodeId(2))).into()),
+                (moment(5, 2), Command::HealAll.into()),
             ],
             at: moment(9, 4),
             applied: 1,

@@ -5,7 +5,7 @@ use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::sim::{Command, CommandError, Halt, MemoryLimit};
+use netsplit_sim::sim::{Action, ActionError, Halt, MemoryLimit};
 
 use super::AnyWorld;
 use crate::lesson::Scenario;
@@ -30,11 +30,11 @@ pub trait Run: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Advances to a later moment.
     fn advance_to(&mut self, moment: Moment);
 
-    /// Carries out a command now.
+    /// Carries out an action now.
     ///
     /// # Errors
-    /// When the command names something that does not exist. Nothing has changed then.
-    fn apply(&mut self, command: &Command) -> Result<(), CommandError>;
+    /// When it names something that does not exist. Nothing has changed then.
+    fn apply(&mut self, action: &Action) -> Result<(), ActionError>;
 
     /// The running hash of the trace.
     fn trace_hash(&self) -> u64;

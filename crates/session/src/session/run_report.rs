@@ -1,12 +1,12 @@
 //! A complete run, with the claims of its scenario and the invariants of its protocol checked after every event.
 
-use netsplit_check::{Invariant, InvariantBroken, LeadershipPeriod, Leaderships};
+use netsplit_check::{InvariantViolation, LeadershipPeriod, Leaderships};
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::sim::{Command, Counters, Halt};
+use netsplit_sim::sim::{Action, Counters, Halt};
 
 use super::{AnyWorld, start_world};
-use crate::lesson::{Claim, ClaimMonitor, ClaimVerdict, Scenario};
+use crate::lesson::{Claim, ClaimMonitor, ClaimVerdict, FactContext, Scenario};
 
 /// The result of simulating a scenario: the final state, the verdicts on its assertions, and any invariant violations.
 #[derive(Clone, Debug)]
@@ -21,9 +21,9 @@ pub struct RunReport {
     /// The verdicts on the claims, in their order.
     pub claims: Vec<ClaimVerdict>,
     /// The first violation of each invariant.
-    pub broken: Vec<InvariantBroken>,
-    /// The invariants that the scenario claims to be violated.
-    pub claimed_broken: Vec<Invariant>,
+    pub broken: Vec<InvariantViolation>,
+    /// The ids of the invariants that the scenario claims to be violated.
+    pub claimed_broken: Vec<String>,
     /// The periods of leadership.
     pub leaderships: Vec<LeadershipPeriod>,
     /// Why the run halted before its end, if it did.
@@ -45,8 +45,8 @@ impl RunReport {
 
     /// Whether the scenario claims that this invariant is violated.
     #[must_use]
-    pub fn is_claimed(&self, broken: &InvariantBroken) -> bool {
-        self.claimed_broken.contains(&broken.invariant)
+    pub fn is_claimed(&self, broken: &InvariantViolation) -> bool {
+        self.claimed_broken.iter().any(|id| id == broken.invariant.id)
     }
 }
 
@@ -65,7 +65,7 @@ pub fn run_scenario(
 pub fn run_with(
     scenario: &Scenario,
     seed: u32,
-    commands: &[(Moment, Command)],
+    commands: &[(Moment, Action)],
     end: Moment,
     mut progress: impl FnMut(SimTime) -> bool,
 ) -> RunReport {
@@ -74,7 +74,7 @@ pub fn run_with(
     let mut invariants = Invariants::default();
     let mut leaderships = Leaderships::default();
     let edge = |time: SimTime| (Moment { time, events: u64::MAX }, None);
-    let mut stops: Vec<(Moment, Option<&Command>)> =
+    let mut stops: Vec<(Moment, Option<&Action>)> =
         commands.iter().map(|(moment, command)| (*moment, Some(command))).collect();
     stops.extend(claim_monitor.period_boundaries().into_iter().filter(|time| *time < end.time).map(edge));
     // At the boundary of a claim's period, everything at that time has already happened, including commands.
@@ -107,8 +107,8 @@ pub fn run_with(
         trace_hash: cluster.trace_hash(),
         counters: *cluster.counters(),
         claims: claim_monitor.verdicts(),
-        broken: invariants.broken().to_vec(),
-        claimed_broken: scenario.claims.iter().flat_map(Claim::expected_violations).collect(),
+        broken: invariants.violations().collect(),
+        claimed_broken: scenario.claims.iter().flat_map(Claim::expected_violations).map(str::to_owned).collect(),
         leaderships: leaderships.all().to_vec(),
         halted: cluster.halted(),
         cluster,
@@ -119,6 +119,7 @@ pub fn run_with(
 fn check_state(cluster: &dyn AnyWorld, claim_monitor: &mut ClaimMonitor, invariants: &mut Invariants) {
     cluster.check_invariants(invariants);
     if !claim_monitor.is_empty() {
-        claim_monitor.check(cluster.now().time, cluster, invariants);
+        let state = FactContext { invariants: Some(invariants), ..FactContext::without_invariants(cluster, 0) };
+        claim_monitor.check(cluster.now().time, state);
     }
 }

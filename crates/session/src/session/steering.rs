@@ -9,7 +9,7 @@ mod seek;
 use std::sync::Arc;
 
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::sim::{CommandError, MemoryLimit};
+use netsplit_sim::sim::{ActionError, CommandError, MemoryLimit};
 
 use super::branch::{Branch, BranchId};
 use super::checkpoints::{BranchPosition, CheckpointSpacing, Checkpoints};
@@ -80,6 +80,15 @@ pub enum SessionError {
         at: Moment,
         error: CommandError,
     },
+    /// An action other than a command cannot be carried out.
+    #[error(transparent)]
+    Action(ActionError),
+}
+
+impl From<ActionError> for SessionError {
+    fn from(error: ActionError) -> Self {
+        if let ActionError::Command(error) = error { Self::Command(error) } else { Self::Action(error) }
+    }
 }
 
 /// Joins scenario errors into one message.

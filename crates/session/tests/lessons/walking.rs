@@ -151,7 +151,7 @@ fn healing() -> (Arc<Lesson>, LessonCursor) {
 }
 
 fn commands(session: &Session) -> Vec<Command> {
-    session.active_branch().commands().iter().map(|(_, command)| command.clone()).collect()
+    session.active_branch().commands().iter().filter_map(|(_, action)| action.command().cloned()).collect()
 }
 
 fn reads(session: &Session) -> usize {

@@ -1,20 +1,21 @@
 //! The "break it" switches: a name and a sentence for each rule that can be switched off, and sets of them. Each
 //! protocol has its own list.
 
-/// Defines `Break`, the rules of one protocol that can be switched off, and `Breaks`, a set of them.
+/// Defines `Break`, the rules of one protocol that can be switched off, and `Breaks`, a set of them. A rule's name
+/// in files can be followed by `as` and its label on the page.
 ///
 /// `Breaks` also carries the protocol's options, if it has any: a released configuration can't gain fields, and this is
 /// its only field with private contents.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! switches {
-    (of $config:ty $(, with $options:ty)?; $($(#[doc = $effect:literal])+ $rule:ident = $name:literal,)+) => {
+    (of $config:ty $(, with $options:ty)?; $($(#[doc = $effect:literal])+ $rule:ident = $name:literal $(as $label:literal)?,)+) => {
         /// Each rule as a setting that is on while the rule is off.
         pub(super) const RULES: [$crate::protocol::settings::Setting<$config>; [$($name),+].len()] = [$(
             $crate::protocol::settings::Setting {
                 key: $name,
-                name: $name,
-                phrase: $name,
+                name: [$($label,)? $name][0],
+                phrase: [$($label,)? $name][0],
                 sentence: Break::$rule.effect(),
                 value: $crate::protocol::settings::SettingType::Switch($crate::protocol::settings::Field {
                     get: |it| it.break_it.contains(Break::$rule),

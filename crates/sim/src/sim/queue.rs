@@ -33,6 +33,8 @@ pub(super) enum Event {
     LockTimer { client: ClientId, generation: u32 },
     /// The next scheduled command is due.
     Scheduled { index: u32 },
+    /// The same for an action that isn't a command.
+    ScheduledExtra { index: u32 },
     /// A flapping link goes up or down.
     Flap { link: u32, generation: u32 },
 }

@@ -1,11 +1,12 @@
 //! The world: owns true time, randomness, network, disks, clocks and clients, and processes one event at a time. Each
 //! concern has a file of its own: `delivery`, `timers`, `inputs` (a node processes an input), `interventions`
-//! (commands), `operations` (clients), `lock_clients` and `sleep` (clients that hold locks), `limits`, and
-//! `hosting` (the world as part of a larger simulation).
+//! (commands), `operations` (clients), `lock_clients` and `sleep` (clients that hold locks), `limits`,
+//! `holding` (links that hold their messages) and `hosting` (the world as part of a larger simulation).
 
 mod client_pool;
 mod counter_clients;
 mod delivery;
+mod holding;
 mod hosting;
 mod inputs;
 mod interventions;
@@ -24,8 +25,9 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use self::holding::Holds;
 use self::limits::MemoryWatch;
-use self::memo::{IncrementalSum, MemoizedU32};
+use self::memo::{FoldCache, IncrementalSum, MemoizedU32};
 use super::client::{Client, ClientView, OpenOperation};
 use super::command::{Command, CommandError};
 use super::config::WorldConfig;
@@ -41,6 +43,8 @@ use super::trace::Trace;
 use crate::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, OpId, RecordId, SimTime};
 use crate::protocol::{Effects, Protocol};
 
+pub use self::memo::TraceFold;
+
 /// The whole simulation of one protocol at one moment: nodes, clients, network, event queue and trace. A clone is a
 /// checkpoint: it continues exactly as the original does.
 #[derive(Clone, Debug)]
@@ -55,6 +59,7 @@ pub struct World<P: Protocol> {
     members: NodeSet,
     network: Network,
     flights: Flights<P::Message>,
+    holds: Holds<P::Message>,
     clients: Vec<Client>,
     /// The pending operations. Boxed, since the map moves its values.
     open: BTreeMap<OpId, Box<OpenOperation>>,
@@ -76,6 +81,7 @@ pub struct World<P: Protocol> {
     history_memo: MemoizedU32,
     verdict_memo: MemoizedU32,
     trace_sum: IncrementalSum,
+    fold: FoldCache,
 }
 
 /// Collects the effects (sends, timers, disk writes) that a node's handler requests. It is kept between events to reuse
@@ -157,6 +163,7 @@ impl<P: Protocol> World<P> {
             members: NodeSet::first(config.nodes - u8::from(storage.is_some())),
             network: Network::new(seed, config.clients.len(), config.nodes, &config.network),
             flights: Flights::default(),
+            holds: Holds::new(),
             clients: config.clients.iter().enumerate().map(make_client).collect(),
             open: BTreeMap::new(),
             next_op: 1,
@@ -173,6 +180,7 @@ impl<P: Protocol> World<P> {
             history_memo: MemoizedU32::default(),
             verdict_memo: MemoizedU32::default(),
             trace_sum: IncrementalSum::default(),
+            fold: FoldCache::default(),
         };
         for node in NodeSet::first(config.nodes).iter() {
             let mut disk = Disk::new(config.disk.sync);
@@ -214,6 +222,14 @@ impl<P: Protocol> World<P> {
     #[doc(hidden)]
     pub fn memoized_sum(&self, add_up: impl FnOnce(RecordId) -> u64) -> u64 {
         self.trace_sum.get(self.trace.len(), |first| add_up(RecordId(first)))
+    }
+
+    /// What `T` makes of the whole trace. Only the records since the last call are read, as long as every caller asks for
+    /// the same `T`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn folded<T: TraceFold<P>>(&self) -> Arc<T> {
+        self.fold.get(&self.trace)
     }
 
     /// The current simulated time, with the number of events processed so far.
@@ -370,6 +386,7 @@ impl<P: Protocol> World<P> {
             Event::Timeout { op, .. } => self.on_timeout(op),
             Event::Retry { op, .. } => self.on_retry_due(op),
             Event::Scheduled { index } => self.on_scheduled(index),
+            Event::ScheduledExtra { index } => self.on_scheduled_extra(index),
             Event::Flap { link, generation } => self.on_flap(link, generation),
         }
     }
@@ -409,7 +426,7 @@ impl<P: Protocol> World<P> {
             }
             Event::Retry { op, attempt } => self.open.get(&op).is_some_and(|open| open.attempt + 1 == attempt),
             Event::LockTimer { client, generation } => self.clients[client.slot()].lock_state.generation == generation,
-            Event::Scheduled { .. } | Event::UserStep { .. } => true,
+            Event::Scheduled { .. } | Event::ScheduledExtra { .. } | Event::UserStep { .. } => true,
             Event::Flap { link, generation } => {
                 let (from, to) = self.network.endpoints(link);
                 self.network.link(from, to).is_current_flap(generation)

@@ -104,6 +104,7 @@ impl Fuzzable for BackupConfig {
             claims: if class == FaultClass::Safe { vec![progress_claim(probe, heal_at, until)] } else { Vec::new() },
             stores: None,
             counter: None,
+            extras: Vec::new(),
             story: Default::default(),
         };
         operator::schedule_promotions(&mut scenario);
@@ -119,7 +120,7 @@ impl Fuzzable for BackupConfig {
         let at = report.end.time;
         let keeps_disks = Self::assumption_bits(scenario) == 1;
         let broken = report.broken.iter().filter(|_| keeps_disks).map(|broken| Failure {
-            kind: FailureKind::Invariant(broken.invariant.id().to_owned()),
+            kind: FailureKind::Invariant(broken.invariant.id.to_owned()),
             at: broken.at.time,
             what: format!("{}: {}", broken.invariant, broken.seen),
         });

@@ -5,7 +5,7 @@
 
 mod clocks;
 
-use netsplit_check::{Consistency, Invariant, InvariantBroken};
+use netsplit_check::{Consistency, Invariant, InvariantViolation};
 use netsplit_protocols::clocked::node::{ClockKind, Clocked, ClockedConfig, ClockedNote, ReadTime};
 use netsplit_session::lesson::{
     Claim, ClaimedOutcome, Fact, Literal, Predicate, Quantifier, SCENARIO_FORMAT, Scenario, System,
@@ -101,6 +101,7 @@ impl Fuzzable for ClockedConfig {
             claims: if class == FaultClass::Safe { vec![progress_claim(probe, heal_at, until)] } else { Vec::new() },
             stores: None,
             counter: None,
+            extras: Vec::new(),
             story: Default::default(),
         }
     }
@@ -218,16 +219,16 @@ fn progress_claim(probe: ClientId, from: SimTime, until: SimTime) -> Claim {
 /// hold.
 fn find_failures(scenario: &Scenario, report: &RunReport, assumptions: u32) -> Vec<Failure> {
     let System::Clocked(config) = &scenario.system else { return Vec::new() };
-    let is_promised = |broken: &&InvariantBroken| {
-        let needs = match broken.invariant {
-            Invariant::StampsRise | Invariant::SnapshotReads => RELIABLE_DISKS,
-            Invariant::ClocksWithinBound | Invariant::CommitWait => BOUNDED_CLOCKS,
+    let is_promised = |broken: &&InvariantViolation| {
+        let needs = match Invariant::from_id(broken.invariant.id) {
+            Some(Invariant::StampsRise | Invariant::SnapshotReads) => RELIABLE_DISKS,
+            Some(Invariant::ClocksWithinBound | Invariant::CommitWait) => BOUNDED_CLOCKS,
             _ => RELIABLE_DISKS | BOUNDED_CLOCKS,
         };
         assumptions & needs == needs
     };
     let broken = report.broken.iter().filter(is_promised).map(|broken| Failure {
-        kind: FailureKind::Invariant(broken.invariant.id().to_owned()),
+        kind: FailureKind::Invariant(broken.invariant.id.to_owned()),
         at: broken.at.time,
         what: format!("{}: {}", broken.invariant, broken.seen),
     });

@@ -126,6 +126,7 @@ fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Leaderle
         claims,
         stores: None,
         counter: None,
+        extras: Vec::new(),
         story: Default::default(),
     }
 }

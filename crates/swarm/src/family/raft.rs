@@ -244,6 +244,7 @@ fn build_scenario(
         claims: if class.demands_progress() { vec![progress] } else { Vec::new() },
         stores: None,
         counter: None,
+        extras: Vec::new(),
         story: Default::default(),
     }
 }

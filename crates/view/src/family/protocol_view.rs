@@ -7,11 +7,13 @@ use netsplit_sim::protocol::storage::Storage;
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 
+use super::{Headline, MessageTag, NodeValue};
 use crate::panels::inspector::{InspectContext, InspectorPage};
 use crate::panels::partition_preview::AvailabilityRule;
 use crate::panels::readings::RunPrefix;
 use crate::stage::apps::{SharedText, TextBox};
 use crate::stage::clock_board::ClockBoard;
+use crate::stage::diagram::Diagram;
 use crate::stage::locks::LockGrant;
 use crate::stage::log_board::LogBoard;
 use crate::stage::map::WriteQuorum;
@@ -35,6 +37,26 @@ pub(crate) trait ProtocolView: Vocabulary + Indexable {
     /// The replicas that a write sent to `contact` waits for before it is acknowledged. `None` if no node would accept
     /// it.
     fn write_quorum(world: &World<Self>, contact: NodeId) -> Option<WriteQuorum>;
+
+    /// See [`FamilyView::tag`](super::FamilyView::tag). The library's families are labelled from the trace index instead.
+    fn tag(_: &Self::Message) -> Option<MessageTag> {
+        None
+    }
+
+    /// See [`FamilyView::disc`](super::FamilyView::disc).
+    fn disc(_: &World<Self>, _: NodeId, _: &Key, _is_observer: bool) -> Option<NodeValue> {
+        None
+    }
+
+    /// See [`FamilyView::diagram`](super::FamilyView::diagram).
+    fn diagram(_: &World<Self>, _is_observer: bool) -> Option<Diagram> {
+        None
+    }
+
+    /// See [`FamilyView::headline`](super::FamilyView::headline).
+    fn headline(_: &World<Self>) -> Option<Headline> {
+        None
+    }
 
     /// What the simulated database calls its roles.
     fn terms(_: &World<Self>) -> Terms {

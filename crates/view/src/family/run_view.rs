@@ -1,12 +1,16 @@
 //! Everything about a picture that depends on the protocol, behind one interface. Code that shows any run calls [`view_of`].
 
 use netsplit_protocols::families;
-use netsplit_protocols::raft::node::Configuration;
+use netsplit_protocols::raft::node::{Configuration, Raft};
+use netsplit_session::lesson::Family;
 use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::deferred::Deferred;
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId};
+use netsplit_sim::deferred;
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_sim::sim::World;
+use netsplit_sim::sim::{Kind, Payload, World};
 
+use super::{FamilyView, Headline, MessageTag, NodeValue};
 use crate::family::protocol_view::ProtocolView;
 use crate::panels::event_log::EventLog;
 use crate::panels::inspector::{InspectTarget, InspectorPage, build_page};
@@ -36,17 +40,17 @@ pub(crate) trait RunView {
     /// The state of the distributed lock, if the run uses one.
     fn lock_frame(&self, playback: &Playback, seen_by: SeenBy) -> Option<LockFrame>;
 
-    /// The inspector's page for anything on the stage.
-    fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage>;
-
-    /// A trace record in one line of English.
-    fn describe_record(&self, record: RecordId) -> Option<String>;
-
     /// Adds the records that the index hasn't seen yet.
     fn index_new_records(&self, index: &mut TraceIndex);
 
-    /// Adds lines for the records that the event log hasn't seen yet.
-    fn log_new_records(&self, log: &mut EventLog, index: &TraceIndex);
+    /// The tag of the message that this record sent or duplicated: see [`ProtocolView::tag`].
+    fn tag(&self, message: RecordId) -> Option<MessageTag>;
+
+    /// See [`ProtocolView::disc`].
+    fn disc(&self, node: NodeId, key: &Key, is_observer: bool) -> Option<NodeValue>;
+
+    /// See [`ProtocolView::headline`].
+    fn headline(&self) -> Option<Headline>;
 
     /// See [`ProtocolView::terms`].
     fn terms(&self) -> Terms;
@@ -107,20 +111,25 @@ impl<P: ProtocolView> RunView for World<P> {
         LockFrame::from_world(self, playback, seen_by)
     }
 
-    fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage> {
-        build_page(self, index, target, is_observer)
-    }
-
-    fn describe_record(&self, record: RecordId) -> Option<String> {
-        Some(Describer::new(self.config(), self.trace()).line(&self.trace().get(record)?))
-    }
-
     fn index_new_records(&self, index: &mut TraceIndex) {
         index.index_new_records(self);
     }
 
-    fn log_new_records(&self, log: &mut EventLog, index: &TraceIndex) {
-        log.read_new_records(self, index, P::terms(self));
+    fn tag(&self, message: RecordId) -> Option<MessageTag> {
+        let record = self.trace().get(message)?;
+        match record.kind {
+            Kind::Sent { payload: Payload::Node(body), .. } => P::tag(&body),
+            Kind::Duplicated { .. } => RunView::tag(self, record.cause?),
+            _ => None,
+        }
+    }
+
+    fn disc(&self, node: NodeId, key: &Key, is_observer: bool) -> Option<NodeValue> {
+        P::disc(self, node, key, is_observer)
+    }
+
+    fn headline(&self) -> Option<Headline> {
+        P::headline(self)
     }
 
     fn terms(&self) -> Terms {
@@ -184,16 +193,82 @@ impl<P: ProtocolView> RunView for World<P> {
     }
 }
 
-macro_rules! define_view_of {
+/// The texts about a run that the page's first screen doesn't show. As part of [`RunView`], their code would be loaded with it.
+pub(crate) trait RunDetails: RunView {
+    /// The inspector's page for anything on the stage.
+    fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage>;
+
+    /// A trace record in one line of English.
+    fn describe_record(&self, record: RecordId) -> Option<String>;
+
+    /// Adds lines for the records that the event log hasn't seen yet.
+    fn log_new_records(&self, log: &mut EventLog, index: &TraceIndex);
+}
+
+impl<P: ProtocolView> RunDetails for World<P> {
+    fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage> {
+        build_page(self, index, target, is_observer)
+    }
+
+    fn describe_record(&self, record: RecordId) -> Option<String> {
+        Some(Describer::new(self.config(), self.trace()).line(&self.trace().get(record)?))
+    }
+
+    fn log_new_records(&self, log: &mut EventLog, index: &TraceIndex) {
+        log.read_new_records(self, index, P::terms(self));
+    }
+}
+
+/// How a family from the registry is shown, without the type of its protocol.
+pub struct ViewPart {
+    downcast: fn(&dyn AnyWorld) -> Option<&dyn RunDetails>,
+}
+
+impl ViewPart {
+    #[must_use]
+    pub const fn of<P: FamilyView>() -> Self {
+        Self { downcast: |cluster| Some(cluster.downcast::<P>()?) }
+    }
+}
+
+macro_rules! define_details_of {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
-        /// How a cluster of any protocol is shown.
-        pub(crate) fn view_of(cluster: &dyn AnyWorld) -> &dyn RunView {
+        /// How a cluster of any protocol is described in detail.
+        pub(crate) fn details_of(cluster: &dyn AnyWorld) -> &dyn RunDetails {
             $(if let Some(world) = cluster.downcast::<netsplit_protocols::$module::node::$Family>() {
                 return world;
             })+
-            unreachable!("worlds are started from the same list of families")
+            let mut parts = Family::installed().into_iter().map(|family| family.part::<ViewPart>());
+            parts.find_map(|part| (part.downcast)(cluster)).expect("worlds are started from the same families")
         }
     };
 }
 
-families!(define_view_of);
+families!(define_details_of);
+
+static VIEW_OF_ANY: Deferred<fn(&dyn AnyWorld) -> &dyn RunView> = Deferred::unlinked();
+
+fn view_of_any(cluster: &dyn AnyWorld) -> &dyn RunView {
+    details_of(cluster)
+}
+
+/// How a cluster of any protocol is shown.
+pub(crate) fn view_of(cluster: &dyn AnyWorld) -> &dyn RunView {
+    match cluster.downcast::<Raft>() {
+        // The page's first screen only needs Raft.
+        Some(world) => world,
+        None => deferred!(VIEW_OF_ANY, view_of_any)(cluster),
+    }
+}
+
+/// Links the code of this crate and the engine that the release page loads after its first screen.
+pub fn link_deferred() {
+    VIEW_OF_ANY.link(view_of_any);
+    netsplit_session::session::link_deferred();
+}
+
+/// The narration that a family from the registry gives for its run, if it has any.
+#[must_use]
+pub fn headline(cluster: &dyn AnyWorld) -> Option<Headline> {
+    view_of(cluster).headline()
+}

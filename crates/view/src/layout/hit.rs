@@ -29,7 +29,8 @@ impl Layout {
     /// The same for a pointer that hits links up to `reach` pixels away, such as a finger.
     #[must_use]
     pub fn hit_test_within(&self, point: Point, reach: f32) -> Option<StageHit> {
-        if let Some(node) = self.nearest_node(point).filter(|node| node.is_hit(point)) {
+        let card = self.nodes.iter().find(|node| node.is_card && node.is_hit(point));
+        if let Some(node) = card.or(self.nearest_node(point)).filter(|node| node.is_hit(point)) {
             return Some(StageHit::Node(node.node));
         }
         if let Some(client) = self.clients.iter().find(|client| !client.card.is_empty() && client.card.contains(point))

@@ -143,7 +143,7 @@ impl Layout {
     }
 
     /// Shortens both halves of a link to stubs that end well before any tear.
-    fn cut_to_stubs(&self, link: &mut LinkLayout) {
+    pub(super) fn cut_to_stubs(&self, link: &mut LinkLayout) {
         let length = link.start.distance(link.end).max(1.0);
         let usual = (self.radius() * if self.radius() > 40.0 { 1.6 } else { 0.95 } / length).min(0.33);
         let clearance = self.gap + (0.3 * self.radius()).min(10.0);

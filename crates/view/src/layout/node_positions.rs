@@ -27,12 +27,14 @@ pub struct NodeLayout {
     pub radius: f32,
     /// The rectangle around its halo and the role pill above it.
     pub outline: Rect,
+    /// Whether it is drawn as a card, which fills its outline.
+    pub is_card: bool,
 }
 
 impl NodeLayout {
     /// Lays out a node's disc, with an outline that also covers its halo and the role label above it.
     pub(super) fn new(node: NodeId, centre: Point, radius: f32) -> Self {
-        let mut place = Self { node, centre, radius, outline: Rect::default() };
+        let mut place = Self { node, centre, radius, outline: Rect::default(), is_card: false };
         let (halo, top) = (place.halo_radius(), radius + ROLE_HEIGHT.min(1.3 * radius));
         place.outline = Rect::new(centre.x - halo, centre.y - top, 2.0 * halo, top + halo);
         place
@@ -47,13 +49,17 @@ impl NodeLayout {
     /// The rectangle around the halo alone.
     #[must_use]
     pub fn disc_rect(&self) -> Rect {
-        Rect::around(self.centre, self.outline.width, self.outline.width)
+        if self.is_card { self.outline } else { Rect::around(self.centre, self.outline.width, self.outline.width) }
     }
 
     /// Whether a click or touch at this point hits the disc. Tiny discs get a minimum hit radius.
     #[must_use]
     pub fn is_hit(&self, point: Point) -> bool {
-        self.centre.distance(point) <= self.halo_radius().max(12.0)
+        if self.is_card {
+            self.outline.contains(point)
+        } else {
+            self.centre.distance(point) <= self.halo_radius().max(12.0)
+        }
     }
 
     /// The node at the nearest place within `bounds` where its outline covers nothing that is `blocked`.

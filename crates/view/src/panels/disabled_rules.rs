@@ -76,7 +76,8 @@ pub fn disabled_rules_warning(system: &System) -> Option<String> {
     netsplit_sim::base::sort(&mut costs);
     costs.dedup();
     let bugs = if names.len() == 1 { "a deliberate bug" } else { "deliberate bugs" };
-    let named: Vec<String> = names.iter().map(|key| format!("“{}”", rule_name(key))).collect();
+    let named: Vec<String> =
+        names.iter().map(|key| format!("“{}”", system.rule_label(key).unwrap_or(rule_name(key)))).collect();
     (!named.is_empty()).then(|| {
         format!(
             "This run has {bugs} in {}: {}. The cluster may {}.",
@@ -99,7 +100,9 @@ mod tests {
 
     #[test]
     fn every_rule_has_a_plain_name() {
-        for key in System::NAMES.iter().filter_map(|name| System::named(name)).flat_map(|system| system.rules()) {
+        for key in
+            System::RELEASED_NAMES.iter().filter_map(|name| System::named(name)).flat_map(|system| system.rules())
+        {
             assert_ne!(rule_name(key), key);
         }
     }

@@ -7,7 +7,7 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{Endpoint, RecordId, SimTime};
 use netsplit_sim::sim::{Kind, Location, TraceRecord, World};
 
-use crate::family::run_view::view_of;
+use crate::family::run_view::details_of;
 use crate::panels::inspector::InspectTarget;
 use crate::stage::SeenBy;
 use crate::text::describe::{Describer, Vocabulary};
@@ -93,7 +93,7 @@ impl EventLog {
             let from = seen.saturating_sub(MAX_LOOKBACK);
             *self = Self { filter, revision: Some(revision), from, through: from, lines: VecDeque::new() };
         }
-        view_of(cluster).log_new_records(self, trace_index);
+        details_of(cluster).log_new_records(self, trace_index);
     }
 
     /// The lines, oldest first.

@@ -16,7 +16,7 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeId, OpId, RecordId, SimTime};
 use netsplit_sim::sim::World;
 
 use crate::family::protocol_view::ProtocolView;
-use crate::family::run_view::view_of;
+use crate::family::run_view::details_of;
 use crate::stage::SeenBy;
 use crate::trace::index::TraceIndex;
 pub(crate) use context::InspectContext;
@@ -115,8 +115,8 @@ pub fn inspect_as(
         // No participant can know the state of a link or of a message in flight.
         InspectTarget::Link(..) | InspectTarget::Message(_) => false,
     };
-    let mut page = is_known.then(|| view_of(cluster).inspect(trace_index, target, is_observer))??;
-    let terms = view_of(cluster).terms();
+    let mut page = is_known.then(|| details_of(cluster).inspect(trace_index, target, is_observer))??;
+    let terms = details_of(cluster).terms();
     page.title = terms.reword(&page.title);
     for row in page.sections.iter_mut().flat_map(|section| &mut section.rows) {
         row.name = terms.reword(&row.name);

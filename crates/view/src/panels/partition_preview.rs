@@ -51,6 +51,7 @@ pub fn preview(frame: &StageFrame, rules: &AvailabilityRule, sides: &[(NodeSet, 
         return vec!["Everyone is on one side, so every link works.".to_owned()];
     }
     match rules {
+        AvailabilityRule::Unknown => Vec::new(),
         AvailabilityRule::Majority => preview_by_majority(frame, sides, NodeSet::EMPTY, rules),
         AvailabilityRule::LonePrimary { primaries, .. } => preview_by_majority(frame, sides, *primaries, rules),
         AvailabilityRule::SingleWriter { node, required_replicas: copies } => {

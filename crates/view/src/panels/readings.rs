@@ -212,7 +212,8 @@ impl<'a> RunPrefix<'a> {
         let session = playback.session();
         let now = session.now();
         let planned = session.scenario().world.schedule.iter().filter(|(at, _)| *at <= now.time).map(|(_, it)| it);
-        let given = session.active_branch().commands().iter().filter(|(at, _)| *at <= now).map(|(_, it)| it);
+        let given =
+            session.active_branch().commands().iter().filter(|(at, _)| *at <= now).filter_map(|(_, it)| it.command());
         Self {
             cluster: session.cluster(),
             trace_index: playback.trace_index(),

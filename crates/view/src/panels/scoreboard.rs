@@ -133,7 +133,8 @@ impl Score {
             score.lost_writes.add(write.at, write.op, since);
         }
         score.has_uncounted_losses = matches!(&playback.session().scenario().system, System::Leaderless(it)
-            if it.breaks(Break::LastArrivalWins) || it.breaks(Break::RepairOverwrites));
+            if it.breaks(Break::LastArrivalWins) || it.breaks(Break::RepairOverwrites))
+            || playback.session().scenario().system.family().is_some();
         score.writes_at_risk = readings.writes_at_risk;
         score.verdict = match &readings.consistency.verdict {
             LinearizabilityResult::NoOperations => Verdict::NoRequests,

@@ -14,7 +14,7 @@ pub use display_time::{CaptionScheduler, TimedCaption};
 pub use routine::Routine;
 pub use transcript::transcript;
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_sim::base::{OpId, RecordId, SimTime};
 
 use crate::text::describe::Names;
@@ -162,13 +162,13 @@ pub fn for_event(trace_index: &TraceIndex, names: &Names<'_>, event: usize) -> O
 
 /// The caption of a violated invariant.
 #[must_use]
-pub fn for_violation(violations: &InvariantBroken) -> Caption {
+pub fn for_violation(violations: &InvariantViolation) -> Caption {
     wording::violation_caption(violations)
 }
 
 /// The captions of all key events and invariant violations, in time order.
 #[must_use]
-pub fn candidates(trace_index: &TraceIndex, names: &Names<'_>, violations: &[InvariantBroken]) -> Vec<Caption> {
+pub fn candidates(trace_index: &TraceIndex, names: &Names<'_>, violations: &[InvariantViolation]) -> Vec<Caption> {
     let events = (0..trace_index.key_events().len()).filter_map(|event| for_event(trace_index, names, event));
     let mut all: Vec<Caption> = events.chain(violations.iter().map(wording::violation_caption)).collect();
     netsplit_sim::base::sort_by_key(&mut all, |caption| caption.at);
@@ -181,7 +181,7 @@ pub fn candidates(trace_index: &TraceIndex, names: &Names<'_>, violations: &[Inv
 pub fn latest_at(
     trace_index: &TraceIndex,
     names: &Names<'_>,
-    violations: &[InvariantBroken],
+    violations: &[InvariantViolation],
     time: SimTime,
 ) -> Option<Caption> {
     let end = trace_index.key_events().partition_point(|event| event.when.at <= time);

@@ -32,7 +32,8 @@ pub fn divergence_notice(scenario: &Scenario, record: &RunRecord, left_out: usiz
 /// The protocol rule that the run depends on and that was corrected after it was recorded, if any.
 fn corrected_rule(scenario: &Scenario, record: &RunRecord) -> Option<&'static str> {
     let planned = scenario.world_config(record.seed).schedule;
-    let commands = || planned.iter().map(|(_, command)| command).chain(record.commands.iter().map(|(_, it)| it));
+    let commands =
+        || planned.iter().map(|(_, command)| command).chain(record.commands.iter().filter_map(|(_, it)| it.command()));
     let changes_members = commands()
         .any(|it| matches!(it, Command::Order { order, .. } if !matches!(order, AdminCommand::Transfer { .. })));
     let wipes = commands().any(|command| matches!(command, Command::Wipe(_)));
@@ -81,6 +82,7 @@ mod tests {
             stores: None,
             counter: None,
             story: Default::default(),
+            extras: Vec::new(),
         }
     }
 
@@ -89,7 +91,7 @@ mod tests {
             engine: engine.to_owned(),
             scenario: ScenarioRef::Named("mine".to_owned()),
             seed: 1,
-            commands: vec![(Moment::default(), command)],
+            commands: vec![(Moment::default(), command.into())],
             at: Moment::default(),
             applied: 1,
             hash: 0,

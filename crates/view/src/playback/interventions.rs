@@ -1,28 +1,35 @@
 //! Interventions during playback. Each changes the session and restarts the lookahead from there.
 
 use netsplit_protocols::clocked::node::Clocked;
+use netsplit_session::lesson::hands::HANDLING_TIME;
 use netsplit_session::session::{BranchId, Session, SessionError};
 use netsplit_sim::base::NodeId;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::{Action, Command};
 
 use super::Playback;
 
 impl Playback {
-    /// Applies a command at the cursor. In the past, that opens a branch.
+    /// Applies an action at the cursor. In the past, that opens a branch. If it delivers held messages while playback is
+    /// paused, their receivers get the time to handle them.
     ///
     /// # Errors
     /// When the command cannot be carried out; nothing has changed then.
-    pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
+    pub fn apply(&mut self, action: impl Into<Action>) -> Result<(), SessionError> {
+        let action = action.into();
         self.finish_step_down();
         let common = self.records_at_cursor();
         // To the simulator, a node that has stopped itself is still up, and a restart alone would do nothing.
-        if let Command::Restart(node) = *command
+        if let Action::Command(Command::Restart(node)) = action
             && has_stopped_itself(&self.session, node)
         {
             self.session.apply(&Command::Crash { node, keep_some: false })?;
         }
-        self.session.apply(command)?;
+        self.session.apply(&action)?;
         self.lookahead.fork(&self.session, common);
+        if !self.is_playing && matches!(&action, Action::Extra(extra) if extra.delivers()) {
+            self.session.advance(self.session.now().time + HANDLING_TIME);
+            self.lookahead.catch_up_with(&self.session);
+        }
 
         self.restart_pace();
         // While playback is paused, caption the command at once: no time passes in which a queued caption could get its turn.

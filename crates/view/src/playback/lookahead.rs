@@ -1,7 +1,7 @@
 //! The lookahead: a copy of the run that is simulated beyond the cursor, with its trace indexed and its invariants
 //! checked. An intervention discards everything after that point.
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_protocols::Invariants;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, Session, start_world};
@@ -109,8 +109,8 @@ impl Lookahead {
     }
 
     /// The invariant violations found so far, including those beyond the playback position.
-    pub(super) fn violations(&self) -> &[InvariantBroken] {
-        self.monitor.as_ref().map_or(&[], |monitor| monitor.invariants.broken())
+    pub(super) fn violations(&self) -> impl Iterator<Item = InvariantViolation> {
+        self.monitor.iter().flat_map(|monitor| monitor.invariants.violations())
     }
 
     /// Replays the run up to a moment. When checking invariants, it goes event by event and stops after `events`

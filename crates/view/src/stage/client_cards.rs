@@ -21,7 +21,7 @@ use crate::stage::client_hue;
 use netsplit_session::lesson::ScriptAction;
 use netsplit_sim::base::{ClientId, NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{LockOp, Update, Value};
-use netsplit_sim::sim::{Command, Outcome};
+use netsplit_sim::sim::{Action, Command, Outcome};
 
 use crate::panels::scoreboard::NOTICEABLE_WAIT;
 use crate::playback::Playback;
@@ -142,7 +142,9 @@ impl ClientCardContent {
 #[must_use]
 pub fn only_request(script: &[ScriptAction], client: ClientId) -> Option<Update> {
     let mut own = script.iter().filter_map(|action| match action {
-        ScriptAction::Do(Command::Invoke { client: by, operation, .. }) if *by == client => Some(&operation.update),
+        ScriptAction::Do(Action::Command(Command::Invoke { client: by, operation, .. })) if *by == client => {
+            Some(&operation.update)
+        }
         _ => None,
     });
     own.next().filter(|_| own.next().is_none()).cloned()
@@ -270,7 +272,8 @@ impl CardBuilder<'_> {
         };
         let commands = playback.session().active_branch().commands();
         let is_by_user = commands.iter().any(|(moment, command)| {
-            moment.time == latest.invoked_at && matches!(command, Command::Invoke { client: by, .. } if *by == client)
+            moment.time == latest.invoked_at
+                && matches!(command.command(), Some(Command::Invoke { client: by, .. }) if *by == client)
         });
         let is_after =
             is_by_user && latest.op != lost.op && !lost_writes_since(playback, latest.record).contains(&lost.op);

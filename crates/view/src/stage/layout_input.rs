@@ -7,7 +7,9 @@ pub use side_changes::SideChanges;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, NodeSet, RecordId};
 use netsplit_sim::sim::Contact;
 
-use crate::layout::{ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index};
+use crate::layout::{
+    CardSize, ClientAnchor, Layout, LinkShape, MapSites, Point, StageContents, StageSize, nearest_node_index,
+};
 use crate::stage::marks::role_pills;
 use crate::stage::{LinkState, StageFrame, map};
 use crate::trace::index::TraceIndex;
@@ -37,6 +39,8 @@ pub struct LayoutInput {
     is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom.
     has_slim_cards: bool,
+    /// The sizes of the nodes' cards; empty if they are discs.
+    node_cards: Vec<(NodeId, CardSize)>,
 }
 
 impl LayoutInput {
@@ -53,7 +57,9 @@ impl LayoutInput {
             let shape = match link.state {
                 LinkState::Cut => LinkShape::Cut,
                 LinkState::Slow => LinkShape::Sagging,
-                LinkState::Up | LinkState::OneWay | LinkState::Flapping | LinkState::Lossy => return None,
+                LinkState::Up | LinkState::OneWay | LinkState::Flapping | LinkState::Lossy | LinkState::Holding => {
+                    return None;
+                }
             };
             Some((link.from.node()?, link.to.node()?, shape))
         });
@@ -84,6 +90,12 @@ impl LayoutInput {
             has_counter: frame.has_counter,
             is_mirrored: frame.clients.iter().zip(MIRRORED_NAMES).any(|(client, name)| client.name == name),
             has_slim_cards: false,
+            node_cards: frame
+                .diagram
+                .iter()
+                .flat_map(|it| &it.cards)
+                .map(|card| (card.node, CardSize::of(&card.body)))
+                .collect(),
         }
     }
 
@@ -130,6 +142,7 @@ impl LayoutInput {
             has_counter: false,
             is_mirrored: false,
             has_slim_cards: false,
+            node_cards: Vec::new(),
             nodes,
             groups,
         }
@@ -170,6 +183,7 @@ impl LayoutInput {
             has_counter: self.has_counter,
             is_mirrored: self.is_mirrored,
             has_slim_cards: self.has_slim_cards,
+            node_cards: &self.node_cards,
         };
         Layout::new(size, &contents)
     }

@@ -47,6 +47,10 @@ pub enum Mark {
     /// An acknowledgement in flight.
     Ack,
     CutLink,
+    /// A link that holds its messages.
+    HoldingLink,
+    /// A value in this colour that isn't committed.
+    OpenValue(Hue),
     /// The cross where a message was dropped.
     Dropped,
     /// The line that a healed partition leaves.
@@ -64,7 +68,7 @@ pub enum Mark {
 }
 
 /// A mark and what it means.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LegendEntry {
     pub mark: Mark,
     pub text: String,
@@ -133,9 +137,18 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
 /// message are `also_drawn`.
 #[must_use]
 pub fn legend_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Vec<LegendEntry> {
-    if frame.has_counter {
-        return counter_entries(frame, system);
+    if let Some(diagram) = &frame.diagram {
+        return diagram.legend.clone();
     }
+    let holding = frame.links.iter().any(|link| link.state == LinkState::Holding);
+    let holding = holding.then(|| LegendEntry { mark: Mark::HoldingLink, text: "Holds its messages".to_owned() });
+    let others =
+        if frame.has_counter { counter_entries(frame, system) } else { other_entries(frame, system, also_drawn) };
+    holding.into_iter().chain(others).collect()
+}
+
+/// The entries for a run without a shared counter.
+fn other_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Vec<LegendEntry> {
     let (mechanisms, mut entries) = (&frame.mechanisms, Vec::new());
     let mut add = |mark: Mark, is_there: bool, text: &str| {
         entries.extend(is_there.then(|| LegendEntry { mark, text: frame.terms.reword(text) }));

@@ -49,6 +49,8 @@ pub enum LinkState {
     Lossy,
     /// Messages take longer than usual.
     Slow,
+    /// It holds its messages in at least one direction, for the user to deliver.
+    Holding,
 }
 
 /// What is said of a link in a node's or client's view, in place of its state.
@@ -72,6 +74,7 @@ impl LinkState {
             Self::Flapping => "flapping",
             Self::Lossy => "lossy",
             Self::Slow => "slow",
+            Self::Holding => "holding messages",
         }
     }
 
@@ -85,6 +88,7 @@ impl LinkState {
             Self::Flapping => "link flapping",
             Self::Lossy => "link lossy",
             Self::Slow => "link slow",
+            Self::Holding => "link holding",
         }
     }
 }
@@ -102,7 +106,8 @@ pub(super) fn link_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: O
         let places = map.and_then(|map| map.site(*from).zip(map.site(*to)));
         let far = places
             .map(|(from, to)| LinkSettings { delay: one_way_delay(round_trip_between(from, to)), ..usual.clone() });
-        let mut link = link_frame((*from, *to), there, back, far.as_ref().unwrap_or(usual), seen_by);
+        let is_holding = world.held_links().iter().any(|held| [(*from, *to), (*to, *from)].contains(held));
+        let mut link = link_frame((*from, *to), [there, back], is_holding, far.as_ref().unwrap_or(usual), seen_by);
         if let Some(length) = map.and_then(|map| map.round_trips.between(*from, *to)) {
             link.accessible_name += &format!(", {} there and back", format_whole_ms(length));
             link.round_trip = Some(format_whole_ms(length));
@@ -115,14 +120,18 @@ pub(super) fn link_frames<P: Protocol>(world: &World<P>, seen_by: SeenBy, map: O
 /// The display state of a link, given its two directions and the settings that count as normal.
 fn link_frame(
     (from, to): (Endpoint, Endpoint),
-    there: &Link,
-    back: &Link,
+    [there, back]: [&Link; 2],
+    is_holding: bool,
     usual: &LinkSettings,
     seen_by: SeenBy,
 ) -> LinkFrame {
     let is_hidden = seen_by != SeenBy::Observer;
     let passes = |link: &Link| link.health() == LinkHealth::Up || is_hidden;
-    let state = if is_hidden { LinkState::Up } else { classify_link(there, back, usual) };
+    let state = match classify_link(there, back, usual) {
+        _ if is_hidden => LinkState::Up,
+        LinkState::Up | LinkState::Slow | LinkState::Lossy if is_holding => LinkState::Holding,
+        state => state,
+    };
     let delay = format_delay(&there.settings().delay);
     let loss = if is_hidden { 0 } else { there.settings().loss_ppm.max(back.settings().loss_ppm) };
     let mut name = format!("Link {from}–{to}, {}", if is_hidden { UNKNOWN } else { state.label() });

@@ -3,6 +3,7 @@
 
 mod labels;
 
+pub(crate) use labels::label;
 pub use labels::{LabelTone, MessageLabel};
 
 use netsplit_session::session::AnyFlight;
@@ -132,7 +133,7 @@ impl MessageAnimations {
         let is_deliberate = |op: OpId| trace_index.operation(op).is_some_and(|op_span| op_span.is_scheduled);
         let dropped =
             traffic.dropped.iter().rfind(|it| it.carried_write.is_some_and(is_deliberate)).map(|it| it.message);
-        traffic.labels = flying.chain(dropped).filter_map(|message| labels::label(playback, message)).collect();
+        traffic.labels = flying.chain(dropped).filter_map(|message| label(playback, message)).collect();
         traffic
     }
 

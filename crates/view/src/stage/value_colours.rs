@@ -26,7 +26,8 @@ const PROPAGATION_TIME: SimDuration = SimDuration::from_millis(250);
 const CONFLICT_HUES: [Hue; 3] = [Hue::First, Hue::Second, Hue::Third];
 
 /// The colour of a client's writes where nothing else decides it.
-pub(crate) fn client_hue(client: ClientId) -> Hue {
+#[must_use]
+pub fn client_hue(client: ClientId) -> Hue {
     CONFLICT_HUES.get(client.slot()).copied().unwrap_or(Hue::Overflow)
 }
 

@@ -1,5 +1,6 @@
 //! Fills each node's disc with its value for the key on display.
 
+use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::session::AnyWorld;
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Element, Key, Value};
@@ -92,6 +93,21 @@ pub(super) fn show_values(frame: &mut StageFrame, playback: &Playback, seen_by: 
     }
     if is_text {
         frame.texts = super::text_on_sheet::text_versions(frame, cluster, &key);
+    }
+}
+
+/// The same for a family that reports its nodes' values and their colours itself.
+pub(super) fn show_reported_values(frame: &mut StageFrame, playback: &Playback, seen_by: SeenBy) {
+    let key = displayed_key(playback).unwrap_or_else(|| manual_key(playback.session().scenario()));
+    let view = view_of(playback.session().cluster());
+    for node in frame.nodes.iter_mut().filter(|node| !node.is_hidden) {
+        let Some(held) = view.disc(node.id, &key, seen_by == SeenBy::Observer) else { continue };
+        let (hue, values) = (held.client.map(client_hue).unwrap_or_default(), vec![held.value]);
+        let content = DiscLayout::new(&[&values], &frame.write_colours, (&key, &[])).content(&values, &|_| hue);
+        node.disc = DiscContent { hue, is_committed: held.is_committed, ..content };
+        if frame.diagram.is_none() {
+            node.accessible_name += &format!(", {key} = {}", values[0]);
+        }
     }
 }
 

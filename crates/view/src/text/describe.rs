@@ -10,8 +10,8 @@ mod names_and_numbers;
 mod operations;
 
 pub use crate::family::raft::words as raft;
-pub use command::describe_command;
 pub(crate) use command::describe_past_command;
+pub use command::{describe_command, describe_intervention};
 pub use names_and_numbers::{
     Names, format_distribution, format_duration, format_percent, format_tenths, format_time, list, possessive,
 };
@@ -29,7 +29,7 @@ use netsplit_sim::base::{ClientId, Endpoint, NodeSet, OpId, RecordId, TimerId, W
 use netsplit_sim::protocol::{Operation, Protocol};
 use netsplit_sim::sim::{AttemptEnd, DropReason, Kind, Outcome, Trace, TraceRecord, WorldConfig};
 
-use crate::family::run_view::view_of;
+use crate::family::run_view::details_of;
 
 /// A value that can be described in words.
 pub trait Describe {
@@ -53,7 +53,7 @@ pub trait Vocabulary: Protocol<Message: Describe, Note: Describe> {
 /// Describes one record of a cluster's trace in one line. `None` if the trace does not reach that far.
 #[must_use]
 pub fn describe_record(cluster: &dyn AnyWorld, record: RecordId) -> Option<String> {
-    view_of(cluster).describe_record(record)
+    details_of(cluster).describe_record(record)
 }
 
 /// Turns the trace records of one run into lines of plain English.

@@ -47,6 +47,7 @@ use std::sync::Arc;
 use netsplit_protocols::leaderless::node::Versions;
 use netsplit_session::session::AnyWorld;
 
+use crate::family::ValueChange;
 use crate::family::run_view::view_of;
 use indexer::Indexer;
 use logs::LogModel;
@@ -80,6 +81,7 @@ pub struct TraceIndex {
     /// Earlier positions that `truncate` can rewind to.
     checkpoints: Vec<IndexPosition>,
     halted_at: Option<SimTime>,
+    value_changes: Option<Vec<ValueChange>>,
 }
 
 /// A position in the trace, with the state that the indexer needs to resume from there.
@@ -149,6 +151,7 @@ impl TraceIndex {
         // A halt at the memory limit has no record. The index may also be ahead of this world.
         if self.position.records == trace.len() {
             self.halted_at = world.halted().map(|_| world.now().time);
+            self.value_changes = P::value_changes(world);
         }
     }
 
@@ -470,6 +473,11 @@ impl TraceIndex {
         let passes = |from: NodeId, to: NodeId| !cut.contains(&(from.into(), to.into()));
         let started = nodes - self.added_nodes().iter().filter(|it| it.record > record).count() as u8;
         sides(all, self.voters_at(record), NodeSet::first(started).difference(idle), passes)
+    }
+
+    /// See [`Indexable::value_changes`].
+    pub(crate) fn value_changes(&self) -> Option<&[ValueChange]> {
+        self.value_changes.as_deref()
     }
 
     /// When the run halted, if it did.

@@ -8,7 +8,7 @@ use netsplit_session::lesson::{StepKeyword, StepKind, Tool, WaitUntil};
 use netsplit_session::session::walk::{self, EntryPoint, LessonCursor, StepProgress};
 use netsplit_session::session::{BranchId, Session};
 use netsplit_sim::base::SimTime;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::{Action, Command};
 
 use super::compute::{EVENTS_PER_CHECK, StepRequest};
 use super::state::{LessonPlayer, StepPhase};
@@ -218,7 +218,7 @@ impl LessonPlayer {
         });
         let Some((limit, (until, since))) = limit.zip(self.goal()) else { return };
         let last = run.applied().checked_sub(1).and_then(|last| run.active_branch().commands().get(last));
-        let has_asked = matches!(last, Some((_, Command::Invoke { .. })));
+        let has_asked = matches!(last, Some((_, Action::Command(Command::Invoke { .. }))));
         run.forget_ahead();
         let limit = run.now().time.since(since.moment.time) + limit;
         let until = WaitUntil { limit, ..until };

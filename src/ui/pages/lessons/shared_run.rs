@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::hands::permits;
 use netsplit_session::lesson::{Scenario, StepKeyword, StepKind};
 use netsplit_session::session::Session;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 
 use super::compute::StepRequest;
 use super::state::{LessonPlayer, StepPhase};
@@ -69,7 +69,7 @@ impl LessonPlayer {
 
     /// Whether a run has the step's own commands, and besides these only some that the step's tools can send.
     fn fits_step(self, run: &Session) -> bool {
-        let own: Vec<Command> = self.runs.with_value(|keep| {
+        let own: Vec<Action> = self.runs.with_value(|keep| {
             let place = keep.start.as_ref();
             place.map_or_else(Vec::new, |place| commands(place.shown()))
         });
@@ -80,13 +80,13 @@ impl LessonPlayer {
         is_same_system
             && self.with_step(self.current_step.get_untracked(), |step| {
                 let is_free = matches!(step.kind, StepKind::Explore);
-                let may = |command: &Command| is_free || own.contains(command) || permits(&step.allow, command);
+                let may = |command: &Action| is_free || own.contains(command) || permits(&step.allow, command);
                 commands(run).iter().all(may)
             })
     }
 }
 
 /// The commands of a run's active branch, without their times.
-fn commands(run: &Session) -> Vec<Command> {
+fn commands(run: &Session) -> Vec<Action> {
     run.active_branch().commands().iter().map(|(_, command)| command.clone()).collect()
 }

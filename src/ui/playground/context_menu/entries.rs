@@ -8,7 +8,7 @@ use netsplit_guide::setup::Change;
 use netsplit_session::lesson::{Tool, one_way_delay, regions, round_trip_between};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Level, Update};
-use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
+use netsplit_sim::sim::{Action, Command, Extra, LinkPatch, LinkSpec};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::network_edits::{flap_link, is_broken};
 use netsplit_view::stage::nodes::slow_command;
@@ -74,8 +74,9 @@ fn entry(label: &str, action: impl Fn() + Send + Sync + 'static) -> MenuEntry {
 }
 
 /// A menu entry that sends a command.
-fn command_entry(run_state: RunState, label: &str, command: Command) -> MenuEntry {
-    entry(label, move || run_state.apply(&command))
+fn command_entry(run_state: RunState, label: &str, action: impl Into<Action>) -> MenuEntry {
+    let action = action.into();
+    entry(label, move || run_state.apply(&action))
 }
 
 /// A menu entry that opens another menu.
@@ -343,6 +344,7 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
     }
     vec![
         ("", vec![cut, flap, one_way(from, to), one_way(to, from)]),
+        ("Deliver by hand", holding_entries(run_state, from, to)),
         (
             "Degrade",
             vec![
@@ -358,4 +360,21 @@ fn link_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Groups {
         ),
         ("View", view),
     ]
+}
+
+/// The entries that make a link, or all links, hold their messages or stop doing so.
+fn holding_entries(run_state: RunState, from: Endpoint, to: Endpoint) -> Vec<MenuEntry> {
+    let (frame, link) = (run_state.frame.get_untracked(), LinkSpec::both(from, to));
+    let is_held = frame.held_links.iter().any(|held| [(from, to), (to, from)].contains(held));
+    let own = command_entry(
+        run_state,
+        if is_held { "Stop holding" } else { "Hold messages" },
+        Extra::Hold { link, on: !is_held },
+    );
+    let all = command_entry(
+        run_state,
+        if is_held { "Stop on all links" } else { "Hold on all links" },
+        Extra::HoldAll(!is_held),
+    );
+    vec![own, all]
 }

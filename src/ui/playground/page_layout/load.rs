@@ -59,20 +59,35 @@ pub(crate) enum LoadState {
 #[derive(Clone)]
 pub(crate) struct FetchedLesson(pub(crate) Result<(Arc<Lesson>, usize), String>);
 
+/// What the page was opened for.
+pub(crate) struct Request {
+    query: Query,
+    /// The cluster in the history entry, on a reload or a return.
+    saved: Option<SavedView>,
+    lesson: Option<FetchedLesson>,
+    linked: SharedRun,
+}
+
+/// What has been loaded, and whether it was restored from the history entry.
+pub(crate) type Loaded = (Result<LoadState, String>, bool);
+
 /// Starts loading what the URL asks for.
 pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
-    let loaded = RwSignal::new(LoadState::Waiting);
-    let (lesson, linked) = (use_context::<FetchedLesson>(), SharedRun::new_local(None));
-    let (query, mount) = (query.clone(), use_deferred_mount());
+    let (loaded, mount) = (RwSignal::new(LoadState::Waiting), use_deferred_mount());
     // Lessons and interviews keep their own progress.
     let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview();
+    let saved = saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit());
+    let request = Request { query: query.clone(), saved, lesson: use_context(), linked: SharedRun::new_local(None) };
     let owner = Owner::current();
     spawn_local(async move {
-        let was_restored = match saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit()) {
-            Some(saved) => restore(run_state, saved).await.is_ok(),
-            None => false,
+        let (came, was_restored) = if request.query == Query::default() && request.saved.is_none() {
+            (load_home(run_state).await, false)
+        } else {
+            match run_state.later.fetch().await {
+                Ok(code) => (code.load_address)(run_state, request).await,
+                Err(reason) => (Err(reason.to_owned()), request.saved.is_some()),
+            }
         };
-        let came = if was_restored { Ok(LoadState::Scenario) } else { load(run_state, &query, lesson, linked).await };
         if let Some(owner) = owner.filter(|_| is_saved) {
             owner.with(|| {
                 saved_cluster::keep_saved(run_state, was_restored);
@@ -86,6 +101,25 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
         }
     });
     loaded
+}
+
+/// Loads the first screen, which is all that the first module can show.
+async fn load_home(run_state: RunState) -> Result<LoadState, String> {
+    let scenario = catalogue::fetch_scenario(HOME_SCENARIO).await.map_err(|error| error.to_string())?;
+    let session = Session::new(&scenario, scenario.seed).map_err(|error| error.to_string())?;
+    run_state.load(session, ScenarioRef::Named(HOME_SCENARIO.to_owned()));
+    story::start_first_minute(run_state, true);
+    Ok(LoadState::Scenario)
+}
+
+/// Restores the saved cluster, or else loads what the URL asks for.
+pub(crate) async fn load_address(run_state: RunState, Request { query, saved, lesson, linked }: Request) -> Loaded {
+    if let Some(saved) = saved
+        && restore(run_state, saved).await.is_ok()
+    {
+        return (Ok(LoadState::Scenario), true);
+    }
+    (load(run_state, &query, lesson, linked).await, false)
 }
 
 /// Loads the lesson, interview, shared run or scenario that the URL asks for. A shared run within a lesson is put in
@@ -363,12 +397,17 @@ fn listen_for_history(run_state: RunState) {
         // The run on the stage belongs to the entry that was left, and must not overwrite this one.
         run_state.is_saved.set_value(false);
         let Some(saved) = saved_cluster::read() else { return };
-        spawn_local(async move {
-            if let Err(error) = restore(run_state, saved).await {
-                run_state.notice.set(Some(format!("That run can’t be opened: {error}")));
-            }
-            run_state.is_saved.set_value(true);
-        });
+        run_state.when_loaded(move |code| (code.restore_entry)(run_state, saved));
+    });
+}
+
+/// Shows the cluster of the history entry that the user has gone to, and keeps it saved there.
+pub(crate) fn restore_entry(run_state: RunState, saved: SavedView) {
+    spawn_local(async move {
+        if let Err(error) = restore(run_state, saved).await {
+            run_state.notice.set(Some(format!("That run can’t be opened: {error}")));
+        }
+        run_state.is_saved.set_value(true);
     });
 }
 

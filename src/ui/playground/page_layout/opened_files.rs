@@ -70,12 +70,16 @@ impl SavedRuns {
     /// Opens a file that is dropped anywhere on the page.
     pub(super) fn listen_for_drops(self, run_state: RunState) {
         dropped_files::listen(move |file| {
-            spawn_local(async move {
-                match self.open_file(run_state, file).await {
-                    Ok(()) => run_state.dialog.set(None),
-                    Err(reason) => run_state.notice.set(Some(reason)),
-                }
-            });
+            run_state.when_loaded(move |code| (code.open_dropped_file)(self, run_state, file))
+        });
+    }
+
+    pub(crate) fn open_dropped(self, run_state: RunState, file: File) {
+        spawn_local(async move {
+            match self.open_file(run_state, file).await {
+                Ok(()) => run_state.dialog.set(None),
+                Err(reason) => run_state.notice.set(Some(reason)),
+            }
         });
     }
 }

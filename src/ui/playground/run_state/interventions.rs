@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::hands::permits;
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 use netsplit_view::playback::Playback;
 
 use super::{ComparisonRun, RunState};
@@ -33,17 +33,21 @@ impl RunState {
         })
     }
 
-    /// Applies a command, to the comparison run too where appropriate. An error is shown as a notice.
-    pub(crate) fn apply(self, command: &Command) {
+    /// Applies a command or another action, to the comparison run too where appropriate. An error is shown as a notice.
+    pub(crate) fn apply(self, action: impl Into<Action>) {
+        self.apply_action(&action.into());
+    }
+
+    fn apply_action(self, action: &Action) {
         // One notice serves both runs.
         let main = self.main();
         if let Some(tools) = self.guided.allowed_tools.get_untracked()
-            && !permits(&tools, command)
+            && !permits(&tools, action)
         {
             main.notice.set(Some("This step does not allow that".to_owned()));
             return;
         }
-        if let Some(Err(error)) = self.update(|playback| playback.apply(command)) {
+        if let Some(Err(error)) = self.update(|playback| playback.apply(action)) {
             main.notice.set(Some(format!("That cannot be done: {error}")));
             return;
         }
@@ -51,11 +55,7 @@ impl RunState {
         main.redo_participants.update_value(Vec::clear);
         self.recent_move.set(None);
         let is_for_both = |comparison: &ComparisonRun| {
-            if comparison.is_second_store() {
-                !command.is_store_request()
-            } else {
-                main.applies_to_both.get_untracked()
-            }
+            if comparison.is_second_store() { !action.is_store_request() } else { main.applies_to_both.get_untracked() }
         };
         let Some(comparison) = self.editable_comparison().filter(is_for_both) else { return };
         let (other, given) = if self.id_prefix.is_empty() {
@@ -63,7 +63,7 @@ impl RunState {
         } else {
             (main, comparison.main_label)
         };
-        if let Some(Err(error)) = other.update(|playback| playback.apply(command)) {
+        if let Some(Err(error)) = other.update(|playback| playback.apply(action)) {
             let scenario = other.scenario();
             let now = scenario.and_then(|it| it.system.class(it.world.nodes));
             let name = run_label(given, now);
@@ -88,7 +88,7 @@ impl RunState {
         // While paused, several interventions share one simulated time. The last one is then in the run with more commands.
         let done = |run_state: RunState| run_state.with_playback(|playback| playback.session().applied());
         let when =
-            |last: &Option<(SimTime, Command)>, run_state| (last.as_ref().map(|(time, _)| *time), done(run_state));
+            |last: &Option<(SimTime, Action)>, run_state| (last.as_ref().map(|(time, _)| *time), done(run_state));
         let is_shared = own == beside;
         let is_beside = when(&beside, comparison.run_state) > when(&own, main);
         let took = AffectedRuns { main: is_shared || !is_beside, comparison: is_shared || is_beside };
@@ -120,7 +120,7 @@ impl RunState {
 }
 
 /// The last command that was applied, with its time.
-fn last_command(session: &Session) -> Option<(SimTime, Command)> {
+fn last_command(session: &Session) -> Option<(SimTime, Action)> {
     let last = session.applied().checked_sub(1)?;
     session.active_branch().commands().get(last).map(|(moment, command)| (moment.time, command.clone()))
 }

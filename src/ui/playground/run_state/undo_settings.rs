@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_guide::story::StoryProgress;
 use netsplit_session::session::{BranchId, ParkedSession, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, NodeId};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 
 use super::RunState;
 use crate::ui::playground::story::restore_story;
@@ -27,7 +27,7 @@ type RunStack = StoredValue<Vec<ReplacedRun>, LocalStorage>;
 
 /// The user's interventions in a run at one moment, to detect later whether any were added.
 struct CommandSnapshot {
-    commands: Vec<(Moment, Command)>,
+    commands: Vec<(Moment, Action)>,
     /// How many of them were applied at the cursor. A new intervention there, once undone, leaves just these.
     applied: usize,
     /// The branch that redo would have returned to.

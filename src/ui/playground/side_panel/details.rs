@@ -16,7 +16,7 @@ use crate::ui::kit::time_slice;
 use crate::ui::playground::run_state::{RunState, Selected};
 use crate::ui::playground::side_panel::readings::{Meters, MetricsPair, track_metrics};
 pub(crate) use side_panel::{LessonDetails, PlaygroundPanel};
-pub(crate) use tabs::{DetailsPanel, log_tab, settings_tab};
+pub(crate) use tabs::{DetailsPanel, inspector_tab, log_tab, settings_tab};
 
 /// What the side panel can show below its tabs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -93,7 +93,8 @@ pub(crate) fn provide_details(run_state: RunState) -> DetailsState {
             details.tab.set(DetailsTab::Setup);
         }
         // Only the other tabs show invariants, so the first screen doesn't pay for them. Each new run starts without.
-        if tab != DetailsTab::Setup && mount.is_mounted() && run_state.tracked_scenario().is_some() {
+        let can_watch = || mount.is_mounted() && run_state.later.code().is_some();
+        if tab != DetailsTab::Setup && can_watch() && run_state.tracked_scenario().is_some() {
             run_state.watch_invariants();
         }
     });

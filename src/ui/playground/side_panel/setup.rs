@@ -6,9 +6,8 @@ mod protocol_menu;
 mod widgets;
 
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use netsplit_guide::setup::{BrokenAssumption, describe_counter, only_adds};
-use netsplit_guide::setup::{Change, Mode, Setup, prepare_change, was_rejected_by_follower};
+use netsplit_guide::setup::{Change, Controls, Mode, Setup, prepare_change, was_rejected_by_follower};
 use netsplit_session::lesson::Scenario;
 use netsplit_view::stage::nodes::SERVICE_TIME;
 
@@ -24,11 +23,11 @@ const REMEMBERED_SCENARIOS: usize = 32;
 
 /// Replays the run with a change. Undo takes it back.
 pub(crate) fn change_setup(run_state: RunState, change: Change) {
-    spawn_local(change_setup_now(run_state, change));
+    run_state.when_loaded(move |code| (code.change_setup)(run_state, change));
 }
 
 /// Replays the run with a change, and returns once the new run is shown.
-async fn change_setup_now(run_state: RunState, change: Change) {
+pub(crate) async fn change_setup_now(run_state: RunState, change: Change) {
     let run_state = run_state.main();
     let earlier = run_state.scenarios_by_class;
     let prepared = run_state.with_playback(|playback| {
@@ -113,7 +112,7 @@ pub(crate) fn SetupTab() -> impl IntoView {
         let setup = current_setup(run_state)?;
         let counter = counter.get().filter(|_| setup.mode != Some(Mode::Pacelc));
         Some(view! {
-            <div class="setup-row nodes">
+            <div class="setup-row nodes" hidden={setup.controls == Controls::None}>
                 "Nodes" {stepper(run_state, ["More nodes", "Fewer nodes"], setup.nodes, Scenario::NODES_MAX, &Change::Nodes)}
             </div>
             {controls::render(run_state, setup, &offers.read())}

@@ -9,7 +9,7 @@ use netsplit_view::layout::{Layout, Point, Rect};
 use netsplit_view::stage::messages_in_flight::{
     DroppedMessage, FlyingMessage, LabelTone, MessageAnimations, MessageLabel,
 };
-use netsplit_view::stage::{Hue, WriteColours, message_under_pointer};
+use netsplit_view::stage::{Hue, WriteColours, client_hue, message_under_pointer};
 use web_sys::CanvasRenderingContext2d;
 
 use super::layout_state::LayoutState;
@@ -117,6 +117,10 @@ impl Painter<'_> {
         match tone {
             LabelTone::Write(op) => {
                 let (fill, ink) = palette.hue(self.colours.hue_of(op));
+                (fill, ink)
+            }
+            LabelTone::Client(client) => {
+                let (fill, ink) = palette.hue(client_hue(client));
                 (fill, ink)
             }
             LabelTone::Ack | LabelTone::Vote => (&palette.promised, &palette.card),

@@ -38,6 +38,8 @@ struct NodeLook {
     siblings: Option<[(f32, DiscLine); 2]>,
     /// Whether a role pill would hide selection brackets at the top of the disc.
     has_pill: bool,
+    /// Its width and height, if it is a card. `node_cards` draws those.
+    card: Option<(f32, f32)>,
 }
 
 /// Draws one node as a focusable button.
@@ -48,6 +50,7 @@ fn Node(id: NodeId) -> impl IntoView {
     let look = Memo::new(move |_| look_of(run_state, placing, gestures, id).unwrap_or_default());
     // Values change far more often than anything else, so a new one only replaces the text.
     let outline = Memo::new(move |_| look.with(|it| (it.radius, it.halo_radius, it.has_pill, it.disc.merged_hues)));
+    let card = Memo::new(move |_| look.read().card);
     let halves = Memo::new(move |_| {
         look.with(|it| Some((it.siblings.as_ref()?.each_ref().map(|half| half.1.item.hue), it.radius)))
     });
@@ -69,7 +72,7 @@ fn Node(id: NodeId) -> impl IntoView {
                 on:focus=move |_| gestures.focus(Selected::Node(id))
                 on:click=move |event| gestures.click(Selected::Node(id), &event)
             >
-                {move || shapes(outline.get())}
+                {move || card.get().map_or_else(|| shapes(outline.get()).into_any(), card_shapes)}
                 {move || halves.get().map(|(hues, radius)| split_disc(hues, radius))}
             </g>
             // Visible text is outside of the button, which has an accessible name of its own.
@@ -123,6 +126,7 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
         radius: place.radius,
         halo_radius: place.halo_radius(),
         shows_name: !layout.is_small(),
+        card: place.is_card.then_some((place.outline.width, place.outline.height)),
         has_pill: layout.role(id).is_some_and(|pill| pill.rect.width > place.radius),
     })
 }
@@ -150,6 +154,15 @@ fn shapes((radius, halo, has_pill, merged_hues): (f32, f32, bool, Option<(Hue, H
         {halves.map(half).collect_view()}
         {path("selection".to_owned(), brackets.concat())}
     }
+}
+
+/// What can be pressed of a card, and its focus ring.
+fn card_shapes((width, height): (f32, f32)) -> AnyView {
+    let shape = |(class, margin): (&str, f32)| {
+        let (x, y) = (width / 2.0 + margin, height / 2.0 + margin);
+        path(class.to_owned(), format!("M-{x} -{y}H{x}V{y}H-{x}Z"))
+    };
+    [("hit", 0.0), ("ring", 5.0), ("ring-gap", 2.5)].into_iter().map(shape).collect_view().into_any()
 }
 
 /// A disc that is widened into two halves, one in the colour of each sibling.
@@ -189,6 +202,9 @@ fn text_view(lines: Memo<Vec<Line>>, at: usize) -> impl IntoView {
 /// small for its value shows only its name.
 fn texts(id: NodeId, look: &NodeLook) -> Vec<Line> {
     let NodeLook { radius, shows_name, .. } = *look;
+    if look.card.is_some() {
+        return Vec::new();
+    }
     if let Some(halves) = look.siblings.clone() {
         let value = |(x, DiscLine { item, size, baseline, .. })| {
             (format!("value {}", item.hue.class()), item.text, size, baseline, None, x)

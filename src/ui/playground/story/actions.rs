@@ -4,6 +4,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::story::{Audience, HOME_SCENARIO, StoryAction, StoryPanel, first_minute, heal_commands};
 use netsplit_sim::protocol::Update;
+use netsplit_sim::sim::Extra;
 use netsplit_view::panels::partition_preview::suggested_sides;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::{SeenBy, StageFrame};
@@ -24,7 +25,12 @@ const SKIPPED_FRAME_US: u64 = 100_000;
 pub(crate) fn perform(run_state: RunState, action: StoryAction) {
     match action {
         StoryAction::Partition => partition_cluster(run_state),
-        StoryAction::ReplayAsAvailable => rerun_as_available(run_state),
+        StoryAction::ReplayAsAvailable => run_state.when_loaded(move |code| (code.rerun_as_available)(run_state)),
+        StoryAction::DeliverAll => run_state.apply(Extra::DeliverAll),
+        StoryAction::StopHolding => {
+            run_state.apply(Extra::HoldAll(false));
+            resume(run_state);
+        }
         StoryAction::Heal | StoryAction::HealAll => heal_cluster(run_state),
         StoryAction::NextMessage => run_state.update(Playback::step_to_next_message).unwrap_or_default(),
         StoryAction::Continue => resume(run_state),
@@ -90,7 +96,7 @@ fn heal_cluster(run_state: RunState) {
 }
 
 /// Replays the same partition under AP.
-fn rerun_as_available(run_state: RunState) {
+pub(crate) fn rerun_as_available(run_state: RunState) {
     let earlier = run_state.scenarios_by_class;
     let prepared =
         run_state.with_playback(|playback| first_minute::replay_as_available(playback, &earlier.get_value()));

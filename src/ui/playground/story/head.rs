@@ -166,6 +166,7 @@ fn tool_for(action: StoryAction) -> Tool {
         StoryAction::Heal | StoryAction::HealAll => Tool::Heal,
         StoryAction::NextMessage => Tool::Step,
         StoryAction::Continue => Tool::Play,
+        StoryAction::DeliverAll | StoryAction::StopHolding => Tool::Messages,
         StoryAction::ReadSiblings(_) => Tool::Read,
         _ => Tool::Settings,
     }

@@ -9,6 +9,7 @@ use netsplit_guide::story::{Answer, Question};
 
 use super::{answer_prediction, skip_to};
 use crate::ui::kit::icon::Icon;
+use crate::ui::playground::later::background_view;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 use crate::ui::playground::side_panel::details::PlaygroundPanel;
 
@@ -28,7 +29,7 @@ pub(crate) fn ScenarioPanel() -> impl IntoView {
         spawn_local(async move { _ = recorded.try_set(catalogue::fetch_recorded_ids().await.unwrap_or_default()) });
     }
     move || match question.get() {
-        Some(question) => question_panel(run_state, question, recorded),
+        Some(question) => background_view(move |code| (code.question_panel)(run_state, question.clone(), recorded)),
         None => view! { <PlaygroundPanel /> }.into_any(),
     }
 }
@@ -39,7 +40,7 @@ pub(super) fn value_chip(answer: &Answer) -> Option<AnyView> {
 }
 
 /// `recorded` has the ids of the databases that have a recording.
-fn question_panel(run_state: RunState, question: Question, recorded: RwSignal<Vec<String>>) -> AnyView {
+pub(crate) fn question_panel(run_state: RunState, question: Question, recorded: RwSignal<Vec<String>>) -> AnyView {
     let Question { title, premise, coming, text, answers, at, skip_label, database } = question;
     let is_of_database = database.is_some();
     let source = move || match database.as_ref().filter(|id| recorded.read().contains(id)) {

@@ -72,7 +72,8 @@ impl QuestionV1 {
         let commands = scenario.world.schedule.iter();
         let commands: Vec<_> = commands.map(|(_, command)| (Moment::default(), command.clone())).collect();
         let mut scenario = scenario.up();
-        reassign_cut_off_clients(&mut scenario, &commands);
+        let actions: Vec<_> = commands.iter().map(|(moment, command)| (*moment, command.into())).collect();
+        reassign_cut_off_clients(&mut scenario, &actions);
         back(scenario)
     }
 

@@ -89,6 +89,14 @@ impl FactDescriber<'_> {
                 let is_broken = self.sight.invariants.is_some_and(|seen| seen.is_broken(*invariant));
                 format!("{invariant}: {}", if is_broken { "broken" } else { "not broken" })
             }
+            Fact::Violated(id) => format!("{id}: {}", if self.sight.is_violated(id) { "broken" } else { "not broken" }),
+            Fact::Measure { name, node, .. } => {
+                let place = node.map_or(String::new(), |node| format!(" at {node}"));
+                match self.sight.measured.and_then(|it| it.measure(name, *node)) {
+                    Some(number) => format!("`{name}`{place} is {number}"),
+                    None => format!("`{name}`{place} has no value"),
+                }
+            }
             Fact::Operations { client, .. } => self.describe_operations(*client),
             Fact::LastOutcome { client, .. } => match facts.last_outcome(*client) {
                 None => format!("{} has not completed any operation", self.client_name(*client)),

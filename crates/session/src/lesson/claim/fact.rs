@@ -8,6 +8,8 @@ use netsplit_sim::sim::{LinkSpec, NodeStatus, Outcome, Tally};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
+use crate::session::AnyWorld;
+
 /// What statements about a run are evaluated against: the cluster's state, the invariant monitors and a baseline term.
 #[derive(Clone, Copy)]
 pub struct FactContext<'a> {
@@ -16,13 +18,20 @@ pub struct FactContext<'a> {
     pub invariants: Option<&'a Invariants>,
     /// The highest term at the start of the claim's period: elections are counted from there.
     pub epoch: u64,
+    /// The cluster, for its family's measures. `None` for the library's callers, which can't ask for any.
+    pub measured: Option<&'a dyn AnyWorld>,
 }
 
 impl<'a> FactContext<'a> {
     /// A context for a cluster whose invariants are not monitored. Elections are counted from the term `epoch`.
     #[must_use]
-    pub fn without_invariants(facts: &'a dyn Facts, epoch: u64) -> Self {
-        Self { facts, invariants: None, epoch }
+    pub fn without_invariants(cluster: &'a dyn AnyWorld, epoch: u64) -> Self {
+        Self { facts: cluster, invariants: None, epoch, measured: Some(cluster) }
+    }
+
+    /// Whether the invariant with this id has been violated so far.
+    pub(super) fn is_violated(&self, id: &str) -> bool {
+        self.invariants.is_some_and(|seen| seen.violations().any(|it| it.invariant.id == id))
     }
 }
 
@@ -145,6 +154,15 @@ pub enum Fact {
     Believes(ClientId),
     /// How many clients believe that they hold a lock.
     Believers(Comparison),
+    /// The invariant with this id has been violated so far. It belongs to a family from the registry.
+    Violated(String),
+    /// A number that such a family defines.
+    Measure {
+        name: String,
+        /// `None` for the whole cluster.
+        node: Option<NodeId>,
+        is: Comparison,
+    },
 }
 
 /// A range for a number. Both bounds are optional.
@@ -234,6 +252,10 @@ impl Fact {
             Self::Satisfies(_) | Self::Violates(_) => self.evaluate(context) == Ok(true),
             Self::LastRead { client, is } => facts.last_read(*client).is_some_and(|values| values == *is),
             Self::Broken(invariant) => context.invariants.is_some_and(|seen| seen.is_broken(*invariant)),
+            Self::Violated(id) => context.is_violated(id),
+            Self::Measure { name, node, is } => {
+                context.measured.and_then(|it| it.measure(name, *node)).is_some_and(|number| is.holds(number))
+            }
             Self::Sides(sides) => are_sides(facts, sides),
             Self::SideSizes(sizes) => sides(facts).is_some_and(|sides| sizes_of(&sides) == *sizes),
             Self::Cut(link) => link.directed().all(|(from, to)| !facts.passes(from, to)),

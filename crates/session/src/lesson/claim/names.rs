@@ -41,6 +41,7 @@ impl Fact {
             | Self::LeadersInOneTerm(_)
             | Self::Agree { .. }
             | Self::Broken(_)
+            | Self::Violated(_)
             | Self::Satisfies(_)
             | Self::Violates(_)
             | Self::SideSizes(_)
@@ -56,6 +57,7 @@ impl Fact {
             | Self::Committed { node, .. }
             | Self::LastIndex { node, .. }
             | Self::Hints { node, .. }
+            | Self::Measure { node, .. }
             | Self::Holds { node, .. } => FactSubjects::nodes(*node),
             Self::Operations { client, .. } => FactSubjects::clients(*client),
             Self::LastOutcome { client, .. }
@@ -66,6 +68,16 @@ impl Fact {
             Self::Sides(sides) => FactSubjects::nodes(sides.iter().flatten().copied()),
             Self::Cut(link) => FactSubjects::endpoints(&[link.from, link.to]),
             Self::Isolated(endpoint) => FactSubjects::endpoints(&[*endpoint]),
+        }
+    }
+
+    /// The id of the invariant that it says has been violated, if that is what it says.
+    #[must_use]
+    pub fn invariant_id(&self) -> Option<&str> {
+        match self {
+            Self::Broken(invariant) => Some(invariant.id()),
+            Self::Violated(id) => Some(id),
+            _ => None,
         }
     }
 
@@ -109,6 +121,8 @@ impl Fact {
             | Self::BytesSent(_)
             | Self::Believes(_)
             | Self::Believers(_)
+            | Self::Violated(_)
+            | Self::Measure { .. }
             | Self::Hints { .. } => false,
         }
     }

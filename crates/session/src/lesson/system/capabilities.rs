@@ -7,7 +7,7 @@ use netsplit_protocols::raft::node::{Break, FollowerReads};
 use netsplit_protocols::redlock::node::RedlockConfig;
 use netsplit_sim::protocol::Key;
 
-use super::{BackupSettings, RaftSettings};
+use super::{BackupSettings, FamilyConfig, RaftSettings};
 
 /// What a protocol does with its current settings. Each default means that it lacks the feature.
 pub trait Capabilities {
@@ -63,6 +63,11 @@ pub trait Capabilities {
 
     /// Whether a follower forwards a write to the leader instead of redirecting its client.
     fn forwards_requests(&self) -> bool {
+        false
+    }
+
+    /// Whether a key can only be set once, by a compare-and-set that expects no value.
+    fn is_write_once(&self) -> bool {
         false
     }
 
@@ -137,3 +142,9 @@ impl Capabilities for LeaderlessConfig {
 impl Capabilities for RedlockConfig {}
 
 impl Capabilities for ClockedConfig {}
+
+impl Capabilities for FamilyConfig {
+    fn is_write_once(&self) -> bool {
+        self.family().is_some_and(|family| family.is_write_once)
+    }
+}

@@ -7,7 +7,7 @@ use netsplit_protocols::raft::node::{AppFeatures, RaftConfig, RaftOptions};
 use netsplit_protocols::redlock::node::RedlockConfig;
 use serde::{Deserialize, Serialize};
 
-use super::{BackupSettings, RaftSettings, System};
+use super::{BackupSettings, FamilyConfig, RaftSettings, System};
 
 /// The serialized form of a system, in links and compiled scenarios. Settings that predate extensible structs have
 /// variants of their own, which must stay readable and writable forever. Variants are encoded by index, so they are
@@ -24,6 +24,7 @@ pub(super) enum Written {
     Clocked(ClockedConfig),
     RaftWithOptions(RaftConfig, Option<AppFeatures>, RaftOptions),
     BackupWithOptions(BackupConfig, BackupOptions),
+    Other(FamilyConfig),
 }
 
 impl From<Written> for System {
@@ -33,6 +34,7 @@ impl From<Written> for System {
             Written::Leaderless(config) => config.into(),
             Written::RaftWithApps(config, apps) => RaftConfig { apps: Some(apps), ..config }.into(),
             Written::LeaderlessCausal(config) => LeaderlessConfig { causal: true, ..config }.into(),
+            Written::Other(config) => Self::Other(config),
             Written::Backup(config) => config.into(),
             Written::Redlock(config) => config.into(),
             Written::Clocked(config) => config.into(),
@@ -58,6 +60,7 @@ impl From<System> for Written {
                 Self::BackupWithOptions(config, options)
             }
             System::Backup(settings) => Self::Backup(settings.config),
+            System::Other(config) => Self::Other(config),
             System::Redlock(config) => Self::Redlock(config),
             System::Clocked(config) => Self::Clocked(config),
         }

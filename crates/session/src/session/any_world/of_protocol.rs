@@ -2,16 +2,63 @@
 
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use netsplit_protocols::{Invariants, Monitored};
-use netsplit_sim::base::{ClientId, Endpoint, Moment, RecordId, SimTime};
+use netsplit_protocols::Invariants;
+use netsplit_protocols::backup::node::Backup;
+use netsplit_protocols::clocked::node::Clocked;
+use netsplit_protocols::leaderless::node::Leaderless;
+use netsplit_protocols::raft::node::Raft;
+use netsplit_protocols::redlock::node::Redlock;
+use netsplit_sim::base::deferred::Deferred;
+use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, RecordId, SimTime};
+use netsplit_sim::deferred;
+use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{
-    ClientView, Command, CommandError, Counters, Flight, Footprint, Halt, Link, MemoryLimit, World, WorldConfig,
+    Action, ActionError, ClientView, Counters, Flight, Footprint, Halt, Link, MemoryLimit, World, WorldConfig,
 };
 
 use super::{AnyFlight, AnyRecord, AnyWorld};
 use crate::session::{Difference, Run, ensemble};
 
-impl<P: Monitored> Run for World<P>
+/// A protocol that sessions can run.
+pub trait Simulated: Protocol {
+    /// Runs its monitors on the state after an event.
+    fn check_invariants(world: &World<Self>, invariants: &mut Invariants);
+
+    /// See [`AnyWorld::measure`].
+    fn measure(_: &World<Self>, _name: &str, _: Option<NodeId>) -> Option<u64> {
+        None
+    }
+}
+
+static CHECK_RAFT: Deferred<fn(&mut Invariants, &World<Raft>)> = Deferred::unlinked();
+
+pub(super) fn link_deferred() {
+    CHECK_RAFT.link(Invariants::check_raft);
+}
+
+impl Simulated for Raft {
+    fn check_invariants(world: &World<Self>, invariants: &mut Invariants) {
+        deferred!(CHECK_RAFT, Invariants::check_raft)(invariants, world);
+    }
+}
+
+macro_rules! simulated {
+    ($($Family:ident),+) => {$(
+        impl Simulated for $Family {
+            fn check_invariants(world: &World<Self>, invariants: &mut Invariants) {
+                invariants.check(world);
+            }
+        }
+    )+};
+}
+
+simulated!(Leaderless, Backup, Redlock, Clocked);
+
+fn without_content<M>(&Flight { message, from, to, sent_at, arrives_at, .. }: &Flight<M>) -> AnyFlight {
+    AnyFlight { message, from, to, sent_at, arrives_at }
+}
+
+impl<P: Simulated> Run for World<P>
 where
     Self: Send + Sync + UnwindSafe + RefUnwindSafe,
 {
@@ -39,8 +86,8 @@ where
         World::advance_to(self, moment);
     }
 
-    fn apply(&mut self, command: &Command) -> Result<(), CommandError> {
-        World::apply(self, command)
+    fn apply(&mut self, action: &Action) -> Result<(), ActionError> {
+        self.apply_action(action)
     }
 
     fn trace_hash(&self) -> u64 {
@@ -60,7 +107,7 @@ where
     }
 }
 
-impl<P: Monitored> AnyWorld for World<P>
+impl<P: Simulated> AnyWorld for World<P>
 where
     Self: Send + Sync + UnwindSafe + RefUnwindSafe,
 {
@@ -85,14 +132,19 @@ where
     }
 
     fn flights(&self) -> Vec<AnyFlight> {
-        let without_content = |&Flight { message, from, to, sent_at, arrives_at, .. }| AnyFlight {
-            message,
-            from,
-            to,
-            sent_at,
-            arrives_at,
-        };
         World::flights(self).map(without_content).collect()
+    }
+
+    fn held_links(&self) -> &[(Endpoint, Endpoint)] {
+        World::held_links(self)
+    }
+
+    fn held_messages(&self) -> Vec<AnyFlight> {
+        World::held_messages(self).iter().map(without_content).collect()
+    }
+
+    fn measure(&self, name: &str, node: Option<NodeId>) -> Option<u64> {
+        P::measure(self, name, node)
     }
 
     fn records_from(&self, first: RecordId) -> Box<dyn Iterator<Item = AnyRecord> + '_> {
@@ -120,7 +172,7 @@ where
     }
 
     fn check_invariants(&self, invariants: &mut Invariants) {
-        invariants.check(self);
+        P::check_invariants(self, invariants);
     }
 
     fn memory_limit(&self) -> MemoryLimit {

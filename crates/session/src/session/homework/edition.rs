@@ -19,7 +19,12 @@ pub fn task_hash(lesson: &Lesson) -> u64 {
     let scenario = &lesson.scenario;
     let run = (scenario.seed, scenario.until, &scenario.system, &scenario.world, &scenario.faults);
     let step = |step: &LessonStep| (step.id.clone(), step.allow.clone(), step.setup.clone(), without_text(&step.kind));
-    xxh64(&packed::pack(&(&lesson.id, run, lesson.steps.iter().map(step).collect::<Vec<_>>())), 0)
+    let mut bytes = packed::pack(&(&lesson.id, run, lesson.steps.iter().map(step).collect::<Vec<_>>()));
+    // Only if there are any, so that earlier lessons keep their hashes.
+    if !scenario.extras.is_empty() {
+        bytes.extend(packed::pack(&scenario.extras));
+    }
+    xxh64(&bytes, 0)
 }
 
 /// Whether homework of this `edition` was made with a version that differs from `lesson` in its wording at most.

@@ -10,7 +10,7 @@ use netsplit_sim::base::packing::{self, UnpackError};
 use xxhash_rust::xxh64::xxh64;
 
 use super::{Homework, StepWork};
-use crate::lesson::hands::command_keyword;
+use crate::lesson::hands::action_keyword;
 use crate::session::link::is_base64;
 
 /// The prefix before the format version. A dot follows the version, and another ends the encoded data.
@@ -129,7 +129,7 @@ impl StepWork {
         told.extend(self.was_shown.then(|| "solution shown".to_owned()));
         told.extend(self.actions.as_ref().map(|actions| {
             let words: Vec<String> =
-                actions.commands.iter().map(|(_, it)| command_keyword(it).replace('_', " ")).collect();
+                actions.commands.iter().map(|(_, it)| action_keyword(it).replace('_', " ")).collect();
             format!("reached by {}", if words.is_empty() { "waiting".to_owned() } else { words.join(", ") })
         }));
         told

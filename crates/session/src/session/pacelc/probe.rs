@@ -302,7 +302,7 @@ impl<'p, G: AsyncFnMut() -> bool> Probe<'p, G> {
 
     /// Carries out a simulator command, which must be valid.
     fn apply(&mut self, command: &Command) {
-        let done = self.cluster.apply(command);
+        let done = self.cluster.apply(&command.into());
         debug_assert!(done.is_ok() || self.cluster.halted().is_some(), "it names what exists");
     }
 

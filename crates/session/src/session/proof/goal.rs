@@ -2,12 +2,12 @@
 //! are enough to do so, and waiting alone is not.
 
 use netsplit_sim::base::{SimDuration, SimTime};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::{Action, Command};
 
 use super::Prover;
 use super::seeds::Milestone;
 use super::watch::{describe_match, describe_mismatch, play_checking_claims};
-use crate::lesson::hands::{closest_manual_operation, command_keyword, equivalent_tools, manual_key};
+use crate::lesson::hands::{HANDLING_TIME, action_keyword, closest_manual_operation, equivalent_tools, manual_key};
 use crate::lesson::{LessonStep, Predicate, ScriptAction, Tool, WaitUntil};
 use crate::session::Session;
 use crate::session::walk::{EntryPoint, LessonCursor, StepProgress, Walk, WalkError, play, predicate_holds};
@@ -86,6 +86,11 @@ impl Goal<'_> {
                     run.apply(&command).map_err(|error| error.to_string())?;
                     continue;
                 }
+                // The page lets this time pass after a delivery, even while the run is paused.
+                ScriptAction::Wait(HANDLING_TIME) if self.step.allow.contains(&Tool::Messages) => {
+                    run.advance(run.now().time + HANDLING_TIME);
+                    continue;
+                }
                 ScriptAction::Wait(limit) => WaitUntil { holds: None, limit: *limit },
                 ScriptAction::Until(until) => until.clone(),
             };
@@ -101,8 +106,8 @@ impl Goal<'_> {
     }
 
     /// The command that the page would send if a learner tried this command of the solution, or why they can't.
-    fn learner_command(&self, command: &Command, run: &Session) -> Result<Command, String> {
-        let (ways, name) = (equivalent_tools(command), command_keyword(command));
+    fn learner_command(&self, command: &Action, run: &Session) -> Result<Action, String> {
+        let (ways, name) = (equivalent_tools(command), action_keyword(command));
         if !ways.iter().any(|tool| self.step.allow.contains(tool)) {
             return Err(match ways {
                 [] => format!("the solution uses `{name}`, but lessons have no tool for that"),
@@ -116,11 +121,13 @@ impl Goal<'_> {
                 ),
             });
         }
-        let Command::Invoke { client, operation, contact } = command else { return Ok(command.clone()) };
+        let Some(Command::Invoke { client, operation, contact }) = command.command() else {
+            return Ok(command.clone());
+        };
         let (scenario, cluster) = (run.scenario(), run.cluster());
         let has_conflict = cluster.last_read(*client).is_some_and(|values| values.len() > 1);
         match closest_manual_operation(operation, scenario, cluster.counters().invoked, has_conflict) {
-            Some(operation) => Ok(Command::Invoke { client: *client, operation, contact: *contact }),
+            Some(operation) => Ok(Command::Invoke { client: *client, operation, contact: *contact }.into()),
             None => Err(format!(
                 "the page has no button for the solution's operation: learners can only read and write `{}`, the first key of the scenario's \
                  data, and use the apps of `cart`, `page`, `likes` and `feed`",

@@ -1,7 +1,7 @@
 //! Plays a lesson's run event by event, and checks its claims and its protocol's invariants. Describes what happened
 //! when a claim does not hold.
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_protocols::Invariants;
 use netsplit_sim::base::{SimDuration, SimTime};
 
@@ -90,7 +90,7 @@ impl ClaimTracker {
 }
 
 /// The first invariant that a run has violated, from its beginning to its current moment.
-pub(super) fn first_violation(session: &Session) -> Option<InvariantBroken> {
+pub(super) fn first_violation(session: &Session) -> Option<InvariantViolation> {
     let mut again = session.fork_at(0, SimTime::ZERO, true);
     let mut invariants = Invariants::default();
     again.cluster().check_invariants(&mut invariants);
@@ -102,5 +102,5 @@ pub(super) fn first_violation(session: &Session) -> Option<InvariantBroken> {
             break;
         }
     }
-    invariants.broken().first().cloned()
+    invariants.violations().next()
 }

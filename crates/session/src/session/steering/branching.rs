@@ -1,27 +1,28 @@
 //! Interventions and branches: a command in the past opens a branch and keeps the old future; undo and redo switch between them.
 
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 
 use super::super::branch::{Branch, BranchId};
 use super::super::checkpoints::BranchPosition;
 use super::{Session, SessionError};
 
 impl Session {
-    /// Carries out a command at the cursor. In the past, this opens a branch; the old one stays in the list.
+    /// Carries out an action at the cursor. In the past, this opens a branch; the old one stays in the list.
     ///
     /// # Errors
-    /// When the command names something that does not exist. Nothing has changed then.
-    pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
+    /// When it names something that does not exist. Nothing has changed then.
+    pub fn apply(&mut self, action: impl Into<Action>) -> Result<(), SessionError> {
+        let action = action.into();
         let before = BranchPosition { moment: self.now(), applied: self.cursor.applied };
         let branch = &self.branches[self.active];
         let has_future = before < branch.furthest || before.applied < branch.commands.len();
-        self.run.apply(command)?;
+        self.run.apply(&action)?;
         if has_future {
             self.branches[self.active].left_at = before;
             self.open_branch(before);
         }
         let branch = &mut self.branches[self.active];
-        branch.commands.push((before.moment, command.clone()));
+        branch.commands.push((before.moment, action));
         self.cursor.applied += 1;
         self.undone.clear();
         self.update_cursor();

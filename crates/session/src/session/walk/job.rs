@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 
 use netsplit_sim::base::{Moment, SimTime};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 
 use super::{EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, play};
 use crate::lesson::{Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
@@ -32,7 +32,7 @@ pub(super) enum Job {
     /// The learner starts to watch a side run.
     Begin { side: usize },
     /// Commands are repeated at their times, then the run advances to `until`.
-    Replay { who: RunTarget, commands: VecDeque<(Moment, Command)>, until: SimTime },
+    Replay { who: RunTarget, commands: VecDeque<(Moment, Action)>, until: SimTime },
     /// An action is carried out. `began` is the position at which it started, if it takes time.
     Act { who: RunTarget, act: ScriptAction, began: Option<EntryPoint> },
     /// Actions are carried out off screen, then the run rewinds to where they began, with their commands scheduled.
@@ -165,7 +165,7 @@ impl Walk {
     fn replay(
         &mut self,
         who: RunTarget,
-        mut commands: VecDeque<(Moment, Command)>,
+        mut commands: VecDeque<(Moment, Action)>,
         until: SimTime,
         budget: &mut u64,
     ) -> Option<Job> {

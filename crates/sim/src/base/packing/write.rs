@@ -47,7 +47,7 @@ macro_rules! numbers {
     };
 }
 
-impl<const COUNTS: bool> Serializer for &mut Packer<'_, COUNTS> {
+impl<'p, 'a, const COUNTS: bool> Serializer for &'p mut Packer<'a, COUNTS> {
     type Ok = ();
     type Error = fmt::Error;
     type SerializeSeq = Self;
@@ -55,7 +55,7 @@ impl<const COUNTS: bool> Serializer for &mut Packer<'_, COUNTS> {
     type SerializeTupleStruct = Self;
     type SerializeTupleVariant = Self;
     type SerializeMap = Self;
-    type SerializeStruct = Self;
+    type SerializeStruct = StructPacker<'p, 'a, COUNTS>;
     type SerializeStructVariant = Self;
 
     numbers! {
@@ -171,11 +171,12 @@ impl<const COUNTS: bool> Serializer for &mut Packer<'_, COUNTS> {
         self.length(length).map(|()| self)
     }
 
-    fn serialize_struct(self, _: &'static str, fields: usize) -> Result<Self, fmt::Error> {
+    fn serialize_struct(self, _: &'static str, fields: usize) -> Result<Self::SerializeStruct, fmt::Error> {
+        let count_at = self.0.len();
         if COUNTS {
             self.number(fields as u64);
         }
-        Ok(self)
+        Ok(StructPacker { packer: self, count_at, skipped: 0 })
     }
 
     fn serialize_struct_variant(
@@ -216,8 +217,38 @@ parts! {
     SerializeTuple: serialize_element();
     SerializeTupleStruct: serialize_field();
     SerializeTupleVariant: serialize_field();
-    SerializeStruct: serialize_field(_name: &'static str);
     SerializeStructVariant: serialize_field(_name: &'static str);
+}
+
+/// Writes the fields of a struct. They are read by position, so only those at its end can be left out. A skipped field before a
+/// written one becomes a zero, which is how `None`, `false` and an empty list are encoded; no other value may be skipped.
+pub(crate) struct StructPacker<'p, 'a, const COUNTS: bool> {
+    packer: &'p mut Packer<'a, COUNTS>,
+    /// Where the field count is, which is one byte since no struct has 128 fields.
+    count_at: usize,
+    skipped: u8,
+}
+
+impl<const COUNTS: bool> SerializeStruct for StructPacker<'_, '_, COUNTS> {
+    type Ok = ();
+    type Error = fmt::Error;
+
+    fn serialize_field<T: Serialize + ?Sized>(&mut self, _: &'static str, value: &T) -> Result<(), fmt::Error> {
+        if COUNTS && self.skipped > 0 {
+            self.packer.0[self.count_at] += self.skipped;
+            self.packer.0.extend((0..std::mem::take(&mut self.skipped)).map(|_| 0));
+        }
+        value.serialize(&mut *self.packer)
+    }
+
+    fn skip_field(&mut self, _: &'static str) -> Result<(), fmt::Error> {
+        self.skipped += 1;
+        Ok(())
+    }
+
+    fn end(self) -> Result<(), fmt::Error> {
+        Ok(())
+    }
 }
 
 impl<const COUNTS: bool> SerializeMap for &mut Packer<'_, COUNTS> {

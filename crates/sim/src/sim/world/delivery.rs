@@ -45,8 +45,17 @@ impl<P: Protocol> World<P> {
         }
     }
 
+    /// Puts a message on its link, which may hold it. One that the link loses is never held.
+    pub(super) fn schedule_flight(&mut self, flight: Flight<P::Message>) {
+        if self.holds.has_link(flight.from, flight.to) && flight.fate == DeliveryOutcome::Arrives {
+            self.holds.insert(flight);
+        } else {
+            self.launch(flight);
+        }
+    }
+
     /// Stores a message as in flight, and schedules the event at which it arrives or is dropped.
-    fn schedule_flight(&mut self, flight: Flight<P::Message>) {
+    pub(super) fn launch(&mut self, flight: Flight<P::Message>) {
         let ends_at = flight.ends_at();
         let (slot, ticket) = self.flights.insert(flight);
         self.queue.push(ends_at, Event::Flight { slot, ticket });
@@ -62,15 +71,16 @@ impl<P: Protocol> World<P> {
         }
     }
 
-    /// Drops all messages in flight on a directed link that has just gone down.
+    /// Drops all messages in flight or held on a directed link that has just gone down.
     pub(super) fn drop_flights(&mut self, from: Endpoint, to: Endpoint) {
-        for flight in self.flights.take_all_on_link(from, to) {
+        let held = self.holds.take_all(|sender, receiver| (sender, receiver) == (from, to));
+        for flight in held.into_iter().chain(self.flights.take_all_on_link(from, to)) {
             self.drop_message(&flight, DropReason::Cut);
         }
     }
 
     /// Records that an in-flight message was dropped, and why.
-    fn drop_message(&mut self, flight: &Flight<P::Message>, why: DropReason) {
+    pub(super) fn drop_message(&mut self, flight: &Flight<P::Message>, why: DropReason) {
         self.record_drop(flight.from, flight.to, flight.message, &flight.payload, why);
     }
 

@@ -68,7 +68,7 @@ impl<P: Protocol> World<P> {
     #[doc(hidden)]
     #[must_use]
     pub fn checkpoint_bytes(&self) -> u64 {
-        let under_way = (self.flights.len() + self.open.len()) as u64;
+        let under_way = (self.flights.len() + self.holds.len() + self.open.len()) as u64;
         8_192 + self.footprint().state_bytes() + under_way * 512
     }
 
@@ -76,7 +76,10 @@ impl<P: Protocol> World<P> {
     pub(super) fn check_limits(&mut self) {
         let limits = &self.config.limits;
         let reached = [
-            (self.flights.len() as u64 > u64::from(limits.messages_in_flight), Halt::MessagesInFlight),
+            (
+                (self.flights.len() + self.holds.len()) as u64 > u64::from(limits.messages_in_flight),
+                Halt::MessagesInFlight,
+            ),
             (self.open.len() as u64 > u64::from(limits.open_operations), Halt::OpenOperations),
             (self.trace.bytes() > limits.trace_bytes, Halt::TraceBytes),
             (self.now.events >= limits.events, Halt::Events),

@@ -1,8 +1,12 @@
 //! Caches for values that observers compute from the trace, so that asking after every event doesn't rescan it.
 
+use std::any::Any;
 use std::sync::atomic::AtomicU64;
 use std::sync::atomic::Ordering::Relaxed;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
+
+use crate::protocol::Protocol;
+use crate::sim::{Trace, TraceCursor, TraceRecord};
 
 /// A cached number that stays valid until the next operation begins or ends. The lower 32 bits hold the number, and the
 /// upper 32 the version that it was computed for, plus one; 0 means that nothing is cached. It isn't part of the
@@ -47,6 +51,35 @@ impl IncrementalSum {
         let (sum, covered) = *cached;
         *cached = (sum + if covered < records { add_up(covered) } else { 0 }, records);
         cached.0
+    }
+}
+
+/// A summary of a run's trace that is built one record at a time, for facts that no node's current state shows.
+pub trait TraceFold<P: Protocol>: Clone + Default + Send + Sync + 'static {
+    /// Takes in the next record.
+    fn add(&mut self, record: TraceRecord<P>);
+}
+
+/// The latest [`TraceFold`] that was asked for, and how far it has read.
+#[derive(Debug, Default)]
+pub(super) struct FoldCache(Mutex<Option<(TraceCursor, Arc<dyn Any + Send + Sync>)>>);
+
+impl Clone for FoldCache {
+    fn clone(&self) -> Self {
+        Self(Mutex::new(self.0.lock().unwrap_or_else(PoisonError::into_inner).clone()))
+    }
+}
+
+impl FoldCache {
+    pub(super) fn get<P: Protocol, T: TraceFold<P>>(&self, trace: &Trace<P>) -> Arc<T> {
+        let mut cached = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let own = cached.take().and_then(|(cursor, fold)| Some((cursor, fold.downcast::<T>().ok()?)));
+        let (mut cursor, mut fold) = own.unwrap_or_default();
+        while let Some(record) = trace.read_next(&mut cursor) {
+            Arc::make_mut(&mut fold).add(record);
+        }
+        *cached = Some((cursor, fold.clone()));
+        fold
     }
 }
 

@@ -71,8 +71,10 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
     let assumed = LeaderlessAssumptions::met_by(scenario);
     let mut failures = Vec::new();
     let keeps_hints = !config.sloppy || config.hint_expiry.is_none();
-    for broken in report.broken.iter().filter(|broken| is_required(broken.invariant, assumed, keeps_hints)) {
-        let kind = FailureKind::Invariant(broken.invariant.id().to_owned());
+    for broken in report.broken.iter().filter(|broken| {
+        Invariant::from_id(broken.invariant.id).is_some_and(|it| is_required(it, assumed, keeps_hints))
+    }) {
+        let kind = FailureKind::Invariant(broken.invariant.id.to_owned());
         failures.push(Failure { kind, at: broken.at.time, what: format!("{}: {}", broken.invariant, broken.seen) });
     }
     let at = report.end.time;

@@ -85,7 +85,7 @@ pub(super) fn judge(
     let assumed = assumptions(scenario);
     let mut failures = Vec::new();
     for broken in &report.broken {
-        let id = broken.invariant.id();
+        let id = broken.invariant.id;
         if assumed.satisfy(required_assumptions(id)) {
             let kind = FailureKind::Invariant(id.to_owned());
             failures.push(Failure { kind, at: broken.at.time, what: format!("{}: {}", broken.invariant, broken.seen) });

@@ -90,6 +90,7 @@ impl Forecast {
         let mut majorities = sides.iter().filter(|side| side.has_quorum());
         let (election, is_led) = (Election::of(frame), leaders(frame).iter().any(|it| reaches_majority(frame, it)));
         Some(match rules {
+            AvailabilityRule::Unknown => return None,
             AvailabilityRule::LonePrimary { primaries, .. } if primaries.intersection(running).len() > 1 => {
                 Self::TwoPrimaries
             }

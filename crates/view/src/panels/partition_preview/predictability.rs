@@ -17,10 +17,14 @@ const HEAVY_LOSS_PPM: u32 = 100_000;
 /// The delay from which a round trip takes as long as an election timeout in the playground.
 const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
-/// Whether no safety rule is off, no wipe has undone a decision, no link is unreliable, and the nodes agree on the members.
+/// Whether the family has rules for forecasts, no safety rule is off, no wipe has undone a decision, no link is unreliable or
+/// holds its messages, and the nodes agree on the members.
 #[must_use]
 pub fn is_predictable(playback: &Playback) -> bool {
-    playback.session().scenario().system.switched_off().is_empty()
+    let system = &playback.session().scenario().system;
+    system.family().is_none()
+        && system.switched_off().is_empty()
+        && playback.session().cluster().held_links().is_empty()
         && !playback.trace_index().has_forked(playback.records_at_cursor())
         && unreliable_link(playback).is_none()
         && !members_disagree(playback)

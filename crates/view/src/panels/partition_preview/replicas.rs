@@ -37,6 +37,8 @@ pub enum AvailabilityRule {
     },
     /// A quorum of each key's own replicas, or of their fallback nodes.
     Quorums(QuorumSetup),
+    /// The family doesn't say, so nothing is forecast.
+    Unknown,
 }
 
 /// The replicas of the keys in use, and the sizes of quorums.

@@ -10,7 +10,7 @@ use netsplit_check::{
 };
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{Moment, OpId, RecordId, SimTime};
-use netsplit_sim::sim::{Command, Outcome};
+use netsplit_sim::sim::{Action, Outcome};
 
 use super::guarantees::{join_clauses, missing_guarantees_for};
 use super::observed_reads::ObservedReads;
@@ -85,7 +85,7 @@ pub(super) struct IncrementalChecker {
 struct RunIdentity {
     scenario: Arc<Scenario>,
     seed: u32,
-    commands: Vec<(Moment, Command)>,
+    commands: Vec<(Moment, Action)>,
 }
 
 /// The checkers' state at one position in the history. Clones share their data.
@@ -145,7 +145,7 @@ impl IncrementalChecker {
     }
 
     /// Discards the state from the first command that differs between the checked run and this one.
-    fn rewind_to_common_prefix(&mut self, scenario: &Arc<Scenario>, seed: u32, commands: &[(Moment, Command)]) {
+    fn rewind_to_common_prefix(&mut self, scenario: &Arc<Scenario>, seed: u32, commands: &[(Moment, Action)]) {
         let run = self.run.take().filter(|run| Arc::ptr_eq(&run.scenario, scenario) && run.seed == seed);
         let Some(mut run) = run else {
             (self.current, self.checkpoints) = (None, Vec::new());

@@ -56,7 +56,7 @@ pub(super) fn collect_violations(
 ) -> Violations {
     let rules = playback.violations().map(|broken| ViolatedInvariant {
         name: broken.invariant.to_string(),
-        meaning: broken.invariant.meaning(),
+        meaning: broken.invariant.meaning,
         evidence: broken.seen.clone(),
         at: broken.at.time,
     });

@@ -43,6 +43,19 @@ impl StrandColours {
         let (nodes, _) = input.trace_index.participants();
         let neutral = ColourStop { from: SimTime::ZERO, hue: Hue::Neutral, is_acknowledged: true };
         let mut colours = Self { nodes: vec![vec![neutral]; usize::from(nodes)], writes: BTreeMap::new() };
+        if let Some(changes) = input.trace_index.value_changes() {
+            for change in changes.iter().filter(|it| it.at <= input.end_time && input.seen_by == SeenBy::Observer) {
+                colours.paint(
+                    change.node,
+                    change.at,
+                    change.client.map(client_hue).unwrap_or_default(),
+                    change.is_committed,
+                );
+            }
+            // What the nodes will hold after the end of the run so far is not known.
+            NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
+            return colours;
+        }
         // The last write that each side of the previous period acknowledged.
         let mut rivals = Vec::new();
         for at in

@@ -1,6 +1,6 @@
 //! The transcript of a run: all captions in the order in which a user would see them during playback. Used by tests.
 
-use netsplit_check::InvariantBroken;
+use netsplit_check::InvariantViolation;
 use netsplit_sim::base::SimTime;
 
 use super::display_time::{CaptionScheduler, TimedCaption};
@@ -15,7 +15,7 @@ use crate::trace::index::TraceIndex;
 pub fn transcript(
     trace_index: &TraceIndex,
     names: &Names<'_>,
-    broken: &[InvariantBroken],
+    broken: &[InvariantViolation],
     pace: &Pace,
     (caption_from, until): (u64, SimTime),
 ) -> Vec<TimedCaption> {

@@ -1,7 +1,7 @@
 //! The text of captions. Each says in the past tense what happened and why, so it stays true. If a wording is too long,
 //! a shorter alternative is used.
 
-use netsplit_check::{Invariant, InvariantBroken};
+use netsplit_check::{Invariant, InvariantViolation};
 use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
 use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};
@@ -28,15 +28,20 @@ const LINKS_NAMED_MAX: usize = 3;
 type RankedText = Option<(Rank, String)>;
 
 /// The caption of a violated invariant.
-pub(super) fn violation_caption(broken: &InvariantBroken) -> Caption {
-    let text = match broken.invariant {
+pub(super) fn violation_caption(broken: &InvariantViolation) -> Caption {
+    let text = match Invariant::from_id(broken.invariant.id) {
         // Some nodes may still have the entry, which the invariant's name would seem to deny.
-        Invariant::CommittedNeverLost => {
+        Some(Invariant::CommittedNeverLost) => {
             first_fitting(&[to_sentence(&broken.seen), "A majority of the nodes lacked a committed entry.".to_owned()])
         }
-        Invariant::AcknowledgedIsCommitted => "The committed log no longer matched what clients were told.".to_owned(),
-        Invariant::ClocksWithinBound => "The clock error exceeded the assumed bound.".to_owned(),
-        other => first_fitting(&[to_sentence(&broken.seen), format!("An invariant was violated: {}.", other.name())]),
+        Some(Invariant::AcknowledgedIsCommitted) => {
+            "The committed log no longer matched what clients were told.".to_owned()
+        }
+        Some(Invariant::ClocksWithinBound) => "The clock error exceeded the assumed bound.".to_owned(),
+        _ => first_fitting(&[
+            to_sentence(&broken.seen),
+            format!("An invariant was violated: {}.", broken.invariant.name),
+        ]),
     };
     Caption { rank: Rank::Invariant, at: broken.at.time, record: None, subject: CaptionSubject::Other, text }
 }

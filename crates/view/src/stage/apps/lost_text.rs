@@ -29,8 +29,8 @@ impl LostText {
             Command::Type { node: at, .. } => *at == node,
             _ => false,
         };
-        let last = commands.iter().rposition(|(_, command)| concerns(command))?;
-        matches!(commands[last].1, Command::Wipe(_)).then_some(last)
+        let last = commands.iter().rposition(|(_, action)| action.command().is_some_and(concerns))?;
+        matches!(commands[last].1.command(), Some(Command::Wipe(_))).then_some(last)
     }
 
     /// The edits erased by the wipe command at index `wipe`, read from a fork of the run just before it.

@@ -28,6 +28,8 @@ pub enum WriteKind {
     Include,
     /// It appends an element to a list.
     Append,
+    /// It sets the key unless that has a value already.
+    Propose,
 }
 
 impl WriteKind {
@@ -36,6 +38,9 @@ impl WriteKind {
     #[must_use]
     pub fn of(playback: &Playback, key: &Key) -> Self {
         let scenario = playback.session().scenario();
+        if scenario.system.capabilities().is_write_once() {
+            return Self::Propose;
+        }
         match scenario.system.capabilities().conflict_rule(key) {
             Some(Conflicts::Counter) => return Self::Increment,
             Some(Conflicts::Set | Conflicts::TwoPhaseSet | Conflicts::LwwSet) => return Self::Include,
@@ -59,7 +64,11 @@ impl WriteKind {
     /// The label of the button that sends it.
     #[must_use]
     pub fn label(self) -> &'static str {
-        if self == Self::Replace { "Write" } else { "Add" }
+        match self {
+            Self::Replace => "Write",
+            Self::Propose => "Propose",
+            Self::Increment | Self::Include | Self::Append => "Add",
+        }
     }
 
     /// The update for what a user typed: a number if it is written as one, and otherwise text.
@@ -72,6 +81,7 @@ impl WriteKind {
         // "007" and "+1" would come back as something else if they were stored as numbers.
         let exact = number.filter(|number| number.to_string() == typed);
         let element = || exact.map_or_else(|| Element::Text(typed.into()), Element::Int);
+        let value = || exact.map_or_else(|| Value::Text(typed.into()), Value::Int);
         Ok(match self {
             _ if typed.is_empty() => return Err("Type a value first."),
             Self::Increment => match number {
@@ -80,7 +90,8 @@ impl WriteKind {
                 None => return Err("Type a whole number."),
             },
             _ if typed.chars().count() > MAX_TYPED_CHARS => return Err("Type at most 24 characters."),
-            Self::Replace => Update::Write(exact.map_or_else(|| Value::Text(typed.into()), Value::Int)),
+            Self::Replace => Update::Write(value()),
+            Self::Propose => Update::CompareAndSet { expect: None, value: value() },
             Self::Include => Update::Include(element()),
             Self::Append => Update::Append(element()),
         })

@@ -149,6 +149,17 @@ pub(super) fn card_outcomes(
 /// replaces "ok": "write 9, 96 ms".
 pub(crate) fn chip_words(op_span: &OperationSpan, status: ResponseStatus, is_on_map: bool) -> String {
     let update = &op_span.operation.update;
+    if let (Update::CompareAndSet { value, .. }, true) = (update, op_span.is_proposal) {
+        let ended = op_span.ended.as_ref().filter(|_| status != ResponseStatus::Overdue);
+        let result = match ended.map(|(_, outcome)| outcome) {
+            None => "waiting".to_owned(),
+            Some(Outcome::Ok { swapped: false, values, .. }) => {
+                format!("but {} is chosen", shortened(&format_values(values)))
+            }
+            Some(outcome) => failure(update, outcome, op_span.is_interrupted).unwrap_or_else(|| "chosen".to_owned()),
+        };
+        return format!("propose {}, {result}", shortened(&value.to_string()));
+    }
     let request = request_words(update, None, shortened);
     let Some((end, outcome)) = op_span.ended.as_ref().filter(|_| status != ResponseStatus::Overdue) else {
         return format!("{request} waiting");

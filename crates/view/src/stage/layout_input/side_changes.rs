@@ -3,7 +3,7 @@
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_sim::sim::Command;
+use netsplit_sim::sim::Action;
 
 /// Where a node was dropped, in fractions of the stage.
 type Place = (NodeId, f32, f32);
@@ -12,7 +12,7 @@ type Place = (NodeId, f32, f32);
 #[derive(Clone, Debug)]
 struct SideChange {
     time: SimTime,
-    command: Command,
+    command: Action,
     /// `None` if the node was at its place in the ring.
     before: Option<Place>,
     after: Place,
@@ -65,6 +65,8 @@ impl SideChanges {
 
 #[cfg(test)]
 mod tests {
+    use netsplit_sim::sim::Command;
+
     use super::*;
 
     #[test]

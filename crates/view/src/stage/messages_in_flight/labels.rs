@@ -2,9 +2,10 @@
 //! is likely to follow. Routine traffic has no labels.
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::{OpId, RecordId};
+use netsplit_sim::base::{ClientId, OpId, RecordId};
 use netsplit_sim::protocol::Update;
 
+use crate::family::run_view::view_of;
 use crate::playback::Playback;
 use crate::stage::nodes::short_operation;
 use crate::trace::index::{MessageKind, MessageSpan, OperationSpan, OutageKind, TraceIndex};
@@ -28,6 +29,8 @@ pub struct MessageLabel {
 pub enum LabelTone {
     /// It brings this write, and has the write's colour.
     Write(OpId),
+    /// It brings a value of this client, and has the client's colour.
+    Client(ClientId),
     /// It says that a replica has stored a write.
     Ack,
     /// It grants a vote.
@@ -39,7 +42,7 @@ pub enum LabelTone {
 }
 
 /// The label of a message, if it should have one.
-pub(super) fn label(playback: &Playback, message: RecordId) -> Option<MessageLabel> {
+pub(crate) fn label(playback: &Playback, message: RecordId) -> Option<MessageLabel> {
     let trace_index = playback.trace_index();
     let span = trace_index.message(message).filter(|span| span.is_foreground())?;
     let (word, tone) = match span.kind {
@@ -49,6 +52,14 @@ pub(super) fn label(playback: &Playback, message: RecordId) -> Option<MessageLab
         MessageKind::Vote => ("vote", LabelTone::Vote),
         MessageKind::PreVote => ("pre-vote", LabelTone::Vote),
         MessageKind::Snapshot => ("snapshot", LabelTone::Plain),
+        MessageKind::Other => {
+            let tag = view_of(playback.session().cluster()).tag(message)?;
+            return Some(MessageLabel {
+                message,
+                text: tag.text,
+                tone: tag.client.map_or(LabelTone::Plain, LabelTone::Client),
+            });
+        }
         _ => return request_label(playback, span),
     };
     Some(MessageLabel { message, text: word.to_owned(), tone })

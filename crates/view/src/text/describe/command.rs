@@ -2,7 +2,7 @@
 
 use netsplit_sim::base::{Distribution, Drift, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{AdminCommand, Typing};
-use netsplit_sim::sim::{Command, Direction, LinkPatch, LinkSpec};
+use netsplit_sim::sim::{Action, Command, Direction, Extra, HeldMessage, LinkPatch, LinkSpec};
 
 use super::names_and_numbers::{Names, format_distribution, format_percent, list};
 
@@ -12,7 +12,25 @@ pub fn describe_command(command: &Command, names: &Names<'_>) -> String {
     describe(command, names, &|present, _| present)
 }
 
-/// The same in the past tense, for a sentence that stays on screen while the run goes on.
+/// The same for any intervention.
+#[must_use]
+pub fn describe_intervention(action: &Action, names: &Names<'_>) -> String {
+    let message = |it: &HeldMessage| format!("a message from {} to {}", names.endpoint(it.from), names.endpoint(it.to));
+    match action {
+        Action::Command(command) => describe_command(command, names),
+        Action::Extra(Extra::Hold { link, on: true }) => format!("{} holds its messages", describe_link(*link, names)),
+        Action::Extra(Extra::Hold { link, on: false }) => {
+            format!("{} stops holding messages", describe_link(*link, names))
+        }
+        Action::Extra(Extra::HoldAll(true)) => "all links between nodes hold their messages".to_owned(),
+        Action::Extra(Extra::HoldAll(false)) => "all links stop holding messages".to_owned(),
+        Action::Extra(Extra::Deliver(it)) => format!("{} is delivered", message(it)),
+        Action::Extra(Extra::Drop(it)) => format!("{} is dropped", message(it)),
+        Action::Extra(Extra::DeliverAll) => "all held messages are delivered".to_owned(),
+    }
+}
+
+/// Describes a command in the past tense, for a sentence that stays on screen while the run goes on.
 #[must_use]
 pub(crate) fn describe_past_command(command: &Command, names: &Names<'_>) -> String {
     describe(command, names, &|_, past| past)

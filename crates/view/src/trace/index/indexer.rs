@@ -9,7 +9,7 @@ use netsplit_session::lesson::current_sites;
 use netsplit_sim::base::{
     ClientId, Endpoint, NodeId, NodeSet, OpId, PersistToken, RecordId, RequestId, SharedMap, SimTime,
 };
-use netsplit_sim::protocol::Operation;
+use netsplit_sim::protocol::{Operation, Update};
 use netsplit_sim::sim::{AttemptEnd, Command, Kind, Outcome, TraceRecord, World};
 
 use super::faults::FaultTracker;
@@ -50,6 +50,7 @@ pub(super) struct Indexer {
     initial_members: NodeSet,
     /// Whether the nodes are a primary and its backups.
     pub(super) is_primary_backup: bool,
+    is_write_once: bool,
     /// The state tracked for leaderless replicas.
     pub(super) replicas: ReplicaTracker,
     /// For each client, the node that it is pinned to, if any.
@@ -119,6 +120,7 @@ impl Indexer {
             voters: members,
             initial_members: members,
             is_primary_backup: P::IS_PRIMARY_BACKUP,
+            is_write_once: P::IS_WRITE_ONCE,
             committed: preloaded,
             ..Self::default()
         }
@@ -229,6 +231,7 @@ impl Indexer {
         let is_scheduled = event.is_some_and(|event| matches!(event.kind, KeyEventKind::Command(_)));
         let (attempts, ended, committed) = (Vec::new(), None, None);
         let span = OperationSpan {
+            is_proposal: self.is_write_once && matches!(operation.update, Update::CompareAndSet { .. }),
             op,
             client,
             operation,

@@ -49,6 +49,8 @@ pub enum MessageKind {
     Reply,
     /// A client's connection breaks.
     Reset,
+    /// Any message of a family from the registry.
+    Other,
 }
 
 impl MessageKind {
@@ -78,6 +80,7 @@ impl MessageKind {
             | Self::Query
             | Self::MerkleCompare
             | Self::Gossip
+            | Self::Other
             | Self::Request => false,
         }
     }
@@ -106,6 +109,7 @@ impl MessageKind {
             Self::MerkleCompare => "hashes",
             Self::MerkleDiff => "what differs",
             Self::Gossip => "gossip",
+            Self::Other => "message",
             Self::Request => "request",
             Self::Reply => "reply",
             Self::Reset => "broken connection",

@@ -86,6 +86,8 @@ pub struct OperationSpan {
     pub invoked_at: SimTime,
     /// Whether a command invoked it, made by hand or scheduled by a scenario. Otherwise it is automatic traffic.
     pub is_scheduled: bool,
+    /// Whether it proposes a value for a key that can only be set once.
+    pub is_proposal: bool,
     /// Its attempts, oldest first.
     pub attempts: Vec<Attempt>,
     /// When it ended for the client, and its outcome; `None` while it is pending.

@@ -6,15 +6,20 @@ use netsplit_sim::base::{ClientId, NodeId, NodeSet, RequestId, SimDuration, Time
 use netsplit_sim::data::LwwTimestamp;
 use netsplit_sim::protocol::storage::StorageNote;
 use netsplit_sim::protocol::{AdminCommand, Key, Protocol};
+use netsplit_sim::sim::World;
 
 use super::key_events::StepDownCause;
 use super::kinds::MessageKind;
 use super::spans::{LeadershipRole, TracedCommand, TracedEntry};
+use crate::family::ValueChange;
 
 /// A protocol whose traces can be indexed.
 pub(crate) trait Indexable: Protocol {
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.
     const IS_PRIMARY_BACKUP: bool = false;
+
+    /// Whether a key can only be set once, so that a compare-and-set is a proposal.
+    const IS_WRITE_ONCE: bool = false;
 
     /// Summarizes a message in protocol-independent terms.
     fn summarize_message(message: &Self::Message) -> MessageSummary;
@@ -58,6 +63,11 @@ pub(crate) trait Indexable: Protocol {
 
     /// The client's write, if this message carries one from a coordinator to a replica.
     fn carried_write(_: &Self::Message) -> Option<RequestId> {
+        None
+    }
+
+    /// The values that its nodes have held, if the family reports them instead of leaving them to be inferred.
+    fn value_changes(_: &World<Self>) -> Option<Vec<ValueChange>> {
         None
     }
 

@@ -7,7 +7,7 @@ use super::branches::BranchesPanel;
 use super::{DetailsState, DetailsTab, SharedMetrics, use_details};
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
-use crate::ui::playground::lazy_views::LazyView;
+use crate::ui::playground::later::awaited_view;
 use crate::ui::playground::run_state::{Dialog, RunState, use_run_state};
 use crate::ui::playground::side_by_side::ComparisonButton;
 use crate::ui::playground::side_panel::event_log::LogPanel;
@@ -76,16 +76,20 @@ pub(crate) fn DetailsPanel(has_setup: bool) -> impl IntoView {
 
 /// The content of a tab other than Setup.
 fn tab_content(tab: DetailsTab) -> AnyView {
-    let SharedMetrics { tick, .. } = expect_context();
-    let content = match tab {
-        DetailsTab::Inspector => view! { <InspectorPanel tick /> }.into_any(),
-        DetailsTab::Settings => LazyView::SettingsTab.view(),
-        _ => LazyView::LogTab.view(),
-    };
+    let content = awaited_view(move |code| match tab {
+        DetailsTab::Inspector => (code.inspector_tab)(),
+        DetailsTab::Settings => (code.settings_tab)(),
+        _ => (code.log_tab)(),
+    });
     view! { <div class="panel" id="details">{content}</div> }.into_any()
 }
 
-/// The tab with all settings. Only the second module may call this.
+pub(crate) fn inspector_tab() -> AnyView {
+    let SharedMetrics { tick, .. } = expect_context();
+    view! { <InspectorPanel tick /> }.into_any()
+}
+
+/// The tab with all settings.
 pub(crate) fn settings_tab() -> AnyView {
     let run_state = use_run_state();
     let is_guided = move || run_state.guided.allowed_tools.read().is_some();
@@ -107,7 +111,7 @@ pub(super) fn dialog_buttons(run_state: RunState) -> impl IntoView {
     [(Dialog::Keyboard, "Keyboard"), (Dialog::Preferences, "Preferences")].map(button).into_iter().collect_view()
 }
 
-/// The Log tab: a switch between its views, and the current one. Only the second module may call this.
+/// The Log tab: a switch between its views, and the current one.
 pub(crate) fn log_tab() -> AnyView {
     let (run_state, details) = (use_run_state(), use_details());
     let SharedMetrics { tick, meters: taken, readings: both } = expect_context();

@@ -143,7 +143,7 @@ fn link_row(run_state: RunState, shown: FrameSnapshot, from: Endpoint, to: Endpo
     let words = move || shown.read().link(from, to).map_or_else(String::new, link_description);
     let action = move || match state.get() {
         LinkState::Cut | LinkState::OneWay | LinkState::Flapping => "Heal",
-        LinkState::Up | LinkState::Lossy | LinkState::Slow => "Cut",
+        LinkState::Up | LinkState::Lossy | LinkState::Slow | LinkState::Holding => "Cut",
     };
     view! {
         <tr>

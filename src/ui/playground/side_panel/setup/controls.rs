@@ -8,7 +8,7 @@ use netsplit_sim::protocol::Class;
 use netsplit_view::text::describe::format_duration;
 
 use super::widgets::{button, stepper, switch};
-use crate::ui::playground::boards::locks::FencingSwitch;
+use crate::ui::playground::later::background_view;
 use crate::ui::playground::run_state::RunState;
 
 /// Which optional controls the Setup tab shows because of what has happened in the run.
@@ -37,7 +37,12 @@ pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyV
             view! { <div class="setup-slot">{quorum_sizes(run_state, setup.nodes, [n, r, w])} {overlap} {conflict_rule(run_state, conflicts, offers.crdt)}</div> }
                 .into_any()
         }
-        Controls::Locks => view! { <div class="setup-card"><FencingSwitch /></div> }.into_any(),
+        Controls::Locks => {
+            view! { <div class="setup-card">{background_view(|code| (code.fencing_switch)())}</div> }.into_any()
+        }
+        Controls::None => {
+            view! { <p class="detail">"This protocol’s settings and rules are under All settings."</p> }.into_any()
+        }
     }
 }
 

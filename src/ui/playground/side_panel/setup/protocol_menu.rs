@@ -3,14 +3,13 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::setup::{Change, Protocol, Setup};
-use netsplit_session::lesson::{KnownSystem, Scenario};
+use netsplit_session::lesson::{Family, KnownSystem, Scenario, System};
 
 use super::{change_setup, current_setup};
 use crate::ui::kit::catalogue;
 use crate::ui::kit::deferred::use_deferred_mount;
 use crate::ui::kit::icon::Icon;
 use crate::ui::playground::run_state::use_run_state;
-use crate::ui::playground::side_panel::settings::run_again::switch_to_system;
 
 /// "Protocol or database". The browser's own menu lies invisibly over a label that has two styles.
 #[component]
@@ -31,10 +30,14 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
         let name = event_target_value(&event);
         if let Some(protocol) = Protocol::ALL.into_iter().find(|protocol| protocol.name() == name) {
             change_setup(run_state, Change::Protocol(protocol));
+        } else if let Some((id, _)) = families().into_iter().find(|(_, title)| *title == name) {
+            // Its nodes and clients have roles of their own, so the current run can't be replayed on it.
+            let _ = window().location().set_href(&format!("?scenario={id}"));
         } else if let Some(known) = databases.read_untracked().iter().find(|known| known.name == name) {
             last_chosen.set_value(name);
             if run_state.scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
-                switch_to_system(run_state, known);
+                let known = known.clone();
+                run_state.when_loaded(move |code| (code.switch_to_system)(run_state, &known));
             } else {
                 change_setup(run_state, Change::Database(Box::new(known.clone())));
             }
@@ -43,10 +46,12 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
     move || {
         let (scenario, setup, all) = (run_state.tracked_scenario()?, current_setup(run_state)?, databases.read());
         let database = running_database(&all, &scenario, &last_chosen.get_value());
-        let protocol = setup.protocol.map_or("Redlock", Protocol::name);
+        let protocol = setup.protocol.map_or_else(|| scenario.system.title(), Protocol::name);
         let (name, variant) = database.map_or((protocol, setup.variant), |known| (&known.name, ""));
         let option = |it: &str| view! { <option prop:selected={it == name}>{it.to_owned()}</option> };
-        let protocols: Vec<_> = Protocol::ALL.iter().map(|protocol| option(protocol.name())).collect();
+        let others = run_state.later.code().map(|_| families()).unwrap_or_default().into_iter().map(|(_, title)| title);
+        let protocols: Vec<_> =
+            Protocol::ALL.iter().map(|protocol| protocol.name()).chain(others).map(option).collect();
         let known: Vec<_> = all.iter().map(|known| option(&known.name)).collect();
         let source = database.filter(|known| recorded.read().contains(&known.id)).map(|known| {
             let url = catalogue::recording_url(&known.id);
@@ -73,6 +78,11 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
             </div>
         })
     }
+}
+
+/// The name and title of each family from the registry.
+fn families() -> Vec<(&'static str, &'static str)> {
+    Family::installed().iter().filter_map(|family| Some((family.name, System::named(family.name)?.title()))).collect()
 }
 
 /// The database whose settings a scenario has. Some share their settings, so the user's choice and the title decide.

@@ -1,0 +1,14 @@
+//! The protocol families that aren't part of the library. Each is a folder with its code, scenarios and lessons, and a `pub mod`
+//! line here. `docs/writing-a-protocol.md` explains how to add one.
+
+mod describe;
+
+use netsplit_session::lesson::Family;
+
+/// Every family that is declared above.
+pub static ALL: &[&Family] = include!(concat!(env!("OUT_DIR"), "/all.rs"));
+
+/// Makes all families available. A program calls this before it reads a file or a link.
+pub fn install() {
+    ALL.iter().for_each(|family| family.install());
+}

@@ -1,0 +1,9 @@
+//! What every family must do, checked for those in `src` and for the example of `docs/writing-a-protocol.md`.
+
+mod content;
+#[path = "../example/mod.rs"]
+mod example;
+mod folders;
+mod runs;
+
+use netsplit_families::family;

@@ -1,0 +1,60 @@
+//! The narration of a run about which nothing can be forecast: its links hold their messages, or its family is from the registry.
+
+use netsplit_view::family::headline;
+use netsplit_view::playback::Playback;
+use netsplit_view::stage::StageFrame;
+
+use super::narration::Audience;
+use super::panel::{StoryAction, StoryChoice, StoryPanel};
+
+const YOU_ARE_THE_NETWORK: &str = "You are the network. Pick any waiting message, then deliver it or drop it.";
+
+/// The narration, if this is such a run and no author's story is being told. `news` is what has just happened.
+pub(super) fn narrate(
+    playback: &Playback,
+    frame: &StageFrame,
+    audience: Audience<'_>,
+    news: impl FnOnce() -> StoryPanel,
+) -> Option<StoryPanel> {
+    let (cluster, scenario) = (playback.session().cluster(), playback.session().scenario());
+    let is_holding = !frame.held_links.is_empty();
+    let is_scripted = matches!(audience, Audience::Reader(reader, _) if reader.is_on_script(playback));
+    if is_scripted || !is_holding && scenario.system.family().is_none() {
+        return None;
+    }
+    let waiting = cluster.held_messages().len();
+    let state = match waiting {
+        0 if is_holding => "No message is waiting.".to_owned(),
+        0 if frame.has_cuts() => "Some links are cut.".to_owned(),
+        0 => "No link is cut.".to_owned(),
+        1 => "One message is waiting.".to_owned(),
+        count => format!("{count} messages are waiting."),
+    };
+    let mut panel = match headline(cluster) {
+        Some(own) => StoryPanel { shows_violation: own.is_violation, ..StoryPanel::new(&own.text, &own.detail) },
+        None if matches!(audience, Audience::Predictor) => StoryPanel::default(),
+        None => StoryPanel { detail: String::new(), ..news() },
+    }
+    .fitted(&state);
+    if matches!(audience, Audience::Predictor) {
+        // The line under the headline explains the rules, and so may answer the question.
+        panel.detail.clear();
+    } else if waiting > 0 && !panel.shows_violation && (panel.detail.is_empty() || matches!(audience, Audience::Driver))
+    {
+        YOU_ARE_THE_NETWORK.clone_into(&mut panel.detail);
+    }
+    if panel.detail.is_empty() {
+        panel.detail = format!("This cluster uses {}.", scenario.system.title());
+    }
+    panel.choices = match waiting {
+        0 if is_holding && matches!(audience, Audience::Learner | Audience::Predictor) => Vec::new(),
+        0 if is_holding => vec![StoryChoice::Optional(StoryAction::StopHolding)],
+        0 if frame.has_cuts() => vec![StoryChoice::Optional(StoryAction::HealAll)],
+        0 => Vec::new(),
+        _ if matches!(audience, Audience::Learner | Audience::Predictor) => {
+            vec![StoryChoice::Optional(StoryAction::DeliverAll)]
+        }
+        _ => [StoryAction::DeliverAll, StoryAction::StopHolding].map(StoryChoice::Optional).into(),
+    };
+    Some(panel)
+}

@@ -1,0 +1,133 @@
+//! Protocol families that are added from above. The engine knows them by name, and finds their code in a registry.
+
+mod config;
+mod table;
+
+use std::any::Any;
+use std::fmt;
+use std::sync::{PoisonError, RwLock};
+
+use netsplit_check::{InvariantInfo, MonitorReport};
+use netsplit_protocols::{Invariants, MonitorState};
+use netsplit_sim::base::NodeId;
+use netsplit_sim::protocol::Protocol;
+use netsplit_sim::sim::World;
+
+use super::{Configures, Scenario};
+use crate::session::{AnyWorld, Simulated, start_as};
+
+pub use config::{FamilyConfig, SettingValue};
+pub(super) use table::SettingsTable;
+use table::TableOf;
+
+/// What the engine needs of a family's node, besides its protocol.
+pub trait FamilyNode: Protocol<Config: Configures> {
+    /// What its monitor checks.
+    const INVARIANTS: &'static [InvariantInfo];
+
+    /// The numbers that scenarios and lessons can make claims about, each with its name in files and its meaning.
+    const MEASURES: &'static [(&'static str, &'static str)] = &[];
+
+    /// Whether a key can only be set once, by a compare-and-set that expects no value. The page calls that proposing.
+    const IS_WRITE_ONCE: bool = false;
+
+    /// What its monitor remembers between events.
+    type Monitor: MonitorState + Default;
+
+    /// Checks the invariants after an event. It sees every state of a run, in order.
+    fn check(monitor: &mut Self::Monitor, world: &World<Self>, report: &mut MonitorReport<'_>);
+
+    /// The current value of one of the [`Self::MEASURES`], at a node or in the whole cluster.
+    fn measure(_world: &World<Self>, _name: &str, _node: Option<NodeId>) -> Option<u64> {
+        None
+    }
+
+    /// Why it can't run a scenario whose settings are valid: the path of a value in the file, and the problem.
+    fn scenario_problem(_: &Scenario) -> Option<(&'static str, &'static str)> {
+        None
+    }
+}
+
+impl<P: FamilyNode> Simulated for P {
+    fn check_invariants(world: &World<Self>, invariants: &mut Invariants) {
+        invariants.check_later(world, P::check);
+    }
+
+    fn measure(world: &World<Self>, name: &str, node: Option<NodeId>) -> Option<u64> {
+        <P as FamilyNode>::measure(world, name, node)
+    }
+}
+
+/// What a crate above this one needs of a family, such as its pictures. Each crate has a type of its own for that.
+pub type Part = &'static (dyn Any + Sync);
+
+/// A protocol family, without its types.
+pub struct Family {
+    /// Its name in files and links.
+    pub name: &'static str,
+    pub invariants: &'static [InvariantInfo],
+    pub measures: &'static [(&'static str, &'static str)],
+    pub(crate) is_write_once: bool,
+    pub(super) settings: &'static dyn SettingsTable,
+    pub(crate) start: fn(&Scenario, u32) -> Box<dyn AnyWorld>,
+    pub(super) scenario_problem: fn(&Scenario) -> Option<(&'static str, &'static str)>,
+    parts: &'static [Part],
+}
+
+static INSTALLED: RwLock<Vec<&'static Family>> = RwLock::new(Vec::new());
+
+impl Family {
+    /// Describes the family whose node is `P`.
+    #[must_use]
+    pub const fn of<P: FamilyNode>(name: &'static str, parts: &'static [Part]) -> Self
+    where
+        World<P>: AnyWorld,
+    {
+        Self {
+            name,
+            invariants: P::INVARIANTS,
+            measures: P::MEASURES,
+            is_write_once: P::IS_WRITE_ONCE,
+            settings: &TableOf::<P::Config>::NEW,
+            start: start_as::<P>,
+            scenario_problem: P::scenario_problem,
+            parts,
+        }
+    }
+
+    /// Makes it available to files, links and the page. Installing it again does nothing.
+    pub fn install(&'static self) {
+        let mut installed = INSTALLED.write().unwrap_or_else(PoisonError::into_inner);
+        if installed.iter().all(|other| other.name != self.name) {
+            installed.push(self);
+        }
+    }
+
+    /// The installed families, in the order in which they were installed.
+    #[must_use]
+    pub fn installed() -> Vec<&'static Self> {
+        INSTALLED.read().unwrap_or_else(PoisonError::into_inner).clone()
+    }
+
+    /// The installed family with this name.
+    #[must_use]
+    pub fn named(name: &str) -> Option<&'static Self> {
+        INSTALLED.read().unwrap_or_else(PoisonError::into_inner).iter().copied().find(|family| family.name == name)
+    }
+
+    /// Its part of type `T`.
+    ///
+    /// # Panics
+    /// When it was described without one.
+    #[must_use]
+    pub fn part<T: Any>(&self) -> &'static T {
+        let mut parts = self.parts.iter().filter_map(|part| (*part as &'static dyn Any).downcast_ref());
+        parts.next().expect("a family has a part for every crate in the program")
+    }
+}
+
+impl fmt::Debug for Family {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(self.name)
+    }
+}

@@ -1,0 +1,135 @@
+//! Links that hold their messages, so that the user decides which of them arrive, and in what order.
+
+use std::sync::Arc;
+
+use super::{Event, Flight, World};
+use crate::base::{Endpoint, SimTime, sort_by_key};
+use crate::protocol::Protocol;
+use crate::sim::action::{Action, ActionError, Extra, HeldMessage};
+use crate::sim::command::CommandError;
+use crate::sim::record::DropReason;
+
+/// The directed links that hold their messages, and those messages.
+#[derive(Clone, Debug)]
+pub(super) struct Holds<M> {
+    links: Vec<(Endpoint, Endpoint)>,
+    /// In the order in which they were sent.
+    messages: Vec<Flight<M>>,
+    scheduled: Option<Arc<[(SimTime, Extra)]>>,
+}
+
+impl<M> Holds<M> {
+    pub(super) fn new() -> Self {
+        Self { links: Vec::new(), messages: Vec::new(), scheduled: None }
+    }
+
+    pub(super) fn len(&self) -> usize {
+        self.messages.len()
+    }
+
+    pub(super) fn has_link(&self, from: Endpoint, to: Endpoint) -> bool {
+        self.links.contains(&(from, to))
+    }
+
+    pub(super) fn insert(&mut self, flight: Flight<M>) {
+        let at = self.messages.partition_point(|held| held.message < flight.message);
+        self.messages.insert(at, flight);
+    }
+
+    /// Removes and returns the messages on the links that `is_meant` selects, oldest first.
+    pub(super) fn take_all(&mut self, is_meant: impl Fn(Endpoint, Endpoint) -> bool) -> Vec<Flight<M>> {
+        self.messages.extract_if(.., |flight| is_meant(flight.from, flight.to)).collect()
+    }
+
+    fn take(&mut self, message: HeldMessage) -> Result<Flight<M>, ActionError> {
+        let is_on_link = |(_, flight): &(usize, &Flight<M>)| (flight.from, flight.to) == (message.from, message.to);
+        let found = self.messages.iter().enumerate().filter(is_on_link).nth(message.older as usize);
+        let (at, _) = found.ok_or(ActionError::NotHeld(message))?;
+        Ok(self.messages.remove(at))
+    }
+}
+
+#[doc(hidden)]
+impl<P: Protocol> World<P> {
+    /// Carries out an action at the current time.
+    ///
+    /// # Errors
+    /// When it is invalid in this world, or the run is halted. Nothing has changed then.
+    pub fn apply_action(&mut self, action: &Action) -> Result<(), ActionError> {
+        match (action, self.halted) {
+            (Action::Command(command), _) => Ok(self.apply(command)?),
+            (Action::Extra(_), Some(halt)) => Err(CommandError::Halted(halt).into()),
+            (Action::Extra(extra), None) => self.execute_extra(extra),
+        }
+    }
+
+    /// Schedules extras, before the first event. At the same instant, they follow the configuration's commands.
+    pub fn schedule_extras(&mut self, extras: &[(SimTime, Extra)]) {
+        for (index, (time, _)) in extras.iter().enumerate() {
+            self.queue.push(*time, Event::ScheduledExtra { index: index as u32 });
+        }
+        self.holds.scheduled = (!extras.is_empty()).then(|| extras.into());
+    }
+
+    /// The directed links that hold their messages.
+    #[must_use]
+    pub fn held_links(&self) -> &[(Endpoint, Endpoint)] {
+        &self.holds.links
+    }
+
+    /// The messages that links hold, oldest first. They aren't among [`World::flights`].
+    #[must_use]
+    pub fn held_messages(&self) -> &[Flight<P::Message>] {
+        &self.holds.messages
+    }
+}
+
+impl<P: Protocol> World<P> {
+    pub(super) fn on_scheduled_extra(&mut self, index: u32) {
+        if let Some(scheduled) = self.holds.scheduled.clone() {
+            // With other settings or after an intervention, its message may not exist. It then has no effect.
+            let _ = self.execute_extra(&scheduled[index as usize].1);
+        }
+    }
+
+    fn execute_extra(&mut self, extra: &Extra) -> Result<(), ActionError> {
+        extra.check(self.node_count(), self.clients.len() as u8)?;
+        match *extra {
+            Extra::Hold { link, on: true } => self.hold(link.directed().collect()),
+            Extra::Hold { link, on: false } => self.holds.links.retain(|held| link.directed().all(|it| it != *held)),
+            Extra::HoldAll(true) => {
+                let links = self.network.iter().map(|(from, to, _)| (from, to));
+                self.hold(links.filter(|(from, to)| from.node().and(to.node()).is_some()).collect());
+            }
+            Extra::HoldAll(false) => self.holds.links.clear(),
+            Extra::Deliver(message) => {
+                let flight = self.holds.take(message)?;
+                self.release(flight);
+            }
+            Extra::Drop(message) => {
+                let flight = self.holds.take(message)?;
+                self.drop_message(&flight, DropReason::Lost);
+            }
+            Extra::DeliverAll => {}
+        }
+        let still_held = if *extra == Extra::DeliverAll { Vec::new() } else { self.holds.links.clone() };
+        for flight in self.holds.take_all(|from, to| !still_held.contains(&(from, to))) {
+            self.release(flight);
+        }
+        Ok(())
+    }
+
+    /// Makes these directed links hold their messages, beginning with those in flight.
+    fn hold(&mut self, mut links: Vec<(Endpoint, Endpoint)>) {
+        links.retain(|&(from, to)| !self.holds.has_link(from, to));
+        self.holds.links.extend(&links);
+        let mut caught: Vec<_> = links.iter().flat_map(|&(from, to)| self.flights.take_all_on_link(from, to)).collect();
+        sort_by_key(&mut caught, |flight| flight.message);
+        caught.into_iter().for_each(|flight| self.schedule_flight(flight));
+    }
+
+    /// Lets a held message arrive now. That is an event like any other, so monitors see every delivery on its own.
+    fn release(&mut self, flight: Flight<P::Message>) {
+        self.launch(Flight { arrives_at: self.now.time, ..flight });
+    }
+}

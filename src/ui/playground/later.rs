@@ -1,0 +1,183 @@
+//! The playground's code that its first screen doesn't need: the other protocol families, changes of settings, menus, tabs and
+//! dialogs. In the release page it is a WebAssembly module of its own. The home page loads it in the background, and every other
+//! address before it mounts.
+
+use std::pin::Pin;
+
+use leptos::prelude::*;
+use leptos::task::spawn_local;
+use netsplit_guide::setup::Change;
+use netsplit_guide::story::Question;
+use netsplit_session::lesson::KnownSystem;
+use netsplit_view::layout::Point;
+use netsplit_view::playback::SavedView;
+use web_sys::File;
+
+use super::page_layout::{SavedRuns, load};
+use super::run_state::{Dialog, RunState};
+use super::side_by_side::{self, ComparisonCode};
+use super::side_panel::settings::run_again;
+use super::side_panel::{details, setup};
+use super::stage::{self, OpenMenu, StageCode};
+use super::{boards, context_menu, dialogs, show_me, story};
+
+/// The ways into that code. The splitter moves whatever only this table reaches, so the first screen must not call these
+/// functions by name.
+pub(crate) struct LaterCode {
+    pub(crate) inspector_tab: fn() -> AnyView,
+    pub(crate) log_tab: fn() -> AnyView,
+    pub(crate) settings_tab: fn() -> AnyView,
+    pub(crate) fencing_switch: fn() -> AnyView,
+    pub(crate) apps: fn() -> AnyView,
+    pub(crate) dialog: fn(Dialog) -> AnyView,
+    pub(crate) menu: fn(OpenMenu, Option<Point>) -> AnyView,
+    pub(crate) question_panel: fn(RunState, Question, RwSignal<Vec<String>>) -> AnyView,
+    pub(crate) stage: StageCode,
+    pub(crate) comparison: ComparisonCode,
+    pub(crate) change_setup: fn(RunState, Change),
+    pub(crate) rerun_as_available: fn(RunState),
+    pub(crate) switch_to_system: fn(RunState, &KnownSystem),
+    pub(crate) open_demo: fn(RunState, &'static str),
+    pub(crate) open_dropped_file: fn(SavedRuns, RunState, File),
+    pub(crate) restore_entry: fn(RunState, SavedView),
+    pub(crate) load_address: fn(RunState, load::Request) -> Pin<Box<dyn Future<Output = load::Loaded>>>,
+}
+
+static CODE: LaterCode = LaterCode {
+    inspector_tab: details::inspector_tab,
+    log_tab: details::log_tab,
+    settings_tab: details::settings_tab,
+    fencing_switch: || view! { <boards::locks::FencingSwitch /> }.into_any(),
+    apps: || view! { <boards::apps::Apps /> }.into_any(),
+    dialog: dialogs::render_dialog,
+    menu: context_menu::menu_view,
+    question_panel: story::question_panel,
+    stage: stage::CODE,
+    comparison: side_by_side::CODE,
+    change_setup: |run_state, change| spawn_local(setup::change_setup_now(run_state, change)),
+    rerun_as_available: story::actions::rerun_as_available,
+    switch_to_system: run_again::switch_to_system,
+    open_demo: show_me::open_now,
+    open_dropped_file: SavedRuns::open_dropped,
+    restore_entry: load::restore_entry,
+    load_address: |run_state, request| Box::pin(load::load_address(run_state, request)),
+};
+
+/// Makes the engine's own later code available, and returns the playground's. Only a later module may call this.
+pub(crate) fn link() -> &'static LaterCode {
+    netsplit_view::family::link_deferred();
+    netsplit_families::install();
+    &CODE
+}
+
+/// A later module could not be loaded.
+pub(crate) struct LoadError;
+
+#[cfg(feature = "split")]
+impl From<wasm_split_helpers::SplitLoaderError> for LoadError {
+    fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
+        Self
+    }
+}
+
+/// Loads the module. The macro makes this function asynchronous.
+#[cfg(feature = "split")]
+#[wasm_split_helpers::wasm_split(playground, fallible)]
+pub(crate) fn load() -> Result<&'static LaterCode, LoadError> {
+    Ok(link())
+}
+
+/// Builds other than the release page have one module, so there is nothing to load.
+#[cfg(not(feature = "split"))]
+pub(crate) async fn load() -> Result<&'static LaterCode, LoadError> {
+    Ok(link())
+}
+
+const FAILED: &str = "This couldn’t be loaded. Check the connection, then try again.";
+
+/// Context: the later code, once it is there.
+#[derive(Clone, Copy)]
+pub(crate) struct Later {
+    code: RwSignal<Option<&'static LaterCode>>,
+    /// How many of the user's actions are waiting for it.
+    waiting: RwSignal<u32>,
+}
+
+impl Later {
+    pub(crate) fn provide(code: Option<&'static LaterCode>) {
+        provide_context(Self { code: RwSignal::new(code), waiting: RwSignal::new(0) });
+    }
+
+    /// The code, if it has been loaded. Tracked.
+    pub(crate) fn code(self) -> Option<&'static LaterCode> {
+        self.code.get()
+    }
+
+    /// Whether something that the user did is waiting for the code. Tracked.
+    pub(crate) fn is_awaited(self) -> bool {
+        self.waiting.get() > 0
+    }
+
+    /// Waits for the code. After a failure, the next call tries again.
+    pub(crate) async fn fetch(self) -> Result<&'static LaterCode, &'static str> {
+        let code = load().await.map_err(|LoadError| FAILED)?;
+        if self.code.get_untracked().is_none() {
+            self.code.set(Some(code));
+        }
+        Ok(code)
+    }
+}
+
+impl RunState {
+    /// Carries out an action at once, or as soon as its code is there.
+    pub(crate) fn when_loaded(self, action: impl FnOnce(&'static LaterCode) + 'static) {
+        self.when_loaded_boxed(Box::new(action));
+    }
+
+    fn when_loaded_boxed(self, action: Box<dyn FnOnce(&'static LaterCode)>) {
+        let later = self.later;
+        if let Some(code) = later.code.get_untracked() {
+            return action(code);
+        }
+        later.waiting.update(|count| *count += 1);
+        spawn_local(async move {
+            let fetched = later.fetch().await;
+            later.waiting.update(|count| *count -= 1);
+            fetched.map_or_else(|reason| self.main().notice.set(Some(reason.to_owned())), action);
+        });
+    }
+}
+
+/// A view that the user has asked for. Until its code is there, it says that it is loading.
+pub(crate) fn awaited_view(render: impl Fn(&'static LaterCode) -> AnyView + Send + 'static) -> AnyView {
+    awaited_view_boxed(Box::new(render))
+}
+
+fn awaited_view_boxed(render: Box<dyn Fn(&'static LaterCode) -> AnyView + Send>) -> AnyView {
+    let (later, has_failed) = (expect_context::<Later>(), RwSignal::new(false));
+    if let Some(code) = later.code.get_untracked() {
+        return render(code);
+    }
+    spawn_local(async move { _ = has_failed.try_set(later.fetch().await.is_err()) });
+    let content = move || {
+        if let Some(code) = later.code() {
+            return untrack(|| render(code));
+        }
+        let (role, text) = if has_failed.get() { ("alert", FAILED) } else { ("status", "Loading…") };
+        view! { <p class="loading" role=role>{text}</p> }.into_any()
+    };
+    content.into_any()
+}
+
+/// A view that is empty on the first screen anyway, and so stays empty until its code is there.
+pub(crate) fn background_view(render: impl Fn(&'static LaterCode) -> AnyView + Send + 'static) -> AnyView {
+    background_view_boxed(Box::new(render))
+}
+
+fn background_view_boxed(render: Box<dyn Fn(&'static LaterCode) -> AnyView + Send>) -> AnyView {
+    let later = expect_context::<Later>();
+    match later.code.get_untracked() {
+        Some(code) => render(code),
+        None => (move || later.code().map(|code| untrack(|| render(code)))).into_any(),
+    }
+}
