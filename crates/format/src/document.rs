@@ -2,6 +2,7 @@
 
 use netsplit_session::lesson::{ExtraStore, SCENARIO_FORMAT, Scenario, Stores, region_links};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
+use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{ClientConfig, Limits, NetworkConfig, WorldConfig};
 
 use super::claim::CLAIM;
@@ -46,11 +47,7 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
     count_added_nodes(form);
     let network = form.with_default("network", NETWORK, "The links.", cluster::default_network());
     let disk = form.with_default("disk", DISK, "Every node's disk.", Default::default());
-    let doc = "What every disk holds before the first start, by key. Where there are several stores, each has its own.";
-    let data = form.optional("data", InitialData, doc);
-    if data.is_some() && stores.as_ref().is_some_and(|stores| stores.len() > 1) {
-        form.problem("data", "each store has its own data: put it in `[store.data]` below that `[[store]]`");
-    }
+    let data = initial_data(form, stores.as_ref().is_some_and(|stores| stores.len() > 1));
     let limits = form.with_default("limits", LIMITS, "Resource limits at which a run stops.", Limits::default());
     let schedule = command::schedule(form, nodes.unwrap_or(NodeId::MAX), clients.len() as u8);
     let faults = form.optional("faults", FAULTS, "Additional random faults, generated from the seed before the run.");
@@ -104,6 +101,16 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
         counter,
         extras,
     })
+}
+
+/// Reads the data of a scenario with one store.
+fn initial_data(form: &mut Form<'_, '_>, has_several_stores: bool) -> Option<Vec<(Key, Value)>> {
+    let doc = "What every disk holds before the first start, by key. Where there are several stores, each has its own.";
+    let data = form.optional("data", InitialData, doc);
+    if data.is_some() && has_several_stores {
+        form.problem("data", "each store has its own data: put it in `[store.data]` below that `[[store]]`");
+    }
+    data
 }
 
 /// Reads what each of the scenario's `clients` adds to their shared counter, if they have one.

@@ -3,6 +3,7 @@
 mod checked_runs;
 mod client_pools;
 mod distance;
+mod holding;
 mod leaderless_owner;
 mod lessons;
 mod pacelc;

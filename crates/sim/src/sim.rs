@@ -42,9 +42,9 @@ pub use record::{DropReason, Kind, Location, Payload, Record};
 pub use site::Site;
 pub use trace::{TRACE_HASH_NAME, Trace, TraceCursor, TraceRecord};
 pub use workload::{ClientPool, Mix, Pace, UserAction, ValueKind, Workload};
-#[doc(hidden)]
-pub use world::TraceFold;
 pub use world::{Counters, Halt, World};
+#[doc(hidden)]
+pub use world::{HoldHistory, TraceFold};
 
 #[doc(hidden)]
 pub use crate::compat::sim::*;

@@ -6,7 +6,7 @@ use netsplit_session::session::Session;
 use netsplit_session::session::walk::{self, EntryPoint};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
-use netsplit_sim::sim::{Command, LinkSpec};
+use netsplit_sim::sim::{Command, Extra, LinkSpec};
 use netsplit_view::playback::pace::{Rate, Speed};
 use netsplit_view::playback::{Playback, PlaybackLoader};
 
@@ -355,4 +355,17 @@ fn stepping_to_the_next_message_goes_no_further_than_playing_would() {
     limited.stop_at(Some(start));
     limited.step_to_next_message();
     assert_eq!(limited.session().now().time, start);
+}
+
+#[test]
+fn playback_goes_on_while_links_hold_their_messages() {
+    let mut playback = home_playback(4, STORY);
+    play_to(&mut playback, SimTime::from_millis(2_500), |_| 16_667);
+    playback.apply(Extra::HoldAll(true)).expect("it is always possible");
+    let ticks = play_to(&mut playback, SimTime::from_millis(4_000), |_| 16_667);
+    assert!(!playback.session().cluster().held_messages().is_empty());
+    assert!(ticks < 60 * 60, "a second and a half took {ticks} frames");
+    playback.apply(Extra::HoldAll(false)).expect("it is always possible");
+    play_to(&mut playback, SimTime::from_millis(5_000), |_| 16_667);
+    assert!(playback.session().cluster().held_messages().is_empty());
 }

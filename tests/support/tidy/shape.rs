@@ -67,7 +67,9 @@ pub(crate) fn opens_with_what_it_owns(source: &Source) -> Vec<(usize, String)> {
 
 /// Files in `src` and `crates` that no `mod` line leads to: nobody compiles them.
 pub(crate) fn files_that_no_module_names(sources: &[Source]) -> Vec<String> {
-    let is_root = |path: &str| ["/lib.rs", "/main.rs", "/build.rs"].iter().any(|name| path.ends_with(name));
+    let is_root = |path: &str| {
+        ["/lib.rs", "/main.rs", "/build.rs", "/families/example/mod.rs"].iter().any(|name| path.ends_with(name))
+    };
     let is_product = |path: &str| path.starts_with("src/") || path.starts_with("crates/");
     let is_named = |source: &Source| {
         let stem = source.path.trim_end_matches(".rs").trim_end_matches("/mod");

@@ -23,6 +23,7 @@ fn good_files() -> Vec<PathBuf> {
                 "leaderless-in-full.toml",
                 "locks-in-full.toml",
                 "crowd-in-full.toml",
+                "holding-in-full.toml",
             ]
             .map(|name| root.join("crates/format/tests/scenarios").join(name)),
         )
@@ -74,7 +75,8 @@ fn every_key_is_used() {
     let mut known = BTreeSet::new();
     expected(&serde_json::from_str(&format::schema()).expect("the schema is JSON"), &mut known);
     // Roles that no system of this version has: a claim that names one is refused, which a fixture shows.
-    let not_yet = BTreeSet::from(["replica".to_owned()]);
+    // Only a registered family has measures, so `netsplit-families` tests those.
+    let not_yet = BTreeSet::from(["replica".to_owned(), "measure".to_owned()]);
     let unused: Vec<&String> = known.difference(&used).filter(|key| !not_yet.contains(*key)).collect();
     assert!(unused.is_empty(), "no good file uses {unused:?}");
     assert!(known.len() > 150, "only {} keys and words in the schema", known.len());

@@ -26,7 +26,7 @@ impl Session {
     /// # Errors
     /// When the command names something that does not exist. Nothing has changed then.
     pub fn apply(&mut self, command: &Command) -> Result<(), SessionError> {
-        self.engine_mut().apply(&command.up()).map_err(back)
+        self.engine_mut().apply(command.up()).map_err(back)
     }
 
     /// Goes back to just before the last command, on a new branch.

@@ -189,7 +189,9 @@ macro_rules! define_start_any {
 
 families!(define_start_any);
 
-static START_ANY: Deferred<fn(&Scenario, u32) -> Box<dyn AnyWorld>> = Deferred::unlinked();
+type StartWorld = fn(&Scenario, u32) -> Box<dyn AnyWorld>;
+
+static START_ANY: Deferred<StartWorld> = Deferred::unlinked();
 
 /// Links the code that the release page loads later: the other families, and Raft's monitors.
 pub fn link_deferred() {

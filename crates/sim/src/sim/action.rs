@@ -30,6 +30,8 @@ pub enum Extra {
     Drop(HeldMessage),
     /// Lets all held messages arrive in the order in which they were sent. The links go on holding new ones.
     DeliverAll,
+    /// Changes a setting of a run under load, by its key in files. The value is in the setting's integer encoding.
+    Set { key: String, value: u64 },
 }
 
 /// Names a held message by its place on its link. Record ids wouldn't do, because they change when a run is replayed with
@@ -49,6 +51,8 @@ pub enum ActionError {
     Command(#[from] CommandError),
     #[error("the link from {} to {} holds no message number {}", .0.from, .0.to, u64::from(.0.older) + 1)]
     NotHeld(HeldMessage),
+    #[error("only a run under load can change a setting while it runs")]
+    NotUnderLoad,
 }
 
 impl Action {
@@ -88,7 +92,7 @@ impl Extra {
         let link = match *self {
             Self::Hold { link, .. } => link,
             Self::Deliver(message) | Self::Drop(message) => LinkSpec::one_way(message.from, message.to),
-            Self::HoldAll(_) | Self::DeliverAll => return Ok(()),
+            Self::HoldAll(_) | Self::DeliverAll | Self::Set { .. } => return Ok(()),
         };
         Command::Cut(link).check(nodes, clients)
     }

@@ -43,7 +43,7 @@ use super::trace::Trace;
 use crate::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, OpId, RecordId, SimTime};
 use crate::protocol::{Effects, Protocol};
 
-pub use self::memo::TraceFold;
+pub use self::{holding::HoldHistory, memo::TraceFold};
 
 /// The whole simulation of one protocol at one moment: nodes, clients, network, event queue and trace. A clone is a
 /// checkpoint: it continues exactly as the original does.

@@ -37,9 +37,10 @@ impl CardSize {
     fn in_form(self, form: CardForm) -> Point {
         match (form, self.is_in_middle) {
             (CardForm::Full, _) => Point::new(self.width, self.height),
-            (_, true) => Point::new(110.0, 50.0),
+            (CardForm::Columns, true) => Point::new(110.0, 50.0),
+            (CardForm::Rows, true) => Point::new(110.0, 42.0),
             (CardForm::Columns, false) => Point::new(156.0, 66.0),
-            (CardForm::Rows, false) => Point::new(214.0, 50.0),
+            (CardForm::Rows, false) => Point::new(240.0, 38.0),
         }
     }
 }

@@ -6,7 +6,7 @@ use netsplit_sim::sim::HeldMessage;
 use super::messages_in_flight::{LabelTone, label};
 use super::nodes::short_operation;
 use super::{Hue, client_hue};
-use crate::layout::{Layout, Point, Rect};
+use crate::layout::{CardForm, Layout, Point, Rect};
 use crate::playback::Playback;
 use crate::text::describe::Names;
 
@@ -110,7 +110,8 @@ pub struct HeldLabel {
 pub fn place_labels(queues: &[HeldQueue], layout: &Layout, width_of: &dyn Fn(&str) -> f32) -> Vec<HeldLabel> {
     let mut taken: Vec<Rect> = layout.nodes.iter().map(|node| node.disc_rect()).collect();
     taken.extend(layout.clients.iter().map(|client| client.card).chain(layout.roles.iter().map(|pill| pill.rect)));
-    let is_roomy = queues.len() <= 12 && !layout.is_tall;
+    let is_crowded = queues.len() > 12;
+    let is_roomy = !is_crowded && !layout.is_tall;
     let mut labels = Vec::new();
     // Every link gets one label before any gets a second.
     for place in 0..if is_roomy { LABELS_MAX } else { 1 } {
@@ -127,10 +128,13 @@ pub fn place_labels(queues: &[HeldQueue], layout: &Layout, width_of: &dyn Fn(&st
                 if count > 1 { format!("{} +{}", messages[0].text, count - 1) } else { messages[0].text.clone() };
             let width = |text: &str| width_of(text) + if is_two_way { 32.0 } else { 18.0 };
             let free = |text: String| Some((free_spot(layout, queue, width(&text), &taken)?, text));
-            let (rect, text) = free(full).or_else(|| free(count.to_string())).unwrap_or_else(|| {
-                let (centre, text) = (point_at(layout, queue, 0.3), count.to_string());
-                (Rect::around(centre, width(&text), LABEL_HEIGHT), text)
-            });
+            let (rect, text) =
+                Some(full).filter(|_| !is_crowded).and_then(free).or_else(|| free(count.to_string())).unwrap_or_else(
+                    || {
+                        let (centre, text) = (point_at(layout, queue, 0.3), count.to_string());
+                        (Rect::around(centre, width(&text), LABEL_HEIGHT), text)
+                    },
+                );
             taken.push(rect.grown(2.0, 2.0));
             let heading = layout.message_at(queue.from, queue.to, 0.45).filter(|_| is_two_way).map(|it| it.heading);
             labels.push(HeldLabel { messages, count, text, route: queue.route.clone(), rect, heading });
@@ -150,8 +154,16 @@ fn point_at(layout: &Layout, queue: &HeldQueue, share: f32) -> Point {
 /// The first place along a queue's link, or just above or below it, where a label covers nothing.
 fn free_spot(layout: &Layout, queue: &HeldQueue, width: f32, taken: &[Rect]) -> Option<Rect> {
     let shifts = [0.0, 1.0, -1.0].map(|rows| Point::new(0.0, rows * (LABEL_HEIGHT + 3.0)));
+    // Between rows of cards, the links are too short to keep their labels apart, but their cards in the middle do.
+    let column = layout.card_form.filter(|(form, _)| *form == CardForm::Rows).and_then(|_| {
+        let ends = [queue.from, queue.to].map(|end| layout.node(end.node()?));
+        let narrower =
+            ends.into_iter().flatten().min_by(|one, other| one.outline.width.total_cmp(&other.outline.width))?;
+        Some(Point::new(narrower.centre.x, point_at(layout, queue, 0.5).y))
+    });
     let along = [0.5, 0.58, 0.42, 0.66, 0.34, 0.74, 0.26, 0.82, 0.18].map(|share| point_at(layout, queue, share));
     let sheet = layout.sheet().grown(-2.0 - width / 2.0, -2.0 - LABEL_HEIGHT / 2.0);
-    let spots = shifts.into_iter().flat_map(|shift| along.map(|at| sheet.clamp(at.plus(shift))));
+    let spots =
+        shifts.into_iter().flat_map(|shift| column.into_iter().chain(along).map(move |at| sheet.clamp(at.plus(shift))));
     spots.map(|at| Rect::around(at, width, LABEL_HEIGHT)).find(|rect| !taken.iter().any(|other| other.overlaps(*rect)))
 }

@@ -30,6 +30,8 @@ const SUMMANDS: usize = 4;
 /// A mark on the stage, in the order of the legend.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Mark {
+    /// A value in this colour that isn't committed.
+    OpenValue(Hue),
     /// A filled node of this colour.
     Value(Hue),
     /// A node with a two-colour ring.
@@ -49,8 +51,6 @@ pub enum Mark {
     CutLink,
     /// A link that holds its messages.
     HoldingLink,
-    /// A value in this colour that isn't committed.
-    OpenValue(Hue),
     /// The cross where a message was dropped.
     Dropped,
     /// The line that a healed partition leaves.

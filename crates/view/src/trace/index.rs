@@ -5,6 +5,7 @@ mod client_history;
 mod clock_events;
 mod faults;
 mod forks;
+mod holds;
 mod indexer;
 mod key_events;
 mod kinds;
@@ -55,7 +56,7 @@ pub(crate) use summary::Indexable;
 use tables::Tables;
 
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RecordId, SimTime};
-use netsplit_sim::sim::{Site, TraceCursor, World};
+use netsplit_sim::sim::{HoldHistory, Site, TraceCursor, World};
 
 use crate::trace::checkpoints::thin_out;
 use crate::trace::sides::{Side, sides};
@@ -82,6 +83,7 @@ pub struct TraceIndex {
     checkpoints: Vec<IndexPosition>,
     halted_at: Option<SimTime>,
     value_changes: Option<Vec<ValueChange>>,
+    holds: Option<Arc<HoldHistory>>,
 }
 
 /// A position in the trace, with the state that the indexer needs to resume from there.
@@ -152,6 +154,7 @@ impl TraceIndex {
         if self.position.records == trace.len() {
             self.halted_at = world.halted().map(|_| world.now().time);
             self.value_changes = P::value_changes(world);
+            self.holds = world.hold_history().cloned();
         }
     }
 

@@ -57,11 +57,7 @@ impl FactDescriber<'_> {
             Fact::Leaders(_) | Fact::LeadersInOneTerm(_) | Fact::Leads(_) => self.describe_leaders(),
             Fact::Role { node, .. } => self.describe_role(*node),
             Fact::Node { node, .. } => format!("{node} {}", status_phrase(facts.status(*node))),
-            Fact::Running(_) => {
-                let is_up = |node: &NodeId| facts.status(*node) == Some(NodeStatus::Up);
-                let up: Vec<NodeId> = facts.nodes().into_iter().filter(is_up).collect();
-                if up.is_empty() { "no node is up".to_owned() } else { format!("nodes up: {}", format_nodes(&up)) }
-            }
+            Fact::Running(_) => self.describe_running(),
             Fact::Term { node, .. } => self.describe_number("the term", *node, |seen| seen.epoch),
             Fact::Committed { node, .. } => self.describe_number("the commit index", *node, |seen| seen.commit_index),
             Fact::LastIndex { node, .. } => self.describe_number("the last log index", *node, |seen| seen.last_index),
@@ -90,13 +86,7 @@ impl FactDescriber<'_> {
                 format!("{invariant}: {}", if is_broken { "broken" } else { "not broken" })
             }
             Fact::Violated(id) => format!("{id}: {}", if self.sight.is_violated(id) { "broken" } else { "not broken" }),
-            Fact::Measure { name, node, .. } => {
-                let place = node.map_or(String::new(), |node| format!(" at {node}"));
-                match self.sight.measured.and_then(|it| it.measure(name, *node)) {
-                    Some(number) => format!("`{name}`{place} is {number}"),
-                    None => format!("`{name}`{place} has no value"),
-                }
-            }
+            Fact::Measure { name, node, .. } => self.describe_measure(name, *node),
             Fact::Operations { client, .. } => self.describe_operations(*client),
             Fact::LastOutcome { client, .. } => match facts.last_outcome(*client) {
                 None => format!("{} has not completed any operation", self.client_name(*client)),
@@ -127,6 +117,20 @@ impl FactDescriber<'_> {
             Fact::Believes(_) | Fact::Believers(_) => self.describe_lock_holders(),
             Fact::BytesSent(_) => format!("bytes sent: {}", facts.bytes_sent()),
         }
+    }
+
+    fn describe_measure(&self, name: &str, node: Option<NodeId>) -> String {
+        let place = node.map_or(String::new(), |node| format!(" at {node}"));
+        match self.sight.measured.and_then(|it| it.measure(name, node)) {
+            Some(number) => format!("`{name}`{place} is {number}"),
+            None => format!("`{name}`{place} has no value"),
+        }
+    }
+
+    fn describe_running(&self) -> String {
+        let is_up = |node: &NodeId| self.facts().status(*node) == Some(NodeStatus::Up);
+        let up: Vec<NodeId> = self.facts().nodes().into_iter().filter(is_up).collect();
+        if up.is_empty() { "no node is up".to_owned() } else { format!("nodes up: {}", format_nodes(&up)) }
     }
 
     /// Says which clients believe that they hold a lock.

@@ -3,11 +3,45 @@
 use std::sync::Arc;
 
 use super::{Event, Flight, World};
-use crate::base::{Endpoint, SimTime, sort_by_key};
+use crate::base::{Endpoint, RecordId, SimTime, sort_by_key};
 use crate::protocol::Protocol;
 use crate::sim::action::{Action, ActionError, Extra, HeldMessage};
 use crate::sim::command::CommandError;
 use crate::sim::record::DropReason;
+
+/// When links held their messages. The trace doesn't show it, and playback must not wait for a held message to arrive.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default)]
+pub struct HoldHistory {
+    periods: Vec<HoldPeriod>,
+    handled_at: Vec<SimTime>,
+}
+
+/// A period in which a directed link held its messages, from one trace record up to another.
+#[derive(Clone, Copy, Debug)]
+struct HoldPeriod {
+    link: (Endpoint, Endpoint),
+    since: RecordId,
+    until: Option<RecordId>,
+}
+
+impl HoldHistory {
+    /// Whether a link held the message that was sent at the record `sent`, and arrived or was dropped at `ended`.
+    #[must_use]
+    pub fn has_held(&self, link: (Endpoint, Endpoint), sent: RecordId, ended: Option<RecordId>) -> bool {
+        self.periods.iter().any(|period| {
+            period.link == link
+                && ended.is_none_or(|ended| period.since <= ended)
+                && period.until.is_none_or(|until| sent < until)
+        })
+    }
+
+    /// The times at which held messages were delivered or dropped, in order.
+    #[must_use]
+    pub fn handled_at(&self) -> &[SimTime] {
+        &self.handled_at
+    }
+}
 
 /// The directed links that hold their messages, and those messages.
 #[derive(Clone, Debug)]
@@ -16,11 +50,12 @@ pub(super) struct Holds<M> {
     /// In the order in which they were sent.
     messages: Vec<Flight<M>>,
     scheduled: Option<Arc<[(SimTime, Extra)]>>,
+    history: Option<Arc<HoldHistory>>,
 }
 
 impl<M> Holds<M> {
     pub(super) fn new() -> Self {
-        Self { links: Vec::new(), messages: Vec::new(), scheduled: None }
+        Self { links: Vec::new(), messages: Vec::new(), scheduled: None, history: None }
     }
 
     pub(super) fn len(&self) -> usize {
@@ -39,6 +74,17 @@ impl<M> Holds<M> {
     /// Removes and returns the messages on the links that `is_meant` selects, oldest first.
     pub(super) fn take_all(&mut self, is_meant: impl Fn(Endpoint, Endpoint) -> bool) -> Vec<Flight<M>> {
         self.messages.extract_if(.., |flight| is_meant(flight.from, flight.to)).collect()
+    }
+
+    /// Notes in the history which links hold their messages from the record `next` on.
+    fn note_links(&mut self, next: RecordId) {
+        let periods = &mut Arc::make_mut(self.history.get_or_insert_default()).periods;
+        let mut begun = self.links.clone();
+        for period in periods.iter_mut().filter(|period| period.until.is_none()) {
+            begun.retain(|link| *link != period.link);
+            period.until = (!self.links.contains(&period.link)).then_some(next);
+        }
+        periods.extend(begun.into_iter().map(|link| HoldPeriod { link, since: next, until: None }));
     }
 
     fn take(&mut self, message: HeldMessage) -> Result<Flight<M>, ActionError> {
@@ -82,6 +128,12 @@ impl<P: Protocol> World<P> {
     pub fn held_messages(&self) -> &[Flight<P::Message>] {
         &self.holds.messages
     }
+
+    /// When links held their messages, if any has.
+    #[must_use]
+    pub fn hold_history(&self) -> Option<&Arc<HoldHistory>> {
+        self.holds.history.as_ref()
+    }
 }
 
 impl<P: Protocol> World<P> {
@@ -94,6 +146,7 @@ impl<P: Protocol> World<P> {
 
     fn execute_extra(&mut self, extra: &Extra) -> Result<(), ActionError> {
         extra.check(self.node_count(), self.clients.len() as u8)?;
+        let held_before = self.holds.len();
         match *extra {
             Extra::Hold { link, on: true } => self.hold(link.directed().collect()),
             Extra::Hold { link, on: false } => self.holds.links.retain(|held| link.directed().all(|it| it != *held)),
@@ -111,10 +164,15 @@ impl<P: Protocol> World<P> {
                 self.drop_message(&flight, DropReason::Lost);
             }
             Extra::DeliverAll => {}
+            Extra::Set { .. } => return Err(ActionError::NotUnderLoad),
         }
         let still_held = if *extra == Extra::DeliverAll { Vec::new() } else { self.holds.links.clone() };
         for flight in self.holds.take_all(|from, to| !still_held.contains(&(from, to))) {
             self.release(flight);
+        }
+        self.holds.note_links(RecordId(self.trace().len()));
+        if self.holds.len() < held_before {
+            Arc::make_mut(self.holds.history.get_or_insert_default()).handled_at.push(self.now.time);
         }
         Ok(())
     }

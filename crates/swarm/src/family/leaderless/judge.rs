@@ -69,14 +69,8 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
         suspicions.observe(record);
     }));
     let assumed = LeaderlessAssumptions::met_by(scenario);
-    let mut failures = Vec::new();
     let keeps_hints = !config.sloppy || config.hint_expiry.is_none();
-    for broken in report.broken.iter().filter(|broken| {
-        Invariant::from_id(broken.invariant.id).is_some_and(|it| is_required(it, assumed, keeps_hints))
-    }) {
-        let kind = FailureKind::Invariant(broken.invariant.id.to_owned());
-        failures.push(Failure { kind, at: broken.at.time, what: format!("{}: {}", broken.invariant, broken.seen) });
-    }
+    let mut failures = broken_invariants(report, |invariant| is_required(invariant, assumed, keeps_hints));
     let at = report.end.time;
     let has_time = has_time_to_recover(scenario, recovery_time(config, scenario.world.nodes));
     if config.anti_entropy.is_some() && assumed.honest_disks && assumed.few_wipes && has_time {
@@ -130,6 +124,18 @@ pub(super) fn judge(scenario: &Scenario, report: &RunReport) -> Trial {
         failures,
         unasked: Vec::new(),
     }
+}
+
+/// A failure for each broken invariant that the run must keep.
+fn broken_invariants(report: &RunReport, is_required: impl Fn(Invariant) -> bool) -> Vec<Failure> {
+    let broken = report.broken.iter().filter(|it| Invariant::from_id(it.invariant.id).is_some_and(&is_required));
+    broken
+        .map(|it| Failure {
+            kind: FailureKind::Invariant(it.invariant.id.to_owned()),
+            at: it.at.time,
+            what: format!("{}: {}", it.invariant, it.seen),
+        })
+        .collect()
 }
 
 /// Checks recovery once all faults are healed: no running node is suspected, and a new write is acknowledged. Skipped

@@ -36,6 +36,8 @@ pub(super) struct StoryPlanner {
     first_in_flight: usize,
     /// The index of the first key event that is not planned yet.
     next_event: usize,
+    /// The index of the first release of a held message that is not planned yet.
+    next_release: usize,
     last_pause_at: Option<u64>,
     /// Messages of the last burst that are still in flight.
     carried: Vec<Flight>,
@@ -61,6 +63,7 @@ impl StoryPlanner {
             next_message: None,
             first_in_flight: 0,
             next_event: 0,
+            next_release: 0,
             last_pause_at: None,
             carried: Vec::new(),
             distances: MessageDistances::default(),
@@ -89,7 +92,7 @@ impl StoryPlanner {
             return SettledPrefix { trace_index, before: u64::MAX, halted_at: Some(halted.0) };
         }
         let spans = trace_index.messages();
-        while spans.get(self.first_in_flight).is_some_and(|span| span.end.is_some()) {
+        while spans.get(self.first_in_flight).is_some_and(|span| span.end.is_some() || trace_index.was_held(span)) {
             self.first_in_flight += 1;
         }
         let oldest = spans.get(self.first_in_flight).map_or(known_through, |span| span.sent_at);
@@ -103,10 +106,11 @@ impl StoryPlanner {
         if first > self.first_in_flight && known.halted_at.is_none() || known.before < self.planned_through {
             return;
         }
-        let flying = spans[..first].iter().enumerate().filter(|(_, span)| span.is_foreground());
+        let flying = spans[..first].iter().enumerate().filter(|(_, span)| known.is_paced(span));
         self.carried =
             flying.filter_map(|it| known.flight(it)).filter(|flight| flight.end > self.planned_through).collect();
         self.next_event = known.trace_index.first_event_at(SimTime(self.planned_through));
+        self.next_release = known.trace_index.releases().partition_point(|at| at.0 <= self.planned_through);
         self.next_message = Some(first);
     }
 
@@ -115,11 +119,9 @@ impl StoryPlanner {
     fn plan_one(&mut self, curve: &mut Curve, known: SettledPrefix<'_>) -> bool {
         let Some(next) = self.next_message else { return false };
         let message = known.next_message(next);
-        let moment = known.next_pause_event(self.next_event);
-        let begins = match (message, moment) {
-            _ if !self.carried.is_empty() => Some(self.planned_through),
-            (Some((_, flight)), Some((_, moment))) => Some(flight.sent.min(moment)),
-            (message, moment) => message.map(|(_, flight)| flight.sent).or(moment.map(|(_, moment)| moment)),
+        let begins = match self.carried[..] {
+            [] => message.map(|(_, flight)| flight.sent).into_iter().chain(self.next_pause(known)).min(),
+            _ => Some(self.planned_through),
         };
         let limit = self.planned_through.saturating_add(MAX_IDLE_STEP_US);
         match begins {
@@ -189,15 +191,22 @@ impl StoryPlanner {
         }
     }
 
+    /// When playback next pauses: at a notable event, or where a held message is delivered or dropped.
+    fn next_pause(&self, known: SettledPrefix<'_>) -> Option<u64> {
+        let event = known.next_pause_event(self.next_event).map(|(_, moment)| moment);
+        let release = known.trace_index.releases().get(self.next_release).map(|at| at.0);
+        event.into_iter().chain(release.filter(|at| *at < known.before)).min()
+    }
+
     /// Adds a playback pause for each notable event in a burst of messages. Events that are close together at `rate`
     /// share one.
     fn add_pauses(&mut self, burst: &mut Burst, rate: u64, known: SettledPrefix<'_>) {
         let near = (u128::from(rate) * u128::from(SHARED_PAUSE_US) / super::curve::SCALE) as u64;
-        while let Some((place, moment)) = known.next_pause_event(self.next_event) {
-            if moment > burst.until {
-                break;
+        while let Some(moment) = self.next_pause(known).filter(|moment| *moment <= burst.until) {
+            match known.next_pause_event(self.next_event) {
+                Some((place, at)) if at == moment => self.next_event = place + 1,
+                _ => self.next_release += 1,
             }
-            self.next_event = place + 1;
             if self.last_pause_at.is_none_or(|held| moment > held.saturating_add(near)) {
                 self.last_pause_at = Some(moment);
                 burst.pauses.push(moment);
@@ -226,11 +235,16 @@ impl StoryPlanner {
 }
 
 impl<'a> SettledPrefix<'a> {
+    /// Whether playback slows down for a message. A held one doesn't move, and may never arrive.
+    fn is_paced(self, span: &MessageSpan) -> bool {
+        span.is_foreground() && !self.trace_index.was_held(span)
+    }
+
     /// The first non-routine message at or after the index `place`, with its index.
     fn next_message(self, place: usize) -> Option<(usize, Flight)> {
         let rest = self.trace_index.messages().iter().enumerate().skip(place);
         let mut known = rest.take_while(|(_, span)| span.sent_at.0 < self.before);
-        known.find(|(_, span)| span.is_foreground()).and_then(|it| Some((it.0, self.flight(it)?)))
+        known.find(|(_, span)| self.is_paced(span)).and_then(|it| Some((it.0, self.flight(it)?)))
     }
 
     /// The send and end times of the message with index `place`. `None` if it is still in flight, unless the run has
