@@ -81,6 +81,10 @@ fn every_node_and_held_message_is_on_the_stage() {
             for (width, height) in [(872.0, 460.0), (366.0, 330.0)] {
                 let layout = LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
                 assert_eq!(layout.nodes.len(), usize::from(scenario.world.nodes));
+                let moving = layout.interpolate_from(&layout, 0.5);
+                for (node, moving) in layout.nodes.iter().zip(&moving.nodes) {
+                    assert_eq!((moving.is_card, moving.outline.width), (node.is_card, node.outline.width));
+                }
                 let labels = place_labels(&queues, &layout, &|text| 7.0 * text.chars().count() as f32);
                 assert_eq!(labels.iter().map(|it| it.count).sum::<usize>(), session.cluster().held_messages().len());
             }

@@ -40,8 +40,10 @@ pub(crate) struct LaterCode {
     pub(crate) open_demo: fn(RunState, &'static str),
     pub(crate) open_dropped_file: fn(SavedRuns, RunState, File),
     pub(crate) restore_entry: fn(RunState, SavedView),
-    pub(crate) load_address: fn(RunState, load::Request) -> Pin<Box<dyn Future<Output = load::Loaded>>>,
+    pub(crate) load_address: fn(RunState, load::Request) -> Loading,
 }
+
+type Loading = Pin<Box<dyn Future<Output = load::Loaded>>>;
 
 static CODE: LaterCode = LaterCode {
     inspector_tab: details::inspector_tab,

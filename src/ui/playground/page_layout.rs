@@ -1,6 +1,7 @@
 //! The frame of the main page: the header, the headline, the stage with its legend and timeline, and the side panel.
 
 pub(crate) mod load;
+mod loaded_run;
 pub(crate) mod opened_files;
 
 use crate::ui::kit::header::ResetRun;

@@ -44,7 +44,9 @@ pub(super) fn narrate(
         YOU_ARE_THE_NETWORK.clone_into(&mut panel.detail);
     }
     if panel.detail.is_empty() {
-        panel.detail = format!("This cluster uses {}.", scenario.system.title());
+        let is_said = panel.headline == state;
+        panel.detail =
+            if is_holding && !is_said { state } else { format!("This cluster uses {}.", scenario.system.title()) };
     }
     panel.choices = match waiting {
         0 if is_holding && matches!(audience, Audience::Learner | Audience::Predictor) => Vec::new(),

@@ -74,6 +74,7 @@ pub fn action_keyword(action: &Action) -> &'static str {
         Action::Extra(Extra::Deliver(_)) => "deliver",
         Action::Extra(Extra::Drop(_)) => "drop",
         Action::Extra(Extra::DeliverAll) => "deliver_all",
+        Action::Extra(Extra::Set { .. }) => "set",
     }
 }
 

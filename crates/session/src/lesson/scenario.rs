@@ -108,6 +108,15 @@ pub enum ScenarioError {
 }
 
 impl Scenario {
+    /// If it ends by leaving its links to hold their messages, the time at which its last ones have been sent. Nothing more
+    /// happens then until the user delivers one.
+    #[must_use]
+    pub fn waits_for_user_at(&self) -> Option<SimTime> {
+        let [(held_at, Extra::HoldAll(true))] = &self.extras[..] else { return None };
+        let last = self.world.schedule.iter().map(|(time, _)| *time).fold(*held_at, SimTime::max);
+        Some(last + super::hands::HANDLING_TIME)
+    }
+
     /// The most nodes that a scenario may start with.
     pub const NODES_MAX: u8 = 9;
     /// The maximum number of clients in a scenario.

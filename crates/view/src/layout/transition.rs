@@ -23,7 +23,15 @@ impl Layout {
         for place in &mut between.nodes {
             if let Some(old) = from.node(place.node) {
                 let centre = old.centre.towards(place.centre, share);
-                *place = NodeLayout::new(place.node, centre, along(old.radius, place.radius));
+                *place = if place.is_card {
+                    NodeLayout {
+                        centre,
+                        outline: Rect::around(centre, place.outline.width, place.outline.height),
+                        ..*place
+                    }
+                } else {
+                    NodeLayout::new(place.node, centre, along(old.radius, place.radius))
+                };
             }
         }
         for PillLayout { node, rect: pill, .. } in &mut between.roles {

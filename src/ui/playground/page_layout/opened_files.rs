@@ -6,7 +6,8 @@ use leptos::task::spawn_local;
 use netsplit_session::session::link::{self, LinkError};
 use web_sys::File;
 
-use super::load::{LoadState, replay_record, show_run};
+use super::load::LoadState;
+use super::loaded_run::{replay_record, show_run};
 use crate::ui::kit::dropped_files;
 use crate::ui::playground::dialogs::page_url;
 use crate::ui::playground::run_state::RunState;

@@ -64,8 +64,11 @@ pub(super) fn Clients() -> impl IntoView {
 #[component]
 pub(super) fn ClientCards() -> impl IntoView {
     let run_state = use_run_state();
-    let ids =
-        Memo::new(move |_| run_state.frame.read().clients.iter().map(|client| client.id).collect::<Vec<ClientId>>());
+    let ids = Memo::new(move |_| {
+        let frame = run_state.frame.read();
+        // Where nodes are cards, they stand for their clients.
+        frame.clients.iter().map(|client| client.id).filter(|_| frame.diagram.is_none()).collect::<Vec<ClientId>>()
+    });
     view! { <div class="client-cards"><For each=move || ids.get() key=|id| *id children=client_card /></div> }
 }
 

@@ -16,7 +16,7 @@ use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 pub(super) fn NodeCards() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
     let has_cards = Memo::new(move |_| run_state.frame.read().diagram.is_some());
-    let content = move || {
+    move || {
         has_cards.get().then_some(())?;
         let (frame, layout) = (run_state.frame.get(), placing.layout.get());
         let (diagram, (form, scale)) = (frame.diagram.as_ref()?, layout.card_form?);
@@ -30,8 +30,7 @@ pub(super) fn NodeCards() -> impl IntoView {
         Some(
             view! { <div class="node-cards" aria-hidden="true">{heading} {diagram.cards.iter().filter_map(card).collect_view()}</div> },
         )
-    };
-    content
+    }
 }
 
 fn card_view(
@@ -49,6 +48,9 @@ fn card_view(
         (CardBody::Middle(_), _) => ("middle short", view! { {disc(node)} <div>{summary()}</div> }.into_any()),
         (CardBody::Side { title, rows, .. }, CardForm::Full) => {
             ("side", view! { <h3>{title.clone()}</h3> {rows.iter().map(row).collect_view()} }.into_any())
+        }
+        (CardBody::Side { title, .. }, CardForm::Rows) => {
+            ("side short flat", view! { <h3>{title.clone()}</h3> {summary()} }.into_any())
         }
         (CardBody::Side { title, .. }, _) => ("side short", view! { <h3>{title.clone()}</h3> {summary()} }.into_any()),
     };

@@ -79,7 +79,7 @@ pub(crate) fn advance(run_state: RunState) -> bool {
 /// Partitions the cluster into the suggested sides on the user's behalf, and resumes playback.
 fn partition_cluster(run_state: RunState) {
     let frame = run_state.frame.get_untracked();
-    run_state.apply(&first_minute::partition_command(&suggested_sides(&frame), frame.clients.len()));
+    run_state.apply(first_minute::partition_command(&suggested_sides(&frame), frame.clients.len()));
     resume(run_state);
 }
 

@@ -51,7 +51,9 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
     let class = move || {
         let told = told.read();
         let when = |is_so: bool, class: &'static str| if is_so { class } else { "" };
-        let is_choosing = told.choices.len() > 1 && !asks_database.get() || told.verdict.is_some();
+        // The two buttons for held messages are tools, which stand beside the headline.
+        let are_tools = told.choices.contains(&StoryChoice::Optional(StoryAction::DeliverAll));
+        let is_choosing = told.choices.len() > 1 && !are_tools && !asks_database.get() || told.verdict.is_some();
         let long = when(told.detail.chars().count() > LINE_MAX, " long");
         let wordy = when(told.headline.chars().count() > HEADLINE_MAX, " wordy");
         format!("story{}{}{long}{wordy}", when(told.shows_violation, " broken"), when(is_choosing, " choosing"))

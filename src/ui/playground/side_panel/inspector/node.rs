@@ -56,7 +56,7 @@ fn actions(run_state: RunState, node: NodeId) -> [NodeAction; 4] {
                 interventions::reconnect(run_state, node.into());
             }),
             false => {
-                when(true, Tool::Isolate, "Isolate", |run_state, node| run_state.apply(&Command::Isolate(node.into())))
+                when(true, Tool::Isolate, "Isolate", |run_state, node| run_state.apply(Command::Isolate(node.into())))
             }
         },
         match now.is_removed {
