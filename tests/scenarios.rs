@@ -136,14 +136,18 @@ fn summaries_match_the_outcomes_that_clients_get() {
 
 #[test]
 fn the_schema_is_current() {
+    netsplit_families::install();
     assert_golden(&root().join("assets/scenario.schema.json"), &netsplit_format::schema());
 }
 
 #[test]
-fn the_documentation_is_current() {
+fn the_references_are_current() {
     const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    let path = root().join("docs/scenario-reference.md");
-    let text = fs::read_to_string(&path).expect("the documentation can be read");
-    let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    assert_golden(&path, &format!("{by_hand}{BEGIN}\n{}", netsplit_format::tables()));
+    netsplit_families::install();
+    for (name, tables) in [("scenario", netsplit_format::tables()), ("lesson", netsplit_format::lesson::tables())] {
+        let path = root().join(format!("docs/{name}-reference.md"));
+        let text = fs::read_to_string(&path).expect("the documentation can be read");
+        let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
+        assert_golden(&path, &format!("{by_hand}{BEGIN}\n{tables}"));
+    }
 }

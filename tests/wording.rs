@@ -85,6 +85,7 @@ fn written() -> Vec<PathBuf> {
         let entries = fs::read_dir(root.join(folder)).expect("the folder is there");
         files.extend(entries.map(|entry| entry.expect("an entry can be read").path()));
     }
+    rust(&root.join("crates/families/src"), &mut files);
     files.retain(|path| path.extension().is_some_and(|ending| ending == "md" || ending == "toml"));
     files.sort();
     files

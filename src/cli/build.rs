@@ -3,10 +3,10 @@
 #![expect(clippy::disallowed_methods, reason = "Cargo describes the build through the environment")]
 
 /// The build script: makes a release build of the command line embed `assets`, and has the linker keep relocations when
-/// the page is to be split into two modules.
+/// the page is to be split into modules.
 fn main() {
     if cfg!(feature = "split") {
-        // The splitter follows relocations to see which code only the second module needs.
+        // The splitter follows relocations to see which code only the later modules need.
         println!("cargo::rustc-link-arg-bin=netsplit-page=--emit-relocs");
     }
     println!("cargo::rerun-if-changed=src/cli/build.rs");

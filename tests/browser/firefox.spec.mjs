@@ -60,7 +60,7 @@ test("Firefox: a link is cut by a click, and each part of the details opens", { 
   for (const name of ["inspect", "log", "settings", "setup"]) {
     await click(page, `#tab-${name}`);
     await waitUntilShown(page, `#panel[aria-labelledby="tab-${name}"]`);
-    // Some parts arrive with the second module.
+    // Some parts arrive with a later module.
     await expect.poll(() => text(page, "#panel")).not.toMatch(/^(Loading…)?$/);
     seen.add(await text(page, "#panel"));
   }

@@ -53,7 +53,7 @@ test("one file plays from a disk, asks nobody for anything, and steers a wall", 
   await context.close();
 });
 
-/** An address of each page whose code is in the second module, and something that only that page shows. */
+/** An address of each page whose code is in a later module, and something that only that page shows. */
 const OTHER_PAGES = {
   "?page=lessons": "#first-election",
   "?lesson=the-cut": "#step-title",

@@ -150,7 +150,11 @@ fn with_loader(script: &str) -> Outcome<String> {
         format!("__wasm_split_load_{module}: loadModule([\"./{shared}\", \"./{own}\"], () => wasm)")
     };
     let own = format!("const {name} = {{ {} }};", MODULES.map(entry).join(", "));
-    Ok(script.replacen(import, &format!("{LOADER}{own}"), 1))
+    // wasm-bindgen imports the loader once for each split point, and passes each to the program under the same key.
+    let is_repeated =
+        |line: &&str| line.contains("\"./__wasm_split.js\"") && !line.trim_end().ends_with(&format!(" {name},"));
+    let script = script.replacen(import, &format!("{LOADER}{own}"), 1);
+    Ok(script.split_inclusive('\n').filter(|line| !is_repeated(line)).collect())
 }
 
 #[cfg(test)]
@@ -193,7 +197,10 @@ mod tests {
 
     #[test]
     fn the_script_loads_the_later_modules_itself() {
-        let script = with_loader("import * as import1 from \"./__wasm_split.js\"\nlet wasm;\n").expect("it is split");
+        let generated = "import * as import1 from \"./__wasm_split.js\"\nimport * as import2 from \"./__wasm_split.js\"\n\
+                         \"./__wasm_split.js\": import1,\n\"./__wasm_split.js\": import2,\nlet wasm;\n";
+        let script = with_loader(generated).expect("it is split");
+        assert!(script.contains(": import1,") && !script.contains("import2"), "{script}");
         assert!(
             script.contains("const import1 = { __wasm_split_load_playground: loadModule([\"./netsplit-later-shared-"),
             "{script}"

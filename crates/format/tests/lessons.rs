@@ -4,7 +4,7 @@
 
 use std::fs;
 
-use netsplit_format::lesson::{Library, parse, tables};
+use netsplit_format::lesson::{Library, parse};
 use netsplit_session::lesson::StepKeyword;
 use netsplit_session::session::proof::prove;
 use netsplit_test_assets::{id_of, load_scenario, read_lesson};
@@ -58,19 +58,6 @@ fn slow_no_input_makes_the_reader_panic() {
         }
     }
     assert!(refused > 1_000, "only {refused} of the damaged lessons were refused");
-}
-
-#[test]
-fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    let path = root().join("docs/lesson-reference.md");
-    let text = fs::read_to_string(&path).expect("the documentation can be read");
-    let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    let expected = format!("{by_hand}{BEGIN}\n{}", tables());
-    if updates_golden() {
-        fs::write(&path, &expected).expect("the documentation can be written");
-    }
-    assert!(fs::read_to_string(&path).is_ok_and(|text| text == expected), "docs/lesson-reference.md is not current");
 }
 
 /// The built-in scenarios of release 0.2.0 called Alice "Ann", and so do the lessons that were written for them.

@@ -247,8 +247,10 @@ fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
 
 #[test]
 fn the_course_has_every_lesson_after_those_that_it_builds_on() {
-    let ids: Vec<&str> = PARTS.iter().flat_map(|(_, ids)| *ids).copied().collect();
     let all = lesson_texts();
+    // `netsplit-families` checks the families' lessons.
+    let is_bundled = |id: &&str| all.iter().any(|it| it.id == *id);
+    let ids: Vec<&str> = PARTS.iter().flat_map(|(_, ids)| *ids).copied().filter(is_bundled).collect();
     for (at, id) in ids.iter().enumerate() {
         for before in &all.iter().find(|it| it.id == *id).expect("the lesson exists").prereqs {
             assert!(ids[..at].contains(&before.as_str()), "{id} comes before {before}");

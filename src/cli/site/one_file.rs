@@ -15,7 +15,7 @@ pub(super) fn html(site: &Site) -> String {
     let named = |ending: &str| site.0.keys().find(|name| name.ends_with(ending) && page.contains(*name));
     let text = |ending| named(ending).map(|name| site.text(name)).unwrap_or_default();
     let packed = |bytes: &[u8]| BASE64_STANDARD.encode(gzip(bytes));
-    // The program's script asks for its second module by name, as it does for data.
+    // The program's script asks for its later modules by name, as it does for data.
     let is_data = |name: &str| {
         [".bin", ".jsonl", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm")
     };

@@ -18,7 +18,7 @@ use std::thread;
 /// A build of the page. Both have the same content security policy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Page {
-    /// The page that ships: in two modules, as small as fat LTO, `wasm-opt` and brotli can make it, which takes minutes.
+    /// The page that ships: split into modules, as small as fat LTO, `wasm-opt` and brotli can make it, which takes minutes.
     Release,
     /// The page for tests: optimised, but in one module, compiled incrementally and without those three.
     Test,

@@ -1,7 +1,7 @@
 //! The size budget: the bytes of the page's first load, compressed as an ordinary host would.
 //!
-//! The first load is the page itself with its script, program, styles and icon. Scenarios, lessons and the code of the pages other
-//! than the playground are fetched when they are opened.
+//! The first load is the page itself with its script, program, styles and icon. Scenarios, lessons and the code that the first
+//! screen doesn't need come later.
 
 use super::build::Page;
 use crate::args::Args;

@@ -35,7 +35,7 @@ pub(crate) enum Need {
     Trunk,
     /// `wasm-bindgen` and its test runner, of exactly the locked version.
     WasmBindgen,
-    /// `wasm-split-cli`, which splits the release page in two modules.
+    /// `wasm-split-cli`, which splits the release page into modules.
     WasmSplit,
     /// `wasm-opt` and esbuild, which make release pages small.
     Optimisers,
