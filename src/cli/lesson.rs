@@ -11,8 +11,9 @@ use netsplit_format::Problems;
 use netsplit_format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
 use netsplit_guide::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
 use netsplit_load::lesson::LoadLesson;
-use netsplit_load_view::load::prove_lesson;
+use netsplit_load_view::load::{prove_lesson, replay_goal};
 use netsplit_session::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
+use netsplit_session::session::homework::{Homework, HomeworkGrades};
 use netsplit_session::session::proof::{SeedProver, prove};
 
 use crate::folder::{self, write_if_changed};
@@ -39,6 +40,16 @@ pub(super) struct OwnLesson {
     pub(super) lesson: Arc<Lesson>,
     pub(super) under_load: Option<Arc<LoadLesson>>,
     pub(super) placement: Option<Placement>,
+}
+
+impl OwnLesson {
+    /// Grades homework, by replaying its goals.
+    pub(super) fn grade(&self, homework: &Homework) -> HomeworkGrades {
+        let Some(runs) = &self.under_load else { return HomeworkGrades::of(homework, &self.lesson) };
+        HomeworkGrades::with_replay(homework, &self.lesson, &|text, step, actions| {
+            replay_goal(runs, &text.steps[step].id, actions)
+        })
+    }
 }
 
 /// Serializes as the compiled lesson.
@@ -111,7 +122,9 @@ pub(super) fn build(files: &[PathBuf], folder: &Path, proves: bool) -> Result<bo
 pub(super) fn seeds(file: &PathBuf, count: u8, tries: u32) -> Result<bool, Failure> {
     let mut lessons = load_all(std::slice::from_ref(file))?;
     if lessons.values().any(|(_, it)| it.under_load.is_some()) {
-        return Err(Failure::Input("error: a lesson under load can't be homework, so it needs no seeds".to_owned()));
+        return Err(Failure::Input(
+            "error: a lesson under load has no `seeds`: all its homework runs with each scenario's own".to_owned(),
+        ));
     }
     // The existing seeds may no longer pass, which may be why the user wants new ones.
     lessons.values_mut().for_each(|(_, it)| Arc::make_mut(&mut it.lesson).seeds.clear());
@@ -143,9 +156,9 @@ pub(super) fn read_all(files: &[PathBuf]) -> Result<Vec<OwnLesson>, Failure> {
     Ok(load_all(files)?.into_values().map(|(_, lesson)| lesson).collect())
 }
 
-/// Reads the lessons that can be homework, and proves them by simulation. Any refuted statement is an error.
-pub(super) fn load_and_prove(files: &[PathBuf]) -> Result<Vec<Arc<Lesson>>, Failure> {
-    Ok(require_proof(load_all(files)?)?.into_iter().filter(|it| it.under_load.is_none()).map(|it| it.lesson).collect())
+/// Reads lessons, and proves them by simulation. Any refuted statement is an error.
+pub(super) fn load_and_prove(files: &[PathBuf]) -> Result<Vec<OwnLesson>, Failure> {
+    require_proof(load_all(files)?)
 }
 
 /// Like `load_and_prove`, for one of many lessons whose `known_ids` have been collected once.

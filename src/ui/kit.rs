@@ -17,6 +17,7 @@ pub(crate) mod misclick_guard;
 pub(crate) mod modal;
 pub(crate) mod not_found;
 pub(crate) mod panic_screen;
+pub(crate) mod playhead;
 pub(crate) mod popover;
 pub(crate) mod prefs;
 pub(crate) mod storage;

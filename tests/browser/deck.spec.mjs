@@ -172,3 +172,16 @@ test("printed, each scene is a still", { tag: "@rare" }, async ({ page, talk }) 
     await expect(page.frameLocator("iframe").nth(at).locator("#node-n1")).toBeVisible();
   }
 });
+
+test("a remote takes a lesson under load through its runs and its goal, and then turns the slide", async ({ page, talk }) => {
+  const html = deck().replace(/mode=present&[^"]*/, "mode=present&lesson=retry-storms&step=1-4");
+  const { frame, slide } = await talk({ html, at: "#/1" });
+  await expect(frame(1).locator(".load-stage")).toBeVisible();
+  await joined(page);
+  const press = () => page.keyboard.press("PageDown");
+  for (const [part, text] of [[".meant", "retry storm"], ["#step-title", "Break the loop"], [".reached", "retry budget"]]) {
+    await pressUntil(page, press, async () => (await frame(1).locator(part).filter({ hasText: text }).count()) > 0);
+    expect(await slide()).toBe(1);
+  }
+  await pressUntil(page, press, async () => (await slide()) === 2);
+});

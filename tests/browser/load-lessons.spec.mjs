@@ -1,5 +1,8 @@
-// Lessons under load: their steps, progress, addresses and teacher's pack.
+// Lessons under load: their steps, progress, addresses, homework and teacher's pack.
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { findings } from "./axe.mjs";
+import { netsplit } from "./environment.mjs";
 import { lesson, next, stepLine } from "./lesson.mjs";
 import { finishLoadLesson, idle, SLOW } from "./load-lessons.mjs";
 import { expect, overflow, test } from "./page.mjs";
@@ -56,12 +59,33 @@ test("a change after a goal's run has ended replays it", { tag: "@rare" }, async
   await expect(page.locator(".reached")).toContainText("Done:", SLOW);
 });
 
-test("a lesson under load has a teacher's pack, and says that it can't be homework", { tag: "@rare" }, async ({ page }) => {
+test("a lesson under load has a teacher's pack", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=pack&lesson=leader-bottleneck");
   await expect(page.locator(".load-still svg")).toHaveCount(8, SLOW);
   await expect(page.locator("#answers")).toContainText("B: About 100.");
-  await page.goto("./?lesson=leader-bottleneck&homework=1");
-  await expect(page.getByRole("alert")).toContainText("can’t be homework");
+});
+
+test("homework under load is handed in, and the grader replays its goal", async ({ page }) => {
+  await page.goto("./?lesson=retry-storms&homework=1&step=break");
+  await page.locator("#name").fill("Zoë Müller");
+  await page.keyboard.press("Enter");
+  await expect(stepLine(page), "no address leads past an open question").toHaveText("Step 1 of 8");
+  await expect(page.getByRole("link", { name: "Open as a scenario" })).toBeHidden();
+  await page.locator(".question .answer").last().click();
+  await next(page).click();
+  await expect(page).toHaveURL(/step=storm/);
+  await page.goto("./?lesson=retry-storms&homework=1&step=break");
+  await idle(page);
+  await page.getByRole("switch", { name: "Drop expired requests" }).click();
+  await page.getByRole("switch", { name: "Retry budget" }).click();
+  await expect(page.locator(".reached")).toBeVisible(SLOW);
+  await page.locator("#hand-in").click();
+  await expect(page.locator("#score")).toContainText("Your score: 2 of 3.");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.locator("#save-homework").click()]);
+  const [file, grades] = ["homework.txt", "grades.csv"].map((name) => test.info().outputPath(name));
+  await download.saveAs(file);
+  expect(spawnSync(netsplit(), ["grade", file, "--out", grades]).status).toBe(0);
+  expect(readFileSync(grades, "utf8").split("\r\n")[1]).toMatch(/^Zoë Müller,,,2,1,/);
 });
 
 test("a phone shows every replica above the text, and the chart on request", { tag: "@rare" }, async ({ page }) => {

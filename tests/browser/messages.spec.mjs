@@ -70,3 +70,20 @@ test("a run's messages keep their fields and values", async ({ scene }) => {
   }
   expect(speeds).toEqual(["story", "1/2 ×", "2.5 ×", "1 ×"]);
 });
+
+test("a lesson under load takes the same commands, and rejects those that name a node", { tag: "@rare" }, async ({ scene }) => {
+  const { frame, first, ask, get } = await scene("lesson=retry-storms&speed=2");
+  expect(await first("ready")).toMatchObject({ lesson: "retry-storms", steps: 8 });
+  await frame.locator(".question .answer").first().click();
+  expect(await first("predict")).toMatchObject({ question: "guess", choice: 0 });
+  await ask("step", { to: "storm" });
+  await first("step", (message) => message.id === "storm");
+  await ask("play");
+  await first("state", (message) => message.status === "playing");
+  await ask("seek", { t: 15000 });
+  await expect.poll(() => get("state")).toMatchObject({ status: "paused", t: 15000, seed: 1, step: 2 });
+  await expect.poll(async () => (await get("metrics")).unknown).toBeGreaterThan(0);
+  expect(await get("svg")).toContain("<path");
+  expect(await get("share")).toContain("#load1.");
+  expect(await ask("fault", { op: "healAll" }, "error")).toMatchObject({ code: "order" });
+});

@@ -21,7 +21,7 @@ fn a_lesson_under_load_is_checked_and_published_like_any_other() {
     assert!(out(&run(&["page", &file, "--out", &site])).ends_with("1 of them yours\n"));
     let compiled = fs::read(here.join("site/lessons/mine.bin")).expect("it was written");
     assert!(packed::unpack::<LoadLesson>(&compiled).is_ok_and(|lesson| lesson.is_well_formed()));
-    assert!(err(&run(&["lesson", "seeds", &file])).contains("can't be homework"));
+    assert!(err(&run(&["lesson", "seeds", &file])).contains("has no `seeds`"));
 }
 
 #[test]

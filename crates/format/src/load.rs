@@ -5,7 +5,7 @@ pub mod application;
 mod setting;
 
 use netsplit_load::sweep::{SEEDS_MAX, Sweep};
-use netsplit_load::{Break, Claim, LoadScenario, Measure, ProblemSource, Setting};
+use netsplit_load::{Break, Claim, Control, LoadScenario, Measure, ProblemSource, Setting, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 use toml::de::DeTable;
 
@@ -124,6 +124,10 @@ fn run(form: &mut Form<'_, '_>) -> Option<Parsed> {
     let breaks = form.optional("break_it", rules, "Rules of resharding or two-phase commit that are switched off.");
     let timed =
         form.optional("at", List { of: action::AT, min: 0, max: LoadScenario::ACTIONS_MAX }, "Changes and faults.");
+    let doc = "The picture, the chart and the usual controls. If it is left out, the settings decide.";
+    let topic = form.optional("topic", Keywords { what: "a topic", words: &Topic::ALL }, doc);
+    let doc = "The settings that get a control on the page, in this order, instead of the topic's.";
+    let controls = form.optional("controls", List { of: SettingName, min: 1, max: 8 }, doc).unwrap_or_default();
     let mut actions = Vec::new();
     for (entry, (time, own)) in timed.into_iter().flatten().enumerate() {
         actions.extend(own.into_iter().map(|action| (entry, (time, action))));
@@ -139,11 +143,14 @@ fn run(form: &mut Form<'_, '_>) -> Option<Parsed> {
             "a shard has {nodes} nodes by default: for this database's usual {usual}, set `nodes = {usual}` in [load]"
         )
     });
-    Some(Parsed {
-        scenario: LoadScenario { seed, schedule, breaks: breaks.unwrap_or_default(), ..base },
-        entries,
-        nodes_hint,
-    })
+    let scenario = LoadScenario { seed, schedule, breaks: breaks.unwrap_or_default(), topic, controls, ..base };
+    if let Some(problem) = topic.and_then(|topic| topic.problem(&scenario)) {
+        form.problem("topic", problem);
+    }
+    for setting in scenario.controls.iter().filter(|it| Control::of(**it, Topic::of(&scenario)).is_none()) {
+        form.problem("controls", format!("the page has no control for `{}`", setting.describe().key));
+    }
+    Some(Parsed { scenario, entries, nodes_hint })
 }
 
 /// A bound on a measure.

@@ -3,6 +3,8 @@
 use std::fs;
 
 use netsplit_format::load::{parse, tables};
+use netsplit_load::{Controls, Setting, Topic, link};
+use netsplit_sim::base::SimTime;
 use netsplit_test_support::{root, updates_golden};
 
 #[test]
@@ -26,6 +28,38 @@ fn a_problem_is_reported_at_its_line() {
     ] {
         let problems = parse(format!("{head}{rest}").as_bytes(), "a.toml", None).expect_err(rest);
         assert!(problems.all[0].line == line && problems.to_string().contains(message), "{problems}");
+    }
+}
+
+#[test]
+fn a_file_can_declare_its_picture_and_controls_if_they_suit_it() {
+    let file = |keys: &str, load: &str| {
+        let source =
+            format!("id = 'a'\ntitle = 'A'\nsummary = 'A.'\nuntil = '10s'\n{keys}\n[system.raft]\n[load]\n{load}");
+        parse(source.as_bytes(), "a.toml", None).map_err(|problems| problems.to_string())
+    };
+    assert_eq!(Topic::of(&file("", "retries = 2").expect("it is valid")), Topic::Retries);
+    let declared = file("topic = 'capacity'\ncontrols = ['retry_budget', 'rate']", "retries = 2").expect("it is valid");
+    assert_eq!(Topic::of(&declared), Topic::Capacity);
+    let Controls { first, second, .. } = Controls::of(Topic::Capacity, &declared);
+    assert_eq!(
+        first.iter().chain(&second).map(|it| it.setting()).collect::<Vec<_>>(),
+        [Setting::RetryBudget, Setting::Rate]
+    );
+    for scenario in [declared, file("controls = ['rate']", "").expect("it is valid")] {
+        let (linked, _) = link::decode(&format!("#{}", link::encode(&scenario, SimTime::ZERO)))
+            .expect("it is a link")
+            .expect("it opens");
+        assert_eq!((linked.topic, linked.controls), (scenario.topic, scenario.controls));
+    }
+    for (keys, load, message) in [
+        ("topic = 'cache'", "", "a.toml:5:9: this picture needs a `cache_ttl`"),
+        ("topic = 'retries'", "shards = 2", "only one shard"),
+        ("topic = 'shards'", "work_queue = true", "can only be shown as `work_queue`"),
+        ("controls = ['threads']", "", "the page has no control for `threads`"),
+    ] {
+        let problems = file(keys, load).expect_err(keys);
+        assert!(problems.contains(message), "{problems}");
     }
 }
 

@@ -1,8 +1,9 @@
 //! What the page shows of a run under load, and of a sweep. Everything here is derived from the run's samples.
 
-mod controls;
 pub mod drawing;
+mod fit;
 mod lesson;
+mod main_action;
 mod moment;
 mod narration;
 mod notes;
@@ -14,14 +15,15 @@ mod sweep_plot;
 mod sweep_results;
 mod thumbnail;
 mod timeline;
-mod topic;
 pub mod units;
 
-pub use controls::{Control, Controls, MainAction};
 pub use drawing::{Area, Drawing, Phrase, Shape};
-pub use lesson::{lesson_run, prove_lesson};
+pub use fit::Fit;
+pub use lesson::{lesson_run, prove_lesson, replay_goal};
+pub use main_action::MainAction;
 pub use moment::Moment;
 pub use narration::Narration;
+pub use netsplit_load::{Control, Controls, Topic};
 pub use notes::{Bar, Bars};
 pub use run::LoadRun;
 pub use stage::ShardDetail;
@@ -29,4 +31,3 @@ pub use summary::{Figure, Summary};
 pub use sweep_plot::{Dot, SweepPlot};
 pub use sweep_results::{SweepResults, SweepTable};
 pub use timeline::TIMELINE_MARGINS;
-pub use topic::Topic;

@@ -6,6 +6,7 @@
 
 pub mod application;
 mod claim;
+mod controls;
 mod draws;
 mod group;
 pub mod keys;
@@ -24,13 +25,16 @@ pub mod settings;
 mod simulation;
 mod slots;
 pub mod sweep;
+mod topic;
 mod validate;
 
 pub use claim::{Claim, Verdict};
+pub use controls::{Control, Controls};
 pub use measure::{Measure, Window};
 pub use replay::Replay;
 pub use sample::{Counts, Gauges, NodeSample, SAMPLE_INTERVAL, Sample, ShardCounts, ShardSample};
 pub use scenario::{Action, Break, COMPILED_LIST, LOAD_FORMAT, LoadScenario, Target};
 pub use settings::{Setting, Settings};
 pub use simulation::{Audit, Halt, Simulation};
+pub use topic::Topic;
 pub use validate::{Problem, ProblemSource};

@@ -9,7 +9,7 @@ use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
 use crate::sweep::Sweep;
-use crate::{Claim, Setting, Settings};
+use crate::{Claim, Setting, Settings, Topic};
 
 /// The version of compiled load scenarios.
 pub const LOAD_FORMAT: u32 = 1;
@@ -45,6 +45,12 @@ pub struct LoadScenario {
     pub claims: Vec<Claim>,
     /// The parameter sweep that comes with the scenario, if any.
     pub sweep: Option<Sweep>,
+    /// Which picture and chart show it. Without one, [`Topic::of`] goes by the settings.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub topic: Option<Topic>,
+    /// The settings that get a control on the page. If there are none, the topic's do.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub controls: Vec<Setting>,
 }
 
 /// The node that a fault hits.
@@ -144,6 +150,8 @@ impl LoadScenario {
             breaks: Vec::new(),
             claims: Vec::new(),
             sweep: None,
+            topic: None,
+            controls: Vec::new(),
         }
     }
 

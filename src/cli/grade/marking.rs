@@ -3,15 +3,14 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::slice;
-use std::sync::Arc;
 
-use netsplit_session::lesson::Lesson;
 use netsplit_session::session::homework::{
     GoalGrade, HomeworkGrades, TaskOutcome, asks_the_same, before_added_steps, seed_for,
 };
 use netsplit_session::session::proof::SeedProver;
 
 use super::GradedFile;
+use crate::lesson::OwnLesson;
 use crate::library::LESSONS;
 use crate::{Failure, lesson, load};
 
@@ -32,7 +31,7 @@ impl Marks {
 
 /// Marks homework, loading and proving each lesson once.
 pub(super) struct Marker {
-    lessons: BTreeMap<String, Option<Arc<Lesson>>>,
+    lessons: BTreeMap<String, Option<OwnLesson>>,
     /// Whether a lesson holds with a seed that it doesn't list.
     unlisted_seeds: BTreeMap<(String, u32), bool>,
 }
@@ -40,7 +39,7 @@ pub(super) struct Marker {
 impl Marker {
     /// `files` are the teacher's own lessons.
     pub(super) fn new(files: &[PathBuf]) -> Result<Self, Failure> {
-        let lessons = lesson::load_and_prove(files)?.into_iter().map(|it| (it.id.clone(), Some(it))).collect();
+        let lessons = lesson::load_and_prove(files)?.into_iter().map(|it| (it.lesson.id.clone(), Some(it))).collect();
         Ok(Self { lessons, unlisted_seeds: BTreeMap::new() })
     }
 
@@ -51,10 +50,11 @@ impl Marker {
         if !self.lessons.contains_key(&homework.lesson) {
             self.lessons.insert(homework.lesson.clone(), find_lesson(&homework.lesson)?);
         }
-        let Some(lesson) = self.lessons[&homework.lesson].clone() else {
+        let Some(own) = self.lessons[&homework.lesson].clone() else {
             row.flags.push("not graded: name the file of its lesson with --lesson".to_owned());
             return Ok(());
         };
+        let lesson = own.lesson.clone();
         // Any change to the lesson's seeds reassigns them, and a file doesn't say which seeds there were.
         let (seed, expected) = (homework.seed, seed_for(&lesson, &homework.name));
         let is_same_task =
@@ -64,11 +64,11 @@ impl Marker {
         } else if !is_same_task {
             row.remarks.push(OTHER_VERSION.to_owned());
         }
-        if !self.holds_with(&lesson, seed) {
+        if !self.holds_with(&own, seed) {
             row.flags.push(format!("not graded: this version of the lesson doesn't hold with seed {seed}; pass the earlier one with --lesson"));
             return Ok(());
         }
-        let grades = HomeworkGrades::of(homework, &lesson);
+        let grades = own.grade(homework);
         let mut tasks: Vec<_> =
             work.tasks(&lesson).into_iter().map(|(at, it)| (lesson.steps[at].id.clone(), it)).collect();
         for (step, outcome) in &tasks {
@@ -93,8 +93,8 @@ impl Marker {
     }
 
     /// Whether the lesson's right answers are right with this seed.
-    fn holds_with(&mut self, lesson: &Arc<Lesson>, seed: u32) -> bool {
-        let prove = || SeedProver::of(lesson).prove(seed).is_ok();
+    fn holds_with(&mut self, OwnLesson { lesson, under_load, .. }: &OwnLesson, seed: u32) -> bool {
+        let prove = || under_load.is_none() && SeedProver::of(lesson).prove(seed).is_ok();
         seed == lesson.scenario.seed
             || lesson.seeds.contains(&seed)
             || *self.unlisted_seeds.entry((lesson.id.clone(), seed)).or_insert_with(prove)
@@ -104,10 +104,10 @@ impl Marker {
 const OTHER_VERSION: &str = "made with another version of the lesson";
 
 /// A lesson by its id: a file of that name in the current folder, or one that comes with the program.
-fn find_lesson(id: &str) -> Result<Option<Arc<Lesson>>, Failure> {
+fn find_lesson(id: &str) -> Result<Option<OwnLesson>, Failure> {
     // The id is untrusted input, so it is only compared with file names and never turned into a path.
     let beside = load::files(Path::new("."), "md").into_iter().find(|file| file.file_stem().is_some_and(|it| it == id));
     let known = || load::known_ids(&LESSONS).into_iter().find(|known| known == id).map(PathBuf::from);
     let Some(path) = beside.or_else(known) else { return Ok(None) };
-    Ok(lesson::load_and_prove(slice::from_ref(&path))?.pop().filter(|lesson| lesson.id == id))
+    Ok(lesson::load_and_prove(slice::from_ref(&path))?.pop().filter(|it| it.lesson.id == id))
 }

@@ -23,7 +23,7 @@ use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::prefs::{self, Theme, use_theme};
 use crate::ui::kit::url_parameters::Query;
-use crate::ui::pages::lessons::{LessonPanel, LessonPlayer};
+use crate::ui::pages::lessons::{LessonPanel, LessonPlayer, LoadRuns};
 use crate::ui::playground::dialogs::Dialogs;
 use crate::ui::playground::embedded::Embedded;
 use crate::ui::playground::network_buttons::NetworkButtons;
@@ -155,6 +155,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     if let Some(speed) = options.speed {
         run_state.speed.set(speed);
     }
+    use_context::<LoadRuns>().into_iter().for_each(|runs| runs.attach(run_state));
     if options.mode == EmbedMode::Projector {
         crate::ui::kit::storage::disable();
     }
@@ -208,20 +209,13 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
         let is_run = matches!(*loaded.read(), LoadState::Scenario);
         is_run && scene.controls.get() != Controls::None && run_state.guided.allowed_tools.read().is_none()
     });
-    let (has_tools, has_log) = (Memo::new(move |_| scene.has_tools()), Memo::new(move |_| scene.has_log()));
+    // A run under load has no links to cut and no log, and brings its own timeline.
+    let under_load = use_context::<LoadRuns>();
+    let has_tools = Memo::new(move |_| scene.has_tools() && under_load.is_none());
+    let has_log = Memo::new(move |_| scene.has_log() && under_load.is_none());
     // A menu's Inspect opens the tabs even if the address doesn't ask for them.
     let is_open = use_details().is_open;
-    let has_tabs = Memo::new(move |_| has_log.get() || is_open.get());
-    let tabs = move || {
-        let hide = move |_| {
-            is_open.set(false);
-            focus("lab");
-        };
-        view! {
-            <DetailsPanel has_setup=false />
-            <button type="button" class="go quiet" id="close-details" hidden=has_log on:click=hide>"Hide"</button>
-        }
-    };
+    let has_tabs = Memo::new(move |_| has_log.get() || is_open.get() && under_load.is_none());
     let lesson = move || match loaded.get() {
         LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }),
         _ => None,
@@ -234,6 +228,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             class:wall=scene.is_projector()
             class:bare=move || scene.controls.get() == Controls::None
             class:full=has_tools
+            class:with-transport=move || scene.has_tools()
             class:unlinked=options.has_no_links
             class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
             class:alone=move || !has_text()
@@ -249,20 +244,34 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
                 {move || has_tools.get().then(|| view! { <NetworkButtons /> })}
                 <SceneButtons scene />
             </div>
-            <Stages />
+            {under_load.map_or_else(|| view! { <Stages /> }.into_any(), LoadRuns::scene_view)}
             {move || match has_tools.get() {
                 true => view! { <PlaybackBar /> }.into_any(),
                 false => view! { <div class="scene-foot" role="group" aria-label="Playback"><PlayButton /></div> }.into_any(),
             }}
-            <NarrationPanel />
+            {under_load.is_none().then(|| view! { <NarrationPanel /> })}
             <div class="side-panel">
                 {lesson}
-                {move || has_tabs.get().then(tabs)}
+                {move || has_tabs.get().then(|| view! { <Tabs has_log /> })}
             </div>
             {scene.is_projector().then(|| view! { <projector::ProjectorOverlay scene /> })}
             <Dialogs />
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
         </main>
+    }
+}
+
+/// The inspector and the log. They can be hidden again unless the address asks for the log.
+#[component]
+fn Tabs(has_log: Memo<bool>) -> impl IntoView {
+    let is_open = use_details().is_open;
+    let hide = move |_| {
+        is_open.set(false);
+        focus("lab");
+    };
+    view! {
+        <DetailsPanel has_setup=false />
+        <button type="button" class="go quiet" id="close-details" hidden=has_log on:click=hide>"Hide"</button>
     }
 }
 

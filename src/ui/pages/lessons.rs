@@ -40,3 +40,4 @@ pub(crate) use panel::{LessonPanel, scroll_text_to_top};
 pub(crate) use prose::{blocks, line};
 pub(crate) use remote_control::LearnerActivity;
 pub(crate) use state::LessonPlayer;
+pub(crate) use under_load::LoadRuns;

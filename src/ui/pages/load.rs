@@ -7,7 +7,6 @@ pub(crate) mod player;
 
 pub(crate) mod source;
 mod sweep;
-pub(crate) mod transport;
 
 use leptos::html::Div;
 use leptos::prelude::*;
@@ -21,7 +20,6 @@ use crate::ui::kit::url_parameters::Query;
 use drawing::picture;
 use player::Player;
 use source::Opened;
-use transport::Transport;
 
 /// Opens what the address asks for, as a run or as a sweep.
 #[component]
@@ -68,7 +66,7 @@ fn run_view(opened: &Opened) -> Result<AnyView, String> {
     let player = Player::start(opened)?;
     Ok(view! {
         {error_bar(player.error)}
-        <main class="replay-frame" class:is-playing=player.is_playing aria-busy=move || player.is_behind.get().to_string()>
+        <main class="replay-frame" class:is-playing=player.playhead.is_playing aria-busy=move || player.is_behind.get().to_string()>
             {run_column(player, main_action(player).into_any(), Signal::stored(None))}
             {panel::panel(player, opened)}
         </main>
@@ -82,35 +80,41 @@ pub(crate) fn main_action(player: Player) -> impl IntoView {
     view! { <button type="button" class="go" on:click=move |_| player.act(action.get_untracked().action)>{move || action.read().label.clone()}</button> }
 }
 
-/// The headline with a `button` beside it, the stage and the timeline. `detail` replaces the line under the headline.
-pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<&'static str>>) -> AnyView {
-    let narration = Memo::new(move |_| {
+/// The headline and the line under it. `detail` replaces that line.
+pub(crate) fn narration(player: Player, detail: Signal<Option<&'static str>>) -> Memo<Narration> {
+    Memo::new(move |_| {
         let (moment, time) = (player.moment.read(), player.time.get());
-        match player.is_catching_up() {
+        let mut told = match player.is_catching_up() {
             true => Narration {
                 headline: format!("Simulating up to {} s …", time.0 / 1_000_000),
                 detail: "The picture is catching up with the playhead.".to_owned(),
             },
             false => moment.narration(),
-        }
-    });
-    let has_lanes = Memo::new(move |_| player.moment.read().topic.is_about_shards());
+        };
+        detail.get().into_iter().for_each(|detail| detail.clone_into(&mut told.detail));
+        told
+    })
+}
+
+/// The headline with a `button` beside it, the stage and the timeline. `detail` replaces the line under the headline.
+pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<&'static str>>) -> AnyView {
+    let narration = narration(player, detail);
     view! {
         <div class="replay-main">
             <div class="replay-head">
                 <h1>{move || narration.read().headline.clone()}</h1>
                 {button}
-                <p>{move || detail.get().map_or_else(|| narration.read().detail.clone(), str::to_owned)}</p>
+                <p>{move || narration.read().detail.clone()}</p>
             </div>
             {stage(player)}
-            {timeline(player, has_lanes)}
+            {timeline(player)}
         </div>
     }
     .into_any()
 }
 
 /// The drawing of the system at the playhead, with a button over each shard to select it.
-fn stage(player: Player) -> impl IntoView {
+pub(crate) fn stage(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
     let drawing = Memo::new(move |_| match width.get() {
@@ -143,7 +147,8 @@ fn stage(player: Player) -> impl IntoView {
 }
 
 /// The timeline of a run under load: its chart, the slider for seeking, and the playback buttons.
-fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
+pub(crate) fn timeline(player: Player) -> impl IntoView {
+    let has_lanes = Memo::new(move |_| player.moment.read().topic.is_about_shards());
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
     let drawing = Memo::new(move |_| match width.get() {
@@ -160,16 +165,9 @@ fn timeline(player: Player, has_lanes: Memo<bool>) -> impl IntoView {
         let tenths = event_target_value(&event).parse::<f64>().map_or(0, |it| (it * 10.0).round() as u64);
         player.seek(SimTime(tenths * 100_000));
     };
-    let transport = Transport {
-        can_undo: Signal::derive(move || player.can_undo()),
-        undo: Callback::new(move |()| player.undo()),
-        is_playing: player.is_playing,
-        toggle: Callback::new(move |()| player.toggle()),
-        speed: player.speed,
-    };
     view! {
         <div class="load-timeline" class:has-lanes=has_lanes>
-            {transport.buttons()}
+            {player.buttons()}
             <div class="replay-plot" node_ref=element>
                 {picture(drawing, [width, height])}
                 <input

@@ -3,7 +3,7 @@
 pub(crate) mod excerpt;
 mod load;
 mod panel;
-mod playhead;
+mod position;
 mod stage;
 mod timeline;
 
@@ -16,7 +16,7 @@ use netsplit_recording::Recording;
 use crate::ui::kit::header::Header;
 use crate::ui::kit::url_parameters::{Query, shortened};
 use load::{Loaded, Loader};
-use playhead::Playhead;
+use position::Position;
 
 /// What the parts of the page share.
 #[derive(Clone, Copy)]
@@ -24,7 +24,7 @@ struct Replay {
     loaded: StoredValue<Arc<Loaded>>,
     shows_real: RwSignal<bool>,
     lane: RwSignal<Lane>,
-    playhead: Playhead,
+    position: Position,
 }
 
 impl Loaded {
@@ -82,13 +82,13 @@ fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
     let replay = Replay {
         shows_real: RwSignal::new(true),
         lane: RwSignal::new(lane_named(loaded.run(true), requests.as_deref())),
-        playhead: Playhead::new(loaded.run(true), start.map(|time| time.0 as f64 / 1e6)),
+        position: Position::new(loaded.run(true), start.map(|time| time.0 as f64 / 1e6)),
         loaded: StoredValue::new(loaded),
     };
     let frame = Memo::new(move |_| {
         let loaded = replay.loaded.read_value();
         let run = loaded.run(replay.shows_real.get());
-        ReplayFrame::at(run, &replay.lane.read(), loaded.comparison.terms, replay.playhead.tenths.get())
+        ReplayFrame::at(run, &replay.lane.read(), loaded.comparison.terms, replay.position.tenths.get())
     });
     let subtitle = move || {
         let product = replay.loaded.read_value().card.product.clone();
@@ -123,7 +123,7 @@ fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
                     </div>
                     <p>{subtitle}</p>
                 </div>
-                {stage::stage(frame, replay.playhead)}
+                {stage::stage(frame, replay.position)}
                 {timeline::timeline(replay)}
             </div>
             {panel::panel(replay, loader)}

@@ -4,6 +4,7 @@
 
 pub(crate) mod guided;
 pub(crate) mod interventions;
+pub(crate) mod other_run;
 pub(crate) mod refresh;
 pub(crate) mod stores;
 pub(crate) mod types;
@@ -84,6 +85,7 @@ pub(crate) struct RunState {
     /// The caption announced last.
     last_announcement: StoredValue<Option<Caption>>,
     playback: StoredValue<Option<Playback>, LocalStorage>,
+    other_run: StoredValue<Option<Arc<dyn other_run::OtherRun>>>,
     scenario: RwSignal<Option<Arc<Scenario>>>,
     scenario_ref: StoredValue<Option<ScenarioRef>>,
     /// The runs that changes of settings have replaced.
@@ -163,6 +165,7 @@ impl RunState {
             last_announcement_ms: StoredValue::new(f64::MIN),
             last_announcement: StoredValue::new(None),
             playback: StoredValue::new_local(None),
+            other_run: StoredValue::new(None),
             scenario: RwSignal::new(None),
             scenario_ref: StoredValue::new(None),
             undo_stack: StoredValue::new_local(Vec::new()),
@@ -353,6 +356,9 @@ impl RunState {
 
     /// Starts playback and the animation loop that drives it.
     pub(crate) fn play(self) {
+        if let Some(run) = self.other_run() {
+            return run.play();
+        }
         // If the run is halted, say again why it doesn't play.
         if self.with_playback(|playback| playback.session().cluster().halted().is_some()) == Some(true) {
             self.was_halted.set_value(false);
@@ -362,6 +368,7 @@ impl RunState {
     }
 
     pub(crate) fn pause(self) {
+        self.other_run().inspect(|run| run.pause());
         self.update(Playback::pause);
     }
 
@@ -371,6 +378,7 @@ impl RunState {
 
     pub(crate) fn set_speed(self, speed: Speed) {
         self.speed.set(speed);
+        self.other_run().inspect(|run| run.set_speed(speed));
         self.update(|playback| playback.set_speed(speed));
     }
 

@@ -40,7 +40,7 @@ const FRONT_MATTER: TableDef<(FrontMatter, Vec<(String, LoadScenario)>)> = Table
             return None;
         }
         if front.as_ref().is_some_and(|front| !front.seeds.is_empty()) {
-            form.problem("seeds", "a lesson under load can't be homework, so it has no `seeds`");
+            form.problem("seeds", "a lesson under load has no `seeds`: all its homework runs with each scenario's own");
         }
         front.zip(scenarios)
     },

@@ -1,13 +1,15 @@
 //! The runs of a lesson under load, and the proof that they show what its text says. A goal is proven with the same
 //! controls that the learner gets.
 
-use netsplit_load::lesson::{Choice, Goal, LoadLesson, Scene, Task};
-use netsplit_load::{Claim, LoadScenario, SAMPLE_INTERVAL, Simulation};
+use netsplit_load::lesson::{Choice, Goal, LoadLesson, Scene, Step, Task};
+use netsplit_load::{Claim, LoadScenario, SAMPLE_INTERVAL, Setting, Simulation};
 use netsplit_session::lesson::text::plain_text;
+use netsplit_session::session::homework::GoalActions;
 use netsplit_session::session::proof::{Finding, Proof};
 use netsplit_sim::base::SimTime;
+use netsplit_sim::sim::{Action, Extra};
 
-use super::{Controls, LoadRun, Moment, Topic};
+use super::{Control, Controls, LoadRun, Moment, Topic};
 
 /// The scenario of a lesson's step, or of one of the options that it compares, and the topic that decides how it is
 /// shown.
@@ -124,14 +126,55 @@ fn prove_goal(lesson: &LoadLesson, step: usize, goal: &Goal) -> Statement {
         return Err(format!("the goal is reached at {time} without any change"));
     }
     for &(setting, value) in &goal.solution {
-        if !controls.iter().any(|control| control.setting() == setting && control.offers(value)) {
-            let (key, value) = (setting.describe().key, setting.describe().kind.label(value));
-            return Err(format!("no learner can reach the goal: no control in `allow` sets `{key}` to {value}"));
-        }
-        run.set(scene.start, setting, value).map_err(|problem| problem.message)?;
+        set_by_hand(&mut run, &controls, scene.start, setting, value)
+            .map_err(|why| format!("no learner can reach the goal: {why}"))?;
     }
     let time = first_reached(&mut run, goal, scene).ok_or("the solution does not reach the goal")?;
     Ok(format!("the solution reaches the goal at {time}, and waiting doesn't"))
+}
+
+/// Changes a setting as a learner would, with one of the `controls`.
+fn set_by_hand(
+    run: &mut LoadRun,
+    controls: &[Control],
+    time: SimTime,
+    setting: Setting,
+    value: u64,
+) -> Result<(), String> {
+    setting.check(value)?;
+    if !controls.iter().any(|control| control.setting() == setting && control.offers(value)) {
+        let (key, value) = (setting.describe().key, setting.describe().kind.label(value));
+        return Err(format!("no control in `allow` sets `{key}` to {value}"));
+    }
+    run.set(time, setting, value).map_err(|problem| problem.message)
+}
+
+/// Replays what a learner did in the goal step with this id, as homework has recorded it.
+///
+/// # Errors
+/// The reason why that doesn't reach the goal.
+pub fn replay_goal(lesson: &LoadLesson, step: &str, actions: &GoalActions) -> Result<(), String> {
+    let at = lesson.steps.iter().position(|it| it.id == step).ok_or("the lesson has no such step")?;
+    let Step { scene, task: Task::Goal(goal), .. } = &lesson.steps[at] else {
+        return Err("the step has no goal".to_owned());
+    };
+    let (scenario, topic) = lesson_run(lesson, at, None);
+    let controls = Controls::of(topic, &scenario).only(&goal.allow);
+    let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
+    let mut times = actions.commands.iter().map(|(moment, _)| moment.time).chain([actions.until.time]);
+    if times.any(|time| time > scene.until || !time.0.is_multiple_of(SAMPLE_INTERVAL.0)) {
+        return Err("its actions were recorded in a different run".to_owned());
+    }
+    for (moment, action) in &actions.commands {
+        let Action::Extra(Extra::Set { key, value }) = action else {
+            return Err("the step only has settings".to_owned());
+        };
+        let setting = Setting::named(key).ok_or("it changes a setting that doesn't exist")?;
+        set_by_hand(&mut run, &controls, moment.time, setting, *value)?;
+    }
+    while run.step_towards(actions.until.time.max(SimTime(SAMPLE_INTERVAL.0))) {}
+    let is_reached = run.moment(actions.until.time).is_some_and(|moment| moment.reaches(goal, scene));
+    if is_reached { Ok(()) } else { Err("its actions do not reach the goal".to_owned()) }
 }
 
 /// Simulates through a scene, and returns the first time at which the goal's conditions hold, or `None` if they never

@@ -87,7 +87,7 @@ pub struct Moment {
     /// Whether a narrow stage saves height, as it must above a lesson's text.
     pub is_compact: bool,
     /// The run so far; never empty.
-    pub(super) samples: Vec<Arc<Sample>>,
+    pub samples: Vec<Arc<Sample>>,
     /// How each shard has done over the last second.
     pub(super) shards: Vec<ShardState>,
     /// The share of the calls that each shard gets, going by the keys' popularity.

@@ -3,7 +3,9 @@
 use std::sync::Arc;
 
 use netsplit_load::{Action, LoadScenario, Problem, ProblemSource, Replay, Setting, Settings, keys};
+use netsplit_session::session::homework::GoalActions;
 use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::sim::Extra;
 
 use super::moment::{SAMPLES_PER_SECOND, last, settings_at, time_of};
 use super::shard::{Health, ShardState};
@@ -21,6 +23,8 @@ pub struct LoadRun {
     replay: Replay,
     /// The undo stack: the scenario before each change, the original first.
     earlier: Vec<LoadScenario>,
+    /// The settings that the user has changed, in order, each with the height of the undo stack before it.
+    settings_changed: Vec<(usize, SimTime, Setting, u64)>,
     /// For each sample, the health of each shard.
     pub(super) health: Vec<Box<[Health]>>,
     /// For each whole second, the values of the chart's lines.
@@ -36,7 +40,15 @@ impl LoadRun {
     /// When the scenario can't run.
     pub fn new(scenario: LoadScenario, topic: Topic) -> Result<Self, Problem> {
         let replay = Replay::new(scenario)?;
-        Ok(Self { topic, replay, earlier: Vec::new(), health: Vec::new(), values: Vec::new(), shares: None })
+        Ok(Self {
+            topic,
+            replay,
+            earlier: Vec::new(),
+            settings_changed: Vec::new(),
+            health: Vec::new(),
+            values: Vec::new(),
+            shares: None,
+        })
     }
 
     /// The current scenario, including the user's changes.
@@ -110,6 +122,23 @@ impl LoadRun {
     /// # Errors
     /// When the run would be beyond a limit. Nothing has changed then.
     pub fn set(&mut self, time: SimTime, setting: Setting, value: u64) -> Result<(), Problem> {
+        let height = self.earlier.len();
+        self.apply_setting(time, setting, value)?;
+        self.settings_changed.extend((self.earlier.len() > height).then_some((height, time, setting, value)));
+        Ok(())
+    }
+
+    /// The changes that [`Self::set`] has made and that haven't been undone, for a goal that was reached at `until`.
+    #[must_use]
+    pub fn goal_actions(&self, until: SimTime) -> GoalActions {
+        let at = |time| netsplit_sim::base::Moment { time, events: 0 };
+        let action = |&(_, time, setting, value): &(usize, SimTime, Setting, u64)| {
+            (at(time), Extra::Set { key: setting.describe().key.to_owned(), value }.into())
+        };
+        GoalActions { commands: self.settings_changed.iter().map(action).collect(), until: at(until) }
+    }
+
+    fn apply_setting(&mut self, time: SimTime, setting: Setting, value: u64) -> Result<(), Problem> {
         setting.check(value).map_err(|message| Problem { cause: ProblemSource::Setting(setting), message })?;
         if !setting.is_fixed() && !matches!(setting, Setting::CrashPoint | Setting::FlushShare) {
             return self.act(time, Action::Set(setting, value));
@@ -176,6 +205,7 @@ impl LoadRun {
     pub fn undo(&mut self) {
         if let Some(scenario) = self.earlier.pop() {
             self.switch_to(scenario).expect("it has run before");
+            self.settings_changed.retain(|(height, ..)| *height < self.earlier.len());
         }
     }
 

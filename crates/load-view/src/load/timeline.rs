@@ -8,8 +8,8 @@ use netsplit_sim::base::SimTime;
 use netsplit_view::playback::caption::wording::capitalize;
 use netsplit_view::stage::mechanisms::Tone;
 
-use super::controls::flushed_part;
 use super::drawing::{Area, CHARACTER_WIDTH, Drawing, Phrase, Point, circle, line, rectangle, spread};
+use super::main_action::flushed_part;
 use super::moment::{SAMPLES_PER_SECOND, last, seconds};
 use super::shard::Health;
 use super::units::{duration, round_step, whole};

@@ -1,16 +1,20 @@
-//! The texts of a lesson under load as an ordinary [`Lesson`], so that one piece of code lists, times, words and prints
-//! both.
+//! The texts of a lesson under load as an ordinary [`Lesson`], so that one piece of code lists, prints, guides
+//! through and grades both.
 
 use netsplit_session::lesson::{
     self as ordinary, AnswerChoice, ComparisonStart, LESSON_FORMAT, Lesson, LessonStep, MultipleChoice, Origin,
-    Predicate, SCENARIO_FORMAT, Scenario, StepKind, WaitUntil,
+    Predicate, SCENARIO_FORMAT, Scenario, ScriptAction, StepKind, StepSetup, Tool, WaitUntil,
 };
+use netsplit_sim::base::packing::pack;
+use netsplit_sim::sim::Extra;
+use xxhash_rust::xxh64::xxh64;
 
-use super::{Choice, LoadLesson, Step, Task, Variant};
+use super::{Choice, LoadLesson, Scene, Step, Task, Variant};
+use crate::LoadScenario;
 
 impl LoadLesson {
-    /// Converts this to an ordinary lesson with the same texts. The result has no scripts or conditions, so it can't be
-    /// played or proven.
+    /// Converts this to an ordinary lesson with the same texts. The result has no scripts or conditions, so its runs must
+    /// come from this lesson.
     #[must_use]
     pub fn text(&self) -> Lesson {
         let Self { id, title, summary, section, minutes, level, objectives, misconceptions, .. } = self.clone();
@@ -45,10 +49,20 @@ impl LoadLesson {
             glossary: self.glossary.clone(),
             sources: self.sources.clone(),
             scenario,
-            steps: self.steps.iter().map(Step::text).collect(),
+            steps: self.steps.iter().map(|step| LessonStep { setup: self.setup_of(step), ..step.text() }).collect(),
             topics: self.topics.clone(),
             seeds: Vec::new(),
         }
+    }
+
+    /// Stands for a step's run and goal in the hash that tells editions of homework apart.
+    fn setup_of(&self, step: &Step) -> StepSetup {
+        let LoadScenario { seed, system, settings, schedule, breaks, .. } = &self.scenarios[step.scene.scenario];
+        let Scene { with, start, until, .. } = &step.scene;
+        let goal = if let Task::Goal(goal) = &step.task { Some((&goal.allow, &goal.reach)) } else { None };
+        let value = xxh64(&pack(&(seed, system, settings, schedule, breaks, with, start, until, goal), Vec::new()), 0);
+        let acts = vec![ScriptAction::Do(Extra::Set { key: "run".to_owned(), value }.into())];
+        StepSetup { start_over: true, acts, ..StepSetup::default() }
     }
 }
 
@@ -85,7 +99,12 @@ impl Step {
             },
             Task::Explore => StepKind::Explore,
         };
-        let (view, allow, setup, claims) = Default::default();
+        let allow = match kind {
+            StepKind::Goal { .. } | StepKind::Vary { .. } => vec![Tool::Settings, Tool::Play, Tool::Timeline],
+            StepKind::Explore => Vec::new(),
+            _ => vec![Tool::Play, Tool::Timeline],
+        };
+        let (view, setup, claims) = Default::default();
         LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims }
     }
 }

@@ -20,7 +20,7 @@ use crate::lesson::{Lesson, LessonStep, packed};
 
 pub use edition::{asks_the_same, before_added_steps, task_hash};
 pub use file::{HomeworkFile, HomeworkFileError, WRITTEN_MAX};
-pub use marks::{GoalGrade, HomeworkGrades};
+pub use marks::{GoalGrade, GoalReplay, HomeworkGrades};
 pub use outcomes::TaskOutcome;
 pub use submission::{FoundHomework, Submission, SummaryCheck};
 

@@ -72,6 +72,9 @@ pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
         "seek" => handle_seek(scene, message),
         "set" => handle_set(scene, message),
         "load" => handle_load(message),
+        "fault" | "op" if scene.run_state.other_run().is_some() => {
+            reject("A run under load has no named nodes or clients")
+        }
         "fault" => handle_fault(scene, message),
         "op" => handle_operation(scene, message),
         "get" => handle_get(scene, message),
@@ -132,10 +135,12 @@ fn handle_seek(scene: Scene, message: &IncomingMessage) -> CommandResult {
     if scene.run_state.guided.is_confined.get_untracked() {
         return reject("Homework doesn't allow seeking while a question is open");
     }
+    let time = SimTime((ms * 1_000.0) as u64);
+    scene.run_state.other_run().inspect(|run| run.seek(time));
     let until = scene.run_state.scenario().map_or(SimTime::ZERO, |scenario| scenario.until);
     scene.run_state.update(|playback: &mut Playback| {
         playback.pause();
-        playback.seek(SimTime((ms * 1_000.0) as u64).min(until));
+        playback.seek(time.min(until));
     });
     Ok(JsValue::TRUE)
 }
@@ -263,7 +268,8 @@ fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
             .map(JsValue::from)
             .ok_or_else(|| (ErrorCode::CommandFailed, "There is no picture yet".to_owned())),
         "metrics" => {
-            let (mut ok, mut failed, mut unknown, mut open) = (0, 0, 0, 0);
+            let [mut ok, mut failed, mut unknown, mut open] =
+                run_state.other_run().map_or([0; 4], |run| run.outcomes());
             run_state.with_playback(|playback| {
                 let tally = netsplit_check::Facts::tally(playback.session().cluster(), None);
                 (ok, failed, unknown) = (tally.ok, tally.failed, tally.unknown);
@@ -276,6 +282,7 @@ fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
                 ("waiting", open.into()),
             ]))
         }
+        "history" if run_state.other_run().is_some() => reject("A run under load keeps no history of single requests"),
         "history" => Ok(js_array(run_state.with_playback(history).unwrap_or_default())),
         _ => reject("“what” is state, share, history, metrics or svg"),
     }

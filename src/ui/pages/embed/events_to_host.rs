@@ -219,6 +219,7 @@ pub(super) fn state_fields(scene: Scene) -> [(&'static str, JsValue); 5] {
             let session = playback.session();
             (session.seed(), session.now().time >= session.scenario().until)
         })
+        .or_else(|| Some(run_state.other_run()?.seed_and_is_over()))
         .unwrap_or_default();
     let status = match () {
         () if scene.is_visible.get_untracked() == Some(false) => "hidden",

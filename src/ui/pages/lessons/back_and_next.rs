@@ -36,22 +36,22 @@ pub(super) struct NextButton {
 }
 
 impl NextButton {
-    pub(super) fn new(label: &str, action: NextAction) -> Self {
+    fn new(label: &str, action: NextAction) -> Self {
         Self { label: label.to_owned(), action, note: String::new() }
     }
 
     /// A disabled Next button, with a note that says why.
-    pub(super) fn blocked(why: &str) -> Self {
+    fn blocked(why: &str) -> Self {
         Self { note: why.to_owned(), ..Self::new("Next", NextAction::Nothing) }
     }
 
     /// While the run that decides a prediction hasn't been watched.
-    pub(super) fn awaiting_first_run() -> Self {
+    fn awaiting_first_run() -> Self {
         Self::blocked("The first of these runs shows whether you were right.")
     }
 
     /// In the last step.
-    pub(super) fn leaving_for(next: Option<LessonEntry>) -> Self {
+    fn leaving_for(next: Option<LessonEntry>) -> Self {
         next.map_or(Self::new("All lessons", NextAction::Leave), |next| Self {
             note: format!("{}, {} min", next.title, next.minutes),
             ..Self::new("Next lesson", NextAction::Leave)
@@ -122,72 +122,18 @@ impl LessonPlayer {
     }
 }
 
-/// The Back and Next buttons, with a note on why Next is disabled or where it leads.
-pub(super) struct Footer {
-    pub(super) next: Signal<NextButton>,
-    pub(super) is_first: Signal<bool>,
-    pub(super) hides_back: Signal<bool>,
-    pub(super) is_shut: Signal<bool>,
-    /// Next pulses once when a step is done that the learner had to watch or to solve.
-    pub(super) pulses: Signal<bool>,
-    pub(super) on_back: Callback<()>,
-    pub(super) on_next: Callback<()>,
-}
-
-impl Footer {
-    /// Renders the Back and Next buttons, with Next's note and any warning that progress can't be saved.
-    pub(super) fn view(self) -> AnyView {
-        let Self { next, is_first, hides_back, is_shut, pulses, on_back, on_next } = self;
-        let is_framed = Query::read().is_scene;
-        view! {
-            <footer class="lesson-foot">
-                <p class="why-not" id="why-not">
-                    {move || next.read().note.clone()}
-                    // Skip this in a frame: the host can't fix it, and users don't expect a frame to save anything.
-                    {move || storage::warning().filter(|_| !is_framed).map(|warning| format!(" {warning}"))}
-                </p>
-                <div class="go-keys">
-                    <button
-                        type="button"
-                        class="go quiet"
-                        id="back"
-                        hidden=hides_back
-                        aria-disabled=move || is_first.get().to_string()
-                        on:click=move |_| on_back.run(())
-                    >
-                        "Back"
-                    </button>
-                    <button
-                        type="button"
-                        class="go"
-                        class:pulse=pulses
-                        class:quiet=move || next.read().action == NextAction::Skip
-                        id="next"
-                        aria-disabled=move || is_shut.get().to_string()
-                        aria-describedby="why-not"
-                        on:click=move |_| on_next.run(())
-                    >
-                        <span>{move || next.read().label.clone()}</span>
-                        <Icon name="right" />
-                    </button>
-                </div>
-            </footer>
-        }
-        .into_any()
-    }
-}
-
-/// The footer of an ordinary lesson. On a slide, Next moves on as the presenter's remote does.
+/// The Back and Next buttons, with a note on why Next is disabled or where it leads, and any warning that progress can't be saved.
+/// On a slide, Next moves on as the presenter's remote does.
 #[component]
 pub(super) fn LessonFooter() -> impl IntoView {
     let player = use_lesson_player();
-    let slide = use_scene().filter(|scene| scene.is_slide());
+    let (slide, is_framed) = (use_scene().filter(|scene| scene.is_slide()), Query::read().is_scene);
     let next = Memo::new(move |_| match player.next_button() {
         next if slide.is_some() && next.action == NextAction::NextStep => NextButton::new("Next", next.action),
         next => next,
     });
     let rest = MisclickGuard::new(move || next.read().action == NextAction::Skip);
-    let press = move |()| match slide {
+    let press = move |_| match slide {
         Some(scene) => scene.press_next(),
         None if untrack(|| rest.is_blocking()) => {}
         None => {
@@ -195,18 +141,41 @@ pub(super) fn LessonFooter() -> impl IntoView {
             player.press_next();
         }
     };
-    Footer {
-        next: next.into(),
-        is_first: Signal::derive(move || player.current_step.get() == 0),
-        hides_back: player.is_exploring.into(),
-        is_shut: Signal::derive(move || {
-            (next.read().action == NextAction::Nothing || rest.is_blocking()) && slide.is_none()
-        }),
-        pulses: Signal::derive(move || player.phase.get() == StepPhase::Done && has_an_end(player)),
-        on_back: Callback::new(move |()| player.go_back()),
-        on_next: Callback::new(press),
+    let is_shut = move || (next.read().action == NextAction::Nothing || rest.is_blocking()) && slide.is_none();
+    view! {
+        <footer class="lesson-foot">
+            <p class="why-not" id="why-not">
+                {move || next.read().note.clone()}
+                // Skip this in a frame: the host can't fix it, and users don't expect a frame to save anything.
+                {move || storage::warning().filter(|_| !is_framed).map(|warning| format!(" {warning}"))}
+            </p>
+            <div class="go-keys">
+                <button
+                    type="button"
+                    class="go quiet"
+                    id="back"
+                    hidden=player.is_exploring
+                    aria-disabled=move || (player.current_step.get() == 0).to_string()
+                    on:click=move |_| player.go_back()
+                >
+                    "Back"
+                </button>
+                <button
+                    type="button"
+                    class="go"
+                    class:pulse=move || player.phase.get() == StepPhase::Done && has_an_end(player)
+                    class:quiet=move || next.read().action == NextAction::Skip
+                    id="next"
+                    aria-disabled=move || is_shut().to_string()
+                    aria-describedby="why-not"
+                    on:click=press
+                >
+                    <span>{move || next.read().label.clone()}</span>
+                    <Icon name="right" />
+                </button>
+            </div>
+        </footer>
     }
-    .view()
 }
 
 /// The note above the disabled Next button that says why a lesson step cannot be left yet.

@@ -20,16 +20,12 @@ pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
         Some(Err(reason)) => view! { <main>{problem(&LoadState::NoLesson(reason))}</main> }.into_any(),
-        // A lesson under load has no projector's view, and its pack says how to present it.
-        Some(Ok(Fetched { lesson, under_load: under_load @ Some(_) })) => {
-            view! { <TeacherPack lesson under_load /> }.into_any()
-        }
-        Some(Ok(Fetched { lesson, .. })) => {
+        Some(Ok(Fetched { lesson, under_load })) => {
             let step = first_step(&lesson, query.step.as_deref());
             unless_homework_is_open(lesson.clone(), move || {
                 let lesson = lesson.clone();
                 if is_pack {
-                    view! { <TeacherPack lesson under_load=None /> }.into_any()
+                    view! { <TeacherPack lesson under_load=under_load.clone() /> }.into_any()
                 } else {
                     view! { <TeacherWindow lesson step /> }.into_any()
                 }

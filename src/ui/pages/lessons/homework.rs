@@ -186,13 +186,20 @@ impl LessonPlayer {
         let here = self.current_step.get_untracked();
         let place = self.runs.with_value(|keep| keep.entry_states[here].clone());
         let Some(place) = place else { return };
+        self.record_goal_actions(|| {
+            let actions = GoalActions::since(&place, run);
+            self.with_step(here, |step| actions.replay(step, &place)).map(|()| actions)
+        });
+    }
+
+    /// Records the actions that have reached the current step's goal, unless it has been reached or solved before.
+    pub(super) fn record_goal_actions(self, actions: impl FnOnce() -> Result<GoalActions, String>) {
         self.record_work(|work| {
             if work.actions.is_some() || work.was_shown {
                 return;
             }
-            let actions = GoalActions::since(&place, run);
-            match self.with_step(here, |step| actions.replay(step, &place)) {
-                Ok(()) => work.actions = Some(actions),
+            match actions() {
+                Ok(actions) => work.actions = Some(actions),
                 Err(why) => self
                     .run_state
                     .notice

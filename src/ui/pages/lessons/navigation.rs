@@ -16,6 +16,7 @@ use web_sys::{History, UrlSearchParams};
 use super::compute::{ComputedStep, StepRequest};
 use super::remote_control::LearnerActivity;
 use super::state::{LessonPlayer, StepPhase};
+use super::under_load::LoadRuns;
 use crate::ui::kit::time_slice;
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::playground::run_state::{RunState, Selected};
@@ -81,6 +82,7 @@ impl LessonPlayer {
         }
         let run_state = self.run_state;
         self.is_exploring.set(true);
+        self.under_load.into_iter().for_each(LoadRuns::set_free);
         run_state.pause();
         self.with_step(self.current_step.get_untracked(), |step| lift_restrictions(run_state, step));
         run_state.announcement.set("Everything is allowed now. The lesson will wait for you.".to_owned());
@@ -144,6 +146,11 @@ impl LessonPlayer {
     /// Pauses playback, computes the requested lesson step in the background, shows it, and then calls `then`.
     fn navigate_then(self, request: StepRequest, then: impl FnOnce() + 'static) {
         self.run_state.pause();
+        // Such a lesson keeps no states, so a step is always reached from the beginning.
+        if let (Some(runs), StepRequest::Reach(step)) = (self.under_load, &request) {
+            self.enter_step(*step, || runs.show(*step, None));
+            return then();
+        }
         self.compute(request, move |computed| {
             self.show_step(computed);
             then();
@@ -179,9 +186,26 @@ impl LessonPlayer {
     }
 
     /// Shows a step at its beginning.
-    pub(super) fn show_step(self, computed: ComputedStep) {
-        let ComputedStep { start: place, end } = computed;
-        let step = place.step;
+    pub(super) fn show_step(self, ComputedStep { start: place, end }: ComputedStep) {
+        self.enter_step(place.step, || {
+            self.run_state.set_comparison(None);
+            self.runs.update_value(|keep| {
+                keep.entry_states[place.step] = Some(place.clone());
+                keep.start = Some(place.clone());
+                keep.end = end;
+                keep.at_goal = None;
+            });
+            self.set_speed(place.step);
+            if place.sides.len() == 2 {
+                self.show_pair(&place);
+            } else {
+                self.show_run(place.shown().clone(), self.end_time(0), place.since().records);
+            }
+        });
+    }
+
+    /// Makes a step the current one. `show_runs` puts its runs on the stage.
+    pub(super) fn enter_step(self, step: usize, show_runs: impl FnOnce()) {
         self.record_work(|_| {});
         self.is_exploring.set(false);
         self.steps_entered.update(|count| *count += 1);
@@ -192,19 +216,7 @@ impl LessonPlayer {
         self.divergence.set(None);
         self.current_step.set(step);
         self.shown_option.set(None);
-        self.run_state.set_comparison(None);
-        self.runs.update_value(|keep| {
-            keep.entry_states[step] = Some(place.clone());
-            keep.start = Some(place.clone());
-            keep.end = end;
-            keep.at_goal = None;
-        });
-        self.set_speed(step);
-        if place.sides.len() == 2 {
-            self.show_pair(&place);
-        } else {
-            self.show_run(place.shown().clone(), self.end_time(0), place.since().records);
-        }
+        show_runs();
         self.with_step(step, |step| self.apply_step_guidance(step));
         self.phase.set(self.first_phase(step));
         // Without a question, show the deciding moment at once.
@@ -337,7 +349,7 @@ impl LessonPlayer {
 }
 
 /// Opens a lesson, or the list if there is none to go on with.
-pub(super) fn open_next_lesson(next: Option<LessonEntry>) {
+fn open_next_lesson(next: Option<LessonEntry>) {
     let location = window().location();
     let address = next.map_or("?page=lessons".to_owned(), |next| {
         // A frame keeps its other settings.
@@ -353,7 +365,7 @@ pub(super) fn open_next_lesson(next: Option<LessonEntry>) {
 
 /// Puts a step into the page's URL, so that it can be bookmarked and reloaded. A step that the learner `has_moved` to is an
 /// entry in the browser's history, except in an embed, whose history is its host's.
-pub(super) fn put_step_in_address(lesson: &str, step: &str, has_moved: bool) {
+fn put_step_in_address(lesson: &str, step: &str, has_moved: bool) {
     let location = window().location();
     let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
     // A link whose run cannot be decoded is still a link to a run.

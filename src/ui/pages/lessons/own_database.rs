@@ -34,7 +34,7 @@ impl UserDatabase {
     /// The button that leaves the guided lesson and repeats its run on the database that the URL names; `None` until
     /// that is fetched, or while homework has an open question.
     pub(super) fn button(self, player: LessonPlayer) -> Option<AnyView> {
-        let known = self.0.get().filter(|_| player.open_question.get().is_none())?;
+        let known = self.0.get().filter(|_| player.open_question.get().is_none() && player.under_load.is_none())?;
         let says = format!("This run on {}", known.name);
         let go = move |_| {
             player.explore_freely();

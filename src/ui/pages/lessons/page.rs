@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 
 use super::fetching::{Fetched, fetch, first_step};
-use super::under_load::LoadLessonPage;
+use super::under_load::{LoadLessonPage, LoadRuns};
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::pages::embed::ScenePage;
 use crate::ui::playground::page_layout::{FetchedLesson, PageLayout};
@@ -17,19 +17,22 @@ pub(crate) fn LessonPage(query: Query) -> impl IntoView {
     spawn_local(async move { fetched.set(Some(fetch(&id).await)) });
     move || {
         let query = query.clone();
-        Some(match fetched.get()? {
-            Ok(Fetched { lesson, under_load: Some(under_load) }) => {
-                view! { <LoadLessonPage text=lesson lesson=under_load query /> }.into_any()
+        let with_runs = |Fetched { lesson, under_load }| {
+            let step = first_step(&lesson, query.step.as_deref());
+            Ok((lesson, step, under_load.map(|it| untrack(|| LoadRuns::new(it, step))).transpose()?))
+        };
+        let opened: Result<_, String> = fetched.get()?.and_then(with_runs);
+        if let Ok((text, step, Some(runs))) = opened.clone() {
+            provide_context(runs);
+            if !query.is_scene {
+                return Some(view! { <LoadLessonPage text runs step /> }.into_any());
             }
-            ordinary => {
-                let with_step = |it: Fetched| (it.lesson.clone(), first_step(&it.lesson, query.step.as_deref()));
-                provide_context(FetchedLesson(ordinary.map(with_step)));
-                if query.is_scene {
-                    view! { <ScenePage query /> }.into_any()
-                } else {
-                    view! { <PageLayout query /> }.into_any()
-                }
-            }
+        }
+        provide_context(FetchedLesson(opened.map(|(lesson, step, _)| (lesson, step))));
+        Some(if query.is_scene {
+            view! { <ScenePage query /> }.into_any()
+        } else {
+            view! { <PageLayout query /> }.into_any()
         })
     }
 }

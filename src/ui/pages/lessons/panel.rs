@@ -91,7 +91,7 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
                     let here = player.current_step.get();
                     view! { {step_text(&player.lesson(), here, heading)} <StepControls here /> }
                 }}
-                <LessonDetails />
+                {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details().into_any())}
                 <SecondaryActions />
             </div>
             <LessonFooter />
@@ -101,7 +101,7 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
 
 /// Focuses the heading of each step that the learner enters, and scrolls to new feedback whenever something changes that
 /// `track_feedback` tracks.
-pub(super) fn follow_steps(steps_entered: RwSignal<u32>, heading: NodeRef<H2>, track_feedback: impl Fn() + 'static) {
+fn follow_steps(steps_entered: RwSignal<u32>, heading: NodeRef<H2>, track_feedback: impl Fn() + 'static) {
     Effect::new(move |_| {
         if steps_entered.get() > 1 && !use_scene().is_some_and(Scene::is_slide) {
             // Wait until the step is rendered: it has another heading element.
@@ -168,7 +168,7 @@ pub(super) fn scroll_to_new_feedback() {
 
 /// The title and introductory text of the step at index `here`. `heading` receives the title element, for
 /// focusing.
-pub(super) fn step_text(lesson: &Lesson, here: usize, heading: NodeRef<H2>) -> impl IntoView + use<> {
+fn step_text(lesson: &Lesson, here: usize, heading: NodeRef<H2>) -> impl IntoView + use<> {
     let step = &lesson.steps[here];
     view! {
         <div class="title">
@@ -211,6 +211,7 @@ fn StepControls(here: usize) -> impl IntoView {
             }}
             {recap(is_recap_first)}
             {is_about_recording.then_some(recordings)}
+            {player.under_load.map(|runs| runs.settings(here))}
             {controls(step)}
             {recap(!is_recap_first)}
             {(!is_about_recording).then_some(recordings)}
@@ -260,7 +261,7 @@ fn SecondaryActions() -> impl IntoView {
                 <button type="button" class="link" id="again" on:click=move |_| player.restart_step()>"Restart this step"</button>
                 {own.button(player)}
                 // A phone has no room for this button above the stage.
-                <button type="button" class="link on-phones" hidden=player.run_state.guided.is_confined on:click=move |_| open_in_playground(player.run_state)>"Open in Playground"</button>
+                <button type="button" class="link on-phones" hidden=move || player.under_load.is_some() || player.run_state.guided.is_confined.get() on:click=move |_| open_in_playground(player.run_state)>"Open in Playground"</button>
             </p>
         }
         .into_any()
@@ -268,7 +269,7 @@ fn SecondaryActions() -> impl IntoView {
 }
 
 /// What the lesson has taught, shown in the last step once the others are done.
-pub(super) fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
+fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
     let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
     view! {
         <section class="feedback learnt" aria-label="What you have learnt">

@@ -155,7 +155,7 @@ pub(super) fn PredictionRecap() -> impl IntoView {
 
 /// The question with the learner's predicted `answer` and its verdict. `decided` is set once the run is over, and holds
 /// the choice that came true, if any. Unless `is_news`, it is collapsed.
-pub(super) fn recap_card(
+fn recap_card(
     question: &MultipleChoice,
     answer: Option<usize>,
     decided: Option<Option<usize>>,

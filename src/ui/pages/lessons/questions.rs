@@ -20,7 +20,7 @@ pub(super) fn answer_content(text: &[TextSpan], mark: AnswerMark) -> AnyView {
 
 /// A question and a button for each answer. `state` says of an answer whether it was picked and, once that may be
 /// shown, whether it is correct.
-pub(super) fn question_view(
+fn question_view(
     question: &MultipleChoice,
     state: Callback<usize, (bool, Option<bool>)>,
     pick: Callback<usize>,
@@ -70,7 +70,7 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
 }
 
 /// What stands under a prediction's answers. `answer` is `Some(None)` if the question was skipped.
-pub(super) fn prediction_note(answer: Option<Option<usize>>, skip: Callback<()>) -> AnyView {
+fn prediction_note(answer: Option<Option<usize>>, skip: Callback<()>) -> AnyView {
     match answer {
         None => {
             view! { <button type="button" class="link" on:click=move |_| skip.run(())>"Skip the question"</button> }

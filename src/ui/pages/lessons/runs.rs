@@ -71,6 +71,9 @@ impl LessonPlayer {
 
     /// Skips to the end of the run that is shown.
     pub(super) fn skip(self) {
+        if let Some(runs) = self.under_load {
+            return runs.skip(self);
+        }
         let run = self.runs.with_value(|keep| keep.end.as_ref().map(|end| end.shown().clone()));
         let Some(run) = run else { return };
         self.run_state.guided.cued_tool.set(None);
@@ -88,6 +91,12 @@ impl LessonPlayer {
 
     /// Computes and shows the run with index `option` among the step's alternatives, then calls `then`.
     pub(super) fn choose_then(self, option: usize, then: impl FnOnce() + 'static) {
+        if let Some(runs) = self.under_load {
+            runs.show(self.current_step.get_untracked(), Some(option));
+            self.shown_option.set(Some(option));
+            self.open_option(option);
+            return then();
+        }
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
@@ -106,16 +115,26 @@ impl LessonPlayer {
                 keep.end = computed.end;
             });
             self.show_run(run, self.end_time(0), self.first_captioned_record());
-            self.phase.set(StepPhase::Ready);
-            let allowed = self.with_step(self.current_step.get_untracked(), |step| self.allowed_tools(step));
-            self.run_state.guided.allowed_tools.set(Some(allowed));
-            self.set_share_query(self.current_step.get_untracked(), Some(option));
+            self.open_option(option);
             then();
         });
     }
 
+    /// Lets the learner play the chosen run, which is now on the stage.
+    fn open_option(self, option: usize) {
+        self.phase.set(StepPhase::Ready);
+        let allowed = self.with_step(self.current_step.get_untracked(), |step| self.allowed_tools(step));
+        self.run_state.guided.allowed_tools.set(Some(allowed));
+        self.set_share_query(self.current_step.get_untracked(), Some(option));
+    }
+
     /// Plays the author's solution to the current step's goal, from the start of the step.
     pub(super) fn show_solution(self) {
+        if let Some(runs) = self.under_load {
+            self.record_help(0, true);
+            runs.show_solution(self.current_step.get_untracked());
+            return self.play();
+        }
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
@@ -143,6 +162,9 @@ impl LessonPlayer {
     /// Updates whether the current lesson step is ready, running or done. Runs after every change of
     /// `RunState::status`, which includes playback and every user action.
     pub(super) fn check_progress(self, clock: PlaybackStatus) {
+        if let Some(runs) = self.under_load {
+            return runs.check_progress(self);
+        }
         let phase = self.phase.get_untracked();
         if self.is_exploring.get_untracked()
             || self.with_step(self.current_step.get_untracked(), |step| step.kind.word() == StepKeyword::Explore)
@@ -327,18 +349,21 @@ impl LessonPlayer {
         self.watched.read_untracked().contains_key(&(self.current_step.get_untracked(), side))
     }
 
-    /// Completes the step when its run has played to the end: notes whether it ended as intended, and judges any
-    /// prediction.
+    /// Judges any prediction, and completes the step, when its run has played to the end.
     fn on_run_finished(self) {
+        self.settle_prediction();
+        self.finish_run(self.ended_as_intended());
+    }
+
+    /// Completes the step whose run has ended, and notes whether it ended as its author intended.
+    pub(super) fn finish_run(self, is_as_meant: bool) {
         let (step, shown) = (self.current_step.get_untracked(), self.shown_option.get_untracked());
-        let is_as_meant = self.ended_as_intended();
         match shown {
             Some(option) => self.watched.update(|watched| {
                 watched.insert((step, option), is_as_meant);
             }),
             None => self.ended_unexpectedly.set(!is_as_meant),
         }
-        self.settle_prediction();
         self.complete_step();
         self.reveal();
         if !is_as_meant {

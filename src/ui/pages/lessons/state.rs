@@ -14,6 +14,7 @@ use netsplit_view::playback::pace::Speed;
 use super::comparison::StepDivergence;
 use super::remote_control::LearnerActivity;
 use super::saved_progress::{self, LessonProgress};
+use super::under_load::LoadRuns;
 use crate::ui::kit::{storage, time_slice};
 use crate::ui::playground::run_state::RunState;
 
@@ -55,6 +56,8 @@ pub(crate) struct LessonPlayer {
     pub(super) run_state: RunState,
     pub(super) lesson: StoredValue<Arc<Lesson>>,
     pub(super) runs: StoredValue<StepRuns, LocalStorage>,
+    /// The runs of a lesson under load, which take the place of `runs`.
+    pub(super) under_load: Option<LoadRuns>,
     /// The current step, from 0.
     pub(super) current_step: RwSignal<usize>,
     pub(super) phase: RwSignal<StepPhase>,
@@ -125,6 +128,7 @@ impl LessonPlayer {
             run_state,
             lesson,
             runs: StoredValue::new_local(keep),
+            under_load: use_context(),
             current_step: RwSignal::new(step),
             phase: RwSignal::new(StepPhase::Computing),
             progress,

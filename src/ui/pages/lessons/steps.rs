@@ -36,14 +36,14 @@ fn text_after(lesson: &Lesson, step: usize) -> (&[Block], TermFinder) {
 }
 
 /// The explanation of a run that has been watched.
-pub(super) fn closing_text(lesson: &Lesson, step: usize) -> Option<impl IntoView + use<>> {
+fn closing_text(lesson: &Lesson, step: usize) -> Option<impl IntoView + use<>> {
     let (after, mut terms) = text_after(lesson, step);
     (!after.is_empty())
         .then(|| view! { <div class="feedback meant news" role="status">{blocks_with_terms(after, &mut terms)}</div> })
 }
 
 /// The explanation of a goal that has been reached.
-pub(super) fn reached_text(lesson: &Lesson, step: usize) -> impl IntoView + use<> {
+fn reached_text(lesson: &Lesson, step: usize) -> impl IntoView + use<> {
     let (after, mut terms) = text_after(lesson, step);
     // The first paragraph stands in one line with "Done".
     let (first, rest) = match after {
@@ -68,72 +68,46 @@ fn ClosingText() -> impl IntoView {
     move || is_done.get().then(|| closing_text(&player.lesson(), step))
 }
 
-/// The hints for a goal, revealed one at a time, and a button that shows the solution.
-pub(super) struct Hints {
-    pub(super) all: Vec<Vec<TextSpan>>,
-    pub(super) shown: RwSignal<usize>,
-    pub(super) is_done: Memo<bool>,
-    pub(super) on_hint: Callback<()>,
-    pub(super) on_solution: Callback<()>,
-}
-
-impl Hints {
-    /// `extra` follows the buttons.
-    pub(super) fn view(self, extra: impl Fn() -> AnyView + Send + Sync + 'static) -> AnyView {
-        let Self { all, shown, is_done, on_hint, on_solution } = self;
-        let count = all.len();
-        let reveal = move |_| {
-            shown.update(|hints| *hints += 1);
-            on_hint.run(());
-        };
-        view! {
-            <ol class="hints" hidden=move || shown.get() == 0 aria-label="Hints" aria-live="polite">
-                {move || all.iter().take(shown.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view()}
-            </ol>
-            <Show when=move || !is_done.get()>
-                <p class="help">
-                    <button type="button" class="go quiet" id="hint" disabled=move || { shown.get() >= count } on:click=reveal>
-                        {move || match shown.get() {
-                            0 => "Hint".to_owned(),
-                            told if told < count => format!("Another hint ({told} of {count})"),
-                            _ => "No more hints".to_owned(),
-                        }}
-                    </button>
-                    <button type="button" class="go quiet" id="show-me" on:click=move |_| on_solution.run(())>"Show me"</button>
-                    {extra()}
-                </p>
-            </Show>
-        }
-        .into_any()
-    }
-}
-
-/// The controls of a goal step: hints, the solution, a skip button in homework, and the text shown on reaching the
+/// The controls of a goal step: hints one at a time, the solution, a skip button in homework, and the text shown on reaching the
 /// goal.
 #[component]
 fn GoalControls(hints: Vec<Vec<TextSpan>>) -> impl IntoView {
     let player = use_lesson_player();
-    let step = player.current_step.get_untracked();
+    let (step, shown, count) = (player.current_step.get_untracked(), player.hints_shown, hints.len());
     let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
-    let hints = Hints {
-        all: hints,
-        shown: player.hints_shown,
-        is_done,
-        on_hint: Callback::new(move |()| player.record_help(player.hints_shown.get_untracked(), false)),
-        on_solution: Callback::new(move |()| player.show_solution()),
+    let reveal = move |_| {
+        shown.update(|hints| *hints += 1);
+        player.record_help(shown.get_untracked(), false);
     };
     let counts = move || player.has_recorded(player.current_step.get(), |work| work.actions.is_some());
     let skip = move || {
         let label = move || if counts() { "Go on: this goal already counts" } else { "Skip this goal" };
-        let button = || view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>{label}</button> };
-        player.is_homework().then(button).into_any()
+        view! { <button type="button" class="link" id="skip-goal" on:click=move |_| player.go_to_next_step()>{label}</button> }
     };
-    view! { {move || is_done.get().then(|| reached_text(&player.lesson(), step))} {hints.view(skip)} }
+    view! {
+        {move || is_done.get().then(|| reached_text(&player.lesson(), step))}
+        <ol class="hints" hidden=move || shown.get() == 0 aria-label="Hints" aria-live="polite">
+            {move || hints.iter().take(shown.get()).map(|hint| view! { <li>{line(hint)}</li> }).collect_view()}
+        </ol>
+        <Show when=move || !is_done.get()>
+            <p class="help">
+                <button type="button" class="go quiet" id="hint" disabled=move || { shown.get() >= count } on:click=reveal>
+                    {move || match shown.get() {
+                        0 => "Hint".to_owned(),
+                        told if told < count => format!("Another hint ({told} of {count})"),
+                        _ => "No more hints".to_owned(),
+                    }}
+                </button>
+                <button type="button" class="go quiet" id="show-me" on:click=move |_| player.show_solution()>"Show me"</button>
+                {player.is_homework().then(skip)}
+            </p>
+        </Show>
+    }
 }
 
 /// One of the runs to compare, with what it showed. `outcome` is set once it has been watched, and says whether it ended
 /// as its author intended.
-pub(super) fn option_item(
+fn option_item(
     label: String,
     say: impl Fn(bool) -> AnyView + Send + 'static,
     is_shown: Memo<bool>,
@@ -195,7 +169,7 @@ fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
 }
 
 /// A question, a `field` for the learner's own explanation, and a button that then reveals the model answer.
-pub(super) fn written_answer(
+fn written_answer(
     question: &[TextSpan],
     model: Vec<Block>,
     field: AnyView,
@@ -238,7 +212,7 @@ fn WrittenAnswer(question: Vec<TextSpan>, model: Vec<Block>) -> impl IntoView {
 }
 
 /// The field for a written answer outside homework.
-pub(super) fn private_answer(lesson: &str, step: &str) -> AnyView {
+fn private_answer(lesson: &str, step: &str) -> AnyView {
     let written = saved_progress::written_answer(lesson, step);
     view! {
         <p class="not-saved" role="status">{move || written.warning()}</p>

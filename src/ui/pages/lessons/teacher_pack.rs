@@ -24,7 +24,6 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>, under_load: Option<Arc<LoadLesson
     document().set_title(&format!("{}: teacher's pack – Netsplit", lesson.title));
     prefs::use_light_theme_for_print();
     let id = &lesson.id;
-    let is_under_load = under_load.is_some();
     let minutes = plan::step_minutes(&lesson);
     let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, under_load.as_ref(), at, minutes[at]));
     view! {
@@ -34,13 +33,12 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>, under_load: Option<Arc<LoadLesson
                 <h1>{lesson.title.clone()}</h1>
                 <p class="line">{lesson.summary.clone()}</p>
                 <p class="ways">
-                    {(!is_under_load).then(|| view! { <a class="go" href=format!("?page=teacher&lesson={id}")>"Present"</a> })}
+                    <a class="go" href=format!("?page=teacher&lesson={id}")>"Present"</a>
                     <button type="button" class="go quiet" on:click=|_| drop(window().print())>"Print, or save as PDF"</button>
                     <a class="go quiet" href=format!("?lesson={id}")>"Take the lesson"</a>
                 </p>
                 {objectives_section(&lesson)}
-                {is_under_load.then(|| view! { <p>"To present this lesson, take it in a full-screen window. It can’t be set as graded homework."</p> })}
-                {(!is_under_load).then(|| homework_section(id))}
+                {homework_section(id)}
                 {plan_table(&lesson, &minutes)}
                 <section class="leaf"><h2>"The steps"</h2> {steps.collect_view()}</section>
                 <section class="leaf" id="questions">

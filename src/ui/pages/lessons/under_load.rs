@@ -1,147 +1,160 @@
-//! The page of a lesson under load: a run's stage and timeline, beside the panel that all lessons have.
+//! What a lesson under load has of its own: its stage, and the controls of its settings. The rest is that of every lesson.
 
-mod guide;
-mod steps;
+mod runs;
 pub(super) mod stills;
 
 use std::sync::Arc;
 
-use leptos::html::H2;
+use leptos::html::Div;
 use leptos::prelude::*;
-use netsplit_load::lesson::{LoadLesson, Task};
-use netsplit_load_view::load::lesson_run;
-use netsplit_session::lesson::Lesson;
+use netsplit_load::lesson::Task;
+use netsplit_load_view::load::{Area, Controls, lesson_run};
+use netsplit_session::lesson::{Lesson, Tool};
 
-use super::back_and_next::{Footer, NextAction};
-use super::fetching::first_step;
-use super::outline::Outline;
-use super::panel::{follow_steps, step_text};
-use super::prose::sources;
+use super::panel::LessonPanel;
+use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::header::Header;
-use crate::ui::kit::misclick_guard::MisclickGuard;
 use crate::ui::kit::panic_screen::remove_boot_message;
-use crate::ui::kit::url_parameters::Query;
-use crate::ui::pages::load::player::Player;
-use crate::ui::pages::load::{error_bar, main_action, panel, run_column, source};
-use crate::ui::playground::page_layout::{LoadState, problem};
-use guide::Guide;
+use crate::ui::pages::load::controls::control;
+use crate::ui::pages::load::panel::{figures, note, shard_detail};
+use crate::ui::pages::load::{error_bar, main_action, narration, run_column, source, stage, timeline};
+use crate::ui::playground::dialogs::Dialogs;
+use crate::ui::playground::page_layout::{Notice, SharedRun};
+use crate::ui::playground::run_state::{RunState, use_run_state};
+pub(crate) use runs::LoadRuns;
 
-/// `text` is the lesson's [`LoadLesson::text`].
+/// The page of such a lesson. `text` is its `LoadLesson::text`.
 #[component]
-pub(super) fn LoadLessonPage(text: Arc<Lesson>, lesson: Arc<LoadLesson>, query: Query) -> impl IntoView {
+pub(super) fn LoadLessonPage(text: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl IntoView {
     remove_boot_message();
-    document().set_title(&format!("{} – Netsplit", lesson.title));
-    let step = first_step(&text, query.step.as_deref());
-    let (scenario, topic) = lesson_run(&lesson, step, None);
-    let content = match Player::new(scenario, topic, true) {
-        Ok(player) => frame(Guide::start(text, lesson, player, step), query.is_homework),
-        Err(why) => view! { <main>{problem(&LoadState::Failed(why))}</main> }.into_any(),
-    };
-    view! { <div class="replay under-load has-lesson">{(!query.is_scene).then(|| view! { <Header /> })} {content}</div> }
-}
-
-/// The layout of a lesson under load: the run's stage and timeline beside the lesson panel. If `is_homework`, it says
-/// that this lesson can't be homework.
-fn frame(guide: Guide, is_homework: bool) -> AnyView {
-    let player = guide.player;
-    if is_homework {
-        player.error.set(Some("this lesson can’t be homework, so there will be nothing to hand in".to_owned()));
-    }
-    let is_task = move |is_it: fn(&Task) -> bool| guide.with_step(guide.current_step.get(), |step| is_it(&step.task));
-    let button = move || match is_task(|task| *task == Task::Explore) {
+    let (run_state, player) = (RunState::new(), runs.player);
+    provide_context(run_state);
+    runs.attach(run_state);
+    let button = move || match runs.is_free.get() {
         true => main_action(player).into_any(),
         false => {
             let address = move || player.read(|run| source::link_address(run.scenario(), player.time.get()));
-            // A frame must not replace itself or its host.
-            let target = Query::read().is_scene.then_some("_blank");
             // The address is long, so it is only written when it may be used.
             let link = RwSignal::new(untrack(address));
             let renew = move || link.set(untrack(address));
-            view! { <a class="go quiet" href=link target=target on:pointerdown=move |_| renew() on:focus=move |_| renew()>"Open as a scenario"</a> }
+            let is_hidden =
+                move || run_state.guided.is_confined.get() || run_state.guided.lesson_query.read().is_empty();
+            view! { <a class="go quiet" href=link hidden=is_hidden on:pointerdown=move |_| renew() on:focus=move |_| renew()>"Open as a scenario"</a> }
                 .into_any()
         }
     };
-    // The usual line under the headline explains the mechanism, which would answer the question.
-    let detail = Signal::derive(move || {
-        is_task(|task| matches!(task, Task::Predict { .. })).then_some("The run waits for your prediction.")
-    });
-    // A phone has room for either the stage or the timeline.
     let shows_chart = RwSignal::new(false);
-    let buttons = view! {
-        {button}
+    view! {
+        <div class="replay under-load has-lesson">
+            <Header />
+            {error_bar(player.error)}
+            <main
+                class="replay-frame"
+                class:is-playing=player.playhead.is_playing
+                class:shows-chart=shows_chart
+                class:is-catching-up=move || player.is_catching_up()
+                aria-busy=move || player.is_behind.get().to_string()
+            >
+                <Notice />
+                {run_column(player, view! { {button} {stage_or_chart(shows_chart)} }.into_any(), detail(run_state))}
+                <aside class="load-lesson"><LessonPanel lesson=text step linked=SharedRun::new_local(None) /></aside>
+            </main>
+            <Dialogs />
+            <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
+        </div>
+    }
+}
+
+/// The usual line under the headline explains the mechanism, which would answer a question.
+fn detail(run_state: RunState) -> Signal<Option<&'static str>> {
+    Signal::derive(move || run_state.guided.hides_outcomes.get().then_some("The run waits for your prediction."))
+}
+
+/// The button for where there is room for either the stage or the timeline.
+fn stage_or_chart(shows_chart: RwSignal<bool>) -> impl IntoView {
+    view! {
         <button type="button" class="go quiet stage-or-chart" on:click=move |_| shows_chart.update(|it| *it = !*it)>
             {move || if shows_chart.get() { "Stage" } else { "Chart" }}
         </button>
-    };
-    view! {
-        {error_bar(player.error)}
-        <main
-            class="replay-frame"
-            class:is-playing=player.is_playing
-            class:shows-chart=shows_chart
-            class:is-catching-up=move || player.is_catching_up()
-            aria-busy=move || player.is_behind.get().to_string()
-        >
-            {run_column(player, buttons.into_any(), detail)}
-            <aside class="load-lesson">{lesson_panel(guide)}</aside>
-        </main>
     }
-    .into_any()
 }
 
-/// The lesson's side panel: the outline, the current step's text and controls, any selected shard, and Back and Next.
-fn lesson_panel(guide: Guide) -> impl IntoView {
-    let heading = NodeRef::<H2>::new();
-    follow_steps(guide.steps_entered, heading, move || guide.watched.track());
-    let Guide { text: lesson, current_step, progress, player, .. } = guide;
-    let go_to = Callback::new(move |step| guide.go_to(step));
-    let outline = Outline { lesson, current_step, progress, open_question: Signal::stored(None), go_to };
-    let step = move || {
-        guide.steps_entered.track();
-        untrack(|| {
-            let (text, here) = (lesson.get_value(), current_step.get());
+impl LoadRuns {
+    /// The stage, the timeline and the narration in an embedded view.
+    pub(crate) fn scene_view(self) -> AnyView {
+        let (run_state, player, shows_chart) = (use_run_state(), self.player, RwSignal::new(false));
+        let told = narration(player, detail(run_state));
+        let fault = move || (self.is_free.get() && run_state.allows(Tool::Settings)).then(|| main_action(player));
+        // A run is watched in its chart, if it has one. Questions are about the mechanism, which the stage shows.
+        Effect::new(move |_| {
+            shows_chart.set(self.is_watched.get() && !player.moment.read_untracked().topic.is_about_shards())
+        });
+        let element = NodeRef::<Div>::new();
+        let [width, height] = use_size(element);
+        let fit = Memo::new(move |_| player.moment.read().fit(width.get(), height.get()));
+        let part = move |is_chart: bool, content: AnyView| {
+            let place = move || if is_chart { (fit.get().timeline, 1.0) } else { (fit.get().stage, fit.get().scale) };
+            let px = move |length: fn(Area, f64) -> f64| move || format!("{}px", length(place().0, place().1).floor());
             view! {
-                {step_text(&text, here, heading)}
-                <div class="lesson-news">{steps::controls(guide, here)}</div>
-                {sources(&text.sources, &text.steps[here].sources)}
+                <div
+                    hidden=move || fit.read().is_either && shows_chart.get() != is_chart
+                    style:left=px(|area, _| area.x)
+                    style:top=px(|area, _| area.y)
+                    style:width=px(|area, scale| area.width / scale)
+                    style:height=px(|area, scale| area.height / scale)
+                    style:scale=move || place().1.to_string()
+                >
+                    {content}
+                </div>
             }
-        })
-    };
-    let has_selection = Memo::new(move |_| player.chosen_shard.read().is_some());
-    view! {
-        <section class="lesson" aria-labelledby="step-title">
-            <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
-                {outline.view(().into_any())}
-                {step}
-                {move || has_selection.get().then(|| panel::shard_detail(player))}
-                <p class="asides">
-                    <button type="button" class="link" id="again" on:click=move |_| guide.go_to(current_step.get_untracked())>"Restart this step"</button>
-                </p>
+        };
+        view! {
+            <div class="stages load-scene" class:is-playing=player.playhead.is_playing aria-busy=move || player.is_behind.get().to_string()>
+                <div class="window under-load" node_ref=element>{part(false, stage(player).into_any())} {part(true, timeline(player).into_any())}</div>
+                {error_bar(player.error)}
             </div>
-            {footer(guide)}
-        </section>
-    }
-}
-
-/// The Back and Next buttons of a lesson under load.
-fn footer(guide: Guide) -> AnyView {
-    let next = Memo::new(move |_| guide.next_button());
-    let guard = MisclickGuard::new(move || next.read().action == NextAction::Skip);
-    let press = move |()| {
-        if !untrack(|| guard.is_blocking()) {
-            guard.mark_skipped();
-            guide.press_next(next.get_untracked().action);
+            <section class="story" aria-label="What happened">
+                <div>
+                    <h1 class="happened">{move || told.read().headline.clone()}</h1>
+                    <p class="matters">{move || told.read().detail.clone()}</p>
+                </div>
+                <p class="deeds">{fault} {move || fit.read().is_either.then(|| stage_or_chart(shows_chart))}</p>
+            </section>
         }
-    };
-    let back = move |()| guide.current_step.get_untracked().checked_sub(1).into_iter().for_each(|it| guide.go_to(it));
-    Footer {
-        next: next.into(),
-        is_first: Signal::derive(move || guide.current_step.get() == 0),
-        hides_back: Signal::stored(false),
-        is_shut: Signal::derive(move || next.read().action == NextAction::Nothing || guard.is_blocking()),
-        pulses: Signal::derive(move || !guide.watched.read().is_empty()),
-        on_back: Callback::new(back),
-        on_next: Callback::new(press),
+        .into_any()
     }
-    .view()
+
+    /// The controls that a step offers, with the run's key figures.
+    pub(super) fn settings(self, step: usize) -> impl IntoView {
+        let (run_state, player) = (use_run_state(), self.player);
+        move || {
+            let (scenario, topic) = lesson_run(&self.lesson.get_value(), step, None);
+            let (all, is_free) = (Controls::of(topic, &scenario), self.is_free.get());
+            let controls = self.with_step(step, |step| match &step.task {
+                _ if is_free => Some([all.first, all.second].concat()),
+                Task::Goal(goal) => Some(all.only(&goal.allow)),
+                _ => None,
+            })?;
+            // A goal waits for the learner's first change.
+            let is_changed = Memo::new(move |_| player.can_undo());
+            Effect::new(move |_| {
+                if is_changed.get() {
+                    player.play_on();
+                }
+            });
+            Some(view! {
+                <fieldset class="load-settings" disabled=move || !run_state.allows(Tool::Settings)>
+                    {untrack(|| controls.into_iter().map(|it| control(player, it)).collect_view())}
+                    <div class="load-summary"><dl>{untrack(|| figures(player))}</dl></div>
+                </fieldset>
+                {is_free.then(|| untrack(|| note(player)))}
+            })
+        }
+    }
+
+    /// The details of the shard that the user has selected.
+    pub(super) fn details(self) -> impl IntoView {
+        let has_selection = Memo::new(move |_| self.player.chosen_shard.read().is_some());
+        move || has_selection.get().then(|| shard_detail(self.player))
+    }
 }

@@ -1,19 +1,21 @@
 //! Plays a run under load. The run lives outside the reactive graph, and the moment on screen is published as a signal.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load::lesson::SPEEDS;
 use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
 use netsplit_load_view::load::{LoadRun, Moment, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 
 use super::source::{Opened, keep_in_address};
+use crate::ui::kit::playhead::{BackButton, Playhead};
 use crate::ui::kit::prefs::prefers_reduced_motion;
 use crate::ui::kit::time_slice::{TimeSlice, now};
 
-const TIMER: Duration = Duration::from_millis(25);
+/// The least time between two frames, in milliseconds.
+const FRAME_MS: u32 = 10;
 const FIRST_SAMPLE: SimTime = SimTime(SAMPLE_INTERVAL.0);
 /// While a run catches up, drawing it more often than this would only slow that down.
 const CATCH_UP_FRAME_MS: f64 = 250.0;
@@ -27,9 +29,8 @@ pub(crate) struct Player {
     pub(crate) moment: RwSignal<Arc<Moment>>,
     /// The settings at the playhead.
     pub(crate) settings: RwSignal<Settings>,
-    pub(crate) is_playing: RwSignal<bool>,
+    pub(crate) playhead: Playhead,
     pub(crate) is_behind: RwSignal<bool>,
-    pub(crate) speed: RwSignal<u8>,
     pub(crate) chosen_shard: RwSignal<Option<usize>>,
     pub(crate) error: RwSignal<Option<String>>,
     /// Where playing again starts, and where playback stops if that is before the run's end.
@@ -65,15 +66,14 @@ impl Player {
             time: RwSignal::new(FIRST_SAMPLE),
             settings: RwSignal::new(first.settings),
             moment: RwSignal::new(Arc::new(first)),
-            is_playing: RwSignal::new(false),
+            playhead: Playhead::paused(&SPEEDS),
             is_behind: RwSignal::new(false),
-            speed: RwSignal::new(1),
             chosen_shard: RwSignal::new(None),
             error: RwSignal::new(None),
             span: StoredValue::new((SimTime::ZERO, None)),
             is_in_lesson,
         };
-        player.start_timer();
+        player.drive();
         Ok(player)
     }
 
@@ -84,7 +84,7 @@ impl Player {
         // With reduced motion, nothing plays by itself, so the run opens after its first events.
         let events_end = opened.scenario.schedule.last().map_or(SimTime::ZERO, |(time, _)| *time);
         let start = opened.start.or_else(|| prefers_reduced_motion().then(|| events_end + SimDuration::from_secs(8)));
-        player.is_playing.set(start.is_none());
+        player.playhead.is_playing.set(start.is_none());
         player.go_to(start.unwrap_or(FIRST_SAMPLE));
         Ok(player)
     }
@@ -109,38 +109,45 @@ impl Player {
     }
 
     /// Where playback stops.
-    fn end(self) -> SimTime {
+    pub(crate) fn end(self) -> SimTime {
         let end = self.read(LoadRun::end);
         self.span.get_value().1.map_or(end, |stop| stop.min(end))
     }
 
     /// Plays, unless the playhead is at the end.
     pub(crate) fn play_on(self) {
-        self.is_playing.set(self.time.get_untracked() < self.end());
+        self.playhead.is_playing.set(self.time.get_untracked() < self.end());
     }
 
-    /// Starts the interval timer that advances the playhead while the run is playing and the tab is visible.
-    fn start_timer(self) {
-        // When the timer last fired, and the simulated microseconds that haven't made a whole sample yet.
-        let clock = StoredValue::new((now(), 0_u64));
-        let advance = move || {
-            let (last, rest) = clock.get_value();
-            let is_running = self.is_playing.get_untracked() && !self.is_behind.get_untracked() && !document().hidden();
-            let elapsed = if is_running { ((now() - last).min(250.0) * 1e3) as u64 } else { 0 };
-            let due = rest + elapsed * u64::from(self.speed.get_untracked());
-            clock.set_value((now(), due % SAMPLE_INTERVAL.0));
-            let time = self.time.get_untracked();
+    /// Lets the playhead advance the run, one whole sample at a time.
+    fn drive(self) {
+        // The simulated microseconds that haven't made a whole sample yet.
+        let rest = StoredValue::new(0_u64);
+        self.playhead.drive(FRAME_MS, move |seconds| {
+            if self.is_behind.get_untracked() {
+                return;
+            }
+            let (due, time) = (rest.get_value() + (seconds * 1e6) as u64, self.time.get_untracked());
+            rest.set_value(due % SAMPLE_INTERVAL.0);
             if due >= SAMPLE_INTERVAL.0 {
                 self.go_to(time + SimDuration(due));
-            } else if is_running && due >= SAMPLE_INTERVAL.0 / 2 {
+            } else if due >= SAMPLE_INTERVAL.0 / 2 {
                 // With fifty shards, simulating a sample and drawing it don't fit into one frame together.
                 let next = (time + SAMPLE_INTERVAL).min(self.end());
                 self.run.write_value().step_towards(next);
             }
-        };
-        if let Ok(timer) = set_interval_with_handle(advance, TIMER) {
-            on_cleanup(move || timer.clear());
-        }
+        });
+    }
+
+    /// The buttons that undo, play and change the speed.
+    pub(crate) fn buttons(self) -> AnyView {
+        let (is_enabled, press) = (Signal::derive(move || self.can_undo()), Callback::new(move |()| self.undo()));
+        self.playhead.buttons(BackButton { label: "Undo", is_enabled, press }, Callback::new(move |()| self.toggle()))
+    }
+
+    /// Lets playback go on to the run's end.
+    pub(crate) fn lift_stop(self) {
+        self.span.update_value(|span| span.1 = None);
     }
 
     /// Calls `of` with the run, and returns its result. Not tracked.
@@ -200,26 +207,26 @@ impl Player {
             self.moment.set(Arc::new(moment));
         }
         if time >= end {
-            self.is_playing.set(false);
+            self.playhead.is_playing.set(false);
         }
     }
 
     /// Pauses, and moves the playhead to `time`.
     pub(crate) fn seek(self, time: SimTime) {
-        self.is_playing.set(false);
+        self.playhead.is_playing.set(false);
         self.go_to(time);
     }
 
     /// Pauses and updates the URL, or plays, rewinding first if playback has reached its end.
     pub(crate) fn toggle(self) {
-        if self.is_playing.get_untracked() {
-            self.is_playing.set(false);
+        if self.playhead.is_playing.get_untracked() {
+            self.playhead.is_playing.set(false);
             return self.update_address();
         }
         if self.time.get_untracked() >= self.end() {
             self.go_to(self.span.get_value().0);
         }
-        self.is_playing.set(true);
+        self.playhead.is_playing.set(true);
     }
 
     /// Writes the run's scenario and the playhead's time to the URL, except in a lesson.
@@ -236,7 +243,7 @@ impl Player {
         let result = change(&mut self.run.write_value(), time);
         self.error.set(result.err().map(|problem| problem.message));
         if was_over {
-            self.is_playing.set(true);
+            self.playhead.is_playing.set(true);
         }
         self.go_to(time);
         self.update_address();
@@ -248,7 +255,7 @@ impl Player {
             && self.time.get_untracked() >= self.end()
         {
             self.go_to(start);
-            self.is_playing.set(true);
+            self.playhead.is_playing.set(true);
         }
         self.edit(|run, time| run.set(time, setting, value));
     }
@@ -257,7 +264,7 @@ impl Player {
     pub(crate) fn act(self, action: Action) {
         // Otherwise the selection would move on to another shard once this one is healed.
         self.chosen_shard.set(Some(untrack(|| self.selected())));
-        self.is_playing.set(true);
+        self.playhead.is_playing.set(true);
         self.edit(|run, time| run.act(time, action));
     }
 
@@ -265,7 +272,7 @@ impl Player {
     pub(crate) fn replay_with_changes(self) {
         self.edit(LoadRun::apply_from_the_start);
         self.go_to(SimTime::ZERO);
-        self.is_playing.set(true);
+        self.playhead.is_playing.set(true);
         self.update_address();
     }
 

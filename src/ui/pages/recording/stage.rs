@@ -4,7 +4,7 @@ use leptos::prelude::*;
 use netsplit_load_view::recording::{ReplayClient, ReplayFrame, ReplayNode};
 use netsplit_recording::{Client, Outcome};
 
-use super::playhead::Playhead;
+use super::position::Position;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::prefs::prefers_reduced_motion;
 
@@ -19,7 +19,7 @@ const TEAR: [i32; 12] = [500, 492, 510, 494, 511, 490, 507, 495, 509, 489, 506, 
 const HUES: [&str; 2] = ["first", "second"];
 
 /// The replay's stage at the current frame: the nodes, the clients, their links, and a note for each side.
-pub(super) fn stage(frame: Memo<ReplayFrame>, playhead: Playhead) -> impl IntoView {
+pub(super) fn stage(frame: Memo<ReplayFrame>, position: Position) -> impl IntoView {
     let content = move || {
         let frame = frame.get();
         let notes = (0..2).map(|side| {
@@ -37,7 +37,7 @@ pub(super) fn stage(frame: Memo<ReplayFrame>, playhead: Playhead) -> impl IntoVi
         }
     };
     let progress =
-        move || format!("{:.2}", if prefers_reduced_motion() { 0.55 } else { (playhead.time.get() + 0.55).fract() });
+        move || format!("{:.2}", if prefers_reduced_motion() { 0.55 } else { (position.time.get() + 0.55).fract() });
     view! { <div class="replay-stage" style=("--progress", progress) role="group" aria-label="The nodes and clients">{content}</div> }
 }
 

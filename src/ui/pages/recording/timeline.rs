@@ -109,7 +109,7 @@ fn run_view(replay: Replay, is_real: bool, width: RwSignal<f64>) -> impl IntoVie
         }
         (events(loaded.run(is_real), &lane), client_rows(loaded.run(is_real), &lane, width.get())).into_any()
     };
-    let left = move || percent(replay.playhead.time.get(), replay.loaded.read_value().run(true));
+    let left = move || percent(replay.position.time.get(), replay.loaded.read_value().run(true));
     view! {
         <div class="replay-run" class:is-shown=move || replay.shows_real.get() == is_real>
             <h2>{if is_real { "Real" } else { "Simulated" }}</h2> {rows} <i class="replay-playhead" style:left=left></i>
@@ -119,7 +119,7 @@ fn run_view(replay: Replay, is_real: bool, width: RwSignal<f64>) -> impl IntoVie
 
 /// The scale of seconds. The playhead's own label takes the place of those near it.
 fn axis(replay: Replay, width: f64) -> impl IntoView {
-    let (loaded, now) = (replay.loaded.get_value(), replay.playhead.tenths.get());
+    let (loaded, now) = (replay.loaded.get_value(), replay.position.tenths.get());
     let real = loaded.run(true);
     let step = 10 * (real.end * 5.0 / width).ceil().max(1.0) as usize;
     let marks = (0..=real.end as u32).step_by(step).filter(|at| (f64::from(*at) - now).abs() / real.end * width > 46.0);
@@ -143,7 +143,7 @@ fn lane_menu(replay: Replay) -> impl IntoView {
 
 /// The simulated and real timelines on one axis, with the partition, playback controls and legend.
 pub(super) fn timeline(replay: Replay) -> impl IntoView {
-    let (loaded, playhead) = (replay.loaded.get_value(), replay.playhead);
+    let (loaded, position) = (replay.loaded.get_value(), replay.position);
     let real = loaded.run(true);
     let (plot, width) = (NodeRef::<Div>::new(), RwSignal::new(660.0));
     let measure = move || width.set(plot.get_untracked().map_or(660, |it| it.client_width().max(100)).into());
@@ -151,8 +151,7 @@ pub(super) fn timeline(replay: Replay) -> impl IntoView {
     let resize = window_event_listener_untyped("resize", move |_| measure());
     on_cleanup(move || resize.remove());
     let seek = move |event| {
-        playhead.is_playing.set(false);
-        playhead.time.set(event_target_value(&event).parse().unwrap_or(0.0));
+        position.seek(event_target_value(&event).parse().unwrap_or(0.0));
     };
     let keys = move || {
         let loaded = replay.loaded.get_value();
@@ -160,15 +159,15 @@ pub(super) fn timeline(replay: Replay) -> impl IntoView {
     };
     view! {
         <div class="replay-timeline">
-            {playhead.buttons()}
+            {position.buttons()}
             <div class="replay-plot" node_ref=plot>
                 <div class="replay-partition" style:left=percent(real.partition, real) style:width=percent(real.heal - real.partition, real)>
                     <span><b>"Partition "</b>{seconds(real.partition)}</span> <span><b>"Heal "</b>{seconds(real.heal)}</span>
                 </div>
                 {run_view(replay, false, width)} {run_view(replay, true, width)}
                 <div class="replay-axis" aria-hidden="true">{move || axis(replay, width.get())}</div>
-                <input type="range" aria-label="Time" max=format!("{:.1}", real.end) step="0.1" prop:value=move || playhead.tenths.get()
-                    aria-valuetext=move || seconds(playhead.tenths.get()) on:input=seek />
+                <input type="range" aria-label="Time" max=format!("{:.1}", real.end) step="0.1" prop:value=move || position.tenths.get()
+                    aria-valuetext=move || seconds(position.tenths.get()) on:input=seek />
             </div>
             <div class="replay-legend">{lane_menu(replay)} {keys}</div>
         </div>

@@ -15,8 +15,11 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 /// # Errors
 /// If there is no run, or it is too long for a link.
 pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
-    let record = run_state.record().ok_or("There is no run yet")?;
     let place = run_state.guided.lesson_query.get_untracked();
+    if let Some(run) = run_state.other_run() {
+        return Ok(page_url() + &if run_state.guided.is_confined.get_untracked() { place } else { run.link() });
+    }
+    let record = run_state.record().ok_or("There is no run yet")?;
     let fragment = match link::encode(&record) {
         _ if run_state.guided.is_confined.get_untracked() => String::new(),
         Ok(fragment) => format!("#{fragment}"),

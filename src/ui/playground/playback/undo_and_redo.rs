@@ -8,6 +8,9 @@ use crate::ui::playground::run_state::RunState;
 pub(crate) fn undo(run_state: RunState) {
     let run_state = run_state.main();
     run_state.clear_notice();
+    if let Some(run) = run_state.other_run() {
+        return run.undo();
+    }
     if run_state.undo_run() {
         return;
     }
@@ -28,7 +31,7 @@ pub(crate) fn undo(run_state: RunState) {
 pub(crate) fn redo(run_state: RunState) {
     let run_state = run_state.main();
     run_state.clear_notice();
-    if run_state.redo_run() {
+    if run_state.other_run().is_some() || run_state.redo_run() {
         return;
     }
     if let Err(error) = run_state.redo_intervention() {

@@ -95,7 +95,9 @@ fn draw_queue(drawing: &mut Drawing, moment: &Moment, area: Area, right: f64) {
     drawing.path("trough", rectangle(area, 10.0));
     let inside = area.grown(-6.5);
     let filled = queue::draw(drawing, inside, 6, [queued, expired], "ink");
-    drawing.text("title end", (right, area.y - 30.0), counted(queued.into(), "request") + " queued");
+    // Above a short queue, the full title would run into the line of the retries.
+    let length = if right - area.x >= 220.0 { counted(queued.into(), "request") } else { whole(queued.into()) };
+    drawing.text("title end", (right, area.y - 30.0), length + " queued");
     let growth = moment.queue_growth();
     let trend = match growth.abs() >= 10.0 && shard.is_backed_up && has_room {
         true => format!("{} by {}/s · ", if growth > 0.0 { "growing" } else { "shrinking" }, whole(growth.abs())),

@@ -1,46 +1,44 @@
 //! The playhead of whatever the main column plays, and the timeline that has its buttons.
 
-use std::time::Duration;
-
 use leptos::prelude::*;
+use netsplit_load::lesson::SPEEDS;
 
 use super::state::State;
+use crate::ui::kit::playhead::{BackButton, Playhead};
 use crate::ui::kit::prefs::prefers_reduced_motion;
-use crate::ui::kit::time_slice::now;
-use crate::ui::pages::load::transport::Transport;
 
-const TIMER: Duration = Duration::from_millis(50);
+/// The least time between two frames, in milliseconds.
+const FRAME_MS: u32 = 35;
 
 /// The playback state of a design's run: its position, whether it is playing, and its speed.
 #[derive(Clone, Copy)]
 pub(super) struct Player {
     /// From 0 to 1.
     pub(super) progress: RwSignal<f64>,
-    pub(super) is_playing: RwSignal<bool>,
-    speed: RwSignal<u8>,
+    playhead: Playhead,
 }
 
 impl Player {
     pub(super) fn new() -> Self {
-        Self { progress: RwSignal::new(0.0), is_playing: RwSignal::new(false), speed: RwSignal::new(1) }
+        Self { progress: RwSignal::new(0.0), playhead: Playhead::paused(&SPEEDS) }
     }
 
     /// With reduced motion, nothing plays by itself, so the run is shown at its end.
     pub(super) fn restart(self) {
         let is_still = prefers_reduced_motion();
         self.progress.set(if is_still { 1.0 } else { 0.0 });
-        self.is_playing.set(!is_still);
+        self.playhead.is_playing.set(!is_still);
     }
 
     /// Pauses, and moves to a position between 0 and 1.
     pub(super) fn seek(self, progress: f64) {
-        self.is_playing.set(false);
+        self.playhead.is_playing.set(false);
         self.progress.set(progress);
     }
 
     /// Plays or pauses, and rewinds if the run is at its end.
     fn toggle(self) {
-        self.is_playing.update(|it| *it = !*it);
+        self.playhead.is_playing.update(|it| *it = !*it);
         if self.progress.get_untracked() >= 1.0 {
             self.progress.set(0.0);
         }
@@ -48,20 +46,11 @@ impl Player {
 
     /// Moves the playhead for as long as the calling view is shown. `seconds` is `None` while there is nothing to play.
     fn advance_while_shown(self, seconds: impl Fn() -> Option<f64> + 'static) {
-        let last = StoredValue::new(now());
-        let advance = move || {
-            let elapsed = (now() - last.get_value()).min(250.0) / 1e3;
-            last.set_value(now());
-            if let Some(seconds) = untrack(&seconds).filter(|_| self.is_playing.get_untracked() && !document().hidden())
-            {
-                let progress =
-                    self.progress.get_untracked() + elapsed * f64::from(self.speed.get_untracked()) / seconds;
+        self.playhead.drive(FRAME_MS, move |passed| {
+            if let Some(progress) = untrack(&seconds).map(|seconds| self.progress.get_untracked() + passed / seconds) {
                 if progress < 1.0 { self.progress.set(progress) } else { self.seek(1.0) }
             }
-        };
-        if let Ok(timer) = set_interval_with_handle(advance, TIMER) {
-            on_cleanup(move || timer.clear());
-        }
+        });
     }
 }
 
@@ -75,16 +64,13 @@ pub(super) fn timeline(
 ) -> AnyView {
     let player @ Player { progress, .. } = state.player;
     player.advance_while_shown(seconds);
-    let transport = Transport {
-        can_undo: Signal::derive(move || state.can_undo()),
-        undo: Callback::new(move |()| state.undo()),
-        is_playing: player.is_playing,
-        toggle: Callback::new(move |()| player.toggle()),
-        speed: player.speed,
-    };
+    let (is_enabled, press) = (Signal::derive(move || state.can_undo()), Callback::new(move |()| state.undo()));
+    let buttons = player
+        .playhead
+        .buttons(BackButton { label: "Undo", is_enabled, press }, Callback::new(move |()| player.toggle()));
     view! {
         <div class="load-timeline">
-            {transport.buttons()}
+            {buttons}
             <div class="replay-plot" node_ref=element>
                 {plot}
                 <input

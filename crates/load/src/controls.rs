@@ -1,11 +1,7 @@
 //! The controls that each topic offers.
 
-use netsplit_load::settings::{BackoffJitter, Balancing, CrashPoint, Placement, Writes};
-use netsplit_load::{Action, LoadScenario, Setting, Settings, Target};
-use netsplit_sim::base::{NodeId, SimDuration};
-
-use super::units::whole;
-use super::{Moment, Topic};
+use crate::settings::{BackoffJitter, Balancing, CrashPoint, Placement, Writes};
+use crate::{LoadScenario, Setting, Topic};
 
 /// One millisecond as a setting's value, which is in microseconds.
 const MS: u64 = 1_000;
@@ -38,6 +34,14 @@ pub enum Control {
 }
 
 impl Control {
+    /// The control for a setting, with this topic's range if it has one. `None` if no topic has a control for it.
+    #[must_use]
+    pub fn of(setting: Setting, topic: Topic) -> Option<Self> {
+        let topics = [topic].into_iter().chain(Topic::ALL.map(|(_, topic, _)| topic));
+        let mut all = topics.flat_map(|topic| [conditions(topic), remedies(topic).1].concat()).chain(INCIDENTS);
+        all.find(|control| control.setting() == setting)
+    }
+
     #[must_use]
     pub fn setting(self) -> Setting {
         let (Self::Slider { setting, .. } | Self::Choice { setting, .. } | Self::Switch { setting, .. }) = self;
@@ -112,9 +116,13 @@ pub struct Controls {
 }
 
 impl Controls {
-    /// The controls that the panel offers for a scenario on this topic.
+    /// The controls that the panel offers for a scenario on this topic: those that its file lists, or else the topic's.
     #[must_use]
     pub fn of(topic: Topic, scenario: &LoadScenario) -> Self {
+        if !scenario.controls.is_empty() {
+            let first = scenario.controls.iter().filter_map(|setting| Control::of(*setting, topic)).collect();
+            return Self { first, heading: "", second: Vec::new() };
+        }
         let (mut first, (heading, mut second)) = (conditions(topic), remedies(topic));
         for control in
             INCIDENTS.into_iter().filter(|it| scenario.changes(it.setting()) && scenario.can_use(it.setting()))
@@ -217,61 +225,5 @@ fn remedies(topic: Topic) -> (&'static str, Vec<Control>) {
         Topic::Transactions => {
             ("", vec![choice(Setting::Writes, &[Writes::TwoPhaseCommit as u64, Writes::Saga as u64])])
         }
-    }
-}
-
-/// The share of the cache that a flush removes, such as "25%". `None` if it removes everything.
-pub(super) fn flushed_part(settings: &Settings) -> Option<String> {
-    (u64::from(settings.flush_share) < 100 * PERCENT)
-        .then(|| Setting::FlushShare.describe().kind.label(settings.flush_share.into()))
-}
-
-/// The button beside the headline: its label, and the fault or repair that it triggers.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct MainAction {
-    pub label: String,
-    pub action: Action,
-}
-
-impl Moment {
-    /// The fault or repair that suits this moment. `shard` is the selected one.
-    #[must_use]
-    pub fn main_action(&self, shard: usize) -> MainAction {
-        let (state, target) = (&self.shards[shard], Target { shard: shard as u8, node: None });
-        let name = format!("{} {}", self.topic.group(), shard + 1);
-        let of_shard = if self.shards.len() > 1 { format!(" in {name}") } else { String::new() };
-        let burst = self.scenario.schedule.iter().find_map(|(_, action)| match *action {
-            Action::Burst(calls) => Some(calls),
-            _ => None,
-        });
-        let down = state.sample.nodes.iter().position(|node| node.role.is_none());
-        let (label, action) = match (self.topic, burst, down) {
-            _ if state.has_cut_links() => (format!("Heal {name}"), Action::Heal(target.shard)),
-            (_, _, Some(node)) => (format!("Restart n{}{of_shard}", node + 1), Action::Restart(target.shard)),
-            (Topic::Shards | Topic::Cells, ..) => (format!("Cut links in {name}"), Action::Partition(target)),
-            (Topic::Resharding, ..) => ("Add a shard".to_owned(), Action::AddShard),
-            (Topic::Cache, ..) if let Some(part) = flushed_part(&self.settings) => {
-                (format!("Flush {part} of the cache"), Action::FlushCache)
-            }
-            (Topic::Cache, ..) => ("Flush the cache".to_owned(), Action::FlushCache),
-            (Topic::Transactions, ..) if self.sample().gauges.is_coordinator_down => {
-                ("Restart the coordinator".to_owned(), Action::RestartCoordinator)
-            }
-            (Topic::Transactions, ..) => ("Crash the coordinator".to_owned(), Action::CrashCoordinator),
-            (Topic::Repair, ..) => {
-                let node = NodeId(self.settings.nodes as u8);
-                (format!("Crash {node}{of_shard}"), Action::Crash(Target { node: Some(node), ..target }))
-            }
-            (_, Some(calls), _) => (format!("Send {} calls at once", whole(calls.into())), Action::Burst(calls)),
-            _ => {
-                let whom = match (self.shards.len(), state.sample.leader) {
-                    (1, Some(_)) => "the leader",
-                    (1, None) => "n1",
-                    _ => &name,
-                };
-                (format!("Stall {whom} for 2 s"), Action::Stall(target, SimDuration::from_secs(2)))
-            }
-        };
-        MainAction { label, action }
     }
 }
