@@ -3,6 +3,8 @@
 
 mod describe;
 
+pub mod paxos;
+
 use netsplit_session::lesson::Family;
 
 /// Every family that is declared above.
