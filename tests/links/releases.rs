@@ -82,6 +82,7 @@ fn scenario_of(record: &RunRecord) -> String {
 }
 
 fn archived_links() -> Vec<ArchivedLink> {
+    netsplit_families::install();
     let entries = fs::read_dir(folder()).expect("the folder of links is there");
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.expect("a folder entry can be read").path()).collect();
     files.retain(|file| file.extension().is_some_and(|ending| ending == "txt"));

@@ -141,7 +141,8 @@ fn slept() -> SampleRun {
 }
 
 /// A run for each way in which a link can hold a system. Links name these by position, so each needs a link of its own.
-fn every_system() -> [SampleRun; 9] {
+fn every_system() -> [SampleRun; 10] {
+    netsplit_families::install();
     let database = |id: &str| {
         let known = netsplit_test_assets::known_systems().into_iter().find(|known| known.id == id);
         Scenario { system: known.expect("the database is bundled").system, ..named("minority-cut") }
@@ -158,6 +159,7 @@ fn every_system() -> [SampleRun; 9] {
         ("system-clocked", "Leader groups with clocks.", named("beyond-the-window")),
         ("system-raft-options", "Raft with the options of etcd.", database("etcd")),
         ("system-backup-options", "Primary-backup replication with the options of PostgreSQL.", database("postgresql")),
+        ("system-other", "A registered family, with held messages.", whole("tests/links/held.toml", "held.toml")),
     ]
     .map(|(name, what, scenario)| {
         let scenario = Scenario { id: "mine".to_owned(), claims: Vec::new(), story: Default::default(), ..scenario };

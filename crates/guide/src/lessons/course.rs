@@ -23,6 +23,7 @@ pub const PARTS: [(&str, &[&str]); 8] = [
             "gray-failure",
             "latency-tax",
             "raft-hard-cases",
+            "paxos",
         ],
     ),
     ("Conflicts and CRDTs", &["cart", "lww-wiki", "siblings", "crdts", "multi-primary"]),
