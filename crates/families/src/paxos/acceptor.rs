@@ -6,7 +6,7 @@ use super::message::{Ballot, Message, Note, Vote};
 use super::node::{Context, Durable};
 use super::settings::Break;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Acceptor {
     /// It accepts no lower ballot.
     pub(super) promised: Ballot,

@@ -8,7 +8,7 @@ use netsplit_sim::protocol::{Refusal, Reply, Request};
 use super::message::{Note, Proposal, Vote};
 use super::node::Context;
 
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Learner {
     /// The highest vote that it has heard from each acceptor, so a duplicate never counts twice.
     heard: BTreeMap<NodeId, Vote>,

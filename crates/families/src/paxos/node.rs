@@ -23,7 +23,7 @@ pub(super) struct Paxos {
 }
 
 /// A node's role, with its state.
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Part {
     Acceptor(Acceptor),
     Proposer(Proposer),
@@ -31,7 +31,7 @@ pub(super) enum Part {
 }
 
 /// What survives a crash. Each write replaces all of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Durable {
     /// An acceptor's promise, or the highest ballot that a proposer has used.
     pub(super) ballot: Ballot,

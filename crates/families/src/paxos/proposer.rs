@@ -15,7 +15,7 @@ pub(super) const BACKOFF_TIMER: TimerId = TimerId(0);
 /// The most requests that it keeps waiting. Older ones get no reply, and have usually timed out.
 const WAITING_MAX: usize = 64;
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Proposer {
     /// Which proposer it is, from 1.
     pub(super) number: u32,
@@ -33,7 +33,7 @@ pub(super) struct Proposer {
     pub(super) learner: Learner,
 }
 
-#[derive(Clone, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Phase {
     Idle,
     /// It collects promises.
