@@ -56,6 +56,17 @@ test.describe(() => {
   });
 });
 
+test("a learner who has dropped too many messages is told so", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?lesson=paxos");
+  await settled(page);
+  for (const to of ["n1", "n2", "n3"]) {
+    await waiting(page, "n4", to).click();
+    await page.getByRole("button", { name: "Drop", exact: true }).click();
+    await expect(headline(page)).toHaveText("A message was lost.");
+  }
+  await expect(page.getByText("No messages are left to deliver.")).toBeVisible();
+});
+
 test("a link of the playground holds its messages, and a share link brings them back", async ({ page }) => {
   await open(page);
   await page.locator("#link-n1-n2").press("Enter");

@@ -66,7 +66,7 @@ fn play_until(playback: &mut Playback, is_so: impl Fn(&Playback) -> bool) -> Opt
 
 fn cut(session: &Session, sides: &[NodeSet]) -> Playback {
     let mut playback = Playback::without_invariants(session.clone(), Speed::Requests);
-    playback.apply(&partition_command(sides, 2)).expect("they can be split");
+    playback.apply(partition_command(sides, 2)).expect("they can be split");
     playback
 }
 
@@ -99,7 +99,7 @@ fn changed(changes: &[Change]) -> Playback {
 /// Presses "Cut it for me".
 fn cut_for_me(playback: &mut Playback) {
     let frame = StageFrame::at_cursor(playback, SeenBy::Observer);
-    playback.apply(&partition_command(&suggested_sides(&frame), frame.clients.len())).expect("it can be cut");
+    playback.apply(partition_command(&suggested_sides(&frame), frame.clients.len())).expect("it can be cut");
 }
 
 /// The percentage of `times` that are at most `most`.
@@ -152,7 +152,7 @@ fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
     let mut playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
     let second = play_until(&mut playback, offers(StoryAction::Heal))?;
     press(&mut playback);
-    playback.apply(&Command::HealAll).expect("it can be healed");
+    playback.apply(Command::HealAll).expect("it can be healed");
     let third = play_until(&mut playback, |playback| story(playback).shows_violation)?;
     Some((first + PRESS + second + PRESS + third, playback))
 }
@@ -210,7 +210,7 @@ fn the_first_minute_replays_its_partition_under_ap() {
     play_until(&mut playback, |playback| story(playback).main_action().is_some()).expect("both sides write");
     assert_eq!(story(&playback).main_action(), Some(StoryAction::Heal));
     assert_eq!(story(&playback).headline, "Both sides acknowledge, so replicas diverge.");
-    playback.apply(&Command::HealAll).expect("it can be healed");
+    playback.apply(Command::HealAll).expect("it can be healed");
     play_until(&mut playback, offers(StoryAction::AskDatabase)).expect("the replicas merge");
     assert!(story(&playback).headline.ends_with(" lost.") && !playback.is_playing(), "{:?}", story(&playback));
     playback.play();
@@ -259,7 +259,7 @@ fn an_automatic_read_is_shown_waiting_only_once_it_is_overdue() {
         assert!(frame.cards[2].response.starts_with("got "), "{:?}", frame.cards[2]);
     }
     for node in 1..=5 {
-        playback.apply(&Command::Pause(NodeId(node))).expect("it can be paused");
+        playback.apply(Command::Pause(NodeId(node))).expect("it can be paused");
     }
     let is_waiting = |playback: &Playback| {
         StageFrame::at_cursor(playback, SeenBy::Observer).cards[2].response.starts_with("waiting")
@@ -277,7 +277,7 @@ fn the_first_minute_follows_the_settings() {
             playback = replayed(replay_as_available(&playback, &[]).expect("it can run under AP"));
         }
         play_until(&mut playback, offers(StoryAction::Heal)).expect("both sides write");
-        playback.apply(&Command::HealAll).expect("it can be healed");
+        playback.apply(Command::HealAll).expect("it can be healed");
         play_until(&mut playback, |playback| !playback.is_playing()).expect("the replicas merge");
         story(&playback)
     };
@@ -308,7 +308,7 @@ fn siblings_are_shown_at_their_merge_before_a_client_reads_them() {
         playback.seek(SimTime::from_millis(3_270));
         cut_for_me(&mut playback);
         playback.seek(SimTime::from_millis(heal));
-        playback.apply(&Command::HealAll).expect("it can be healed");
+        playback.apply(Command::HealAll).expect("it can be healed");
         playback.skip_to(SimTime::from_secs(9));
         assert_eq!(story(&playback).headline, "Siblings: both versions are kept.", "healed at {heal} ms");
     }
@@ -320,7 +320,7 @@ fn a_client_that_merges_siblings_is_blamed_for_the_adds_that_it_drops() {
     playback.seek(SimTime::from_millis(4_900));
     cut_for_me(&mut playback);
     playback.seek(SimTime::from_millis(7_600));
-    playback.apply(&Command::HealAll).expect("it can be healed");
+    playback.apply(Command::HealAll).expect("it can be healed");
     playback.skip_to(SimTime::from_secs(9));
     playback.skip_to(SimTime::from_secs(9));
     assert_eq!(story(&playback).headline, "Siblings: Alice’s read returned two values.");
@@ -335,7 +335,7 @@ fn a_client_that_merges_siblings_is_blamed_for_the_adds_that_it_drops() {
         let mut playback = Playback::without_invariants(playback.session().clone(), Speed::Requests);
         if let Some(value) = written {
             let operation = Operation { key: "x".into(), update: Update::Write(Value::Int(value)) };
-            playback.apply(&Command::Invoke { client, operation, contact: None }).expect("she can write");
+            playback.apply(Command::Invoke { client, operation, contact: None }).expect("she can write");
         }
         playback.seek(SimTime::from_millis(9_400));
         assert_eq!(lost_writes(&playback).len(), lost, "{written:?}");
@@ -382,7 +382,7 @@ fn healing_under_cp_loses_nothing_and_the_headline_moves_on() {
     cut_for_me(&mut playback);
     play_until(&mut playback, offers(StoryAction::ReplayAsAvailable)).expect("the majority answers");
     playback.seek(playback.session().now().time + SimDuration::from_secs(2));
-    playback.apply(&Command::HealAll).expect("it can be healed");
+    playback.apply(Command::HealAll).expect("it can be healed");
     play_until(&mut playback, offers(StoryAction::Continue)).expect("it pauses");
     assert_eq!(
         (story(&playback).headline.as_str(), playback.is_playing()),
@@ -415,10 +415,10 @@ fn beats_of_step_down(playback: &mut Playback) -> Vec<(Beat, u64)> {
 fn a_leader_without_conflicting_entries_steps_down_without_waiting() {
     for (alice_adds, third) in [(true, Some(Beat::Discards)), (false, None)] {
         let mut playback = changed(&[]);
-        playback.apply(&Command::SetWorkload { client: ClientId(0), on: alice_adds }).expect("she has a workload");
+        playback.apply(Command::SetWorkload { client: ClientId(0), on: alice_adds }).expect("she has a workload");
         cut_for_me(&mut playback);
         playback.seek(playback.session().now().time + SimDuration::from_secs(3));
-        playback.apply(&Command::HealAll).expect("it can be healed");
+        playback.apply(Command::HealAll).expect("it can be healed");
         let beats = beats_of_step_down(&mut playback);
         assert_eq!(beats.iter().map(|(beat, _)| *beat).find(|beat| *beat == Beat::Discards), third, "{beats:?}");
         assert!(matches!(beats[..], [.., (Beat::CatchesUp, held)] if held * FRAME >= 600_000), "{beats:?}");
@@ -430,9 +430,9 @@ fn a_leader_without_conflicting_entries_steps_down_without_waiting() {
 fn an_add_that_commits_after_its_timeout_is_explained() {
     let mut playback = changed(&[]);
     let others = || (2..=5).map(NodeId);
-    others().for_each(|node| playback.apply(&Command::Pause(node)).expect("it can be paused"));
+    others().for_each(|node| playback.apply(Command::Pause(node)).expect("it can be paused"));
     playback.seek(SimTime::from_millis(6_200));
-    others().for_each(|node| playback.apply(&Command::Resume(node)).expect("it can be resumed"));
+    others().for_each(|node| playback.apply(Command::Resume(node)).expect("it can be resumed"));
     let is_explained = |playback: &Playback| story(playback).detail.contains("since been committed");
     assert!(play_until(&mut playback, is_explained).is_some(), "{:?}", story(&playback));
     playback.seek(playback.session().now().time + SimDuration::from_secs(5));
@@ -452,9 +452,9 @@ fn after_a_partial_heal_a_conflicting_version_keeps_its_colour_and_its_adds() {
     let mut playback = changed(&[Change::Mode(Mode::Ap)]);
     let [n1, n2, n3, n4, n5] = [1, 2, 3, 4, 5].map(|id| Endpoint::from(NodeId(id)));
     let groups = vec![vec![n1, n2, ClientId(0).into()], vec![n3, n4, ClientId(1).into()], vec![n5]];
-    playback.apply(&Command::Partition { groups }).expect("it can be cut");
+    playback.apply(Command::Partition { groups }).expect("it can be cut");
     playback.seek(playback.session().now().time + SimDuration::from_secs(3));
-    playback.apply(&Command::Heal(LinkSpec::both(n2, n3))).expect("it can be healed");
+    playback.apply(Command::Heal(LinkSpec::both(n2, n3))).expect("it can be healed");
     let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
     assert_ne!(frame.nodes[0].number, frame.nodes[2].number);
     assert_ne!(frame.nodes[0].disc.hue, frame.nodes[2].disc.hue);

@@ -273,7 +273,7 @@ fn every_straight_stroke_across_the_two_links_of_n1_reaches_the_first_goal() {
             let (one, other) = (between(n1, n2, to_n2), between(n1, n3, to_n3));
             let stroke = [between(one, other, -0.2), between(one, other, 1.2)];
             let mut run = start.trunk.clone();
-            run.apply(&cut_along(&frame, &layout, &stroke, false).expect("it crosses links")).expect("it is valid");
+            run.apply(cut_along(&frame, &layout, &stroke, false).expect("it crosses links")).expect("it is valid");
             assert!(is_reached(&lesson.steps[0], 0, &run, &start.since()), "{width} by {height}: {to_n2}, {to_n3}");
         }
     }

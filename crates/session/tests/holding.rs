@@ -1,7 +1,7 @@
 //! Links that hold their messages, with each of the library's protocols.
 
 use netsplit_session::lesson::{Scenario, System};
-use netsplit_session::session::{ScenarioRef, Session, link};
+use netsplit_session::session::{Replay, ScenarioRef, Session, link};
 use netsplit_sim::base::{Endpoint, NodeId, SimDuration};
 use netsplit_sim::sim::{Command, Extra, HeldMessage, Kind, LinkSpec};
 use netsplit_test_assets::scenarios;
@@ -95,4 +95,17 @@ fn a_share_link_and_a_seek_repeat_the_run() {
         session.seek_moment(end);
         assert_eq!([replayed.trace_hash(), session.trace_hash()], [hash; 2], "{}", scenario.id);
     }
+}
+
+#[test]
+fn a_replay_with_other_settings_skips_a_message_that_is_missing() {
+    let scenario = examples().remove(0);
+    let (mut session, newer) = holding(&scenario);
+    session.apply(Extra::Deliver(newer)).expect("it is held");
+    let mut record = session.record(ScenarioRef::Named(scenario.id.clone()));
+    record.commands[1].1 = Extra::Deliver(HeldMessage { older: 99, ..newer }).into();
+    let mut replay = Replay::new(&scenario, record).expect("it can run");
+    assert!(replay.advance_some(u64::MAX).is_err());
+    assert!(replay.advance_changed(u64::MAX).expect("only a message is missing"));
+    assert_eq!(replay.skipped_count(), 1);
 }

@@ -82,7 +82,7 @@ const fn ms(ms: u64) -> SimTime {
 fn a_step_back_and_forward_again_is_the_same_run() {
     let mut session = session(3);
     session.advance(ms(700));
-    session.apply(&cut(1, 2)).expect("there is such a link");
+    session.apply(cut(1, 2)).expect("there is such a link");
     session.advance(ms(1_200));
     let (here, hash) = (session.now(), session.trace_hash());
     for _ in 0..40 {
@@ -101,7 +101,7 @@ fn a_step_back_and_forward_again_is_the_same_run() {
 fn steps_take_commands_back_and_carry_them_out_again() {
     let mut session = session(3);
     session.advance(ms(500));
-    session.apply(&cut(1, 2)).expect("there is such a link");
+    session.apply(cut(1, 2)).expect("there is such a link");
     session.advance(ms(520));
     let hash = session.trace_hash();
     session.seek(ms(400));
@@ -117,7 +117,7 @@ fn acting_in_the_past_keeps_the_old_future() {
     session.advance(ms(2_000));
     let old_future = session.trace_hash();
     session.seek(ms(1_000));
-    session.apply(&cut(1, 3)).expect("there is such a link");
+    session.apply(cut(1, 3)).expect("there is such a link");
     assert_eq!(session.branches().len(), 2);
     session.advance(ms(2_000));
     assert_ne!(session.trace_hash(), old_future);
@@ -134,8 +134,8 @@ fn undo_goes_to_just_before_the_command_and_redo_to_where_it_was_left() {
     let mut session = session(7);
     session.advance(ms(900));
     let before = session.trace_hash();
-    session.apply(&cut(2, 3)).expect("there is such a link");
-    session.apply(&Command::Crash { node: NodeId(1), keep_some: false }).expect("there is such a node");
+    session.apply(cut(2, 3)).expect("there is such a link");
+    session.apply(Command::Crash { node: NodeId(1), keep_some: false }).expect("there is such a node");
     session.advance(ms(1_500));
     let left = (session.now(), session.trace_hash());
     session.undo().expect("a crash to take back");
@@ -154,9 +154,9 @@ fn undo_goes_to_just_before_the_command_and_redo_to_where_it_was_left() {
 fn a_new_command_after_an_undo_ends_redo() {
     let mut session = session(7);
     session.advance(ms(900));
-    session.apply(&cut(2, 3)).expect("there is such a link");
+    session.apply(cut(2, 3)).expect("there is such a link");
     session.undo().expect("a cut to take back");
-    session.apply(&cut(3, 4)).expect("there is such a link");
+    session.apply(cut(3, 4)).expect("there is such a link");
     assert_eq!(session.redo(), Err(SessionError::NothingToRedo));
 }
 
@@ -195,8 +195,8 @@ fn two_commands_at_one_moment_keep_their_order() {
         operation: Operation { key: "x".into(), update: Update::Write(Value::Int(value)) },
         contact: None,
     };
-    session.apply(&write(1)).expect("Alice can write");
-    session.apply(&write(2)).expect("Alice can write");
+    session.apply(write(1)).expect("Alice can write");
+    session.apply(write(2)).expect("Alice can write");
     session.advance(ms(1_600));
     let hash = session.trace_hash();
     session.seek(ms(100));
@@ -209,9 +209,9 @@ fn two_commands_at_one_moment_keep_their_order() {
 fn a_record_replays_to_its_moment_and_hash_through_its_bytes() {
     let mut session = session(11);
     session.advance(ms(1_000));
-    session.apply(&Command::Isolate(NodeId(2).into())).expect("there is such a node");
+    session.apply(Command::Isolate(NodeId(2).into())).expect("there is such a node");
     session.advance(ms(2_500));
-    session.apply(&Command::HealAll).expect("links can be healed");
+    session.apply(Command::HealAll).expect("links can be healed");
     session.advance(ms(3_000));
     session.seek(ms(2_600));
     let record = record(&session);
@@ -262,7 +262,7 @@ fn comparison_runs_are_identical_up_to_their_first_difference() {
     runs.advance(ms(1_500));
     let [first, second] = runs.sessions() else { panic!("there are two") };
     assert_eq!(first.cluster().first_difference(second.cluster()), None);
-    runs.session_mut(1).expect("there is a second").apply(&cut(1, 2)).expect("there is such a link");
+    runs.session_mut(1).expect("there is a second").apply(cut(1, 2)).expect("there is such a link");
     runs.advance(ms(2_500));
     let [first, second] = runs.sessions() else { panic!("there are two") };
     let difference = first.cluster().first_difference(second.cluster()).expect("one of them was cut");

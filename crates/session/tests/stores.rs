@@ -40,7 +40,7 @@ fn a_record_has_both_runs_and_each_replays_to_its_hash() {
     let mut sessions: Vec<Session> = stores.iter().map(|store| Session::new(store, 7).expect("it can run")).collect();
     for session in &mut sessions {
         session.advance(SimTime::from_secs(1));
-        session.apply(&Command::Isolate(netsplit_sim::base::NodeId(2).into())).expect("there is such a node");
+        session.apply(Command::Isolate(netsplit_sim::base::NodeId(2).into())).expect("there is such a node");
         session.advance(SimTime::from_secs(3));
     }
     let named = || ScenarioRef::Named(scenario.id.clone());

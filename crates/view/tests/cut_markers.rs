@@ -42,10 +42,10 @@ fn a_dropped_message_falls_and_can_be_selected_while_falling() {
     let others: Vec<NodeId> = (1..=5).map(NodeId).filter(|node| *node != leader).collect();
     let lossy = LinkPatch { loss_ppm: Some(1_000_000), ..LinkPatch::default() };
     session
-        .apply(&Command::SetLink { wire: LinkSpec::both(leader, others[0]), patch: lossy })
+        .apply(Command::SetLink { wire: LinkSpec::both(leader, others[0]), patch: lossy })
         .expect("there is such a link");
-    session.apply(&Command::Cut(LinkSpec::both(leader, others[1]))).expect("there is such a link");
-    session.apply(&Command::Crash { node: others[2], keep_some: false }).expect("there is such a node");
+    session.apply(Command::Cut(LinkSpec::both(leader, others[1]))).expect("there is such a link");
+    session.apply(Command::Crash { node: others[2], keep_some: false }).expect("there is such a node");
     let mut playback = Playback::new(session, Speed::Fixed(Rate::REAL));
     playback.play();
     let mut seen: Vec<DropReason> = Vec::new();
@@ -88,7 +88,7 @@ fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
         sheet.causes.first().map(|reason| (reason.at, text(&reason.description)))
     };
     assert_eq!(why(&session), None, "nothing was ever done to it");
-    session.apply(&Command::Cut(wire)).expect("there is such a link");
+    session.apply(Command::Cut(wire)).expect("there is such a link");
     session.advance(SimTime::from_millis(1_400));
     let (at, words) = why(&session).expect("it was cut");
     assert_eq!(at, SimTime::from_millis(1_000));
@@ -100,7 +100,7 @@ fn a_link_says_what_broke_it_and_when_and_which_messages_died_there() {
     let named =
         named.filter(|piece| matches!(piece, Inline::Mention(_, InspectTarget::Message(it)) if *it == dead.message));
     assert_eq!(named.count(), 1, "the last one can be looked at from here");
-    session.apply(&Command::Heal(wire)).expect("there is such a link");
+    session.apply(Command::Heal(wire)).expect("there is such a link");
     session.advance(SimTime::from_millis(2_000));
     assert_eq!(why(&session).map(|(at, _)| at), Some(SimTime::from_millis(1_400)), "it was mended then");
 }

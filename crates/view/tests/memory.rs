@@ -169,7 +169,7 @@ fn playback_stops_at_the_same_event_at_any_pace_and_can_be_rewound() {
     assert!((0..1_000).any(|_| sought.tick(100_000).has_ended), "the adaptive pace reaches the end too");
     assert_eq!(sought.session().now(), end);
     played.seek(SimTime::from_secs(10));
-    played.apply(&Command::Pause(NodeId(1))).expect("the past can be changed");
+    played.apply(Command::Pause(NodeId(1))).expect("the past can be changed");
 }
 
 #[test]
@@ -181,7 +181,7 @@ fn old_branches_give_up_their_memory_and_come_back_the_same() {
             session.advance(Scenario::UNTIL_MAX);
             ends.push((session.now(), session.trace_hash()));
             session.seek(SimTime::from_secs(second));
-            session.apply(&Command::HealAll).expect("it opens a branch");
+            session.apply(Command::HealAll).expect("it opens a branch");
         }
         ends
     });

@@ -43,9 +43,9 @@ fn cut() -> Command {
 fn story(tick: impl Fn(u64) -> u64, speed: Speed) -> (u64, u64) {
     let mut playback = home_playback(4, speed);
     play_to(&mut playback, SimTime::from_millis(2_500), &tick);
-    playback.apply(&cut()).expect("the cut");
+    playback.apply(cut()).expect("the cut");
     play_to(&mut playback, SimTime::from_millis(5_000), &tick);
-    playback.apply(&Command::HealAll).expect("the heal");
+    playback.apply(Command::HealAll).expect("the heal");
     play_to(&mut playback, SimTime::from_millis(6_000), &tick);
     (playback.session().trace_hash(), playback.records_at_cursor())
 }
@@ -99,7 +99,7 @@ fn acting_in_the_past_opens_a_branch_and_the_old_one_can_be_returned_to() {
     let old = playback.session().trace_hash();
     let main = playback.session().active_branch().id();
     playback.seek(SimTime::from_millis(2_000));
-    playback.apply(&cut()).expect("the cut");
+    playback.apply(cut()).expect("the cut");
     play_to(&mut playback, SimTime::from_millis(3_000), |_| 16_667);
     assert_ne!(playback.session().trace_hash(), old);
     let new = playback.session().trace_hash();
@@ -137,7 +137,7 @@ fn a_violation_is_reported_only_once_the_cursor_has_passed_it() {
     assert!(playback.violations().count() > 0);
     // On a branch without the writes nothing is broken: the monitors follow the branch.
     playback.seek(SimTime(0));
-    playback.apply(&Command::Isolate(netsplit_sim::base::ClientId(0).into())).expect("the client is cut off");
+    playback.apply(Command::Isolate(netsplit_sim::base::ClientId(0).into())).expect("the client is cut off");
     let still: Vec<_> = playback.violations().map(|broken| broken.at).collect();
     assert!(still.is_empty(), "{still:?}");
 }
@@ -208,7 +208,7 @@ fn pair() -> [Playback; 2] {
     let first = home_playback(4, STORY);
     let mut session = Session::new(&scenario("home"), 4).expect("the first screen's run");
     session.advance(SimTime::from_millis(2_000));
-    session.apply(&cut()).expect("the cut");
+    session.apply(cut()).expect("the cut");
     session.seek(SimTime::ZERO);
     [first, Playback::new(session, STORY)]
 }
@@ -301,7 +301,7 @@ fn a_story_that_starts_mid_run_does_not_caption_earlier_events() {
     let record = playback.records_at_cursor();
     playback.start_captions_at(record);
     assert_eq!(playback.caption(), None);
-    playback.apply(&cut()).expect("the cut");
+    playback.apply(cut()).expect("the cut");
     play_to(&mut playback, SimTime::from_millis(4_000), |_| 16_667);
     let told = playback.caption().and_then(|caption| caption.record).expect("something is said of the cut");
     assert!(told.0 >= record);
@@ -337,7 +337,7 @@ fn every_action_on_a_paused_run_gets_a_caption() {
     let said = |playback: &Playback| playback.caption().map(|caption| caption.text.clone()).unwrap_or_default();
     assert!(said(&playback).contains("won term 1"), "{}", said(&playback));
     for node in [1, 2] {
-        playback.apply(&Command::Crash { node: NodeId(node), keep_some: false }).expect("it is there");
+        playback.apply(Command::Crash { node: NodeId(node), keep_some: false }).expect("it is there");
         assert_eq!(said(&playback), format!("n{node} crashed."));
     }
 }

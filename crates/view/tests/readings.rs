@@ -105,9 +105,9 @@ fn a_branch_is_read_as_if_there_had_never_been_another() {
     let whole = meter.at_cursor(&playback);
     playback.seek(SimTime::from_millis(end / 3));
     meter.at_cursor(&playback);
-    playback.apply(&Command::Isolate(NodeId(1).into())).expect("n1 is there");
-    playback.apply(&Command::Isolate(NodeId(2).into())).expect("n2 is there");
-    playback.apply(&Command::Isolate(NodeId(3).into())).expect("n3 is there");
+    playback.apply(Command::Isolate(NodeId(1).into())).expect("n1 is there");
+    playback.apply(Command::Isolate(NodeId(2).into())).expect("n2 is there");
+    playback.apply(Command::Isolate(NodeId(3).into())).expect("n3 is there");
     for part in [40, 90] {
         playback.seek(SimTime::from_millis(end * part / 100));
         let readings = meter.at_cursor(&playback);

@@ -60,7 +60,7 @@ pub(crate) fn menu_view(opened: OpenMenu, pressed: Option<Point>) -> AnyView {
         let cued = list.query_selector(".cue").ok().flatten();
         focus(cued.or_else(|| list.query_selector("button").ok().flatten()).map(Into::into));
     });
-    let typed = StoredValue::new(interventions::suggested_value(run_state));
+    let typed = StoredValue::new(interventions::value_for_menu(run_state, opened.target));
     let groups = entries::groups_for(run_state, gestures, opened, typed);
     let write = groups.first().and_then(|group| group.entries.first()).filter(|entry| entry.takes_value).cloned();
     let field = write.map(|write| value_field(write, typed, close));

@@ -8,11 +8,11 @@ use netsplit_session::lesson::hands::manual_value;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
 use netsplit_sim::sim::{Command, Contact, Site};
-use netsplit_view::stage::client_cards::{WriteKind, form_key};
+use netsplit_view::stage::client_cards::{WriteKind, form_key, last_proposal};
 use netsplit_view::stage::network_edits;
 use netsplit_view::stage::{ClientFrame, Conflict, DisplayRole};
 
-use super::run_state::{MapMove, RunState};
+use super::run_state::{MapMove, RunState, Selected};
 
 /// Cuts a link. One that is cut, one-way or flapping is healed instead.
 pub(crate) fn toggle_link(run_state: RunState, from: Endpoint, to: Endpoint) {
@@ -156,4 +156,15 @@ pub(crate) fn suggested_value(run_state: RunState) -> String {
         playback.trace_index().operations().partition_point(|bar| bar.record.0 < seen)
     });
     manual_value(asked.unwrap_or_default() as u64).to_string()
+}
+
+/// The value in the menu of a node or client. Proposing again repeats its last proposal, as a retry would.
+pub(crate) fn value_for_menu(run_state: RunState, target: Selected) -> String {
+    let end = match target {
+        Selected::Node(node) => Some(node.into()),
+        Selected::Client(client) => Some(client.into()),
+        _ => None,
+    };
+    let proposed = end.and_then(|end| run_state.with_playback(|playback| last_proposal(playback, end))?);
+    proposed.unwrap_or_else(|| suggested_value(run_state))
 }

@@ -25,6 +25,8 @@ pub(super) struct Ledger {
     /// The highest ballot that each acceptor has promised or accepted in a message.
     pub(super) pledged: BTreeMap<NodeId, Ballot>,
     pub(super) learned: Vec<(NodeId, Proposal)>,
+    /// The first node whose disk was wiped.
+    pub(super) wiped: Option<NodeId>,
     /// The latest thing that has happened at a node.
     pub(super) latest: Option<(NodeId, Happening)>,
 }
@@ -33,7 +35,10 @@ pub(super) struct Ledger {
 pub(super) enum Happening {
     Decided(Note),
     Crashed,
+    Wiped,
     Restarted,
+    /// Its message to this node was lost.
+    Lost(NodeId),
 }
 
 /// A vote that a quorum has cast.
@@ -123,7 +128,18 @@ impl TraceFold<Paxos> for Ledger {
                 let pledged = self.pledged.entry(from.node().expect("only nodes send these")).or_default();
                 *pledged = ballot.max(*pledged);
             }
-            Kind::Command(Command::Wipe(node)) => self.stored.push((node, at, None)),
+            Kind::Command(Command::Wipe(node)) => {
+                self.stored.push((node, at, None));
+                self.wiped.get_or_insert(node);
+                self.latest = Some((node, Happening::Wiped));
+            }
+            Kind::Dropped { from, to, .. } => {
+                if let Some((from, to)) = from.node().zip(to.node()) {
+                    self.latest = Some((from, Happening::Lost(to)));
+                }
+            }
+            // A wipe stops its node too.
+            Kind::Stopped { node, .. } if matches!(self.latest, Some((wiped, Happening::Wiped)) if wiped == node) => {}
             Kind::Stopped { node, .. } => self.latest = Some((node, Happening::Crashed)),
             Kind::Started { node, incarnation: 2.. } => self.latest = Some((node, Happening::Restarted)),
             _ => {}

@@ -184,7 +184,7 @@ impl Settings for PaxosConfig {
             (self.acceptors + self.learners >= nodes, "acceptors", "must leave at least one node to be a proposer"),
             (quorums[0] > self.acceptors, "promise_quorum", "can't exceed the number of acceptors"),
             (quorums[1] > self.acceptors, "accept_quorum", "can't exceed the number of acceptors"),
-            (quorums[0] + quorums[1] <= self.acceptors, smaller, "is too small: the two quorums must overlap"),
+            (quorums[0] + quorums[1] <= self.acceptors, smaller, "must be larger, so that the two quorums overlap"),
         ];
         all.into_iter().filter(|(is_so, ..)| *is_so).map(|(_, key, problem)| (key, problem)).collect()
     }

@@ -7,7 +7,7 @@ use netsplit_view::text::describe::{Describe, Names, list, unquoted};
 
 use super::ledger::{Happening, Ledger};
 use super::message::{Message, Note, Proposal, Vote};
-use super::node::Paxos;
+use super::node::{Part, Paxos};
 
 /// The most characters of a value that labels and headlines have room for.
 const VALUE_CHARS: usize = 4;
@@ -90,21 +90,39 @@ pub(super) fn headline(world: &World<Paxos>) -> Headline {
     let ledger = world.folded::<Ledger>();
     if let [one, other, ..] = ledger.chosen_values(world.protocol().votes_needed())[..] {
         let [first, second] = [one, other].map(|it| format!("{} accepted {}", list(it.by.iter()), pair(it.vote)));
+        let wipe =
+            ledger.wiped.map(|node| format!("Paxos relies on its disks, and {}’s was wiped.", name_of(world, node)));
         return Headline {
             text: format!("Both {} and {} have been chosen.", show(&one.vote.proposal), show(&other.vote.proposal)),
-            detail: format!("Agreement is broken: {first}, and {second}."),
+            detail: match wipe {
+                Some(wipe) => format!("Agreement is broken. {wipe}"),
+                None => format!("Agreement is broken: {first}, and {second}."),
+            },
             is_violation: true,
         };
     }
     let (text, detail) = match &ledger.latest {
         None => ("No ballot has started yet.".to_owned(), "The nodes must agree on one value.".to_owned()),
         Some((node, Happening::Crashed)) => (format!("{} crashed.", name_of(world, *node)), String::new()),
+        Some((node, Happening::Wiped)) => (
+            format!("{} lost its disk.", name_of(world, *node)),
+            "Paxos is only safe if every node remembers what it has stored.".to_owned(),
+        ),
+        Some((node, Happening::Lost(to))) => (
+            "A message was lost.".to_owned(),
+            format!("{} had sent it to {}.", name_of(world, *node), name_of(world, *to)),
+        ),
         Some((node, Happening::Restarted)) => {
             (format!("{} restarted.", name_of(world, *node)), "It only remembers what is on its disk.".to_owned())
         }
         Some((node, Happening::Decided(note))) => tell(world, &ledger, *node, note),
     };
     Headline { text, detail, is_violation: false }
+}
+
+fn has_no_reports(world: &World<Paxos>, node: NodeId) -> bool {
+    let part = world.node(node).and_then(|slot| slot.process()).map(|process| &process.part);
+    matches!(part, Some(Part::Proposer(proposer)) if proposer.promises.values().all(Option::is_none))
 }
 
 /// A headline for a decision, and the line under it.
@@ -129,7 +147,11 @@ fn tell(world: &World<Paxos>, ledger: &Ledger, node: NodeId, note: &Note) -> (St
                 ),
                 None => (
                     format!("{who} proposed {value} in ballot {}.", vote.ballot),
-                    format!("It needs {} to accept it.", of_all(config.votes_needed())),
+                    if vote.ballot > 1 && has_no_reports(world, node) {
+                        "None of its promises reported a value, so it may propose its own.".to_owned()
+                    } else {
+                        format!("It needs {} to accept it.", of_all(config.votes_needed()))
+                    },
                 ),
             }
         }

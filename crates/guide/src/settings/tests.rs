@@ -197,9 +197,9 @@ fn map_preset_can_be_applied_and_removed() {
 fn session() -> Session {
     let mut session = Session::new(&scenario(), 1).expect("it can run");
     session.advance(SimTime::from_millis(1_000));
-    session.apply(&Command::Cut(LinkSpec::both(NodeId(1), NodeId(5)))).expect("the link is there");
+    session.apply(Command::Cut(LinkSpec::both(NodeId(1), NodeId(5)))).expect("the link is there");
     session.advance(SimTime::from_millis(1_500));
-    session.apply(&Command::Pause(NodeId(2))).expect("n2 is there");
+    session.apply(Command::Pause(NodeId(2))).expect("n2 is there");
     session.advance(SimTime::from_secs(2));
     session
 }

@@ -4,6 +4,7 @@
 use super::record::RunRecord;
 use super::steering::{Session, SessionError, SessionOptions};
 use crate::lesson::Scenario;
+use netsplit_sim::sim::ActionError;
 
 /// A saved run that is being re-simulated from its seed and commands, a slice at a time.
 #[derive(Clone, Debug)]
@@ -68,12 +69,28 @@ impl Replay {
         loop {
             match self.advance_some(events) {
                 Ok(is_done) => return is_done,
-                Err(_) => {
-                    self.skipped.push(self.next_command);
-                    self.next_command += 1;
-                }
+                Err(_) => self.skip_command(),
             }
         }
+    }
+
+    /// Like [`Replay::advance_some`], for a run with other settings. Its links may hold other messages, so it skips the
+    /// delivery or drop of one that doesn't exist.
+    ///
+    /// # Errors
+    /// When any other command cannot be carried out.
+    pub fn advance_changed(&mut self, events: u64) -> Result<bool, SessionError> {
+        loop {
+            match self.advance_some(events) {
+                Err(SessionError::Action(ActionError::NotHeld(_))) => self.skip_command(),
+                result => return result,
+            }
+        }
+    }
+
+    fn skip_command(&mut self) {
+        self.skipped.push(self.next_command);
+        self.next_command += 1;
     }
 
     /// How many recorded commands were skipped because they could no longer be carried out.

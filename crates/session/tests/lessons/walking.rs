@@ -185,7 +185,7 @@ fn a_scripted_action_that_the_learner_performed_is_not_repeated() {
     let mut resumed = place.clone();
     // Go back to before the script's first action, which the learner then performs.
     resumed.trunk = place.trunk.fork_at(place.since().applied, place.since().moment.time, false);
-    resumed.trunk.apply(&Command::HealAll).expect("the links can be mended");
+    resumed.trunk.apply(Command::HealAll).expect("the links can be mended");
     let resumed = Walk::resume(&lesson, resumed).and_then(Walk::finish).expect("the run can be resumed");
     assert_eq!(commands(&resumed.trunk), own, "it is the lesson's own run again");
     let ends = [place, resumed].map(|place| Walk::solve(&lesson, place).and_then(Walk::finish).expect("it ends"));
@@ -203,7 +203,7 @@ fn a_scripted_action_that_is_no_longer_possible_is_skipped() {
     let mut place = Walk::choose(&lesson, 0, place).and_then(Walk::finish).expect("the choice can be made");
     let run = &mut place.sides[0].session;
     run.advance(SimTime(run.now().time.0 + 50_000));
-    run.apply(&Command::Wipe(NodeId(4))).expect("n4 can be wiped");
+    run.apply(Command::Wipe(NodeId(4))).expect("n4 can be wiped");
     let resumed = Walk::resume(&lesson, place).and_then(Walk::finish).expect("the run can be resumed");
     let solved = Walk::solve(&lesson, resumed).and_then(Walk::finish).expect("it can be solved");
     assert!(solved.missed > 0, "n4 is down already and cannot crash");

@@ -11,7 +11,7 @@ pub(crate) mod wording;
 
 pub use causes::{ExplanationStep, explain_bad_response};
 pub use fit::{CardShape, CardText};
-pub use form::{WriteKind, form_key};
+pub use form::{WriteKind, form_key, last_proposal};
 pub use stale_and_lost::expected_total;
 pub(crate) use stale_and_lost::is_outdated;
 pub use stale_and_lost::{is_stale_read, misses_an_addition};

@@ -267,6 +267,8 @@ impl SettingsDraft {
         let run_state = self.run_state;
         spawn_local(async move {
             run_again(run_state, prepared, if changed.len() > 1 { &changed } else { &[] }).await;
+            // If the replay failed, the fields go back to the settings that are still in force.
+            self.scenario.try_set(run_state.with_playback(|playback| playback.session().scenario().clone()));
             self.is_replaying.try_set(false);
         });
     }

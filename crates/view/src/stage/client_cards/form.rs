@@ -2,10 +2,12 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::hands::manual_key;
+use netsplit_sim::base::Endpoint;
 use netsplit_sim::protocol::{Element, Key, Update, Value};
 
 use crate::playback::Playback;
 use crate::stage::values_on_discs::displayed_key;
+use crate::text::describe::unquoted;
 
 /// The most characters that a typed value may have.
 const MAX_TYPED_CHARS: usize = 24;
@@ -96,6 +98,18 @@ impl WriteKind {
             Self::Append => Update::Append(element()),
         })
     }
+}
+
+/// The value that a client has last proposed, or that was last proposed at a node, where a key is written only once.
+#[must_use]
+pub fn last_proposal(playback: &Playback, end: Endpoint) -> Option<String> {
+    playback.session().scenario().system.capabilities().is_write_once().then_some(())?;
+    let asked = playback.trace_index().operations().iter().filter(|it| it.record.0 < playback.records_at_cursor());
+    let own = asked.filter(|it| end == it.client.into() || it.attempts.iter().any(|attempt| end == attempt.to.into()));
+    own.rev().find_map(|it| match &it.operation.update {
+        Update::CompareAndSet { value, .. } => Some(unquoted(value)),
+        _ => None,
+    })
 }
 
 /// The key that a card's form reads and writes: the scenario's first, or else the one that the nodes show.

@@ -17,7 +17,7 @@ const EVENTS_PER_CHECK: u64 = 500;
 /// Reruns a session, replaces the current run with it, and lists `changed` in a notice. Omit changes that a control
 /// already shows, since a notice shifts the stage. A second store on the same nodes is rerun too.
 pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[String]) {
-    let left_out = prepared.dropped_commands.clone();
+    let mut left_out = prepared.dropped_commands.clone();
     let store = run_state.other_store();
     let beside = store.and_then(|store| {
         store.with_playback(|playback| {
@@ -37,7 +37,9 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
     match done {
         Ok(runs) => {
             let is_at_merge = run_state.frame.with_untracked(|it| it.has_counter && it.mechanisms.merge.is_some());
-            for (run_state, (session, reference)) in runs {
+            for (run_state, (session, reference, missing)) in runs {
+                left_out
+                    .extend((missing > 0).then(|| format!("{missing} of the deliveries and drops of held messages")));
                 run_state.replace_run(session, reference);
             }
             // Another conflict rule merges at another instant.
@@ -51,24 +53,27 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
     }
 }
 
-/// Replays a run with changed settings and seeks to the previous playback time. Returns the new session and its
-/// scenario.
-async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef), String> {
-    let mut session = replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
+/// Replays a run with changed settings and seeks to the previous playback time. Returns the new session, its
+/// scenario, and how many held messages that the user had handled don't exist in it.
+async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef, usize), String> {
+    let (mut session, missing) =
+        replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
     session.seek(prepared.cursor_time);
-    Ok((session, ScenarioRef::Inline(Box::new(prepared.scenario))))
+    Ok((session, ScenarioRef::Inline(Box::new(prepared.scenario)), missing))
 }
 
-/// Replays a recorded run in a scenario, yielding to the browser between time slices.
-async fn replay(scenario: &Scenario, record: RunRecord) -> Result<Session, SessionError> {
+/// Replays a recorded run in a scenario, yielding to the browser between time slices. Also returns how many actions it
+/// skipped.
+async fn replay(scenario: &Scenario, record: RunRecord) -> Result<(Session, usize), SessionError> {
     let mut replay = Replay::new(scenario, record)?;
     let mut slice = TimeSlice::start();
-    while !replay.advance_some(EVENTS_PER_CHECK)? {
+    while !replay.advance_changed(EVENTS_PER_CHECK)? {
         if slice.is_over() {
             slice.yield_now().await;
         }
     }
-    replay.finish()
+    let skipped = replay.skipped_count();
+    Ok((replay.finish()?, skipped))
 }
 
 /// The notice after a rerun: what was changed, and which commands had to be left out. `None` if there is neither.
