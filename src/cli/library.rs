@@ -46,7 +46,10 @@ fn with_families(mut own: Sources, kind: &str) -> Sources {
 #[cfg(not(embeds_assets))]
 fn with_families(mut own: Sources, kind: &str) -> Sources {
     let folders = entries(&checkout("$CARGO_MANIFEST_DIR/crates/families/src")).map(|family| family.path().join(kind));
-    own.extend(folders.filter(|it| it.is_dir()).flat_map(|it| read_folder(&it)));
+    for (name, text) in folders.filter(|it| it.is_dir()).flat_map(|it| read_folder(&it)) {
+        assert!(!own.contains_key(&name), "two built-in {kind} are called {name}: rename the one in the new family");
+        own.insert(name, text);
+    }
     own
 }
 

@@ -60,9 +60,19 @@ fn no_two_families_share_an_id() {
     let (mut scenarios, mut lessons) = (bundled("scenarios", "toml"), bundled("lessons", "md"));
     let mut invariants: BTreeSet<&str> = Invariant::ALL.iter().map(|it| it.id()).collect();
     for folder in folders() {
-        folder.scenarios().into_iter().for_each(|it| assert!(scenarios.insert(it.id.clone()), "scenario {}", it.id));
-        folder.lessons().iter().for_each(|it| assert!(lessons.insert(it.id.clone()), "lesson {}", it.id));
-        folder.family.invariants.iter().for_each(|it| assert!(invariants.insert(it.id), "invariant {it}"));
+        folder
+            .scenarios()
+            .into_iter()
+            .for_each(|it| assert!(scenarios.insert(it.id.clone()), "the scenario id `{}` is taken", it.id));
+        folder
+            .lessons()
+            .iter()
+            .for_each(|it| assert!(lessons.insert(it.id.clone()), "the lesson id `{}` is taken", it.id));
+        folder
+            .family
+            .invariants
+            .iter()
+            .for_each(|it| assert!(invariants.insert(it.id), "the id of invariant {it} is taken"));
     }
 }
 

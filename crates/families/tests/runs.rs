@@ -10,7 +10,8 @@ use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::held_messages::{HeldQueue, place_labels};
 use netsplit_view::stage::layout_input::LayoutInput;
-use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::stage::marks::role_pills;
+use netsplit_view::stage::{NodeFrame, SeenBy, StageFrame};
 
 use crate::folders::{Folder, folders};
 
@@ -78,6 +79,12 @@ fn every_node_and_held_message_is_on_the_stage() {
         run_by_hand(&scenario, |session| {
             let playback = Playback::new(session.clone(), Speed::Story { skip_quiet: true });
             let (frame, queues) = (StageFrame::at_cursor(&playback, SeenBy::Observer), HeldQueue::at_cursor(&playback));
+            if frame.diagram.is_none() {
+                let pills = role_pills(&frame, false, false, SimTime::ZERO);
+                let is_named =
+                    |node: &&NodeFrame| pills.iter().any(|pill| pill.node == node.id && !pill.name.is_empty());
+                assert!(frame.nodes.iter().filter(|node| node.has_named_role).all(|node| is_named(&node)));
+            }
             for (width, height) in [(872.0, 460.0), (366.0, 330.0)] {
                 let layout = LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
                 assert_eq!(layout.nodes.len(), usize::from(scenario.world.nodes));

@@ -49,9 +49,9 @@ pub(crate) struct SwarmArguments {
     /// Switch a rule of the protocol off in every seed, to check that the tests catch it; may be given more than once
     #[arg(long = "break", value_name = "RULE")]
     pub(crate) breaks: Vec<String>,
-    /// What to test: `raft`, `leaderless`, `backup`, `locks` (on Raft), `redlock`, `resharding`, `two-phase-commit` or `saga`
-    /// with settings that each seed draws, or a database that `netsplit systems`
-    /// names or a .toml file of yours describes, with its own
+    /// What to test: a protocol's key in scenario files (`raft`, `leaderless`, `backup`, `redlock`, `paxos`, …), `locks` (on
+    /// Raft), `resharding`, `two-phase-commit` or `saga` with settings that each seed draws, or a database that
+    /// `netsplit systems` names or a .toml file of yours describes, with its own
     #[arg(long, value_name = "SYSTEM", default_value = "raft", conflicts_with = "replay")]
     pub(crate) system: String,
     /// The same as --system leaderless

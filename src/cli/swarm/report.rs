@@ -242,8 +242,11 @@ impl fmt::Display for SwarmReport {
         for failed in &self.failures {
             failed.fmt(f)?;
         }
-        for unasked in &self.skipped_checks {
-            writeln!(f, "not asked: {unasked}")?;
+        let mut skipped: Vec<&String> = self.skipped_checks.iter().collect();
+        skipped.sort();
+        for same in skipped.chunk_by(|one, other| one == other) {
+            let seeds = if same.len() > 1 { format!(" ({} seeds)", same.len()) } else { String::new() };
+            writeln!(f, "not asked: {}{seeds}", same[0])?;
         }
         let totals = &self.totals;
         let classes: Vec<&str> = self.classes.iter().map(|class| class.name()).collect();

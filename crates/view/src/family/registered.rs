@@ -160,6 +160,7 @@ fn node_frame<P: FamilyView>(world: &World<P>, id: NodeId, slot: &NodeSlot<P>, s
     };
     let name = format!("{id}, {label}{}", cut_links_suffix(world, id, seen_by));
     NodeFrame {
+        has_named_role: label != seen.role.word(),
         term: (seen.epoch > 0).then_some(seen.epoch),
         is_paused: slot.status() == NodeStatus::Paused,
         is_slow: is_slow(slot),

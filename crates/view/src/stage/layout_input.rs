@@ -71,7 +71,7 @@ impl LayoutInput {
             has_form: with_form.contains(&client.id),
         });
         let roles = role_pills(frame, false, true, netsplit_sim::base::SimTime::ZERO).into_iter().map(|pill| {
-            let (name, icon, _) = pill.mark.look();
+            let (name, (_, icon, _)) = (&pill.name, pill.mark.look());
             // One more letter than a leader's, since the same node may be called a primary.
             let named = 7.4 * name.len() as f32 + if icon.is_empty() { 22.0 } else { 44.0 };
             // Likewise, its term may be called an epoch.

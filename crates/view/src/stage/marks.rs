@@ -4,6 +4,7 @@
 use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
 use crate::layout::{Layout, NodeLayout, Point};
+use crate::playback::caption::wording::capitalize;
 use crate::stage::{ClockSkew, DisplayRole, LinkFrame, LinkState, NodeFrame, StageFrame};
 
 /// What sets a node apart. Followers and ordinary replicas have no such mark.
@@ -33,6 +34,8 @@ pub enum RoleMark {
     Slow,
     /// Its clock is wrong.
     Skewed,
+    /// Its family has a name of its own for it, such as "Head".
+    Named,
 }
 
 impl RoleMark {
@@ -57,6 +60,7 @@ impl RoleMark {
             Self::Spare => ("Not a member", "", "role minor"),
             Self::Slow => ("Slow", "", "role minor"),
             Self::Skewed => ("", "clock", "role minor"),
+            Self::Named => ("", "", "role minor"),
         }
     }
 }
@@ -66,6 +70,7 @@ impl RoleMark {
 pub struct RolePill {
     pub node: NodeId,
     pub mark: RoleMark,
+    pub name: String,
     /// What follows the name: "term 2", "paused", "clock +500 ms".
     pub detail: String,
 }
@@ -98,6 +103,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             DisplayRole::Arbiter => RoleMark::Arbiter,
             _ if node.is_slow => RoleMark::Slow,
             _ if node.key_state.as_ref().is_some_and(|it| it.is_owner) => RoleMark::Owner,
+            _ if node.has_named_role && frame.diagram.is_none() => RoleMark::Named,
             _ if clock.is_some() => RoleMark::Skewed,
             DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
         };
@@ -126,7 +132,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             Some(term) if clock.is_none() => format!("{} {term}", if has_primary { "epoch" } else { "term" }),
             _ => clock.unwrap_or_default(),
         };
-        Some(RolePill { node: node.id, mark, detail: frame.terms.reword(&detail) })
+        let name = if mark == RoleMark::Named { capitalize(&node.role_label) } else { mark.look().0.to_owned() };
+        Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail) })
     };
     frame.nodes.iter().filter_map(pill).collect()
 }

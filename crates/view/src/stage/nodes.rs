@@ -42,6 +42,8 @@ pub struct NodeFrame {
     pub queued: usize,
     /// The role that the node claims: "leader, term 7", or "says: leader, term 6" if it is stale.
     pub role_label: String,
+    /// Whether that is a name that its family has given it, which the stage shows.
+    pub has_named_role: bool,
     /// A short form of its value for the key on display: "5". Empty if it has none or it is unknown.
     pub value: String,
     /// That value, if it is one integer and is shown in full.
@@ -219,6 +221,7 @@ pub(crate) fn blank_frame(id: NodeId, role: DisplayRole, says: String, name: Str
         is_slow: false,
         queued: 0,
         role_label: says,
+        has_named_role: false,
         value,
         number: None,
         disc: shown,

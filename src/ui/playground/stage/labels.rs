@@ -60,8 +60,9 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
     let role_views = move || {
         let layout = placing.layout.read();
         let pill = |role: &RolePill| {
-            let (place, (name, icon, class)) = (layout.role(role.node)?, role.mark.look());
-            let bold = roles.read().1.reword(if place.form == PillForm::Icon && !icon.is_empty() { "" } else { name });
+            let (place, (_, icon, class)) = (layout.role(role.node)?, role.mark.look());
+            let bold =
+                roles.read().1.reword(if place.form == PillForm::Icon && !icon.is_empty() { "" } else { &role.name });
             let plain = if place.form == PillForm::Full { role.detail.clone() } else { String::new() };
             // The layout leaves room for the widest words, so these may fit nearer to the middle of the disc.
             let spare =
