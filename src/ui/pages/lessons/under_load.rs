@@ -97,7 +97,7 @@ impl LoadRuns {
             let px = move |length: fn(Area, f64) -> f64| move || format!("{}px", length(place().0, place().1).floor());
             view! {
                 <div
-                    hidden=move || fit.read().is_either && shows_chart.get() != is_chart
+                    class:behind=move || fit.read().is_either && shows_chart.get() != is_chart
                     style:left=px(|area, _| area.x)
                     style:top=px(|area, _| area.y)
                     style:width=px(|area, scale| area.width / scale)

@@ -48,8 +48,10 @@ pub(crate) fn svg() -> Option<String> {
     let ground = document().query_selector(".ground, .load-stage").ok().flatten()?;
     let stage = ground.query_selector(":scope > svg").ok().flatten()?;
     let copy: Element = stage.clone_node_with_deep(true).ok()?.dyn_into().ok()?;
+    // A small frame hides a whole stage under load behind its chart.
+    let visibility = value(&stage, "visibility");
     for (shown, copied) in descendants(&stage).iter().zip(descendants(&copy)) {
-        if value(shown, "visibility") == "hidden" || value(shown, "display") == "none" {
+        if value(shown, "visibility") != visibility || value(shown, "display") == "none" {
             copied.remove();
             continue;
         }

@@ -198,8 +198,8 @@ impl TimeScale {
     }
 }
 
-/// The times that anchor the scale, in order: client requests (`false`), and key events and connectivity changes
-/// (`true`).
+/// The times that anchor the scale, in order: client requests and deliveries by hand (`false`), and key events and
+/// connectivity changes (`true`).
 fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec<(SimTime, bool)> {
     let asked = input.trace_index.operations().iter().take_while(|op_span| op_span.record.0 < input.record_count);
     let events = input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when));
@@ -215,11 +215,13 @@ fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
         let hops = sent.filter(|it| it.carried_write == Some(op_span.op)).take(2).filter_map(|it| it.end);
         hops.filter(|end| end.record.0 < input.record_count).map(|end| (end.at, false))
     });
+    let releases = input.trace_index.releases().iter().take_while(|at| **at <= input.end_time).map(|at| (*at, false));
     let turns = periods.iter().map(|period| (period.from, true));
     let mut all: Vec<(SimTime, bool)> = asked
         .map(|op_span| (op_span.invoked_at, false))
         .chain(ends)
         .chain(first_hops)
+        .chain(releases)
         .chain(keys)
         .chain(turns)
         .collect();
