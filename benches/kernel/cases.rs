@@ -85,6 +85,7 @@ pub(crate) fn scenario(nodes: u8, load: Load) -> Scenario {
         counter: None,
         story: Default::default(),
         extras: Vec::new(),
+        load: None,
     }
 }
 

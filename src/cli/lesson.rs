@@ -11,9 +11,7 @@ use netsplit_format::Problems;
 use netsplit_format::lesson::{Library, heading_lines, id_in, parse, parse_own, under_load};
 use netsplit_guide::lessons::course::{CATALOGUE_FORMAT, Catalogue, Placement};
 use netsplit_load::lesson::LoadLesson;
-use netsplit_load_view::load::{prove_lesson, replay_goal};
 use netsplit_session::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex};
-use netsplit_session::session::homework::{Homework, HomeworkGrades};
 use netsplit_session::session::proof::{SeedProver, prove};
 
 use crate::folder::{self, write_if_changed};
@@ -36,20 +34,10 @@ struct LessonSource {
 /// A lesson of either kind, with its place in its author's course if it names one.
 #[derive(Clone)]
 pub(super) struct OwnLesson {
-    /// Only the texts, if the lesson is under load.
     pub(super) lesson: Arc<Lesson>,
+    /// What `lesson` was converted from, and is compiled to, if it is under load.
     pub(super) under_load: Option<Arc<LoadLesson>>,
     pub(super) placement: Option<Placement>,
-}
-
-impl OwnLesson {
-    /// Grades homework, by replaying its goals.
-    pub(super) fn grade(&self, homework: &Homework) -> HomeworkGrades {
-        let Some(runs) = &self.under_load else { return HomeworkGrades::of(homework, &self.lesson) };
-        HomeworkGrades::with_replay(homework, &self.lesson, &|text, step, actions| {
-            replay_goal(runs, &text.steps[step].id, actions)
-        })
-    }
 }
 
 /// Serializes as the compiled lesson.
@@ -282,7 +270,7 @@ fn read(path: &Path, lessons: &[String]) -> Result<(LessonSource, OwnLesson), Fa
     let refuse = |problems: Problems| Failure::Input(problems.to_string());
     let (lesson, under_load, course, position, warnings) = if under_load::is_load_lesson(text) {
         let it = under_load::parse(text, file, id, lessons).map_err(refuse)?;
-        (it.lesson.text(), Some(Arc::new(it.lesson)), it.course, it.position, it.warnings)
+        (it.lesson.to_lesson(), Some(Arc::new(it.lesson)), it.course, it.position, it.warnings)
     } else {
         let it = parse_own(text, file, id, &library).map_err(refuse)?;
         if !it.warnings.is_empty() && LESSONS.text(&it.lesson.id).is_some() {
@@ -300,10 +288,10 @@ fn read(path: &Path, lessons: &[String]) -> Result<(LessonSource, OwnLesson), Fa
 fn prove_all(lessons: &Lessons, out: &mut dyn Write) -> Result<bool, Failure> {
     let mut is_good = true;
     let mut progress = ProgressReporter::counting(lessons.len() as u64, "checking lessons");
-    for (done, (id, (LessonSource { source, .. }, OwnLesson { lesson, under_load, .. }))) in (0..).zip(lessons) {
+    for (done, (id, (LessonSource { source, .. }, OwnLesson { lesson, .. }))) in (0..).zip(lessons) {
         interrupt::check()?;
         progress.set(done);
-        let proof = under_load.as_deref().map_or_else(|| prove(lesson), prove_lesson);
+        let proof = prove(lesson);
         if proof.is_good() {
             writeln!(out, "{id}: good ({} steps, {} things proven)", lesson.steps.len(), proof.proven.len())?;
             continue;

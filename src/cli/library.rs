@@ -166,7 +166,7 @@ pub(super) fn lessons() -> Vec<LessonEntry> {
     let library = netsplit_format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
     let parsed = LESSONS.ids().filter_map(|id| match LESSONS.text(id)? {
         text if under_load::is_load_lesson(text) => {
-            Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.text())
+            Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.to_lesson())
         }
         text => netsplit_format::lesson::parse(text, id, Some(id), &library).ok(),
     });

@@ -92,6 +92,7 @@ fn scenario(name: &str, nodes: u8, faults: Option<FaultPlan>) -> Scenario {
         counter: None,
         story: Default::default(),
         extras: Vec::new(),
+        load: None,
     }
 }
 

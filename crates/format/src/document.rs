@@ -100,6 +100,7 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
         story,
         counter,
         extras,
+        load: None,
     })
 }
 

@@ -37,7 +37,7 @@ fn spans_of(error: &ScenarioError, scenario: &Scenario, table: &DeTable<'_>) -> 
         ScenarioError::Nodes { .. } => "cluster.nodes",
         ScenarioError::Clients { .. } => "client",
         ScenarioError::Until { .. } => "until",
-        ScenarioError::Format { .. } => return Vec::new(),
+        ScenarioError::Format { .. } | ScenarioError::UnderLoad(_) => return Vec::new(),
     };
     let keys: Vec<&str> = path.split('.').collect();
     let items: Vec<&TomlItem<'_>> = match keys[0] {

@@ -2,7 +2,6 @@
 
 pub mod drawing;
 mod fit;
-mod lesson;
 mod main_action;
 mod moment;
 mod narration;
@@ -19,7 +18,6 @@ pub mod units;
 
 pub use drawing::{Area, Drawing, Phrase, Shape};
 pub use fit::Fit;
-pub use lesson::{lesson_run, prove_lesson, replay_goal};
 pub use main_action::MainAction;
 pub use moment::Moment;
 pub use narration::Narration;

@@ -84,7 +84,7 @@ fn every_control_works_at_both_ends() {
             for value in values {
                 let mut run = open(base.clone());
                 // Only the limit on a run's requests may refuse a control's value.
-                if let Err(problem) = run.set(SimTime(100_000), setting, value) {
+                if let Err(problem) = run.act(SimTime(100_000), Action::Set(setting, value)) {
                     assert!(problem.message.contains("the limit is"), "{id}: {problem}");
                     continue;
                 }
@@ -135,7 +135,7 @@ fn each_remedy_is_described_by_what_it_does() {
     let after = |setting: Setting, value: u64| {
         let mut run = open(scenario("retry-storm"));
         at(&mut run, second(20));
-        run.set(second(20), setting, value).expect("it is a control's value");
+        run.act(second(20), Action::Set(setting, value)).expect("it is a control's value");
         let moment = at(&mut run, second(35));
         (moment.summary().verdict == "Metastable failure", moment.narration().headline)
     };
@@ -155,7 +155,7 @@ fn each_remedy_is_described_by_what_it_does() {
 fn the_blast_radius_on_the_page_is_the_share_of_calls_that_fail() {
     for (cells, percent) in [(50, 2.0), (5, 20.0), (1, 100.0)] {
         let mut run = open(scenario("blast-radius"));
-        run.set(second(1), Setting::Shards, cells).expect("the slider allows it");
+        run.act(second(1), Action::Set(Setting::Shards, cells)).expect("the slider allows it");
         let headline = at(&mut run, second(18)).narration().headline;
         assert!(headline.ends_with(&format!("a partition affects {percent}% of clients.")), "{headline}");
         let whole = Simulation::run(LoadScenario::clone(run.scenario()));
@@ -183,7 +183,7 @@ fn a_change_in_the_past_and_its_undo_show_what_a_fresh_run_shows() {
 #[test]
 fn a_change_beyond_a_limit_is_refused_and_changes_nothing() {
     let mut run = open(scenario("stragglers"));
-    let problem = run.set(second(1), Setting::Rate, 20_000).expect_err("that is 38 million requests");
+    let problem = run.act(second(1), Action::Set(Setting::Rate, 20_000)).expect_err("that is 38 million requests");
     assert!(problem.message.contains("the limit is 5000000"), "{problem}");
     assert_eq!((&**run.scenario(), run.can_undo()), (&scenario("stragglers"), false));
 }
@@ -220,9 +220,9 @@ fn incidents_are_told_with_their_outcome() {
     assert!(headline(&mut open(scenario("expiring-jobs")), 34).ends_with("jobs expired so far."));
     let mut run = open(scenario("in-doubt"));
     assert_eq!(headline(&mut run, 21), "Recovery aborts the undecided transfer.");
-    run.set(second(21), Setting::CrashPoint, CrashPoint::AfterDecision as u64).expect("it is an option");
+    run.act(second(21), Action::Set(Setting::CrashPoint, CrashPoint::AfterDecision as u64)).expect("it is an option");
     assert_eq!(headline(&mut run, 21), "Recovery commits the decided transfer.");
-    run.set(second(5), Setting::Rate, 0).expect("it is a rate");
+    run.act(second(5), Action::Set(Setting::Rate, 0)).expect("it is a rate");
     assert_eq!(headline(&mut run, 15), "The coordinator is about to crash.");
     assert_eq!(headline(&mut run, 21), "Each transfer commits on both sides or neither.");
 }

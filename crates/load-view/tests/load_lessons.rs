@@ -1,15 +1,30 @@
 //! The bundled lessons under load are proven, and the proof notices each kind of false statement.
 
-use netsplit_load::Setting;
+use std::sync::Arc;
+
 use netsplit_load::lesson::{Goal, LoadLesson, Task};
-use netsplit_load_view::load::{Fit, LoadRun, Shape, lesson_run, prove_lesson, replay_goal};
+use netsplit_load::{Action, SceneSetup, Setting, Settings, Simulation, Target, Topic};
+use netsplit_load_view::load::{Fit, LoadRun, Shape};
 use netsplit_session::lesson::packed;
 use netsplit_session::session::homework::task_hash;
+use netsplit_session::session::proof::{Proof, prove};
+use netsplit_session::session::walk::{LessonCursor, Walk};
 use netsplit_sim::base::SimTime;
 use netsplit_test_assets::{lesson, load_lessons};
 
 fn bottleneck() -> LoadLesson {
     load_lessons().into_iter().find(|it| it.id == "leader-bottleneck").expect("it is bundled")
+}
+
+fn prove_lesson(lesson: &LoadLesson) -> Proof {
+    prove(&Arc::new(lesson.to_lesson()))
+}
+
+/// The run of a lesson's first step, at its very beginning.
+fn first_run(lesson: &LoadLesson) -> LoadRun {
+    let lesson = lesson.to_lesson();
+    let scene = SceneSetup::of_step(&lesson.steps[0], None).expect("it is under load");
+    LoadRun::new(scene.scenario.clone(), scene.topic).expect("it can run")
 }
 
 /// What the proof says after a change to one step.
@@ -43,18 +58,19 @@ fn a_false_claim_and_a_wrong_answer_are_refuted() {
         let Task::Predict { choices, .. } = &mut step.task else { panic!("it is a prediction") };
         (choices[0].is_right, choices[1].is_right) = (true, false);
     });
-    assert!(
-        answer.contains("is marked as right, but `goodput` is") && answer.contains("“About 100.” is marked as wrong")
-    );
+    assert!(answer.starts_with("the run contradicts the right answer") && answer.contains("`goodput` is"), "{answer}");
+    assert!(answer.contains("a wrong answer is true in this run: “About 100.”"), "{answer}");
 }
 
 #[test]
 fn a_goal_must_need_a_change_that_the_learner_can_make() {
-    assert_eq!(refuted_goal(|goal| goal.solution = vec![(Setting::Shards, 2)]), "the solution does not reach the goal");
+    let too_few = refuted_goal(|goal| goal.solution = vec![(Setting::Shards, 2)]);
+    assert!(too_few.starts_with("the solution does not reach the goal: after "), "{too_few}");
     assert!(refuted_goal(|goal| goal.solution = vec![(Setting::Shards, 40)]).contains("sets `shards` to 40"));
     assert!(refuted_goal(|goal| goal.allow = vec![Setting::Nodes]).starts_with("no learner can reach the goal"));
     assert!(refuted_goal(|goal| goal.allow.push(Setting::Workers)).contains("no control for `workers`"));
-    assert!(refuted_goal(|goal| goal.reach[0].at_most = Some(100_000)).ends_with("without any change"));
+    let too_easy = refuted_goal(|goal| goal.reach[0].at_most = Some(100_000));
+    assert!(too_easy.starts_with("the goal is reached before the learner does anything"), "{too_easy}");
 }
 
 #[test]
@@ -69,8 +85,7 @@ fn the_page_tells_the_two_compiled_formats_apart() {
 
 #[test]
 fn a_thumbnail_shows_the_queue_at_its_longest() {
-    let (scenario, topic) = lesson_run(&bottleneck(), 0, None);
-    let mut run = LoadRun::new(scenario, topic).expect("it can run");
+    let mut run = first_run(&bottleneck());
     while run.step_towards(run.thumbnail_time()) {}
     let shapes = run.thumbnail().expect("it has run").shapes;
     let is_full =
@@ -81,17 +96,18 @@ fn a_thumbnail_shows_the_queue_at_its_longest() {
 #[test]
 fn homework_counts_a_goal_only_if_its_settings_reach_it_with_the_steps_controls() {
     let lesson = load_lessons().into_iter().find(|it| it.id == "retry-storms").expect("it is bundled");
-    let step = lesson.steps.iter().position(|it| it.id == "break").expect("it has this goal");
+    let lesson = Arc::new(lesson.to_lesson());
+    let step = lesson.step_named("break").expect("it has this goal");
+    let place = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("it can be played");
     let replay = |changes: &[(Setting, u64)], undoes: bool, until: u64| {
-        let (scenario, topic) = lesson_run(&lesson, step, None);
-        let mut run = LoadRun::new(scenario, topic).expect("it can run");
-        changes
-            .iter()
-            .for_each(|&(setting, value)| run.set(SimTime::from_secs(13), setting, value).expect("it is valid"));
+        let mut run = LoadRun::of(place.trunk.clone());
+        for &(setting, value) in changes {
+            run.act(SimTime::from_secs(13), Action::Set(setting, value)).expect("it is valid");
+        }
         if undoes {
             run.undo();
         }
-        replay_goal(&lesson, "break", &run.goal_actions(SimTime::from_secs(until))).err().unwrap_or_default()
+        run.goal_actions(SimTime::from_secs(until)).replay(&lesson.steps[step], &place).err().unwrap_or_default()
     };
     let (budget, backoff) = ((Setting::RetryBudget, 100_000), (Setting::Backoff, 1_000_000));
     assert_eq!(replay(&[budget], false, 60), "");
@@ -109,7 +125,7 @@ fn another_run_or_goal_is_another_edition_of_the_homework_but_other_words_are_no
     let edition = |change: fn(&mut LoadLesson)| {
         let mut changed = lesson.clone();
         change(&mut changed);
-        task_hash(&changed.text())
+        task_hash(&changed.to_lesson())
     };
     assert_eq!(edition(|it| it.steps[0].title.push('!')), edition(|_| {}));
     assert_ne!(edition(|it| it.scenarios[1].settings.retries = 1), edition(|_| {}));
@@ -119,8 +135,7 @@ fn another_run_or_goal_is_another_edition_of_the_homework_but_other_words_are_no
 #[test]
 fn every_stage_fits_into_every_embedded_view_and_leaves_the_timeline_its_own_place() {
     for lesson in load_lessons() {
-        let (scenario, topic) = lesson_run(&lesson, 0, None);
-        let mut run = LoadRun::new(scenario, topic).expect("it can run");
+        let mut run = first_run(&lesson);
         run.step_towards(SimTime::from_millis(100));
         let moment = run.moment(SimTime::ZERO).expect("it has a sample");
         for (width, height) in [(300.0, 130.0), (540.0, 440.0), (700.0, 900.0), (1230.0, 410.0)] {
@@ -129,4 +144,67 @@ fn every_stage_fits_into_every_embedded_view_and_leaves_the_timeline_its_own_pla
             assert!(is_either || scale >= 1.0 && (timeline.x >= stage.width || timeline.y >= stage.height));
         }
     }
+}
+
+#[test]
+fn homework_counts_a_setting_that_holds_from_the_start() {
+    let lesson = Arc::new(bottleneck().to_lesson());
+    let step = lesson.step_named("shard").expect("it has this goal");
+    let place = Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("it can be played");
+    let replay = |shards: u64| {
+        let mut run = LoadRun::of(place.trunk.clone());
+        run.act(run.reached(), Action::Set(Setting::Shards, shards)).expect("it is valid");
+        run.goal_actions(run.setup().stops_at).replay(&lesson.steps[step], &place)
+    };
+    assert_eq!((replay(8), replay(2)), (Ok(()), Err("its actions do not reach the goal".to_owned())));
+}
+
+#[test]
+fn a_step_opens_the_same_run_from_a_link_as_from_the_step_before_whatever_was_done_there() {
+    let lesson = Arc::new(bottleneck().to_lesson());
+    let reach = |step| Walk::jump_to(&lesson, step).and_then(Walk::finish).expect("it can be played");
+    for step in 1..lesson.steps.len() {
+        let solved = Walk::solve(&lesson, reach(step - 1)).and_then(Walk::finish).expect("it can be played");
+        let mut changed = reach(step - 1).trunk;
+        changed.apply(Action::Burst(50)).expect("it is valid");
+        for before in [solved, LessonCursor::at_start(changed)] {
+            let entered = Walk::enter(&lesson, step, before).and_then(Walk::finish).expect("it can be played").trunk;
+            let linked = reach(step).trunk;
+            assert_eq!((entered.now(), entered.trace_hash()), (linked.now(), linked.trace_hash()), "step {step}");
+        }
+    }
+}
+
+#[test]
+fn changes_in_any_order_give_the_run_of_the_scenario_that_a_link_would_hold() {
+    let settings = Settings { shards: 3, ..Settings::default() };
+    let scenario = netsplit_load::LoadScenario::new(Default::default(), settings, SimTime::from_secs(20));
+    let mut run = LoadRun::new(scenario, Topic::Shards).expect("it can run");
+    let check = |run: &mut LoadRun| {
+        while run.step_towards(run.end()) {}
+        let shown = run.moment(run.end()).expect("it has run");
+        assert!(shown.samples == Simulation::run((*shown.scenario).clone()).samples(), "{:?}", shown.scenario.schedule);
+    };
+    let changes = [
+        (15, Action::Crash(Target { shard: 2, node: None })),
+        (70, Action::Set(Setting::Rate, 20)),
+        (125, Action::Burst(9)),
+        (3, Action::Set(Setting::Rate, 90)),
+        (40, Action::Set(Setting::Shards, 2)),
+        (40, Action::AddShard),
+    ];
+    for (time, action) in changes {
+        check(&mut run);
+        run.act(SimTime::from_secs(time), action).expect("it is valid");
+        let kept = if action.setting() == Some(Setting::Shards) { 0 } else { time };
+        assert_eq!(run.reached(), SimTime::from_secs(kept), "the past stays on the screen");
+    }
+    assert_eq!(run.scenario().schedule.len(), 4, "later faults stay, but not a later change of the same setting");
+    run.apply_from_the_start(SimTime::from_secs(10)).expect("it is valid");
+    assert_eq!(run.scenario().settings.rate, 90);
+    while run.can_undo() {
+        check(&mut run);
+        run.undo();
+    }
+    assert_eq!((run.scenario().settings, run.end()), (settings, SimTime::from_secs(20)));
 }

@@ -1,5 +1,6 @@
 //! Claims: bounds on what is measured in a scenario's run, or in the same run with other settings.
 
+use netsplit_session::lesson::Comparison;
 use netsplit_sim::base::SimTime;
 use serde::{Deserialize, Serialize};
 
@@ -41,13 +42,14 @@ impl Claim {
             measure if measure.needs_audit() => run.audit().and_then(|audit| audit.measure(measure)),
             measure => run.window(self.from, self.until).measure(measure),
         };
-        Verdict { holds: value.is_some_and(|value| is_within(value, self.at_least, self.at_most)), value }
+        Verdict {
+            holds: value.is_some_and(|value| bounds(self.at_least, self.at_most).holds_in_thousandths(value)),
+            value,
+        }
     }
 }
 
-/// Whether a value is within inclusive bounds that are given in thousandths. A missing lower bound is zero, and a
-/// missing upper bound is infinite.
-pub(crate) fn is_within(value: f64, at_least: Option<u32>, at_most: Option<u32>) -> bool {
-    let bound = |milli: Option<u32>, or: f64| milli.map_or(or, |milli| f64::from(milli) / 1e3);
-    (bound(at_least, 0.0)..=bound(at_most, f64::INFINITY)).contains(&value)
+/// Inclusive bounds in thousandths.
+pub(crate) fn bounds(at_least: Option<u32>, at_most: Option<u32>) -> Comparison {
+    Comparison { at_least: at_least.map(u64::from), at_most: at_most.map(u64::from) }
 }

@@ -1,17 +1,16 @@
 //! Lessons whose runs are under load: format 2 of compiled lessons. They are stored by position, so new fields and
 //! variants go at the end.
 
-mod text;
-
-use std::sync::Arc;
+mod convert;
 
 use netsplit_session::lesson::text::{Block, TextSpan};
 use netsplit_session::lesson::{Citation, GlossaryEntry, Level, Section, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
 
-use crate::claim::is_within;
-use crate::{Claim, LoadScenario, Measure, SAMPLE_INTERVAL, Sample, Setting, Window};
+use crate::{Claim, LoadScenario, Measure, Setting};
+
+pub use convert::solution_of;
 
 /// The format number that marks a compiled lesson as a lesson under load.
 pub const LOAD_LESSON_FORMAT: u32 = 2;
@@ -150,21 +149,6 @@ pub struct Condition {
     pub over: SimDuration,
 }
 
-impl Condition {
-    /// The metric over the last `over` of a run's samples. `None` if there is nothing to measure.
-    #[must_use]
-    pub fn value(self, samples: &[Arc<Sample>]) -> Option<f64> {
-        let count = (self.over.0 / SAMPLE_INTERVAL.0).min(samples.len() as u64) as usize;
-        Window(&samples[samples.len() - count..]).measure(self.measure)
-    }
-
-    /// Whether the metric is within the bounds at the end of these samples. False if there is nothing to measure.
-    #[must_use]
-    pub fn holds(self, samples: &[Arc<Sample>]) -> bool {
-        self.value(samples).is_some_and(|value| is_within(value, self.at_least, self.at_most))
-    }
-}
-
 impl LoadLesson {
     /// Whether a fetched lesson has the right format and at least one step, and whether each step names an existing
     /// scenario and overrides its settings only with valid values.
@@ -176,15 +160,6 @@ impl LoadLesson {
             step.scene.scenario < self.scenarios.len() && is_valid(&step.scene.with) && has_valid_options
         };
         self.format == LOAD_LESSON_FORMAT && !self.steps.is_empty() && self.steps.iter().all(is_good)
-    }
-
-    /// The scenario that a step runs, with the step's settings applied. If the step compares several runs, `option`
-    /// adds the settings of one of them.
-    #[must_use]
-    pub fn scenario(&self, step: usize, option: Option<usize>) -> LoadScenario {
-        let step = &self.steps[step];
-        let own = option.and_then(|at| step.variants().get(at)).map_or(&[][..], |variant| &variant.with);
-        self.scenarios[step.scene.scenario].with(&[&step.scene.with[..], own].concat())
     }
 }
 

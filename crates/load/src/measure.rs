@@ -2,7 +2,8 @@
 
 use std::sync::Arc;
 
-use netsplit_sim::base::SimTime;
+use netsplit_session::lesson::Metrics;
+use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::words;
 
 use crate::{Counts, SAMPLE_INTERVAL, Sample};
@@ -54,6 +55,14 @@ impl Measure {
 /// A run's consecutive samples over some period, from which metrics are computed.
 #[derive(Clone, Copy, Debug)]
 pub struct Window<'a>(pub &'a [Arc<Sample>]);
+
+impl Metrics for Window<'_> {
+    fn metric(&self, name: &str, over: SimDuration) -> Option<f64> {
+        let (_, measure, _) = Measure::ALL.into_iter().find(|(word, ..)| *word == name && !self.0.is_empty())?;
+        let count = (over.0 / SAMPLE_INTERVAL.0).min(self.0.len() as u64) as usize;
+        Window(&self.0[self.0.len() - count..]).measure(measure)
+    }
+}
 
 impl<'a> Window<'a> {
     /// The part of a run's samples that lies between two times.

@@ -2,9 +2,10 @@
 //! new fields and variants go at the end.
 
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_session::lesson::System;
+use netsplit_session::lesson::{System, packed};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
+use netsplit_sim::sim::{self, Extra};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
@@ -100,7 +101,34 @@ pub enum Action {
     RestartCoordinator,
 }
 
+impl From<Action> for sim::Action {
+    fn from(action: Action) -> Self {
+        Extra::UnderLoad(packed::pack(&action)).into()
+    }
+}
+
 impl Action {
+    /// The one inside a session's action, if there is a valid one.
+    #[must_use]
+    pub fn unpack(action: &sim::Action) -> Option<Self> {
+        let sim::Action::Extra(Extra::UnderLoad(bytes)) = action else { return None };
+        packed::unpack(bytes).ok()
+    }
+
+    /// The setting that it changes.
+    #[must_use]
+    pub fn setting(self) -> Option<Setting> {
+        if let Self::Set(setting, _) = self { Some(setting) } else { None }
+    }
+
+    /// Whether a user who gives it at `time` changes a setting for the whole run. Some settings can't change during one, and
+    /// a fault has usually happened by the time that the user changes its settings.
+    #[must_use]
+    pub fn holds_from_the_start(self, time: SimTime) -> bool {
+        let is_fixed = |it: Setting| it.is_fixed() || matches!(it, Setting::CrashPoint | Setting::FlushShare);
+        self.setting().is_some_and(|setting| time == SimTime::ZERO || is_fixed(setting))
+    }
+
     /// The shard that the action applies to, and the node if it names one. `None` if it isn't aimed at a shard.
     #[must_use]
     pub fn target(self) -> Option<Target> {

@@ -193,7 +193,12 @@ impl Simulation {
 
     /// Simulates the next 100 ms and takes a sample. Returns false, and does nothing, once the run is over.
     pub fn tick(&mut self) -> bool {
-        if self.now >= self.scenario.until || self.halted.is_some() {
+        self.now < self.scenario.until && self.tick_past_the_end()
+    }
+
+    /// The same without regard to the scenario's end, which a later action may still postpone.
+    pub(crate) fn tick_past_the_end(&mut self) -> bool {
+        if self.halted.is_some() {
             return false;
         }
         let end = self.now + SAMPLE_INTERVAL;

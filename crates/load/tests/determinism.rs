@@ -2,24 +2,34 @@
 
 use netsplit_load::link::{LinkError, decode, encode};
 use netsplit_load::random::Subject;
-use netsplit_load::{Action, LoadScenario, Replay, Setting, Settings, Simulation, Target};
+use netsplit_load::{Action, LoadScenario, SceneSetup, Setting, Settings, Simulation, SteeredRun, Target, Topic};
+use netsplit_sim::sim::Command;
 
 use crate::{ms, scenario, second};
 
 #[test]
-fn a_change_in_the_past_gives_the_same_run_as_scheduling_it() {
-    let mut changed = scenario(Settings { shards: 2, ..Settings::default() }, 60, &[]);
-    let mut replay = Replay::new(changed.clone()).expect("it is valid");
+fn a_session_gives_the_same_run_as_scheduling_its_actions_also_after_seeking_and_undo() {
+    let mut scheduled = scenario(Settings { shards: 2, ..Settings::default() }, 60, &[]);
+    let mut session = SceneSetup::whole(scheduled.clone(), Topic::Shards).into_session().expect("it is valid");
     let stall = Action::Stall(Target::default(), ms(500));
-    for (time, action) in
-        [(0, stall), (47, Action::AddShard), (3, Action::Set(Setting::Rate, 90)), (55, stall), (55, Action::Burst(9))]
-    {
-        changed.add(second(time), action);
-        replay.change(changed.clone()).expect("it is valid");
-        assert_eq!(replay.samples().len() as u64, time * 10, "the past stays on the screen");
-        while replay.tick() {}
-        assert!(replay.samples() == Simulation::run(changed.clone()).samples(), "{action:?}");
+    for (time, action) in [(0, stall), (3, Action::Set(Setting::Rate, 90)), (47, Action::AddShard), (55, stall)] {
+        session.seek(second(60));
+        session.seek(second(time));
+        session.apply(Action::Burst(9)).expect("it is valid");
+        session.undo().expect("there is an action");
+        session.apply(action).expect("it is valid");
+        session.advance(second(60));
+        scheduled.add(second(time), action);
+        let samples = SteeredRun::simulation(session.run()).samples();
+        assert!(samples == Simulation::run(scheduled.clone()).samples(), "{action:?}");
     }
+    assert!(session.checkpoints() <= 8);
+    let hash = session.trace_hash();
+    assert!(session.apply(Action::Set(Setting::Shards, 0)).is_err() && session.apply(Command::HealAll).is_err());
+    assert_eq!(session.trace_hash(), hash);
+    session.apply(Action::Set(Setting::Shards, 3)).expect("it is valid");
+    let from_the_start = Simulation::run(scheduled.with(&[(Setting::Shards, 3)]));
+    assert!(SteeredRun::simulation(session.run()).samples() == from_the_start.samples());
 }
 
 #[test]

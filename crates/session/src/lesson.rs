@@ -23,6 +23,7 @@ mod story;
 mod system;
 pub mod text;
 mod topic;
+mod under_load;
 mod watcher;
 
 pub use catalogue::{CommonQuestion, GalleryCard, GalleryGroup, INDEX_FORMAT, ScenarioEntry, ScenarioIndex};
@@ -49,4 +50,5 @@ pub use stores::{ExtraStore, Stores};
 pub use story::{FollowUpLink, LinkTarget, PredictionChoice, Story, StoryPrediction};
 pub use system::{BackupSettings, Capabilities, Configures, RaftSettings, System};
 pub use topic::{COURSES, Topic};
+pub use under_load::{LoadScene, Metrics, UnderLoad};
 pub use watcher::{ClaimMonitor, ClaimVerdict};

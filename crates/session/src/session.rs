@@ -22,7 +22,7 @@ pub use any_world::JsonRecord;
 pub(crate) use any_world::start_as;
 pub use any_world::{AnyFlight, AnyRecord, AnyWorld, Simulated, link_deferred, start_world};
 pub use branch::{Branch, BranchId};
-pub use checkpoints::CheckpointSpacing;
+pub use checkpoints::{CheckpointLimit, CheckpointSpacing};
 pub use ensemble::{Difference, Ensemble};
 pub use record::{RECORD_FORMAT, RecordError, RunRecord, ScenarioRef, StoreRun};
 pub use replay::Replay;

@@ -31,6 +31,7 @@ fn scenario(nodes: u8, system: System) -> Scenario {
         counter: None,
         story: Default::default(),
         extras: Vec::new(),
+        load: None,
     }
 }
 

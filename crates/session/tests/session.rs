@@ -38,6 +38,7 @@ fn scenario() -> Scenario {
         counter: None,
         story: Default::default(),
         extras: Vec::new(),
+        load: None,
     }
 }
 

@@ -79,6 +79,7 @@ pub(crate) fn draw(class: FaultClass, seed: u32, system: System, nodes: u8, draw
         stores: None,
         counter: None,
         extras: Vec::new(),
+        load: None,
         story: Default::default(),
     }
 }

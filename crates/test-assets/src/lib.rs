@@ -98,7 +98,7 @@ pub fn load_lessons() -> Vec<LoadLesson> {
 
 /// The texts of the bundled lessons of both kinds.
 pub fn lesson_texts() -> Vec<Arc<Lesson>> {
-    lessons().into_iter().chain(load_lessons().iter().map(|lesson| Arc::new(lesson.text()))).collect()
+    lessons().into_iter().chain(load_lessons().iter().map(|lesson| Arc::new(lesson.to_lesson()))).collect()
 }
 
 /// Every bundled database, sorted by file name.

@@ -165,7 +165,7 @@ impl Playback {
     /// The number of records that may be shown: those up to the furthest point that this branch has reached.
     #[must_use]
     pub fn known_records(&self) -> u64 {
-        self.session.furthest().world().record_count()
+        self.session.furthest().world().map_or(0, |cluster| cluster.record_count())
     }
 
     /// The invariant violations up to the playback position.

@@ -68,7 +68,7 @@ impl Marker {
             row.flags.push(format!("not graded: this version of the lesson doesn't hold with seed {seed}; pass the earlier one with --lesson"));
             return Ok(());
         }
-        let grades = own.grade(homework);
+        let grades = HomeworkGrades::of(homework, &own.lesson);
         let mut tasks: Vec<_> =
             work.tasks(&lesson).into_iter().map(|(at, it)| (lesson.steps[at].id.clone(), it)).collect();
         for (step, outcome) in &tasks {
@@ -93,8 +93,8 @@ impl Marker {
     }
 
     /// Whether the lesson's right answers are right with this seed.
-    fn holds_with(&mut self, OwnLesson { lesson, under_load, .. }: &OwnLesson, seed: u32) -> bool {
-        let prove = || under_load.is_none() && SeedProver::of(lesson).prove(seed).is_ok();
+    fn holds_with(&mut self, OwnLesson { lesson, .. }: &OwnLesson, seed: u32) -> bool {
+        let prove = || lesson.scenario.load.is_none() && SeedProver::of(lesson).prove(seed).is_ok();
         seed == lesson.scenario.seed
             || lesson.seeds.contains(&seed)
             || *self.unlisted_seeds.entry((lesson.id.clone(), seed)).or_insert_with(prove)

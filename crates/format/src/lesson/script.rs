@@ -170,7 +170,7 @@ pub(super) const CHANGE: TableDef<ScenarioChange> = TableDef {
         let doc = "Initial data to use instead of the scenario's. The run starts over, without commands.";
         let data = form.optional("data", InitialData, doc);
         let workload = form.optional("workload", CLIENT_WORKLOAD, "The operations that a client issues on its own.");
-        let change = ScenarioChange { nodes, system, network, data, workload };
+        let change = ScenarioChange { nodes, system, network, data, workload, load: None };
         if change.is_nothing() {
             form.report_missing("nothing changes: set `nodes`, `system`, `network`, `data` or `workload`");
         }

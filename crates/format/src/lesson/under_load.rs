@@ -73,7 +73,8 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>, lessons: &[String]) 
     reader.names.load_scenarios = scenarios.iter().map(|(name, it)| (name.clone(), it.until)).collect();
     let named = |step, id, say| Step { id, say, ..step };
     let steps = read_steps(source, outline.steps, front_at, &mut reader, step::table, named).map_err(alone)?;
-    let texts: Vec<_> = steps.iter().flatten().map(|(heading, step)| (heading.clone(), step.text())).collect();
+    let texts: Vec<_> =
+        steps.iter().flatten().map(|(heading, step)| (heading.clone(), step.without_scenes())).collect();
     let warnings = check_steps(&texts, minutes_at.map(|at| (front.minutes, at)), &mut reader);
     let Some(steps) = steps.filter(|_| reader.problems.is_empty()) else {
         return Err(Problems::new(file, source, reader.problems));

@@ -278,7 +278,7 @@ impl Seen {
             Fact::LastTook { .. } => "last took",
             Fact::Believes(_) => "believes",
             Fact::Believers(_) => "believers",
-            Fact::Violated(_) | Fact::Measure { .. } => {
+            Fact::Violated(_) | Fact::Measure { .. } | Fact::Metric { .. } => {
                 panic!("no family is installed, so `netsplit-families` tests these")
             }
         });

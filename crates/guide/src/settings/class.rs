@@ -254,6 +254,7 @@ mod tests {
             counter: None,
             story: Default::default(),
             extras: Vec::new(),
+            load: None,
         }
     }
 

@@ -26,6 +26,7 @@ fn scenario() -> Scenario {
         counter: None,
         story: Default::default(),
         extras: Vec::new(),
+        load: None,
     }
 }
 

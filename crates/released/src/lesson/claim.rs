@@ -299,6 +299,7 @@ impl<'a> FactContext<'a> {
             invariants: self.invariants,
             epoch: self.epoch,
             measured: None,
+            metrics: None,
         }
     }
 }

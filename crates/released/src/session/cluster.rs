@@ -10,7 +10,7 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_protocols::raft::node::Raft;
 use netsplit_protocols::redlock::node::Redlock;
 use netsplit_session as engine;
-use netsplit_session::session::{AnyWorld, Run, SessionOptions};
+use netsplit_session::session::{AnyWorld, CheckpointLimit, Run, SessionOptions};
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Observation, Protocol, Value};
 use netsplit_sim::sim::{
@@ -332,7 +332,15 @@ impl Run for ClusterRun {
         with_world!(&mut self.0, world => world.limit_memory(limit));
     }
 
-    fn world(&self) -> &dyn AnyWorld {
-        self.0.any_world()
+    fn halt_reason(&self) -> Option<String> {
+        self.0.any_world().halt_reason()
+    }
+
+    fn checkpoint_limit(&self) -> CheckpointLimit {
+        self.0.any_world().checkpoint_limit()
+    }
+
+    fn world(&self) -> Option<&dyn AnyWorld> {
+        Some(self.0.any_world())
     }
 }

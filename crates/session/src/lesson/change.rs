@@ -8,6 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::claim::Predicate;
 use super::scenario::Scenario;
 use super::system::System;
+use super::under_load::UnderLoad;
 
 /// Changes to a scenario's settings. They make a new run with the same workload, seed and commands, replayed to the same time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -23,6 +24,9 @@ pub struct ScenarioChange {
     pub data: Option<Vec<(Key, Value)>>,
     /// The automatic workload of one client.
     pub workload: Option<(ClientId, Workload)>,
+    /// Another scene of a lesson under load. It opens without the commands so far.
+    #[serde(skip_deserializing, skip_serializing_if = "Option::is_none")]
+    pub load: Option<UnderLoad>,
 }
 
 impl ScenarioChange {
@@ -43,6 +47,7 @@ impl ScenarioChange {
     pub fn apply(&self, scenario: &Scenario) -> Scenario {
         let mut changed = scenario.clone();
         changed.world.nodes = self.nodes.unwrap_or(changed.world.nodes);
+        changed.load = self.load.clone().or(changed.load);
         if let Some(system) = &self.system {
             changed.system = system.clone();
         }

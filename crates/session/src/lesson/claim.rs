@@ -4,6 +4,7 @@
 mod describe;
 mod fact;
 mod names;
+mod no_cluster;
 
 use netsplit_check::Undecided;
 use netsplit_sim::base::SimTime;

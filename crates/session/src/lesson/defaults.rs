@@ -27,6 +27,7 @@ impl Default for Scenario {
             story: Story::default(),
             counter: None,
             extras: Vec::new(),
+            load: None,
         }
     }
 }

@@ -74,7 +74,7 @@ pub fn action_keyword(action: &Action) -> &'static str {
         Action::Extra(Extra::Deliver(_)) => "deliver",
         Action::Extra(Extra::Drop(_)) => "drop",
         Action::Extra(Extra::DeliverAll) => "deliver_all",
-        Action::Extra(Extra::Set { .. }) => "set",
+        Action::Extra(Extra::UnderLoad(_)) => "set",
     }
 }
 
@@ -122,7 +122,11 @@ fn command_keyword(command: &Command) -> &'static str {
 /// The page's tools, such as the one that cuts links, with which a user can send this command directly.
 #[must_use]
 pub fn tools_for(action: &Action) -> &'static [Tool] {
-    let Action::Command(command) = action else { return &[Tool::Messages] };
+    let command = match action {
+        Action::Command(command) => command,
+        Action::Extra(Extra::UnderLoad(_)) => return &[Tool::Settings],
+        Action::Extra(_) => return &[Tool::Messages],
+    };
     match command {
         Command::Cut(_) => &[Tool::Links, Tool::Knife],
         Command::CutMany(_) => &[Tool::Knife],

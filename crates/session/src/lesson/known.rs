@@ -100,6 +100,7 @@ impl KnownSystem {
             stores: None,
             counter: None,
             extras: Vec::new(),
+            load: None,
             story: Story::default(),
         }
     }

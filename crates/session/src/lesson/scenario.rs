@@ -10,6 +10,7 @@ use super::claim::Claim;
 use super::stores::Stores;
 use super::story::Story;
 use super::system::System;
+use super::under_load::UnderLoad;
 
 /// The version of the format of compiled scenarios. Older versions must stay readable forever.
 pub const SCENARIO_FORMAT: u32 = 1;
@@ -51,6 +52,9 @@ pub struct Scenario {
     /// The timed actions that aren't commands, such as holding a link. They apply to every store.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub extras: Vec<(SimTime, Extra)>,
+    /// A run under load, which a session starts in place of the cluster that the other fields describe.
+    #[serde(skip)]
+    pub load: Option<UnderLoad>,
 }
 
 /// Why a compiled scenario cannot run.
@@ -105,6 +109,9 @@ pub enum ScenarioError {
     /// A setting that the family doesn't have, or a value that it doesn't allow.
     #[error("system.{system}.{key}: this version of Netsplit has no such setting, or doesn't allow its value")]
     FamilySetting { system: &'static str, key: String },
+    /// Its run under load is invalid, for this reason.
+    #[error("{0}")]
+    UnderLoad(String),
 }
 
 impl Scenario {

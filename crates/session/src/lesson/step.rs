@@ -55,6 +55,14 @@ pub struct StepSetup {
     pub acts: Vec<ScriptAction>,
 }
 
+impl StepSetup {
+    /// Whether nothing that happened in earlier steps carries over.
+    #[must_use]
+    pub fn leaves_the_run(&self) -> bool {
+        self.start_over || self.change.load.is_some()
+    }
+}
+
 /// What a lesson step shows besides the cluster diagram (panels and metrics), and its viewpoint, highlights and speed.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]

@@ -82,9 +82,6 @@ pub trait AnyWorld: Run + Facts {
 
     /// An estimate of the memory that one checkpoint takes.
     fn checkpoint_bytes(&self) -> u64;
-
-    /// Why the run has halted, in words for the user.
-    fn halt_reason(&self) -> Option<String>;
 }
 
 /// A trace record without what only its protocol understands: the contents of messages, and the nodes' notes.

@@ -58,9 +58,11 @@ impl Branch {
         self.furthest.moment
     }
 
-    /// An upper estimate of the memory that its worlds take, as if it shared nothing with other branches.
+    /// An upper estimate of the memory that its worlds take, as if it shared nothing with other branches. A run under load
+    /// has none, and counts as too large to keep.
     pub(super) fn bytes(&self) -> u64 {
-        let latest = self.head.as_deref().unwrap_or_else(|| self.checkpoints.latest()).world();
+        let latest = self.head.as_deref().unwrap_or_else(|| self.checkpoints.latest());
+        let Some(latest) = latest.world() else { return u64::MAX };
         latest.footprint().bytes(MemoryUsage::Checked) + latest.checkpoint_bytes() * self.checkpoints.len() as u64
     }
 

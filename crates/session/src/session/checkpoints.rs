@@ -30,6 +30,15 @@ impl Default for CheckpointSpacing {
     }
 }
 
+/// Which checkpoints a run has room for, besides that of its start.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CheckpointLimit {
+    /// This many, spread over the whole run.
+    Spread(usize),
+    /// Only the latest ones, at a distance of their own. This suits a run whose past can be shown without seeking.
+    Latest { count: usize, events: u64 },
+}
+
 /// The checkpoints of one branch, oldest first. The first is the start of the run.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoints {
@@ -39,7 +48,11 @@ pub(super) struct Checkpoints {
 
 impl Checkpoints {
     pub(super) fn new(spacing: CheckpointSpacing, start: &dyn Run) -> Self {
-        let spacing = CheckpointSpacing { events: spacing.events.max(1), most: spacing.most.max(2) };
+        let events = match start.checkpoint_limit() {
+            CheckpointLimit::Spread(_) => spacing.events,
+            CheckpointLimit::Latest { events, .. } => events,
+        };
+        let spacing = CheckpointSpacing { events: events.max(1), most: spacing.most.max(2) };
         Self { spacing, list: vec![(BranchPosition::default(), start.boxed_clone().into())] }
     }
 
@@ -54,8 +67,13 @@ impl Checkpoints {
         if position.moment.events < self.due_at() {
             return;
         }
+        let limit = run.checkpoint_limit();
+        if let CheckpointLimit::Latest { count, .. } = limit {
+            // Make room first, so that the memory can be reused.
+            self.list.drain(1..(self.list.len() + 1).saturating_sub(count.max(1)).max(1));
+        }
         self.list.push((position, run.boxed_clone().into()));
-        if self.list.len() > self.spacing.most.min(run.world().checkpoints_max(0)) {
+        if matches!(limit, CheckpointLimit::Spread(most) if self.list.len() > self.spacing.most.min(most)) {
             self.thin_out();
         }
     }

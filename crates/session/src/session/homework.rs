@@ -20,7 +20,7 @@ use crate::lesson::{Lesson, LessonStep, packed};
 
 pub use edition::{asks_the_same, before_added_steps, task_hash};
 pub use file::{HomeworkFile, HomeworkFileError, WRITTEN_MAX};
-pub use marks::{GoalGrade, GoalReplay, HomeworkGrades};
+pub use marks::{GoalGrade, HomeworkGrades};
 pub use outcomes::TaskOutcome;
 pub use submission::{FoundHomework, Submission, SummaryCheck};
 
@@ -126,8 +126,13 @@ impl GoalActions {
     /// The reason why they don't reach the step's goal.
     pub fn replay(&self, step: &LessonStep, state: &LessonCursor) -> Result<(), String> {
         let (mut run, since) = (state.trunk.clone(), state.since());
+        let scene = run.scenario().load.clone();
+        // Under load, a learner can change the run before the step's opening too, and some settings hold from its start.
+        if scene.is_some() {
+            run = run.start_another(run.scenario(), run.seed()).map_err(|error| error.to_string())?;
+        }
         let go_to = |run: &mut Session, moment: Moment| {
-            if run.now() <= moment && moment.time <= crate::lesson::Scenario::UNTIL_MAX {
+            if run.now() <= moment && moment.time <= run.deadline() {
                 run.advance_towards(moment, u64::MAX);
             }
             if run.now() == moment { Ok(()) } else { Err("its actions were recorded in a different run".to_owned()) }
@@ -136,10 +141,12 @@ impl GoalActions {
             if !permits(&step.allow, command) {
                 return Err(format!("the step has no tool for `{}`", action_keyword(command)));
             }
+            scene.iter().try_for_each(|scene| scene.check_by_hand(command))?;
             go_to(&mut run, *moment)?;
             run.apply(command).map_err(|error| error.to_string())?;
         }
         go_to(&mut run, self.until)?;
-        if is_reached(step, 0, &run, &since) { Ok(()) } else { Err("its actions do not reach the goal".to_owned()) }
+        let is_reached = self.until >= since.moment && is_reached(step, 0, &run, &since);
+        if is_reached { Ok(()) } else { Err("its actions do not reach the goal".to_owned()) }
     }
 }

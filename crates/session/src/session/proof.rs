@@ -87,7 +87,7 @@ impl Prover {
                 return;
             }
             self.step = Some(step.id.clone());
-            if let Some(before) = state.as_ref().filter(|_| step.setup.start_over) {
+            if let Some(before) = state.as_ref().filter(|_| step.setup.leaves_the_run()) {
                 self.check_main_run(before);
             }
             match self.walk_step(at, state) {
@@ -131,6 +131,14 @@ impl Prover {
         self.record(report.is_safe(), "the scenario is safe", "the scenario violates an invariant or hits a limit");
     }
 
+    /// Checks what a scene under load says about its run. Its claims have periods and settings of their own.
+    fn check_scene(&mut self, session: &Session, name: &str) {
+        for result in session.scenario().load.iter().flat_map(|scene| scene.judge(session.run())) {
+            let (Ok(what) | Err(what)) = &result;
+            self.record(result.is_ok(), format!("{name}{what}"), format!("{name}{what}"));
+        }
+    }
+
     /// Enters a step, checks it, and completes it as the author would.
     fn walk_step(&mut self, step: usize, state: Option<LessonCursor>) -> Result<LessonCursor, WalkError> {
         let lesson = self.lesson.clone();
@@ -143,6 +151,7 @@ impl Prover {
             self.refute(describe_miss("", &state, state.shown()));
         }
         self.milestones.push(Milestone::of(&state.trunk));
+        self.check_scene(&state.trunk, "");
         let this = &lesson.steps[step];
         match &this.kind {
             StepKind::Predict(question) => self.pending_prediction = Some(question.clone()),
@@ -264,6 +273,7 @@ impl Prover {
     /// Plays one of a step's comparison runs to its end, and checks its assertions and the protocol's invariants.
     fn check_variant(&mut self, variant: &Variant, session: &mut Session, since: &EntryPoint) {
         let name = format!("{}: ", variant.label);
+        self.check_scene(session, &name);
         self.play_and_check(session, since, &variant.until, &variant.claims, &name);
         self.check_invariants(session, &name);
     }
@@ -275,12 +285,13 @@ impl Prover {
 
     /// Checks that the run has not halted, fits into the page and, if none of its rules is switched off, violates no invariant.
     fn check_invariants(&mut self, session: &Session, name: &str) {
-        if let Some(reason) = session.cluster().halt_reason() {
+        let (limit, cluster) = (MemoryLimit::PAGE, session.run().world());
+        if let Some(reason) = session.run().halt_reason() {
             self.refute(format!("{name}the run halted: {reason}"));
-        } else if session.cluster().footprint().bytes(MemoryLimit::PAGE.usage) > MemoryLimit::PAGE.bytes {
+        } else if cluster.is_some_and(|cluster| cluster.footprint().bytes(limit.usage) > limit.bytes) {
             self.refute(format!("{name}the run is too large for the page's memory limit"));
         }
-        if !session.scenario().system.switched_off().is_empty() {
+        if cluster.is_none() || !session.scenario().system.switched_off().is_empty() {
             return;
         }
         match first_violation(session) {

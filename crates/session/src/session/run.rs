@@ -7,8 +7,8 @@ use std::panic::{RefUnwindSafe, UnwindSafe};
 use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::sim::{Action, ActionError, Halt, MemoryLimit};
 
-use super::AnyWorld;
-use crate::lesson::Scenario;
+use super::{AnyWorld, CheckpointLimit};
+use crate::lesson::{Metrics, Scenario};
 
 /// A deterministic simulation at one moment. A clone is a checkpoint: it continues exactly as the original does.
 pub trait Run: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
@@ -42,11 +42,22 @@ pub trait Run: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Why the run has halted, if it has.
     fn halted(&self) -> Option<Halt>;
 
+    /// The same in words for the user.
+    fn halt_reason(&self) -> Option<String>;
+
     /// Sets the estimated memory at which the run halts.
     fn limit_memory(&mut self, limit: MemoryLimit);
 
-    /// The simulated cluster: its nodes, clients, network and trace.
-    fn world(&self) -> &dyn AnyWorld;
+    /// Which checkpoints of it fit into memory.
+    fn checkpoint_limit(&self) -> CheckpointLimit;
+
+    /// The simulated cluster: its nodes, clients, network and trace. `None` under load, where there are many, and no trace.
+    fn world(&self) -> Option<&dyn AnyWorld>;
+
+    /// What can be measured, if it is under load.
+    fn metrics(&self) -> Option<&dyn Metrics> {
+        None
+    }
 }
 
 /// Only the position. With `Debug` as a supertrait, the page would carry the code that prints every node and message.

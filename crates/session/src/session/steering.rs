@@ -119,11 +119,12 @@ impl Session {
     /// # Errors
     /// When the scenario cannot run.
     pub fn with_options(scenario: &Scenario, seed: u32, options: SessionOptions) -> Result<Self, SessionError> {
-        let problems = scenario.problems();
-        if !problems.is_empty() {
-            return Err(SessionError::Scenario(problems));
+        let mut run = match (&scenario.load, scenario.problems()) {
+            (Some(scene), _) => scene.start().map_err(|why| vec![ScenarioError::UnderLoad(why)]),
+            (None, problems) if problems.is_empty() => Ok((options.start)(scenario, seed)),
+            (None, problems) => Err(problems),
         }
-        let mut run = (options.start)(scenario, seed);
+        .map_err(SessionError::Scenario)?;
         run.limit_memory(options.memory_limit);
         let first = Branch {
             id: BranchId(0),
@@ -180,9 +181,17 @@ impl Session {
     }
 
     /// The simulated cluster at the current playback position.
+    ///
+    /// # Panics
+    /// When the run is under load.
     #[must_use]
     pub fn cluster(&self) -> &dyn AnyWorld {
-        self.run.world()
+        self.run.world().expect("only a run under load has no cluster")
+    }
+
+    /// The latest time that counts in a lesson's step.
+    pub(super) fn deadline(&self) -> SimTime {
+        self.scenario.load.as_ref().map_or(Scenario::UNTIL_MAX, |scene| scene.stops_at())
     }
 
     /// The simulation at the furthest position to which the active branch was ever run. The timeline shows its trace.

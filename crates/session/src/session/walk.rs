@@ -32,12 +32,12 @@ impl EntryPoint {
     /// The current position of a run.
     #[must_use]
     pub fn of(session: &Session) -> Self {
-        let cluster = session.cluster();
+        let cluster = session.run().world();
         Self {
             moment: session.now(),
             applied: session.applied(),
-            epoch: highest_term(cluster),
-            records: cluster.record_count(),
+            epoch: cluster.map_or(0, |cluster| highest_term(cluster)),
+            records: cluster.map_or(0, |cluster| cluster.record_count()),
         }
     }
 }
@@ -183,7 +183,7 @@ impl Walk {
         let trunk = Session::with_options(&lesson.scenario, lesson.scenario.seed, options)?;
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place: LessonCursor::at_start(trunk) };
         // Begin with the last step that starts the run over: earlier steps have no effect.
-        let first = (0..=step).rev().find(|&at| lesson.steps[at].setup.start_over).unwrap_or(0);
+        let first = (0..=step).rev().find(|&at| lesson.steps[at].setup.leaves_the_run()).unwrap_or(0);
         for before in first..step {
             walk.plan_entry(before, false);
             walk.plan_solution(before);
@@ -366,7 +366,7 @@ pub fn is_reached(step: &LessonStep, option: usize, session: &Session, since: &E
 /// Whether a predicate holds in the current state of a run.
 #[must_use]
 pub fn predicate_holds(predicate: &Predicate, session: &Session, since: &EntryPoint) -> bool {
-    predicate.holds(&FactContext::without_invariants(session.cluster(), since.epoch))
+    predicate.holds(&FactContext::of(session.run(), since.epoch))
 }
 
 /// Advances a run to a time by at most `events` events, and stops at the very event that ends it. Returns whether it reached

@@ -30,8 +30,8 @@ pub enum Extra {
     Drop(HeldMessage),
     /// Lets all held messages arrive in the order in which they were sent. The links go on holding new ones.
     DeliverAll,
-    /// Changes a setting of a run under load, by its key in files. The value is in the setting's integer encoding.
-    Set { key: String, value: u64 },
+    /// A fault or a changed setting in a run under load, packed by the crate that defines those.
+    UnderLoad(Vec<u8>),
 }
 
 /// Names a held message by its place on its link. Record ids wouldn't do, because they change when a run is replayed with
@@ -51,8 +51,10 @@ pub enum ActionError {
     Command(#[from] CommandError),
     #[error("the link from {} to {} holds no message number {}", .0.from, .0.to, u64::from(.0.older) + 1)]
     NotHeld(HeldMessage),
-    #[error("only a run under load can change a setting while it runs")]
+    #[error("this action belongs to a run under load")]
     NotUnderLoad,
+    #[error("this run under load has no such action, or would be beyond its limits with it")]
+    InvalidUnderLoad,
 }
 
 impl Action {
@@ -92,7 +94,7 @@ impl Extra {
         let link = match *self {
             Self::Hold { link, .. } => link,
             Self::Deliver(message) | Self::Drop(message) => LinkSpec::one_way(message.from, message.to),
-            Self::HoldAll(_) | Self::DeliverAll | Self::Set { .. } => return Ok(()),
+            Self::HoldAll(_) | Self::DeliverAll | Self::UnderLoad(_) => return Ok(()),
         };
         Command::Cut(link).check(nodes, clients)
     }

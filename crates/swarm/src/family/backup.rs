@@ -105,6 +105,7 @@ impl Fuzzable for BackupConfig {
             stores: None,
             counter: None,
             extras: Vec::new(),
+            load: None,
             story: Default::default(),
         };
         operator::schedule_promotions(&mut scenario);

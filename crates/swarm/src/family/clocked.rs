@@ -102,6 +102,7 @@ impl Fuzzable for ClockedConfig {
             stores: None,
             counter: None,
             extras: Vec::new(),
+            load: None,
             story: Default::default(),
         }
     }

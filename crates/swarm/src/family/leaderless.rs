@@ -127,6 +127,7 @@ fn draw_with(class: FaultClass, seed: u32, template: ConfigTemplate<'_, Leaderle
         stores: None,
         counter: None,
         extras: Vec::new(),
+        load: None,
         story: Default::default(),
     }
 }

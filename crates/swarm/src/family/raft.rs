@@ -245,6 +245,7 @@ fn build_scenario(
         stores: None,
         counter: None,
         extras: Vec::new(),
+        load: None,
         story: Default::default(),
     }
 }

@@ -83,6 +83,7 @@ mod tests {
             counter: None,
             story: Default::default(),
             extras: Vec::new(),
+            load: None,
         }
     }
 

@@ -46,11 +46,14 @@ impl LessonPlayer {
         let (walk, lesson) = (self.generation.get_value(), self.lesson());
         self.phase.set(StepPhase::Computing);
         self.ended_unexpectedly.set(false);
+        let set_opening = move |is_on| self.under_load.into_iter().for_each(|runs| runs.is_opening.set(is_on));
+        set_opening(true);
         spawn_local(async move {
             let computed = compute_step(&lesson, request).await;
             if self.generation.try_get_value() != Some(walk) {
                 return;
             }
+            set_opening(false);
             match computed {
                 Ok(computed) => then(computed),
                 Err(error) => self.phase.set(StepPhase::Failed(error.to_string())),
@@ -83,8 +86,12 @@ async fn compute_step(lesson: &Arc<Lesson>, request: StepRequest) -> Result<Comp
     }
 }
 
-/// Simulates a lesson step from the state `place` to the end of its runs, and returns both states.
+/// Simulates a lesson step from the state `place` to the end of its runs, and returns both states. A run under load
+/// is too slow to be simulated twice, and its end is known.
 async fn with_end_state(lesson: &Arc<Lesson>, place: LessonCursor) -> Result<ComputedStep, WalkError> {
+    if lesson.scenario.load.is_some() {
+        return Ok(ComputedStep { start: place, end: None });
+    }
     let end = run_to_completion(Walk::solve(lesson, place.clone())?).await?;
     Ok(ComputedStep { start: place, end: Some(end) })
 }
@@ -93,7 +100,9 @@ async fn with_end_state(lesson: &Arc<Lesson>, place: LessonCursor) -> Result<Com
 /// Returns the lesson state reached.
 pub(super) async fn run_to_completion(mut walk: Walk) -> Result<LessonCursor, WalkError> {
     let mut slice = TimeSlice::start();
-    while !walk.advance_some(EVENTS_PER_CHECK)? {
+    // Under load, one event is a whole sample.
+    let events = if walk.place().trunk.scenario().load.is_some() { 1 } else { EVENTS_PER_CHECK };
+    while !walk.advance_some(events)? {
         if slice.is_over() {
             slice.yield_now().await;
         }

@@ -43,16 +43,8 @@ pub(super) fn find_next_lesson(own: String, found: RwSignal<Option<LessonEntry>>
     });
 }
 
-/// A lesson of either kind.
-#[derive(Clone)]
-pub(super) struct Fetched {
-    /// Only the texts, if the lesson is under load.
-    pub(super) lesson: Arc<Lesson>,
-    pub(super) under_load: Option<Arc<LoadLesson>>,
-}
-
-/// Fetches and decodes the lesson with this id, which may be an ordinary lesson or one under load.
-pub(super) async fn fetch(id: &str) -> Result<Fetched, String> {
+/// Fetches and decodes the lesson with this id, and converts it if it is under load.
+pub(super) async fn fetch(id: &str) -> Result<Arc<Lesson>, String> {
     if id.is_empty() || !id.bytes().all(|byte| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-') {
         return Err("A lesson's name consists of lower-case letters, digits and hyphens".to_owned());
     }
@@ -63,12 +55,12 @@ pub(super) async fn fetch(id: &str) -> Result<Fetched, String> {
     };
     let bytes = bytes(&file).await.map_err(explain)?;
     if let Some(lesson) = packed::unpack(&bytes).ok().filter(LoadLesson::is_well_formed) {
-        return Ok(Fetched { lesson: Arc::new(lesson.text()), under_load: Some(Arc::new(lesson)) });
+        return Ok(Arc::new(lesson.to_lesson()));
     }
     let lesson: Lesson = packed::unpack(&bytes)
         .map_err(|error| explain(FetchError::Content { file: file.clone(), reason: error.to_string() }))?;
     check_format(&file, lesson.format, LESSON_FORMAT).map_err(|error| error.to_string())?;
-    Ok(Fetched { lesson: Arc::new(lesson), under_load: None })
+    Ok(Arc::new(lesson))
 }
 
 /// The index of the step at which an address opens a lesson.

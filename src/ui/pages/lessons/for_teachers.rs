@@ -3,7 +3,7 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 
-use super::fetching::{Fetched, fetch, first_step};
+use super::fetching::{fetch, first_step};
 use super::teacher::TeacherWindow;
 use super::teacher_pack::TeacherPack;
 use super::unfinished_homework::unless_homework_is_open;
@@ -20,12 +20,12 @@ pub(crate) fn TeachersPage(query: Query, is_pack: bool) -> impl IntoView {
     move || match fetched.get() {
         None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
         Some(Err(reason)) => view! { <main>{problem(&LoadState::NoLesson(reason))}</main> }.into_any(),
-        Some(Ok(Fetched { lesson, under_load })) => {
+        Some(Ok(lesson)) => {
             let step = first_step(&lesson, query.step.as_deref());
             unless_homework_is_open(lesson.clone(), move || {
                 let lesson = lesson.clone();
                 if is_pack {
-                    view! { <TeacherPack lesson under_load=under_load.clone() /> }.into_any()
+                    view! { <TeacherPack lesson /> }.into_any()
                 } else {
                     view! { <TeacherWindow lesson step /> }.into_any()
                 }

@@ -146,11 +146,6 @@ impl LessonPlayer {
     /// Pauses playback, computes the requested lesson step in the background, shows it, and then calls `then`.
     fn navigate_then(self, request: StepRequest, then: impl FnOnce() + 'static) {
         self.run_state.pause();
-        // Such a lesson keeps no states, so a step is always reached from the beginning.
-        if let (Some(runs), StepRequest::Reach(step)) = (self.under_load, &request) {
-            self.enter_step(*step, || runs.show(*step, None));
-            return then();
-        }
         self.compute(request, move |computed| {
             self.show_step(computed);
             then();
@@ -164,6 +159,9 @@ impl LessonPlayer {
 
     /// The lesson state from which the next step starts; `None` if it must be recomputed, as after skipping a goal.
     fn exit_state(self) -> Option<LessonCursor> {
+        if let Some(runs) = self.under_load {
+            return Some(LessonCursor::at_start(runs.session()));
+        }
         let shown = self.run_state.with_playback(|playback| playback.session().clone());
         let step = self.current_step.get_untracked();
         let lesson = self.lesson();
@@ -190,6 +188,10 @@ impl LessonPlayer {
         self.enter_step(place.step, || {
             self.run_state.set_comparison(None);
             self.runs.update_value(|keep| {
+                // A run under load takes too much memory to keep one for every step.
+                if self.under_load.is_some() {
+                    keep.entry_states.fill(None);
+                }
                 keep.entry_states[place.step] = Some(place.clone());
                 keep.start = Some(place.clone());
                 keep.end = end;
@@ -205,7 +207,7 @@ impl LessonPlayer {
     }
 
     /// Makes a step the current one. `show_runs` puts its runs on the stage.
-    pub(super) fn enter_step(self, step: usize, show_runs: impl FnOnce()) {
+    fn enter_step(self, step: usize, show_runs: impl FnOnce()) {
         self.record_work(|_| {});
         self.is_exploring.set(false);
         self.steps_entered.update(|count| *count += 1);
@@ -245,6 +247,9 @@ impl LessonPlayer {
     /// Applies a step's own playback speed, if it has one. The step after it returns to the default story pace, unless
     /// the learner has chosen another speed.
     fn set_speed(self, step: usize) {
+        if self.under_load.is_some() {
+            return;
+        }
         let wanted = self.with_step(step, |step| step.view.speed).map(|length| Speed::Fixed(Rate::per_second(length)));
         let before = self.runs.try_update_value(|keep| std::mem::replace(&mut keep.speed, wanted)).flatten();
         let is_the_steps = before == Some(self.run_state.speed.get_untracked());

@@ -1,9 +1,13 @@
 //! The page at a lesson's address. Which frame it needs is only known once the lesson has been fetched.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_load::SceneSetup;
+use netsplit_session::lesson::Lesson;
 
-use super::fetching::{Fetched, fetch, first_step};
+use super::fetching::{fetch, first_step};
 use super::under_load::{LoadLessonPage, LoadRuns};
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::pages::embed::ScenePage;
@@ -17,15 +21,17 @@ pub(crate) fn LessonPage(query: Query) -> impl IntoView {
     spawn_local(async move { fetched.set(Some(fetch(&id).await)) });
     move || {
         let query = query.clone();
-        let with_runs = |Fetched { lesson, under_load }| {
+        let with_runs = |lesson: Arc<Lesson>| {
             let step = first_step(&lesson, query.step.as_deref());
-            Ok((lesson, step, under_load.map(|it| untrack(|| LoadRuns::new(it, step))).transpose()?))
+            let scene = lesson.steps.get(step).and_then(|step| SceneSetup::of_step(step, None));
+            let runs = scene.map(|scene| untrack(|| LoadRuns::new(scene))).transpose()?;
+            Ok((lesson, step, runs))
         };
         let opened: Result<_, String> = fetched.get()?.and_then(with_runs);
-        if let Ok((text, step, Some(runs))) = opened.clone() {
+        if let Ok((lesson, step, Some(runs))) = opened.clone() {
             provide_context(runs);
             if !query.is_scene {
-                return Some(view! { <LoadLessonPage text runs step /> }.into_any());
+                return Some(view! { <LoadLessonPage lesson runs step /> }.into_any());
             }
         }
         provide_context(FetchedLesson(opened.map(|(lesson, step, _)| (lesson, step))));

@@ -211,7 +211,7 @@ fn StepControls(here: usize) -> impl IntoView {
             }}
             {recap(is_recap_first)}
             {is_about_recording.then_some(recordings)}
-            {player.under_load.map(|runs| runs.settings(here))}
+            {player.under_load.map(|runs| player.with_step(here, |step| runs.settings(step)))}
             {controls(step)}
             {recap(!is_recap_first)}
             {(!is_about_recording).then_some(recordings)}

@@ -20,6 +20,9 @@ impl LessonPlayer {
     /// Shows a run that plays no further than `end`. Without an end, it stays paused unless its step lets time pass. Captions
     /// leave out what was recorded before `tells_from`. A goal is checked after every event.
     pub(super) fn show_run(self, run: Session, end: Option<SimTime>, tells_from: u64) {
+        if let Some(runs) = self.under_load {
+            return runs.show(run, &self.lesson().steps[self.current_step.get_untracked()]);
+        }
         let run_state = self.run_state;
         let lets_play = self.with_step(self.current_step.get_untracked(), |step| match &step.kind {
             StepKind::Goal { .. } => step.allow.contains(&Tool::Play),
@@ -91,12 +94,6 @@ impl LessonPlayer {
 
     /// Computes and shows the run with index `option` among the step's alternatives, then calls `then`.
     pub(super) fn choose_then(self, option: usize, then: impl FnOnce() + 'static) {
-        if let Some(runs) = self.under_load {
-            runs.show(self.current_step.get_untracked(), Some(option));
-            self.shown_option.set(Some(option));
-            self.open_option(option);
-            return then();
-        }
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
@@ -130,16 +127,17 @@ impl LessonPlayer {
 
     /// Plays the author's solution to the current step's goal, from the start of the step.
     pub(super) fn show_solution(self) {
-        if let Some(runs) = self.under_load {
-            self.record_help(0, true);
-            runs.show_solution(self.current_step.get_untracked());
-            return self.play();
-        }
         let place =
             self.runs.with_value(|keep| keep.entry_states.get(self.current_step.get_untracked()).cloned().flatten());
         let Some(place) = place else { return };
         self.run_state.pause();
         self.record_help(0, true);
+        if let Some(runs) = self.under_load {
+            let step = &self.lesson().steps[place.step];
+            runs.show(place.trunk, step);
+            runs.apply_solution(step);
+            return self.play();
+        }
         self.compute(StepRequest::Solve(place), move |computed| {
             let Some(end) = computed.end else { return };
             let since = computed.start.since();

@@ -16,10 +16,7 @@ impl LessonPlayer {
     pub(super) fn start(self, linked: SharedRun) {
         let step = self.limit_to_open_question(self.current_step.get_untracked());
         self.current_step.set(step);
-        if let Some(runs) = self.under_load {
-            return self.enter_step(step, || runs.show(step, None));
-        }
-        let linked = linked.try_update_value(Option::take).flatten();
+        let linked = linked.try_update_value(Option::take).flatten().filter(|_| self.under_load.is_none());
         self.compute(StepRequest::Reach(step), move |made| {
             self.show_step(made);
             let Some((run, option)) = linked else { return };

@@ -56,7 +56,7 @@ pub(crate) struct LessonPlayer {
     pub(super) run_state: RunState,
     pub(super) lesson: StoredValue<Arc<Lesson>>,
     pub(super) runs: StoredValue<StepRuns, LocalStorage>,
-    /// The runs of a lesson under load, which take the place of `runs`.
+    /// The stage of a lesson under load, which shows its runs in place of `run_state`.
     pub(super) under_load: Option<LoadRuns>,
     /// The current step, from 0.
     pub(super) current_step: RwSignal<usize>,

@@ -5,7 +5,6 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_guide::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
-use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::text::{TextSpan, before_and_after, plain_text};
 use netsplit_session::lesson::{COURSES, Lesson, LessonStep, StepKind};
 
@@ -20,12 +19,12 @@ use crate::ui::playground::dialogs::page_url;
 /// A printable page for teaching a lesson: objectives, a timed plan, each step with pictures and notes, a handout and
 /// the answers.
 #[component]
-pub(super) fn TeacherPack(lesson: Arc<Lesson>, under_load: Option<Arc<LoadLesson>>) -> impl IntoView {
+pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
     document().set_title(&format!("{}: teacher's pack – Netsplit", lesson.title));
     prefs::use_light_theme_for_print();
     let id = &lesson.id;
     let minutes = plan::step_minutes(&lesson);
-    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, under_load.as_ref(), at, minutes[at]));
+    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, at, minutes[at]));
     view! {
         <div class="catalogue pack">
             <Header />
@@ -122,7 +121,7 @@ fn plan_table(lesson: &Lesson, minutes: &[u32]) -> impl IntoView + use<> {
 
 /// The section of the teacher's pack for the step with index `at`: its text, question, pictures, notes and planned
 /// minutes.
-fn step_section(lesson: &Arc<Lesson>, under_load: Option<&Arc<LoadLesson>>, at: usize, minutes: u32) -> AnyView {
+fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
     let step = &lesson.steps[at];
     let (before, after) = before_and_after(&step.say);
     view! {
@@ -133,7 +132,7 @@ fn step_section(lesson: &Arc<Lesson>, under_load: Option<&Arc<LoadLesson>>, at: 
             </h3>
             {blocks(before)}
             {question_text(step).map(|text| view! { <p><strong>{line(text)}</strong></p> })}
-            {under_load.map_or_else(|| view! { <StepSnapshots lesson=lesson.clone() step=at /> }.into_any(), |it| stills(it, at))}
+            {if lesson.scenario.load.is_some() { stills(step) } else { view! { <StepSnapshots lesson=lesson.clone() step=at /> }.into_any() }}
             {(!after.is_empty()).then(|| view! { <div class="meant">{blocks(after)}</div> })}
             {step.notes.as_ref().map(|notes| view! { <div class="card notes"><b>"Notes"</b> {blocks(notes)}</div> })}
         </article>

@@ -1,6 +1,6 @@
 //! Chooses the frame that a lesson's card shows.
 
-use netsplit_load_view::load::lesson_run;
+use netsplit_load::SceneSetup;
 use netsplit_session::lesson::StepKeyword;
 use netsplit_session::session::walk::Walk;
 use netsplit_view::playback::Playback;
@@ -9,7 +9,7 @@ use netsplit_view::stage::thumbnail::Thumbnail;
 use netsplit_view::stage::{SeenBy, StageFrame};
 
 use super::compute::run_to_completion;
-use super::fetching::{Fetched, fetch};
+use super::fetching::fetch;
 use crate::ui::pages::thumbnails::Picture;
 
 /// How many of a lesson's runs are searched for an eventful picture.
@@ -17,12 +17,12 @@ const RUNS_SEARCHED: usize = 3;
 
 /// The end of the lesson's first run in which something can be seen. `None` if the lesson can't be loaded or has no run.
 pub(super) async fn compute(id: String) -> Option<Picture> {
-    let Fetched { lesson, under_load } = fetch(&id).await.ok()?;
-    if let Some(under_load) = under_load {
+    let lesson = fetch(&id).await.ok()?;
+    if lesson.scenario.load.is_some() {
         let deciding =
             lesson.steps.iter().position(|step| step.kind.word() == StepKeyword::Predict).map_or(0, |at| at + 1);
-        let (scenario, topic) = lesson_run(&under_load, deciding.min(lesson.steps.len() - 1), None);
-        return Picture::under_load(scenario, topic).await;
+        let scene = SceneSetup::of_step(lesson.steps.get(deciding).or(lesson.steps.last())?, None)?;
+        return Picture::under_load(scene.scenario.clone(), scene.topic).await;
     }
     let runs = (0..lesson.steps.len()).filter(|step| lesson.steps[*step].kind.word() == StepKeyword::Run);
     let mut picture = None;

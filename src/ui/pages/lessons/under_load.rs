@@ -7,9 +7,9 @@ use std::sync::Arc;
 
 use leptos::html::Div;
 use leptos::prelude::*;
-use netsplit_load::lesson::Task;
-use netsplit_load_view::load::{Area, Controls, lesson_run};
-use netsplit_session::lesson::{Lesson, Tool};
+use netsplit_load::SceneSetup;
+use netsplit_load_view::load::{Area, Controls};
+use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Tool};
 
 use super::panel::LessonPanel;
 use crate::ui::kit::element_size::use_size;
@@ -23,9 +23,9 @@ use crate::ui::playground::page_layout::{Notice, SharedRun};
 use crate::ui::playground::run_state::{RunState, use_run_state};
 pub(crate) use runs::LoadRuns;
 
-/// The page of such a lesson. `text` is its `LoadLesson::text`.
+/// The page of such a lesson.
 #[component]
-pub(super) fn LoadLessonPage(text: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl IntoView {
+pub(super) fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl IntoView {
     remove_boot_message();
     let (run_state, player) = (RunState::new(), runs.player);
     provide_context(run_state);
@@ -53,11 +53,11 @@ pub(super) fn LoadLessonPage(text: Arc<Lesson>, runs: LoadRuns, step: usize) -> 
                 class:is-playing=player.playhead.is_playing
                 class:shows-chart=shows_chart
                 class:is-catching-up=move || player.is_catching_up()
-                aria-busy=move || player.is_behind.get().to_string()
+                aria-busy=move || runs.is_busy().to_string()
             >
                 <Notice />
                 {run_column(player, view! { {button} {stage_or_chart(shows_chart)} }.into_any(), detail(run_state))}
-                <aside class="load-lesson"><LessonPanel lesson=text step linked=SharedRun::new_local(None) /></aside>
+                <aside class="load-lesson"><LessonPanel lesson step linked=SharedRun::new_local(None) /></aside>
             </main>
             <Dialogs />
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
@@ -109,7 +109,7 @@ impl LoadRuns {
             }
         };
         view! {
-            <div class="stages load-scene" class:is-playing=player.playhead.is_playing aria-busy=move || player.is_behind.get().to_string()>
+            <div class="stages load-scene" class:is-playing=player.playhead.is_playing aria-busy=move || self.is_busy().to_string()>
                 <div class="window under-load" node_ref=element>{part(false, stage(player).into_any())} {part(true, timeline(player).into_any())}</div>
                 {error_bar(player.error)}
             </div>
@@ -125,16 +125,14 @@ impl LoadRuns {
     }
 
     /// The controls that a step offers, with the run's key figures.
-    pub(super) fn settings(self, step: usize) -> impl IntoView {
+    pub(super) fn settings(self, step: &LessonStep) -> impl IntoView + use<> {
         let (run_state, player) = (use_run_state(), self.player);
+        let (scene, is_goal) = (SceneSetup::of_step(step, None).cloned(), matches!(step.kind, StepKind::Goal { .. }));
         move || {
-            let (scenario, topic) = lesson_run(&self.lesson.get_value(), step, None);
-            let (all, is_free) = (Controls::of(topic, &scenario), self.is_free.get());
-            let controls = self.with_step(step, |step| match &step.task {
-                _ if is_free => Some([all.first, all.second].concat()),
-                Task::Goal(goal) => Some(all.only(&goal.allow)),
-                _ => None,
-            })?;
+            let (scene, is_free) = (scene.as_ref()?, self.is_free.get());
+            let all = Controls::of(scene.topic, &scene.scenario);
+            let controls =
+                if is_free { [all.first, all.second].concat() } else { is_goal.then(|| scene.controls())? };
             // A goal waits for the learner's first change.
             let is_changed = Memo::new(move |_| player.can_undo());
             Effect::new(move |_| {

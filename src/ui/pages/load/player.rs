@@ -39,14 +39,6 @@ pub(crate) struct Player {
     is_in_lesson: bool,
 }
 
-/// A run with its first sample, and that moment.
-fn begin(scenario: LoadScenario, topic: Topic) -> Result<(LoadRun, Moment), String> {
-    let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
-    run.step_towards(FIRST_SAMPLE);
-    let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
-    Ok((run, first))
-}
-
 /// Simulates a run that isn't on the stage.
 pub(crate) async fn simulate_in_slices(run: &mut LoadRun, until: SimTime) {
     let mut slice = TimeSlice::start();
@@ -60,7 +52,9 @@ pub(crate) async fn simulate_in_slices(run: &mut LoadRun, until: SimTime) {
 impl Player {
     /// A player that is paused at the beginning of a run.
     pub(crate) fn new(scenario: LoadScenario, topic: Topic, is_in_lesson: bool) -> Result<Self, String> {
-        let (run, first) = begin(scenario, topic)?;
+        let mut run = LoadRun::new(scenario, topic).map_err(|problem| problem.message)?;
+        run.step_towards(FIRST_SAMPLE);
+        let first = run.moment(FIRST_SAMPLE).expect("a valid scenario has a sample");
         let player = Self {
             run: StoredValue::new_local(run),
             time: RwSignal::new(FIRST_SAMPLE),
@@ -89,15 +83,9 @@ impl Player {
         Ok(player)
     }
 
-    /// Switches to another run, paused at `start`. The run on the stage is kept if it is the same one and hasn't got further,
-    /// since its timeline would give the future away.
-    pub(crate) fn open(self, scenario: LoadScenario, topic: Topic, start: SimTime, stop: Option<SimTime>) {
-        if !self.read(|run| **run.scenario() == scenario && run.reached() <= start && !run.can_undo()) {
-            match begin(scenario, topic) {
-                Ok((run, _)) => self.run.set_value(run),
-                Err(why) => return self.error.set(Some(why)),
-            }
-        }
+    /// Switches to another run, paused at `start`.
+    pub(crate) fn open(self, run: LoadRun, start: SimTime, stop: Option<SimTime>) {
+        self.run.set_value(run);
         self.span.set_value((if stop == Some(start) { SimTime::ZERO } else { start }, stop));
         self.chosen_shard.set(None);
         self.seek(start);
@@ -145,9 +133,9 @@ impl Player {
         self.playhead.buttons(BackButton { label: "Undo", is_enabled, press }, Callback::new(move |()| self.toggle()))
     }
 
-    /// Lets playback go on to the run's end.
-    pub(crate) fn lift_stop(self) {
-        self.span.update_value(|span| span.1 = None);
+    /// Sets where playback stops. Without a time, it goes on to the run's end.
+    pub(crate) fn stop_at(self, stop: Option<SimTime>) {
+        self.span.update_value(|span| span.1 = stop);
     }
 
     /// Calls `of` with the run, and returns its result. Not tracked.
@@ -257,7 +245,7 @@ impl Player {
             self.go_to(start);
             self.playhead.is_playing.set(true);
         }
-        self.edit(|run, time| run.set(time, setting, value));
+        self.edit(|run, time| run.act(time, Action::Set(setting, value)));
     }
 
     /// A fault shows only once time moves on, so this plays the run.

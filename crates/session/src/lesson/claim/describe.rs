@@ -87,6 +87,10 @@ impl FactDescriber<'_> {
             }
             Fact::Violated(id) => format!("{id}: {}", if self.sight.is_violated(id) { "broken" } else { "not broken" }),
             Fact::Measure { name, node, .. } => self.describe_measure(name, *node),
+            Fact::Metric { name, over, .. } => match self.sight.metrics.and_then(|it| it.metric(name, *over)) {
+                Some(value) => format!("`{name}` is {value:.1}"),
+                None => format!("`{name}` is not measurable"),
+            },
             Fact::Operations { client, .. } => self.describe_operations(*client),
             Fact::LastOutcome { client, .. } => match facts.last_outcome(*client) {
                 None => format!("{} has not completed any operation", self.client_name(*client)),

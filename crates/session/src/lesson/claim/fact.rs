@@ -8,7 +8,9 @@ use netsplit_sim::sim::{LinkSpec, NodeStatus, Outcome, Tally};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
-use crate::session::AnyWorld;
+use super::no_cluster::NoCluster;
+use crate::lesson::Metrics;
+use crate::session::{AnyWorld, Run};
 
 /// What statements about a run are evaluated against: the cluster's state, the invariant monitors and a baseline term.
 #[derive(Clone, Copy)]
@@ -20,13 +22,27 @@ pub struct FactContext<'a> {
     pub epoch: u64,
     /// The cluster, for its family's measures. `None` for the library's callers, which can't ask for any.
     pub measured: Option<&'a dyn AnyWorld>,
+    /// The metrics of a run under load.
+    pub metrics: Option<&'a dyn Metrics>,
 }
 
 impl<'a> FactContext<'a> {
     /// A context for a cluster whose invariants are not monitored. Elections are counted from the term `epoch`.
     #[must_use]
     pub fn without_invariants(cluster: &'a dyn AnyWorld, epoch: u64) -> Self {
-        Self { facts: cluster, invariants: None, epoch, measured: Some(cluster) }
+        Self { facts: cluster, invariants: None, epoch, measured: Some(cluster), metrics: None }
+    }
+
+    /// The same for a run of any kind.
+    #[must_use]
+    pub fn of(run: &'a dyn Run, epoch: u64) -> Self {
+        run.world().map_or_else(|| Self::under_load(run.metrics()), |cluster| Self::without_invariants(cluster, epoch))
+    }
+
+    /// A context in which only metrics can be asked about.
+    #[must_use]
+    pub fn under_load(metrics: Option<&'a dyn Metrics>) -> Self {
+        Self { facts: &NoCluster, invariants: None, epoch: 0, measured: None, metrics }
     }
 
     /// Whether the invariant with this id has been violated so far.
@@ -163,6 +179,14 @@ pub enum Fact {
         node: Option<NodeId>,
         is: Comparison,
     },
+    /// A metric of a run under load.
+    Metric {
+        name: String,
+        /// How far back it is measured.
+        over: SimDuration,
+        /// In thousandths of its unit.
+        is: Comparison,
+    },
 }
 
 /// A range for a number. Both bounds are optional.
@@ -185,6 +209,13 @@ impl Comparison {
     #[must_use]
     pub fn holds(self, number: u64) -> bool {
         self.at_least.is_none_or(|least| number >= least) && self.at_most.is_none_or(|most| number <= most)
+    }
+
+    /// Whether a value is in the range, whose bounds are in thousandths.
+    #[must_use]
+    pub fn holds_in_thousandths(self, value: f64) -> bool {
+        let bound = |thousandths: u64| thousandths as f64 / 1e3;
+        self.at_least.is_none_or(|least| value >= bound(least)) && self.at_most.is_none_or(|most| value <= bound(most))
     }
 }
 
@@ -256,6 +287,10 @@ impl Fact {
             Self::Measure { name, node, is } => {
                 context.measured.and_then(|it| it.measure(name, *node)).is_some_and(|number| is.holds(number))
             }
+            Self::Metric { name, over, is } => context
+                .metrics
+                .and_then(|it| it.metric(name, *over))
+                .is_some_and(|value| is.holds_in_thousandths(value)),
             Self::Sides(sides) => are_sides(facts, sides),
             Self::SideSizes(sizes) => sides(facts).is_some_and(|sides| sizes_of(&sides) == *sizes),
             Self::Cut(link) => link.directed().all(|(from, to)| !facts.passes(from, to)),

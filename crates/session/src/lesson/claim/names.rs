@@ -49,7 +49,8 @@ impl Fact {
             | Self::Elections(_)
             | Self::StaleReads(_)
             | Self::Believers(_)
-            | Self::BytesSent(_) => FactSubjects::default(),
+            | Self::BytesSent(_)
+            | Self::Metric { .. } => FactSubjects::default(),
             Self::Leads(node) | Self::Role { node, .. } | Self::Node { node, .. } | Self::Value { node, .. } => {
                 FactSubjects::nodes([*node])
             }
@@ -119,6 +120,7 @@ impl Fact {
             | Self::Holds { .. }
             | Self::StaleReads(_)
             | Self::BytesSent(_)
+            | Self::Metric { .. }
             | Self::Believes(_)
             | Self::Believers(_)
             | Self::Violated(_)

@@ -17,7 +17,7 @@ use netsplit_sim::sim::{
 };
 
 use super::{AnyFlight, AnyRecord, AnyWorld};
-use crate::session::{Difference, Run, ensemble};
+use crate::session::{CheckpointLimit, Difference, Run, ensemble};
 
 /// A protocol that sessions can run.
 pub trait Simulated: Protocol {
@@ -98,12 +98,20 @@ where
         World::halted(self)
     }
 
+    fn halt_reason(&self) -> Option<String> {
+        World::halt_reason(self)
+    }
+
     fn limit_memory(&mut self, limit: MemoryLimit) {
         World::limit_memory(self, limit);
     }
 
-    fn world(&self) -> &dyn AnyWorld {
-        self
+    fn checkpoint_limit(&self) -> CheckpointLimit {
+        CheckpointLimit::Spread(World::checkpoints_max(self, 0))
+    }
+
+    fn world(&self) -> Option<&dyn AnyWorld> {
+        Some(self)
     }
 }
 
@@ -193,9 +201,5 @@ where
 
     fn checkpoint_bytes(&self) -> u64 {
         World::checkpoint_bytes(self)
-    }
-
-    fn halt_reason(&self) -> Option<String> {
-        World::halt_reason(self)
     }
 }

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::{GoalActions, Homework, StepWork, before_added_steps};
+use super::{Homework, StepWork, before_added_steps};
 use crate::lesson::{Lesson, StepKeyword};
 use crate::session::walk::Walk;
 
@@ -33,23 +33,11 @@ pub struct HomeworkGrades {
     pub attempts: usize,
 }
 
-/// Replays a learner's actions in the step with an index, and fails with the reason if they don't reach its goal.
-pub type GoalReplay<'a> = dyn Fn(&Arc<Lesson>, usize, &GoalActions) -> Result<(), String> + 'a;
-
 impl HomeworkGrades {
     /// Grades homework. The lesson must have been proven, which guarantees that its right answers match the run for
     /// each of its seeds. Steps that were added after the homework was begun don't count.
     #[must_use]
     pub fn of(homework: &Homework, lesson: &Lesson) -> Self {
-        Self::with_replay(homework, lesson, &|lesson, step, actions| {
-            let state = Walk::jump_to(lesson, step).and_then(Walk::finish).map_err(|error| error.to_string())?;
-            actions.replay(&lesson.steps[step], &state)
-        })
-    }
-
-    /// The same for a lesson whose runs aren't sessions, such as one under load.
-    #[must_use]
-    pub fn with_replay(homework: &Homework, lesson: &Lesson, replay: &GoalReplay<'_>) -> Self {
         let seeded = |lesson: &Lesson| Arc::new(lesson.with_seed(homework.seed));
         let (today, earlier) = (seeded(lesson), before_added_steps(lesson, homework.edition).as_ref().map(seeded));
         let (lesson, mut marks) = (earlier.as_ref().unwrap_or(&today), Self::default());
@@ -63,12 +51,11 @@ impl HomeworkGrades {
                 marks.attempts += work.answers.iter().flatten().count();
             }
             if step.kind.word() == StepKeyword::Goal {
-                let grade =
-                    match (grade_goal(&work, lesson, at, replay), earlier.as_ref().and(today.step_named(&step.id))) {
-                        // It may have been reached after the upgrade, from the state that the added steps lead to.
-                        (GoalGrade::Refuted(_), Some(at)) => grade_goal(&work, &today, at, replay),
-                        (grade, _) => grade,
-                    };
+                let grade = match (grade_goal(&work, lesson, at), earlier.as_ref().and(today.step_named(&step.id))) {
+                    // It may have been reached after the upgrade, from the state that the added steps lead to.
+                    (GoalGrade::Refuted(_), Some(at)) => grade_goal(&work, &today, at),
+                    (grade, _) => grade,
+                };
                 marks.goals.push((step.id.clone(), grade));
             }
         }
@@ -83,12 +70,13 @@ impl HomeworkGrades {
 }
 
 /// Grades the goal of the step with index `step`, by replaying the learner's recorded actions.
-fn grade_goal(work: &StepWork, lesson: &Arc<Lesson>, step: usize, replay: &GoalReplay<'_>) -> GoalGrade {
+fn grade_goal(work: &StepWork, lesson: &Arc<Lesson>, step: usize) -> GoalGrade {
     if work.was_shown {
         return GoalGrade::Shown;
     }
     let Some(actions) = &work.actions else { return GoalGrade::Skipped };
-    match replay(lesson, step, actions) {
+    let state = Walk::jump_to(lesson, step).and_then(Walk::finish).map_err(|error| error.to_string());
+    match state.and_then(|state| actions.replay(&lesson.steps[step], &state)) {
         Ok(()) if work.hints == 0 => GoalGrade::Alone,
         Ok(()) => GoalGrade::WithHints,
         Err(why) => GoalGrade::Refuted(why),

@@ -47,7 +47,8 @@ impl Prover {
         let took = solved.trunk.now().time.since(since.moment.time);
         // If the step doesn't allow `play`, time stands still and the learner can't wait.
         if step.allow.contains(&Tool::Play) {
-            let waited = WaitUntil { holds: Some(reach.clone()), limit: took + limit };
+            let limit = (took + limit).min(idle.deadline().since(since.moment.time));
+            let waited = WaitUntil { holds: Some(reach.clone()), limit };
             let (over, _) = play_checking_claims(&mut idle, &since, &waited, &[]);
             let passed = idle.now().time.since(since.moment.time);
             let otherwise = format!("the goal is reached by waiting for {passed}, without doing anything");
@@ -121,6 +122,7 @@ impl Goal<'_> {
                 ),
             });
         }
+        run.scenario().load.iter().try_for_each(|scene| scene.check_by_hand(command))?;
         let Some(Command::Invoke { client, operation, contact }) = command.command() else {
             return Ok(command.clone());
         };

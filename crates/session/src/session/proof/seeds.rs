@@ -8,7 +8,7 @@ use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Role, Value};
 
 use super::{Proof, Prover};
-use crate::lesson::{Lesson, highest_term};
+use crate::lesson::{FactContext, Lesson, highest_term};
 use crate::session::Session;
 
 /// The leaders, term and client results when a lesson step begins or one of its runs ends. They must be the same for
@@ -24,7 +24,7 @@ pub(super) struct Milestone {
 impl Milestone {
     /// Captures a run's current leaders, highest term and client results.
     pub(super) fn of(run: &Session) -> Self {
-        let cluster = run.cluster();
+        let cluster = FactContext::of(run.run(), 0).facts;
         let leads = |node: &NodeId| cluster.observation(*node).is_some_and(|seen| seen.role == Role::Leader);
         let told = |slot: usize| {
             let client = ClientId(slot as u8);

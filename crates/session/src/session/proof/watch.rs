@@ -54,10 +54,7 @@ pub(super) fn describe_match(predicate: &Predicate, session: &Session, since: &E
 fn describe_with_time(session: &Session, since: &EntryPoint, tell: impl Fn(&FactDescriber<'_>) -> String) -> String {
     let clients = &session.scenario().world.clients;
     let clients: Vec<String> = clients.iter().map(|client| client.name.clone()).collect();
-    let told = tell(&FactDescriber {
-        sight: FactContext::without_invariants(session.cluster(), since.epoch),
-        clients: &clients,
-    });
+    let told = tell(&FactDescriber { sight: FactContext::of(session.run(), since.epoch), clients: &clients });
     match session.now().time.since(since.moment.time) {
         SimDuration::ZERO => format!("at the start, {told}"),
         passed => format!("after {passed}, {told}"),

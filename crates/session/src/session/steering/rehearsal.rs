@@ -1,9 +1,13 @@
 //! Runs that are forked from the middle of another, and runs whose commands are scheduled before the user sees them.
 //! Lessons are built from these.
 
-use netsplit_sim::base::{Moment, SimTime};
+use std::sync::Arc;
 
-use super::Session;
+use netsplit_sim::base::{Moment, SimTime};
+use netsplit_sim::sim::Action;
+
+use super::{Session, SessionError};
+use crate::lesson::Scenario;
 use crate::session::branch::BranchId;
 use crate::session::checkpoints::BranchPosition;
 
@@ -53,6 +57,40 @@ impl Session {
         }
         self.cursor.moment = self.run.now();
         self.forget_ahead();
+    }
+
+    /// Schedules other commands, in the order of their moments, and returns the moment from which they differ. If the run is
+    /// past it, it goes back to the last checkpoint before, and the caller can advance it again in slices. Each command must
+    /// be valid at its moment.
+    pub fn reschedule(&mut self, commands: Vec<(Moment, Action)>) -> Option<Moment> {
+        let old = &self.branches[self.active].commands;
+        let same = old.iter().zip(&commands).take_while(|(old, new)| old == new).count();
+        let moment = [old, &commands].into_iter().filter_map(|list| Some(list.get(same)?.0)).min()?;
+        let position = BranchPosition { moment, applied: same };
+        if self.cursor > position {
+            self.restart_before(position);
+        }
+        self.forget_ahead();
+        self.branches[self.active].commands = commands;
+        Some(moment)
+    }
+
+    /// Switches to another scene of a lesson under load. Scenes often share a run, which is kept if it is unchanged and hasn't
+    /// got past the new scene's opening.
+    pub(in crate::session) fn change_scene(&mut self, scenario: Scenario) -> Result<(), SessionError> {
+        let goes_on = self
+            .scenario
+            .load
+            .as_ref()
+            .zip(scenario.load.as_ref())
+            .is_some_and(|(old, new)| old.run_hash() == new.run_hash() && self.now().time <= new.opens_at());
+        if goes_on && self.active_branch().commands.is_empty() {
+            self.forget_ahead();
+            self.scenario = Arc::new(scenario);
+        } else {
+            *self = self.start_another(&scenario, self.seed)?;
+        }
+        Ok(())
     }
 
     /// Forgets that the run ever got beyond the current position, dropping later checkpoints. Later commands stay

@@ -97,6 +97,15 @@ impl Walk {
     fn change(&mut self, change: &ScenarioChange) -> Result<(), WalkError> {
         let old = &self.place.trunk;
         let scenario = change.apply(&self.lesson.scenario);
+        if let Some(scene) = &change.load {
+            self.place.trunk.change_scene(scenario)?;
+            self.jobs.push_front(Job::Replay {
+                who: RunTarget::Main,
+                commands: VecDeque::new(),
+                until: scene.opens_at(),
+            });
+            return Ok(());
+        }
         if change.starts_over() {
             self.place.trunk = old.start_another(&scenario, old.seed())?;
             self.place.trail = super::StepEntries::default();

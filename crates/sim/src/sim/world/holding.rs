@@ -164,7 +164,7 @@ impl<P: Protocol> World<P> {
                 self.drop_message(&flight, DropReason::Lost);
             }
             Extra::DeliverAll => {}
-            Extra::Set { .. } => return Err(ActionError::NotUnderLoad),
+            Extra::UnderLoad(_) => return Err(ActionError::NotUnderLoad),
         }
         let still_held = if *extra == Extra::DeliverAll { Vec::new() } else { self.holds.links.clone() };
         for flight in self.holds.take_all(|from, to| !still_held.contains(&(from, to))) {

@@ -1,12 +1,12 @@
-//! The runs of a lesson under load, for [`LessonPlayer`]. Each step opens its own scene, so there is nothing to compute in advance
-//! or to keep.
-
-use std::sync::Arc;
+//! Puts the runs of a lesson under load on their stage, for [`LessonPlayer`]. They are too slow to simulate twice, so a step's
+//! end isn't computed in advance.
 
 use leptos::prelude::*;
-use netsplit_load::Counts;
-use netsplit_load::lesson::{Goal, LoadLesson, Step, Task};
-use netsplit_load_view::load::{LoadRun, lesson_run};
+use netsplit_load::lesson::solution_of;
+use netsplit_load::{Action, Counts, SceneSetup, Window};
+use netsplit_load_view::load::LoadRun;
+use netsplit_session::lesson::{FactContext, LessonStep, StepKind};
+use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::playback::pace::{Rate, Speed};
 
@@ -16,10 +16,9 @@ use crate::ui::pages::load::source::link_address;
 use crate::ui::playground::run_state::other_run::OtherRun;
 use crate::ui::playground::run_state::{PlaybackStatus, RunState};
 
-/// Context: a lesson under load, and the player of its current run.
+/// Context: the player of the current run of a lesson under load.
 #[derive(Clone, Copy)]
 pub(crate) struct LoadRuns {
-    pub(super) lesson: StoredValue<Arc<LoadLesson>>,
     pub(crate) player: Player,
     /// The speed that a host page has asked for, which replaces the steps' own.
     fixed_speed: StoredValue<Option<f64>>,
@@ -27,21 +26,27 @@ pub(crate) struct LoadRuns {
     pub(crate) is_free: RwSignal<bool>,
     /// Whether the step is about what its run does over time.
     pub(super) is_watched: RwSignal<bool>,
+    /// Whether the next run is being simulated up to its opening.
+    pub(in crate::ui::pages::lessons) is_opening: RwSignal<bool>,
 }
 
 impl LoadRuns {
-    /// Shows the very beginning of a step's run, which can't be played until the lesson has opened that step.
-    pub(in crate::ui::pages::lessons) fn new(lesson: Arc<LoadLesson>, step: usize) -> Result<Self, String> {
-        let (scenario, topic) = lesson_run(&lesson, step, None);
-        let player = Player::new(scenario.clone(), topic, true)?;
-        player.open(scenario, topic, SimTime::ZERO, Some(SimTime::ZERO));
+    /// Shows the very beginning of a scene's run, which can't be played until the lesson has opened its step.
+    pub(in crate::ui::pages::lessons) fn new(scene: &SceneSetup) -> Result<Self, String> {
+        let player = Player::new(scene.scenario.clone(), scene.topic, true)?;
+        player.stop_at(Some(SimTime::ZERO));
         Ok(Self {
-            lesson: StoredValue::new(lesson),
             player,
             fixed_speed: StoredValue::new(None),
             is_free: RwSignal::new(false),
             is_watched: RwSignal::new(false),
+            is_opening: RwSignal::new(true),
         })
+    }
+
+    /// Whether the stage doesn't yet show the moment that it should. Tracked.
+    pub(super) fn is_busy(self) -> bool {
+        self.is_opening.get() || self.player.is_behind.get()
     }
 
     /// Lets a run state stand for this run.
@@ -61,37 +66,40 @@ impl LoadRuns {
         });
     }
 
-    pub(super) fn with_step<T>(self, step: usize, look: impl FnOnce(&Step) -> T) -> T {
-        self.lesson.with_value(|lesson| look(&lesson.steps[step]))
+    /// Puts a step's run on the stage, paused at its opening.
+    pub(in crate::ui::pages::lessons) fn show(self, session: Session, step: &LessonStep) {
+        let (run, is_free) = (LoadRun::of(session), matches!(step.kind, StepKind::Explore));
+        let (start, stop) = (run.setup().opens_at, run.setup().stops_at);
+        let own_speed = step.view.speed.map_or(1.0, |per_second| per_second.0 as f64 / 1e6);
+        self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(own_speed));
+        self.player.open(run, start, (!is_free).then_some(stop));
+        self.is_free.set(is_free);
+        self.is_watched.set(step.kind.word().has_an_end());
     }
 
-    /// Puts a step's scene on the stage, or that of one of its options, paused at its beginning.
-    pub(in crate::ui::pages::lessons) fn show(self, step: usize, option: Option<usize>) {
-        let lesson = self.lesson.get_value();
-        let ((scenario, topic), Step { scene, task, .. }) = (lesson_run(&lesson, step, option), &lesson.steps[step]);
-        self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(scene.speed.into()));
-        self.player.open(scenario, topic, scene.start, (*task != Task::Explore).then_some(scene.until));
-        self.is_free.set(*task == Task::Explore);
-        self.is_watched.set(matches!(task, Task::Run | Task::Goal(_) | Task::Vary(_)));
+    /// The run on the stage.
+    pub(in crate::ui::pages::lessons) fn session(self) -> Session {
+        self.player.read(|run| run.session().clone())
     }
 
     /// Lets the user change the run, and play it beyond its step.
     pub(in crate::ui::pages::lessons) fn set_free(self) {
-        self.player.lift_stop();
+        self.player.stop_at(None);
         self.is_free.set(true);
     }
 
-    /// Applies the settings that solve a step's goal, from its beginning.
-    pub(in crate::ui::pages::lessons) fn show_solution(self, step: usize) {
-        self.show(step, None);
-        if let Task::Goal(Goal { solution, .. }) = self.with_step(step, |step| step.task.clone()) {
-            solution.into_iter().for_each(|(setting, value)| self.player.set(setting, value));
+    /// Applies the settings that solve a step's goal, as a learner would.
+    pub(in crate::ui::pages::lessons) fn apply_solution(self, step: &LessonStep) {
+        for action in solution_of(step) {
+            if let Action::Set(setting, value) = action {
+                self.player.set(setting, value);
+            }
         }
     }
 
     /// Skips to the end of the step's run, which may have to be simulated first.
     pub(in crate::ui::pages::lessons) fn skip(self, lesson: LessonPlayer) {
-        lesson.phase.set(StepPhase::Computing);
+        lesson.phase.set(StepPhase::Running);
         self.player.seek(self.player.end());
     }
 
@@ -99,28 +107,31 @@ impl LoadRuns {
     pub(in crate::ui::pages::lessons) fn check_progress(self, lesson: LessonPlayer) {
         let (player, step, phase) = (self.player, lesson.current_step.get_untracked(), lesson.phase.get_untracked());
         let moment = player.moment.get_untracked();
-        if phase == StepPhase::Done || self.is_free.get_untracked() || player.is_behind.get_untracked() {
+        let is_open = matches!(phase, StepPhase::Ready | StepPhase::Running);
+        if !is_open || self.is_free.get_untracked() || player.is_behind.get_untracked() {
             return;
         }
         let (is_playing, is_over) = (player.playhead.is_playing.get_untracked(), moment.time >= player.end());
-        let Step { task, scene, .. } = self.with_step(step, Step::clone);
-        let next = match task {
-            Task::Goal(goal) if moment.reaches(&goal, &scene) => {
+        // Before the step's opening, the trouble may not have begun.
+        let has_opened = moment.time >= player.read(|run| run.setup().opens_at);
+        let next = match &lesson.lesson().steps[step].kind {
+            StepKind::Goal { reach, .. }
+                if has_opened && reach.holds(&FactContext::under_load(Some(&Window(&moment.samples)))) =>
+            {
                 // The grader replays with the same code as the page, so these actions need no second run here.
                 lesson.record_goal_actions(|| Ok(player.read(|run| run.goal_actions(moment.time))));
                 return lesson.complete_step();
             }
-            Task::Goal(_) => {
+            StepKind::Goal { .. } => {
                 let feedback = is_over.then(|| "The run has ended. Change a setting to try again.".to_owned());
                 if *lesson.goal_feedback.read_untracked() != feedback {
                     lesson.goal_feedback.set(feedback);
                 }
                 if is_playing { phase.clone() } else { StepPhase::Ready }
             }
-            Task::Vary(_) if lesson.shown_option.get_untracked().is_none() => return,
-            Task::Run | Task::Vary(_) if is_over => return lesson.finish_run(true),
-            Task::Run | Task::Vary(_) if is_playing => StepPhase::Running,
-            Task::Run | Task::Vary(_) if phase == StepPhase::Computing => StepPhase::Ready,
+            StepKind::Vary { .. } if lesson.shown_option.get_untracked().is_none() => return,
+            StepKind::Run { .. } | StepKind::Vary { .. } if is_over => return lesson.finish_run(true),
+            StepKind::Run { .. } | StepKind::Vary { .. } if is_playing => StepPhase::Running,
             _ => return,
         };
         if next != phase {
