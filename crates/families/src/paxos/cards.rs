@@ -1,6 +1,6 @@
 //! The stage of Paxos: the acceptors in the middle, and a card for each proposer and learner beside them.
 
-use netsplit_sim::base::{ClientId, NodeId};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet};
 use netsplit_sim::sim::{NodeSlot, World};
 use netsplit_view::stage::client_hue;
 use netsplit_view::stage::diagram::{CardBody, CardRow, Diagram, Field, FieldStyle, NodeCard};
@@ -19,7 +19,14 @@ pub(super) fn diagram(world: &World<Paxos>, is_observer: bool) -> Diagram {
     let (ledger, config) = (world.folded::<Ledger>(), world.protocol());
     let card = |(node, slot): (NodeId, &NodeSlot<Paxos>)| {
         let (rows, summary) = match slot.process().map(|process| &process.part) {
-            Some(Part::Proposer(proposer)) => proposer_rows(world, proposer),
+            Some(Part::Proposer(proposer)) => {
+                let has_replied = |from: NodeId| ledger.heard.get(&(node, from)) == Some(&proposer.ballot);
+                proposer_rows(
+                    world,
+                    proposer,
+                    (1..=config.acceptors).map(NodeId).filter(|it| has_replied(*it)).collect(),
+                )
+            }
             Some(Part::Learner(learner)) => learner_rows(config, learner),
             None if node.0 > config.acceptors => {
                 (vec![CardRow::Remark("Down".to_owned())], ["Down".to_owned(), String::new()])
@@ -80,7 +87,8 @@ fn acceptor_card(node: NodeId, Durable { ballot, accepted }: &Durable) -> NodeCa
 /// The rows of a card, and its summary.
 type Content = (Vec<CardRow>, [String; 2]);
 
-fn proposer_rows(world: &World<Paxos>, proposer: &Proposer) -> Content {
+/// `replied` are the acceptors whose promises for its ballot have arrived.
+fn proposer_rows(world: &World<Paxos>, proposer: &Proposer, replied: NodeSet) -> Content {
     let config = world.protocol();
     let ballot = if proposer.ballot == 0 { "none".to_owned() } else { proposer.ballot.to_string() };
     let mut rows = vec![CardRow::Field(Field::new("Ballot", &ballot, FieldStyle::Strong))];
@@ -98,8 +106,8 @@ fn proposer_rows(world: &World<Paxos>, proposer: &Proposer) -> Content {
         (Phase::Accepting(vote), None) if !proposer.learner.voters(vote).is_empty() => {
             tally(config, &proposer.learner, vote)
         }
-        (Phase::Accepting(vote), None) => promise_rows(config, proposer, Some(vote)),
-        (Phase::Preparing, None) => promise_rows(config, proposer, None),
+        (Phase::Accepting(vote), None) => promise_rows(config, proposer, replied, Some(vote)),
+        (Phase::Preparing, None) => promise_rows(config, proposer, replied, None),
     };
     rows.push(CardRow::Rule);
     rows.extend(state);
@@ -107,7 +115,12 @@ fn proposer_rows(world: &World<Paxos>, proposer: &Proposer) -> Content {
 }
 
 /// What each acceptor has reported, and the vote that follows from it once there are enough promises.
-fn promise_rows(config: &PaxosConfig, proposer: &Proposer, vote: Option<&Vote>) -> (Vec<CardRow>, String) {
+fn promise_rows(
+    config: &PaxosConfig,
+    proposer: &Proposer,
+    replied: NodeSet,
+    vote: Option<&Vote>,
+) -> (Vec<CardRow>, String) {
     let count = format!("{} of {}", proposer.promises.len(), config.acceptors);
     let mut rows =
         vec![CardRow::Field(Field::new("Promises", &count, FieldStyle::Total { is_complete: vote.is_some() }))];
@@ -116,15 +129,16 @@ fn promise_rows(config: &PaxosConfig, proposer: &Proposer, vote: Option<&Vote>) 
         reports().filter(|report| vote.is_some_and(|vote| vote.proposal == report.proposal)).max_by_key(|it| it.ballot);
     for node in (1..=config.acceptors).map(NodeId) {
         let (text, style) = match proposer.promises.get(&node) {
+            None if replied.contains(node) => ("replied late".to_owned(), FieldStyle::Plain),
             None => ("no reply".to_owned(), FieldStyle::Plain),
-            Some(None) => ("accepted nothing".to_owned(), FieldStyle::Counted),
+            Some(None) => ("reported nothing".to_owned(), FieldStyle::Counted),
             Some(Some(report)) => {
                 let style = if adopted == Some(report) {
                     FieldStyle::Decisive(report.proposal.client)
                 } else {
                     FieldStyle::Counted
                 };
-                (format!("accepted {}", pair(report)), style)
+                (format!("reported {}", pair(report)), style)
             }
         };
         rows.push(CardRow::Field(Field::new(node.to_string(), text, style)));
@@ -133,14 +147,14 @@ fn promise_rows(config: &PaxosConfig, proposer: &Proposer, vote: Option<&Vote>) 
     let value = show(&vote.proposal);
     let displaced = proposer.wanted.as_ref().filter(|wanted| wanted.value != vote.proposal.value);
     let text = if adopted.is_some() { format!("Must propose {value}") } else { format!("Proposes {value}") };
+    let source = proposer.promises.iter().find(|(_, report)| adopted.is_some() && report.as_ref() == adopted);
+    let summary = source.map_or_else(|| text.clone(), |(node, _)| format!("Adopts {value} from {node}"));
     rows.push(CardRow::Rule);
     rows.push(match displaced {
-        Some(own) => {
-            CardRow::Replaced { from: (show(own), own.client), to: (value, vote.proposal.client), text: text.clone() }
-        }
-        None => CardRow::Remark(text.clone()),
+        Some(own) => CardRow::Replaced { from: (show(own), own.client), to: (value, vote.proposal.client), text },
+        None => CardRow::Remark(text),
     });
-    (rows, text)
+    (rows, summary)
 }
 
 fn tally(config: &PaxosConfig, learner: &Learner, vote: &Vote) -> (Vec<CardRow>, String) {

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::base::{NodeId, NodeSet, OpId, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::{Update, Value};
 use netsplit_sim::sim::{Command, Kind, Payload, TraceFold, TraceRecord};
 
@@ -24,6 +24,13 @@ pub(super) struct Ledger {
     pub(super) stored: Vec<(NodeId, SimTime, Option<Proposal>)>,
     /// The highest ballot that each acceptor has promised or accepted in a message.
     pub(super) pledged: BTreeMap<NodeId, Ballot>,
+    /// The highest ballot that each acceptor has sent a promise for.
+    promised: BTreeMap<NodeId, Ballot>,
+    /// The ballot of the latest promise that each proposer has received from each acceptor, even if it came too late to count.
+    pub(super) heard: BTreeMap<(NodeId, NodeId), Ballot>,
+    /// For each acceptor whose latest request was to accept a lower ballot than it had promised: that ballot, and the promised one.
+    pub(super) outdated: BTreeMap<NodeId, (Ballot, Ballot)>,
+    in_flight: BTreeMap<RecordId, Message>,
     pub(super) learned: Vec<(NodeId, Proposal)>,
     /// The first node whose disk was wiped.
     pub(super) wiped: Option<NodeId>,
@@ -39,6 +46,8 @@ pub(super) enum Happening {
     Restarted,
     /// Its message to this node was lost.
     Lost(NodeId),
+    /// It has received this acceptor's promise for a ballot, and has decided nothing because of it.
+    GotPromise(NodeId, Ballot),
 }
 
 /// A vote that a quorum has cast.
@@ -85,6 +94,36 @@ impl Ledger {
         }
     }
 
+    fn add_sent(&mut self, id: RecordId, from: NodeId, message: Message) {
+        if let Message::Promise { ballot, .. } | Message::Accepted(Vote { ballot, .. }) = message {
+            let pledged = self.pledged.entry(from).or_default();
+            *pledged = ballot.max(*pledged);
+        }
+        if let Message::Promise { ballot, .. } = message {
+            let promised = self.promised.entry(from).or_default();
+            *promised = ballot.max(*promised);
+        }
+        self.in_flight.insert(id, message);
+    }
+
+    fn add_delivery(&mut self, from: NodeId, to: NodeId, message: &Message) {
+        match *message {
+            Message::Promise { ballot, .. } => {
+                let heard = self.heard.entry((to, from)).or_default();
+                *heard = ballot.max(*heard);
+                if self.learned.iter().all(|(node, _)| *node != to) {
+                    self.latest = Some((to, Happening::GotPromise(from, ballot)));
+                }
+            }
+            Message::Accept(Vote { ballot, .. }) => {
+                self.outdated.remove(&to);
+                let promised = self.promised.get(&to).filter(|promised| **promised > ballot);
+                self.outdated.extend(promised.map(|promised| (to, (ballot, *promised))));
+            }
+            Message::Prepare(_) | Message::Accepted(_) | Message::Reject { .. } => {}
+        }
+    }
+
     fn add_note(&mut self, node: NodeId, note: Note, at: SimTime) {
         match &note {
             Note::Proposes { vote, wanted } => {
@@ -120,13 +159,18 @@ impl TraceFold<Paxos> for Ledger {
                     self.requested.insert(op, value);
                 }
             }
-            Kind::Sent {
-                from,
-                payload: Payload::Node(Message::Promise { ballot, .. } | Message::Accepted(Vote { ballot, .. })),
-                ..
-            } => {
-                let pledged = self.pledged.entry(from.node().expect("only nodes send these")).or_default();
-                *pledged = ballot.max(*pledged);
+            Kind::Sent { from, payload: Payload::Node(message), .. } => {
+                self.add_sent(record.id, from.node().expect("only nodes send these"), message);
+            }
+            Kind::Duplicated { .. } => {
+                let original = record.cause.and_then(|cause| self.in_flight.get(&cause)).cloned();
+                self.in_flight.extend(original.map(|message| (record.id, message)));
+            }
+            Kind::Delivered { from, to } => {
+                let message = record.cause.and_then(|cause| self.in_flight.remove(&cause));
+                if let Some(((from, to), message)) = from.node().zip(to.node()).zip(message) {
+                    self.add_delivery(from, to, &message);
+                }
             }
             Kind::Command(Command::Wipe(node)) => {
                 self.stored.push((node, at, None));
@@ -134,6 +178,7 @@ impl TraceFold<Paxos> for Ledger {
                 self.latest = Some((node, Happening::Wiped));
             }
             Kind::Dropped { from, to, .. } => {
+                record.cause.and_then(|cause| self.in_flight.remove(&cause));
                 if let Some((from, to)) = from.node().zip(to.node()) {
                     self.latest = Some((from, Happening::Lost(to)));
                 }

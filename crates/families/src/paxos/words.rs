@@ -8,6 +8,7 @@ use netsplit_view::text::describe::{Describe, Names, list, unquoted};
 use super::ledger::{Happening, Ledger};
 use super::message::{Message, Note, Proposal, Vote};
 use super::node::{Part, Paxos};
+use super::proposer::{Phase, Proposer};
 
 /// The most characters of a value that labels and headlines have room for.
 const VALUE_CHARS: usize = 4;
@@ -115,14 +116,24 @@ pub(super) fn headline(world: &World<Paxos>) -> Headline {
         Some((node, Happening::Restarted)) => {
             (format!("{} restarted.", name_of(world, *node)), "It only remembers what is on its disk.".to_owned())
         }
+        Some((node, Happening::GotPromise(from, ballot))) => (
+            format!("{} got {from}’s promise for ballot {ballot}.", name_of(world, *node)),
+            match proposer_at(world, *node).filter(|it| (it.ballot, &it.phase) == (*ballot, &Phase::Preparing)) {
+                Some(it) => format!("It has {}, and needs {}.", it.promises.len(), world.protocol().promises_needed()),
+                None => "It is no longer collecting promises for that ballot, so nothing changes.".to_owned(),
+            },
+        ),
         Some((node, Happening::Decided(note))) => tell(world, &ledger, *node, note),
     };
     Headline { text, detail, is_violation: false }
 }
 
+fn proposer_at(world: &World<Paxos>, node: NodeId) -> Option<&Proposer> {
+    if let Part::Proposer(proposer) = &world.node(node)?.process()?.part { Some(proposer) } else { None }
+}
+
 fn has_no_reports(world: &World<Paxos>, node: NodeId) -> bool {
-    let part = world.node(node).and_then(|slot| slot.process()).map(|process| &process.part);
-    matches!(part, Some(Part::Proposer(proposer)) if proposer.promises.values().all(Option::is_none))
+    proposer_at(world, node).is_some_and(|proposer| proposer.promises.values().all(Option::is_none))
 }
 
 /// A headline for a decision, and the line under it.
@@ -158,7 +169,10 @@ fn tell(world: &World<Paxos>, ledger: &Ledger, node: NodeId, note: &Note) -> (St
         Note::FindsNothing(_) => (format!("{who} found no value."), "None of its promises reported one.".to_owned()),
         Note::Accepts(vote) | Note::Recovers(Some(vote)) => {
             let (value, ballot) = (show(&vote.proposal), vote.ballot);
-            match ledger.chosen(config.votes_needed()).first() {
+            let broken = ledger.outdated.get(&node).filter(|(outdated, _)| *outdated == ballot);
+            let broken = broken
+                .map(|(_, promised)| format!("{who} had promised ballot {promised}, and should have rejected it."));
+            let (text, detail) = match ledger.chosen(config.votes_needed()).first() {
                 Some(chosen) if (chosen.vote, chosen.last.0) == (vote, node) => {
                     let knows = if ledger.learned.is_empty() { " No node has learned that yet." } else { "" };
                     (
@@ -174,7 +188,8 @@ fn tell(world: &World<Paxos>, ledger: &Ledger, node: NodeId, note: &Note) -> (St
                     format!("{who} accepted {value} in ballot {ballot}."),
                     format!("It is only chosen once {} have accepted it in one ballot.", of_all(config.votes_needed())),
                 ),
-            }
+            };
+            (text, broken.unwrap_or(detail))
         }
         Note::Recovers(None) => (format!("{who} restarted."), String::new()),
         Note::Rejects { ballot, promised } => {

@@ -8,11 +8,11 @@ use netsplit_sim::sim::{
     Action, ClientConfig, Command, Extra, HeldMessage, LinkPatch, LinkSpec, Outcome, Payload, World, WorldConfig,
 };
 
-use crate::paxos::FAMILY;
 use crate::paxos::message::{Ballot, Message};
 use crate::paxos::monitor::AGREEMENT;
 use crate::paxos::node::{KEY, Paxos};
 use crate::paxos::settings::{Break, PaxosConfig};
+use crate::paxos::{FAMILY, cards, words};
 
 /// Three acceptors A, B and C, two proposers and a learner, whose links hold every message.
 struct Network(Session);
@@ -204,4 +204,22 @@ fn a_read_finds_nothing_or_finishes_the_ballot_that_it_finds() {
     it.propose(1, "x").propose(1, "x").prepare(3, "AB").accept(3, "A");
     it.ask(2, Update::Read).prepare(4, "AC").accept(4, "AC").report_votes("AC", NodeId(5));
     assert_eq!(it.outcome(1), Some((vec![Value::Text("x".into())], true)));
+}
+
+#[test]
+fn the_stage_tells_a_late_promise_from_none_and_names_a_broken_promise() {
+    let mut network = Network::new(PaxosConfig { break_it: Break::IgnorePromises.into(), ..PaxosConfig::default() });
+    let told = |network: &Network| {
+        let headline = words::headline(network.world());
+        format!("{} {}", headline.text, headline.detail)
+    };
+    let cards = |network: &Network| format!("{:?}", cards::diagram(network.world(), true).cards);
+    network.propose(1, "X").prepare(1, "A");
+    assert_eq!(told(&network), "Proposer 1 got n1’s promise for ballot 1. It has 1, and needs 2.");
+    assert!(cards(network.prepare(1, "B")).contains("no reply"));
+    assert!(!cards(network.prepare(1, "C")).contains("no reply") && cards(&network).contains("replied late"));
+    assert!(told(&network).ends_with("so nothing changes."));
+    network.propose(2, "Y").prepare(2, "C");
+    assert!(told(network.accept(1, "C")).ends_with("n3 had promised ballot 2, and should have rejected it."));
+    assert!(told(network.accept(1, "A")).starts_with("X is chosen. n1 and n3 accepted it"));
 }
