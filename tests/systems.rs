@@ -144,6 +144,7 @@ fn each_system_can_replace_any_other_in_a_scenario() {
 #[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
 fn the_documentation_is_current() {
     const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
+    netsplit_families::install();
     let path = root().join("docs/systems.md");
     let text = fs::read_to_string(&path).expect("the documentation can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
