@@ -2,7 +2,7 @@
 //! this next to a claim that fails.
 
 use netsplit_check::{Facts, Verdict};
-use netsplit_sim::base::{ClientId, Endpoint, NodeId};
+use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration};
 use netsplit_sim::protocol::{Key, Role, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome};
 
@@ -87,10 +87,7 @@ impl FactDescriber<'_> {
             }
             Fact::Violated(id) => format!("{id}: {}", if self.sight.is_violated(id) { "broken" } else { "not broken" }),
             Fact::Measure { name, node, .. } => self.describe_measure(name, *node),
-            Fact::Metric { name, over, .. } => match self.sight.metrics.and_then(|it| it.metric(name, *over)) {
-                Some(value) => format!("`{name}` is {value:.1}"),
-                None => format!("`{name}` is not measurable"),
-            },
+            Fact::Metric { name, over, .. } => self.describe_metric(name, *over),
             Fact::Operations { client, .. } => self.describe_operations(*client),
             Fact::LastOutcome { client, .. } => match facts.last_outcome(*client) {
                 None => format!("{} has not completed any operation", self.client_name(*client)),
@@ -128,6 +125,13 @@ impl FactDescriber<'_> {
         match self.sight.measured.and_then(|it| it.measure(name, node)) {
             Some(number) => format!("`{name}`{place} is {number}"),
             None => format!("`{name}`{place} has no value"),
+        }
+    }
+
+    fn describe_metric(&self, name: &str, over: SimDuration) -> String {
+        match self.sight.metrics.and_then(|it| it.metric(name, over)) {
+            Some(value) => format!("`{name}` is {value:.1}"),
+            None => format!("`{name}` is not measurable"),
         }
     }
 
