@@ -11,6 +11,7 @@ mod audit;
 mod cache;
 mod clients;
 mod coordinator;
+mod due_times;
 mod increments;
 mod ledger;
 mod operations;
@@ -28,7 +29,7 @@ use std::sync::Arc;
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::EventQueue;
 
-use crate::group::{Arrival, Group, NEVER};
+use crate::group::{Arrival, Group};
 use crate::layout::Layout;
 use crate::{Break, Counts, LoadScenario, SAMPLE_INTERVAL, Sample, Settings, Window};
 pub use audit::Audit;
@@ -83,8 +84,8 @@ pub struct Simulation {
     /// How many of the scheduled actions have been applied.
     actions_applied: usize,
     shards: Vec<shard::Shard>,
-    /// When each shard's world has its next event. Kept apart from the shards, because every step scans it.
-    shards_due: Vec<SimTime>,
+    /// When each shard's world has its next event.
+    shards_due: due_times::DueTimes,
     clients: clients::Clients,
     operations: operations::Operations,
     router: router::Router,
@@ -124,7 +125,7 @@ impl Simulation {
             events: EventQueue::default(),
             actions_applied: 0,
             shards: Vec::new(),
-            shards_due: Vec::new(),
+            shards_due: due_times::DueTimes::default(),
             clients: clients::Clients::new(seed, &settings),
             operations: operations::Operations::new(seed),
             router: router::Router::new(seed, &settings),
@@ -216,12 +217,7 @@ impl Simulation {
     /// in shard order.
     fn advance(&mut self, end: SimTime) {
         loop {
-            let (mut shard, mut due) = (0, NEVER);
-            for (at, &time) in self.shards_due.iter().enumerate() {
-                if time < due {
-                    (shard, due) = (at as u8, time);
-                }
-            }
+            let (shard, due) = self.shards_due.first();
             match self.events.peek() {
                 Some((time, _, event)) if time < due.min(end) => {
                     self.events.pop();
@@ -275,14 +271,14 @@ impl Simulation {
     fn with_group<T>(&mut self, shard: u8, change: impl FnOnce(&mut dyn Group, SimTime) -> T) -> T {
         let group = self.shards[usize::from(shard)].group.as_mut();
         let result = change(group, self.now);
-        self.shards_due[usize::from(shard)] = group.next_event_at();
+        self.shards_due.set(shard, group.next_event_at());
         result
     }
 
     /// Adds a shard that has already held its first election. It doesn't move any keys.
     fn start_shard(&mut self, layout: &Layout) {
         let mut shard = shard::Shard::start(&self.scenario, layout, self.shards.len() as u32, self.now);
-        self.shards_due.push(shard.group.next_event_at());
+        self.shards_due.set(self.shards.len() as u8, shard.group.next_event_at());
         self.shards.push(shard);
     }
 
