@@ -122,6 +122,10 @@ impl Later {
 
     /// Waits for the code. After a failure, the next call tries again.
     pub(crate) async fn fetch(self) -> Result<&'static LaterCode, &'static str> {
+        // The other pages bring it along, and its own entry point would cost another round trip.
+        if let Some(code) = self.code.get_untracked() {
+            return Ok(code);
+        }
         let code = load().await.map_err(|LoadError| FAILED)?;
         if self.code.get_untracked().is_none() {
             self.code.set(Some(code));
