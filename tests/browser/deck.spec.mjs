@@ -178,10 +178,20 @@ test("a remote takes a lesson under load through its runs and its goal, and then
   const { frame, slide } = await talk({ html, at: "#/1" });
   await expect(frame(1).locator(".load-stage")).toBeVisible();
   await joined(page);
-  const press = () => page.keyboard.press("PageDown");
-  for (const [part, text] of [[".meant", "retry storm"], ["#step-title", "Break the loop"], [".reached", "retry budget"]]) {
-    await pressUntil(page, press, async () => (await frame(1).locator(part).filter({ hasText: text }).count()) > 0);
+  const title = (text) => frame(1).locator("#step-title").filter({ hasText: text });
+  const results = [
+    frame(1).locator(".load-scene.is-playing"),
+    frame(1).locator(".meant").filter({ hasText: "retry storm" }),
+    title("Why it lasts"),
+    title("Break the loop"),
+    frame(1).locator(".reached").filter({ hasText: "retry budget" }),
+  ];
+  // These runs are simulated in the background. A press that didn't wait for the last one's result could skip it.
+  for (const result of results) {
+    await expect(frame(1).locator(".load-scene")).toHaveAttribute("aria-busy", "false", { timeout: 60_000 });
+    await page.keyboard.press("PageDown");
+    await expect(result).toBeAttached({ timeout: 60_000 });
     expect(await slide()).toBe(1);
   }
-  await pressUntil(page, press, async () => (await slide()) === 2);
+  await pressUntil(page, () => page.keyboard.press("PageDown"), async () => (await slide()) === 2);
 });
