@@ -1,4 +1,4 @@
-// Starts the page's program in a web worker, where it runs simulations for a sweep or a batch. The first message names the program's files.
+// Starts the page's program in a web worker, where it runs simulations for a sweep, a batch or a search. The first message names the program's files.
 async function start({ data: [script, program] }) {
   try {
     const { default: init } = await import(script);

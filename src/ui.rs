@@ -48,7 +48,7 @@ fn mount_with(
 ) {
     mount_to_body(move || {
         later::Later::provide(code);
-        pages.into_iter().for_each(pages::provide);
+        pages::provide(pages);
         view! { <app::App query /> }
     });
 }

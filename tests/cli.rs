@@ -5,6 +5,7 @@ mod authors;
 mod check;
 mod courses;
 mod files;
+mod find;
 mod grading;
 mod hosting;
 mod lessons;

@@ -81,7 +81,14 @@ const RULES: [Rule; 6] = [
 fn written() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut files = vec![root.join("README.md"), root.join("assets/gallery.toml")];
-    for folder in ["assets/lessons", "assets/interviews", "assets/scenarios", "assets/earlier-scenarios", "docs"] {
+    for folder in [
+        "assets/lessons",
+        "assets/challenges",
+        "assets/interviews",
+        "assets/scenarios",
+        "assets/earlier-scenarios",
+        "docs",
+    ] {
         let entries = fs::read_dir(root.join(folder)).expect("the folder is there");
         files.extend(entries.map(|entry| entry.expect("an entry can be read").path()));
     }

@@ -1,5 +1,6 @@
 //! Command-line arguments. The doc comments here are the `--help` text.
 
+mod search;
 mod swarm;
 mod teaching;
 
@@ -15,6 +16,7 @@ use crate::record::RecordArguments;
 use crate::under_load::parse_change;
 use crate::under_load::sweep::SweepArguments;
 
+pub(super) use search::{ChallengeCommand, FindArguments};
 pub(super) use swarm::{Shard, SwarmArguments, shard};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};
 
@@ -51,6 +53,16 @@ pub(super) enum CliCommand {
     /// Runs the cluster with a test client beside every node: first on a healthy network, to measure latency and stale
     /// reads, then with each node in turn on the minority side of a partition, to see which requests still succeed.
     Place(PlaceArguments),
+    /// Search for the shortest sequence of faults that loses a write or makes a read stale
+    ///
+    /// Tries partitions, crashes, pauses, slow clocks, writes and reads on a healthy cluster, on all cores. The result is about
+    /// a model, not the real product, and finding nothing proves nothing about longer sequences. See docs/challenges.md.
+    Find(FindArguments),
+    /// Check and compile challenges
+    Challenge {
+        #[command(subcommand)]
+        task: ChallengeCommand,
+    },
     /// List the built-in scenarios and lessons
     ///
     /// Wherever a command takes a scenario or a lesson, it takes one of these names or a file.

@@ -12,7 +12,7 @@ use netsplit_session::lesson::{LessonEntry, Scenario, ScenarioEntry};
 use crate::Failure;
 use crate::lesson::sort_by_prerequisites;
 
-/// The built-in source files of one kind: scenarios, lessons, interview questions or systems.
+/// The built-in source files of one kind: scenarios, lessons, interview questions, challenges or systems.
 pub(super) struct Library {
     /// What messages call one of them, such as "scenario".
     pub(super) noun: &'static str,
@@ -112,6 +112,13 @@ pub(super) static INTERVIEWS: Library = Library {
     folder: "interviews",
     extension: "toml",
     sources: LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/interviews")),
+};
+
+pub(super) static CHALLENGES: Library = Library {
+    noun: "challenge",
+    folder: "challenges",
+    extension: "toml",
+    sources: LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/challenges")),
 };
 
 pub(super) static SYSTEMS: Library = Library {

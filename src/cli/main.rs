@@ -2,10 +2,12 @@
 //! handles arguments, files and exit codes, and leaves the simulation to the library.
 
 mod args;
+mod challenge;
 mod check;
 mod compile;
 mod encoding;
 mod exit_codes;
+mod find;
 mod folder;
 mod grade;
 mod hashes;
@@ -35,7 +37,7 @@ use clap::Parser;
 use std::io::{self, IsTerminal};
 use std::process::ExitCode;
 
-use args::{Arguments, CliCommand, LessonCommand, ScenarioCommand};
+use args::{Arguments, ChallengeCommand, CliCommand, LessonCommand, ScenarioCommand};
 use exit_codes::{BAD_INPUT, CHECK_FAILED, INTERRUPTED, UNDECIDED};
 use patterns::expand;
 
@@ -76,6 +78,11 @@ fn main() -> ExitCode {
     let result = match &arguments.task {
         CliCommand::Run(run) => run::run(run),
         CliCommand::Place(place) => place::run(place).map(code),
+        CliCommand::Find(find) => find::run(find),
+        CliCommand::Challenge { task: ChallengeCommand::Check { files } } => challenge::check(&expand(files)).map(code),
+        CliCommand::Challenge { task: ChallengeCommand::Build { files, out, no_proof } } => {
+            challenge::build(&expand(files), out, !no_proof).map(code)
+        }
         CliCommand::List { json } => list::run(*json).map(code),
         CliCommand::Systems { json, out } => match out {
             Some(folder) => systems::build(folder),

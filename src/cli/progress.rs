@@ -10,7 +10,7 @@ use std::time::Duration;
 
 /// Real time, as opposed to simulated time.
 #[expect(clippy::disallowed_types, reason = "how long a person has waited is no part of any run")]
-type WallClock = std::time::Instant;
+pub(super) type WallClock = std::time::Instant;
 
 /// How long a command must have run before its progress appears.
 const SHOW_AFTER: Duration = Duration::from_millis(700);

@@ -16,6 +16,8 @@ use std::sync::Arc;
 use flate2::Compression;
 use flate2::read::GzDecoder;
 use flate2::write::GzEncoder;
+use netsplit_challenge::challenge::{Challenge, ChallengeList};
+use netsplit_challenge::wording::counted;
 use netsplit_guide::lessons::course::Catalogue;
 use netsplit_session::lesson::{LessonEntry, packed};
 use xxhash_rust::xxh64::xxh64;
@@ -23,7 +25,7 @@ use xxhash_rust::xxh64::xxh64;
 use crate::args::PageArguments;
 use crate::lesson::{self, OwnLesson};
 use crate::library::LESSONS;
-use crate::{Failure, folder, output};
+use crate::{Failure, challenge, folder, output};
 
 pub(super) use serve::serve;
 
@@ -41,7 +43,7 @@ const VERSION_MARKER: &str = "const VERSION = \"";
 struct Site(BTreeMap<String, Arc<[u8]>>);
 
 impl Site {
-    /// Loads the page from a folder, or the built-in one, and adds the built-in lessons.
+    /// Loads the page from a folder, or the built-in one, and adds the built-in lessons and challenges.
     fn open(folder: Option<&Path>) -> Result<Self, Failure> {
         let mut site = Self(BTreeMap::new());
         match folder {
@@ -57,6 +59,7 @@ impl Site {
         }
         let shipped: Vec<PathBuf> = LESSONS.ids().map(PathBuf::from).collect();
         site.add_lessons(&lesson::read_all(&shipped)?);
+        site.add_challenges(challenge::built_in()?);
         Ok(site)
     }
 
@@ -105,17 +108,25 @@ impl Site {
         let mut index = self.index().expect("that was looked at when the page was opened");
         let entries = lessons.iter().map(|it| LessonEntry::of(&it.lesson)).collect();
         lesson::add_to_index(&mut index, entries, lessons.iter().filter_map(|it| it.placement.clone()));
-        self.compile("index", &index);
-        lessons.iter().for_each(|own| self.compile(&own.lesson.id, own));
+        self.compile("lessons/index", &index);
+        lessons.iter().for_each(|own| self.compile(&format!("lessons/{}", own.lesson.id), own));
     }
 
-    /// Mixes the lessons into the page's version. A browser refreshes its offline copy only when the service worker's script
+    /// Adds challenges to the site's list, replacing those with the same id.
+    fn add_challenges(&mut self, challenges: Vec<Challenge>) {
+        let listed = self.0.get("challenges/index.bin").and_then(|bytes| packed::unpack(bytes).ok());
+        let mut list: ChallengeList = listed.unwrap_or_default();
+        list.add(challenges);
+        self.compile("challenges/index", &list);
+    }
+
+    /// Mixes the lessons and challenges into the page's version. A browser refreshes its offline copy only when the service worker's script
     /// changes, and an open page offers to reload when the worker's version differs from its own.
     fn renew_version(&mut self) {
         let worker = self.text("sw.js");
         let old = worker.split_once(VERSION_MARKER).and_then(|(_, rest)| rest.split('"').next());
         let Some(old) = old.filter(|old| !old.is_empty()) else { return };
-        let lessons = self.0.iter().filter(|(name, _)| name.starts_with("lessons/"));
+        let lessons = self.0.iter().filter(|(name, _)| name.starts_with("lessons/") || name.starts_with("challenges/"));
         let new = format!("{:016x}", lessons.fold(xxh64(old.as_bytes(), 0), |hash, (_, bytes)| xxh64(bytes, hash)));
         for name in ["sw.js", "index.html"] {
             let text = self.text(name).replace(&format!("\"{old}\""), &format!("\"{new}\""));
@@ -123,11 +134,11 @@ impl Site {
         }
     }
 
-    /// Adds a value to the site's `lessons` folder, as both `name.json` and packed `name.bin`.
+    /// Adds a value to the site, as both `name.json` and packed `name.bin`.
     fn compile(&mut self, name: &str, value: &impl serde::Serialize) {
         let json = serde_json::to_vec(value).expect("what is compiled is plain data");
-        self.0.insert(format!("lessons/{name}.json"), json.into());
-        self.0.insert(format!("lessons/{name}.bin"), packed::pack(value).into());
+        self.0.insert(format!("{name}.json"), json.into());
+        self.0.insert(format!("{name}.bin"), packed::pack(value).into());
     }
 }
 
@@ -139,8 +150,10 @@ fn gzip(bytes: &[u8]) -> Vec<u8> {
 /// `netsplit page`: writes the web page, with the author's lessons, to a folder or a single HTML file.
 pub(super) fn write(arguments: &PageArguments) -> Result<bool, Failure> {
     let (mut site, to) = (Site::open(arguments.page.as_deref())?, &arguments.out);
-    let own = authored::load_all(&arguments.lessons)?;
+    let (own, challenges) = authored::load_all(&arguments.lessons)?;
+    let challenge_count = challenges.len();
     site.add_lessons(&own);
+    site.add_challenges(challenges);
     site.renew_version();
     let is_one_file =
         to.extension().is_some_and(|it| it.eq_ignore_ascii_case("html") || it.eq_ignore_ascii_case("htm"));
@@ -167,6 +180,9 @@ pub(super) fn write(arguments: &PageArguments) -> Result<bool, Failure> {
     let mut out = output::stdout();
     let count = site.index().map_or(0, |index| index.lessons.len());
     writeln!(out, "{}: the page with {count} lessons, {} of them yours", to.display(), own.len())?;
+    if challenge_count > 0 {
+        writeln!(out, "It also has {} of yours.", counted(challenge_count as u64, "challenge"))?;
+    }
     out.flush()?;
     Ok(true)
 }

@@ -1,14 +1,18 @@
-//! Everything that the playground doesn't need: lessons, interviews, embeds and the lists. In the release page their code is a
+//! Everything that the playground doesn't need: lessons, challenges, the search for failures, interviews, embeds and the lists. In the release page their code is a
 //! WebAssembly module of its own, which is loaded if the address asks for one of them.
 
 pub(crate) mod batch_runs;
+pub(crate) mod challenges;
 pub(crate) mod databases;
 pub(crate) mod embed;
+pub(crate) mod failures;
 pub(crate) mod gallery;
 pub(crate) mod interview;
+pub(crate) mod lesson_tabs;
 pub(crate) mod lessons;
 pub(crate) mod list_place;
 pub(crate) mod load;
+pub(crate) mod moves;
 pub(crate) mod recording;
 pub(crate) mod run_pool;
 pub(crate) mod search;
@@ -17,8 +21,10 @@ pub(crate) mod thumbnails;
 use leptos::prelude::*;
 
 use self::batch_runs::RunsPage;
+use self::challenges::{ChallengePage, ChallengePanel, ChallengesPage};
 use self::databases::DatabasesPage;
 use self::embed::ScenePage;
+use self::failures::FailuresTab;
 use self::gallery::GalleryPage;
 use self::interview::{InterviewPage, InterviewPanel};
 use self::lessons::{CataloguePage, HandIn, LessonPage, LessonPanel, TeachersPage};
@@ -27,7 +33,7 @@ use self::recording::RecordingPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
 use crate::ui::kit::url_parameters::{Query, Route};
 use crate::ui::playground::later::{self, LaterCode, LoadError};
-use crate::ui::playground::page_panels::{PagePanel, RenderPanel};
+use crate::ui::playground::page_panels::{FetchPanels, PagePanel, RenderPanel};
 
 /// A page other than the playground.
 pub(crate) enum OtherPage {
@@ -36,6 +42,7 @@ pub(crate) enum OtherPage {
     TeacherPack(Query),
     Teacher(Query),
     Gallery,
+    Challenges,
     Databases,
     Recording(Query),
     Load(Query),
@@ -43,6 +50,8 @@ pub(crate) enum OtherPage {
     Embed(Query),
     /// The whole page at a lesson's address.
     LessonAddress(Query),
+    /// The whole page at a challenge's address.
+    ChallengeAddress(Query),
     /// The whole page at an interview's address.
     InterviewAddress(Query),
 }
@@ -59,7 +68,11 @@ pub(crate) struct PagesModule {
 
 /// Whether the address asks for anything but the playground. Pages change only by loading an address, so this holds for the visit.
 pub(crate) fn are_needed(query: &Query) -> bool {
-    query.route() != Route::Main || query.is_scene || query.lesson.is_some() || query.is_interview()
+    query.route() != Route::Main
+        || query.is_scene
+        || query.lesson.is_some()
+        || query.challenge.is_some()
+        || query.is_interview()
 }
 
 /// Loads the module. The macro makes this function asynchronous.
@@ -83,10 +96,13 @@ pub(crate) async fn work() {
     }
 }
 
-/// Makes the module's pages and panels available to the components below.
-pub(crate) fn provide(module: PagesModule) {
-    provide_context(RenderPanel(module.render_panel));
-    provide_context(module);
+/// Makes the module's pages and panels available to the components below. Without the module, a panel can still fetch it.
+pub(crate) fn provide(module: Option<PagesModule>) {
+    provide_context(FetchPanels(|| Box::pin(async { load().await.map(|module| RenderPanel(module.render_panel)) })));
+    if let Some(module) = module {
+        provide_context(RenderPanel(module.render_panel));
+        provide_context(module);
+    }
 }
 
 impl OtherPage {
@@ -104,6 +120,8 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::TeacherPack(query) => view! { <TeachersPage query is_pack=true /> }.into_any(),
         OtherPage::Teacher(query) => view! { <TeachersPage query is_pack=false /> }.into_any(),
         OtherPage::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),
+        OtherPage::Challenges => view! { <ChallengesPage /> }.into_any(),
+        OtherPage::ChallengeAddress(query) => view! { <ChallengePage query /> }.into_any(),
         OtherPage::Databases => view! { <RecordingDrop /> <DatabasesPage /> }.into_any(),
         OtherPage::Recording(query) => view! { <RecordingPage query /> }.into_any(),
         OtherPage::Load(query) => view! { <LoadPage query is_sweep=false /> }.into_any(),
@@ -117,6 +135,8 @@ fn render(page: OtherPage) -> AnyView {
 fn render_panel(panel: PagePanel) -> AnyView {
     match panel {
         PagePanel::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+        PagePanel::Challenge => view! { <ChallengePanel /> }.into_any(),
+        PagePanel::Failures => view! { <FailuresTab /> }.into_any(),
         PagePanel::Interview => view! { <InterviewPanel /> }.into_any(),
         PagePanel::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
     }

@@ -24,7 +24,7 @@ pub(crate) fn is_own_line(line: &str) -> bool {
 }
 
 /// The folders whose compiled files are kept. The worker finds the lessons by their list.
-const FOLDERS: [&str; 3] = ["scenarios", "interviews", "systems"];
+const FOLDERS: [&str; 4] = ["scenarios", "interviews", "challenges", "systems"];
 
 /// Writes the application's files into a built page. `hashed` are those of its files that have a hash in their names.
 pub(crate) fn add(dist: &Path, hashed: &[String]) -> Outcome {

@@ -146,6 +146,7 @@ fn headers(policy: &str, hashed: &[String]) -> String {
         "/scenarios/*",
         "/lessons/*",
         "/interviews/*",
+        "/challenges/*",
         "/systems/*",
         "/recordings/*",
         "/net-split.js",

@@ -43,6 +43,7 @@ pub(crate) const COMMAND_LINE: Inputs =
 
 /// The sources that the command line compiles for the page.
 pub(crate) const CONTENT: Inputs = Inputs::of(&[
+    "assets/challenges",
     "assets/earlier-scenarios",
     "assets/gallery.toml",
     "assets/interviews",

@@ -29,6 +29,7 @@ pub(crate) const PAGE: Inputs = Inputs {
         "src/cli",
         "assets/page.tgz",
         "assets/scenario.schema.json",
+        "assets/challenges",
         "assets/earlier-scenarios",
         "assets/gallery.toml",
         "assets/interviews",

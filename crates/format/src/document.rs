@@ -1,6 +1,6 @@
 //! The top level of a scenario file. The order in which its parts are read matters: names must be known before their uses.
 
-use netsplit_session::lesson::{ExtraStore, SCENARIO_FORMAT, Scenario, Stores, region_links};
+use netsplit_session::lesson::{ExtraStore, Predicate, SCENARIO_FORMAT, Scenario, Stores, region_links};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::{ClientConfig, Limits, NetworkConfig, WorldConfig};
@@ -10,6 +10,7 @@ use super::client::CLIENT;
 use super::cluster::{self, CLUSTER, DISK, LIMITS, NETWORK};
 use super::command;
 use super::data::InitialData;
+use super::fact::PREDICATE;
 use super::faults::FAULTS;
 use super::keys::{Form, TableDef, TomlItem};
 use super::kinds::{DurationKind, Integer, LenientList, List, Text};
@@ -35,7 +36,13 @@ fn scenario(form: &mut Form<'_, '_>) -> Option<Scenario> {
 /// Reads all top-level keys of a scenario but `id`, `title` and `summary`, which stay empty.
 #[doc(hidden)]
 pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
-    let time = seed_and_end(form);
+    scenario_body_until(form, None)
+}
+
+/// Like [`scenario_body`], but without the key `until` if the end is given.
+#[doc(hidden)]
+pub fn scenario_body_until(form: &mut Form<'_, '_>, until: Option<SimTime>) -> Option<Scenario> {
+    let time = seed_and_end(form, until);
     let nodes = form.required("cluster", CLUSTER, "The nodes.");
     if let (Some(reader), Some(nodes)) = (form.reader(), nodes) {
         reader.names.nodes = nodes;
@@ -114,6 +121,12 @@ fn initial_data(form: &mut Form<'_, '_>, has_several_stores: bool) -> Option<Vec
     data
 }
 
+/// Reads an optional key whose value is a predicate, as in a claim.
+#[doc(hidden)]
+pub fn predicate(form: &mut Form<'_, '_>, name: &'static str, doc: &'static str) -> Option<Predicate> {
+    form.optional(name, PREDICATE, doc).map(Predicate::from)
+}
+
 /// Reads what each of the scenario's `clients` adds to their shared counter, if they have one.
 fn counter(form: &mut Form<'_, '_>, clients: usize) -> Option<Vec<u32>> {
     let amounts = List { of: Integer { min: 0, max: 1_000_000 }, min: 1, max: Scenario::CLIENTS_MAX };
@@ -146,11 +159,12 @@ pub(super) fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata>
 }
 
 /// Reads a scenario's random `seed` and its end time, `until`, which then bounds all other times in the file.
-fn seed_and_end(form: &mut Form<'_, '_>) -> Option<(u32, SimTime)> {
+fn seed_and_end(form: &mut Form<'_, '_>, given: Option<SimTime>) -> Option<(u32, SimTime)> {
     let seed = Integer { min: 0, max: u32::MAX };
     let seed = form.with_default("seed", seed, "The seed that it is shown with, and that its claims are about.", 1);
     let bounds = DurationKind { min: SimDuration(1), max: SimDuration(Scenario::UNTIL_MAX.0) };
-    let until = form.required("until", bounds, "When a run ends: 24 h at most.").map(|length| SimTime(length.0));
+    let until = given
+        .or_else(|| form.required("until", bounds, "When a run ends: 24 h at most.").map(|length| SimTime(length.0)));
     if let (Some(reader), Some(until)) = (form.reader(), until) {
         reader.names.until = until;
     }

@@ -84,6 +84,12 @@ const DEPTH_MAX: u32 = 24;
 const SHOWN_CHARS: usize = 40;
 
 impl FileReader {
+    /// Lets later keys refer to these clients, in place of any that the file has declared.
+    #[doc(hidden)]
+    pub fn name_clients(&mut self, names: &[&str]) {
+        self.names.clients = names.iter().map(|name| (*name).to_owned()).collect();
+    }
+
     /// A reader that accepts any node and any time until the file sets limits. `stem` is the file name without its
     /// extension, which the file's id must match.
     #[doc(hidden)]

@@ -108,7 +108,8 @@ macro_rules! define_part_of {
 families!(define_part_of);
 
 /// The setting groups that are specific to the system's protocol.
-pub(crate) fn protocol_sections(system: &System) -> Vec<SettingGroup> {
+#[must_use]
+pub fn protocol_sections(system: &System) -> Vec<SettingGroup> {
     part_of(system).map_or_else(Vec::new, |part| (part.sections)())
 }
 
@@ -152,6 +153,18 @@ impl SettingField {
     /// The setting's own name and its key in files. The two ends of a range share them.
     pub(crate) fn setting_names(self) -> [&'static str; 2] {
         [self.setting.name(), self.setting.key()]
+    }
+
+    /// Its key in files. Empty if only the page has the setting.
+    #[must_use]
+    pub fn key(self) -> &'static str {
+        self.setting.key()
+    }
+
+    /// All its values as they are entered, if they are few.
+    #[must_use]
+    pub fn possible_values(self) -> Vec<String> {
+        self.setting.possible_values()
     }
 
     /// The words before and after the value on the page. The two ends of a range share one phrase.
@@ -264,7 +277,8 @@ impl SettingField {
     }
 
     /// Its value in a scenario, in words.
-    fn display_value(self, scenario: &Scenario) -> String {
+    #[must_use]
+    pub fn display_value(self, scenario: &Scenario) -> String {
         match (self.get(scenario), self.input_kind()) {
             (value, _) if value.is_empty() => "left out".to_owned(),
             (value, InputKind::Number(unit)) => format!("{value} {unit}").trim_end().to_owned(),

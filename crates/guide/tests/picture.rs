@@ -1,9 +1,10 @@
 //! A swarm for the picture. A visitor drawn from a seed plays with the playground, and whatever the page then says is
-//! checked against the simulated world and the clients' history. Lessons and listed scenarios get the same checks.
+//! checked against the simulated world and the clients' history. Lessons, listed scenarios and challenges get the same checks.
 //!
 //! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
 
 mod actions;
+mod challenges;
 mod future;
 mod heals;
 mod majorities;

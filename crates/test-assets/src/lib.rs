@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, LazyLock};
 
+use netsplit_challenge::Challenge;
 use netsplit_format::lesson::{Library, under_load};
 use netsplit_load::lesson::LoadLesson;
 use netsplit_recording::Recording;
@@ -119,4 +120,13 @@ pub fn systems_with_cards() -> Vec<(KnownSystem, SystemCard)> {
         netsplit_format::known::parse_with_card(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"))
     };
     files_in("assets/systems", "toml").iter().map(parse).collect()
+}
+
+/// Every bundled challenge, sorted by id.
+pub fn challenges() -> Vec<Challenge> {
+    let read = |path: &PathBuf| {
+        let (source, id) = (fs::read(path).expect("the file can be read"), id_of(path));
+        netsplit_challenge::file::parse(&source, &id, Some(&id)).unwrap_or_else(|problems| panic!("{problems}"))
+    };
+    files_in("assets/challenges", "toml").iter().map(read).collect()
 }

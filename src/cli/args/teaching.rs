@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 #[derive(Debug, Args)]
 pub(crate) struct ServeArguments {
-    /// Your lessons: files, or folders with them
+    /// Your lessons and challenges: files, or folders with them
     #[arg(default_value = ".")]
     pub(crate) lessons: Vec<PathBuf>,
     /// The port; 0 picks a free one
@@ -22,7 +22,7 @@ pub(crate) struct ServeArguments {
 
 #[derive(Debug, Args)]
 pub(crate) struct PageArguments {
-    /// Your lessons: files, or folders with them
+    /// Your lessons and challenges: files, or folders with them
     pub(crate) lessons: Vec<PathBuf>,
     /// A name that ends in .html for one file; any other for a folder
     #[arg(long, value_name = "PATH")]
@@ -38,7 +38,7 @@ pub(crate) struct GradeArguments {
     /// What learners have handed in: files, folders, or the ZIP file from a course system
     #[arg(required = true)]
     pub(crate) files: Vec<PathBuf>,
-    /// A lesson of your own, unless it's in the current folder under its id; can be repeated
+    /// A lesson or a challenge of your own, unless it's in the current folder under its id; can be repeated
     #[arg(long, value_name = "FILE")]
     pub(crate) lesson: Vec<PathBuf>,
     /// Print the table as CSV

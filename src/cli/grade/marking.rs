@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::slice;
 
+use netsplit_challenge::Challenge;
+use netsplit_challenge::progress::{HOMEWORK_STEP, challenge_of_homework};
 use netsplit_session::session::homework::{
     GoalGrade, HomeworkGrades, TaskOutcome, asks_the_same, before_added_steps, seed_for,
 };
@@ -11,8 +13,8 @@ use netsplit_session::session::proof::SeedProver;
 
 use super::GradedFile;
 use crate::lesson::OwnLesson;
-use crate::library::LESSONS;
-use crate::{Failure, lesson, load};
+use crate::library::{CHALLENGES, LESSONS};
+use crate::{Failure, challenge, lesson, load};
 
 /// The result of marking one file.
 pub(super) struct Marks {
@@ -32,21 +34,33 @@ impl Marks {
 /// Marks homework, loading and proving each lesson once.
 pub(super) struct Marker {
     lessons: BTreeMap<String, Option<OwnLesson>>,
+    challenges: BTreeMap<String, Option<Challenge>>,
     /// Whether a lesson holds with a seed that it doesn't list.
     unlisted_seeds: BTreeMap<(String, u32), bool>,
 }
 
 impl Marker {
-    /// `files` are the teacher's own lessons.
+    /// `files` are the teacher's own lessons and challenges.
     pub(super) fn new(files: &[PathBuf]) -> Result<Self, Failure> {
-        let lessons = lesson::load_and_prove(files)?.into_iter().map(|it| (it.lesson.id.clone(), Some(it))).collect();
-        Ok(Self { lessons, unlisted_seeds: BTreeMap::new() })
+        let (challenges, files): (Vec<PathBuf>, Vec<PathBuf>) =
+            files.iter().cloned().partition(|it| challenge::is_challenge(it));
+        let challenges = challenges.iter().map(|file| challenge::load_own(file).map(|it| (it.id.clone(), Some(it))));
+        let challenges = challenges.collect::<Result<_, _>>()?;
+        let lessons = lesson::load_and_prove(&files)?.into_iter().map(|it| (it.lesson.id.clone(), Some(it))).collect();
+        Ok(Self { lessons, challenges, unlisted_seeds: BTreeMap::new() })
     }
 
     /// Gives a row its marks, or a flag that says why it has none. Work under another name isn't marked.
     pub(super) fn mark(&mut self, row: &mut GradedFile) -> Result<(), Failure> {
         let Some(work) = row.work.as_ref().filter(|_| row.other_name.is_none()) else { return Ok(()) };
         let homework = &work.homework;
+        if let Some(id) = challenge_of_homework(&homework.lesson) {
+            if !self.challenges.contains_key(id) {
+                self.challenges.insert(id.to_owned(), find_challenge(id)?);
+            }
+            mark_challenge(self.challenges[id].as_ref(), row);
+            return Ok(());
+        }
         if !self.lessons.contains_key(&homework.lesson) {
             self.lessons.insert(homework.lesson.clone(), find_lesson(&homework.lesson)?);
         }
@@ -110,4 +124,32 @@ fn find_lesson(id: &str) -> Result<Option<OwnLesson>, Failure> {
     let known = || load::known_ids(&LESSONS).into_iter().find(|known| known == id).map(PathBuf::from);
     let Some(path) = beside.or_else(known) else { return Ok(None) };
     Ok(lesson::load_and_prove(slice::from_ref(&path))?.pop().filter(|it| it.lesson.id == id))
+}
+
+/// A challenge by its id, found as a lesson is.
+fn find_challenge(id: &str) -> Result<Option<Challenge>, Failure> {
+    let is_named = |file: &PathBuf| file.file_stem().is_some_and(|it| it == id) && challenge::is_challenge(file);
+    match load::files(Path::new("."), "toml").into_iter().find(is_named) {
+        Some(file) => Ok(Some(challenge::load_own(&file)?).filter(|it| it.id == id)),
+        None => CHALLENGES.ids().find(|known| *known == id).map(|id| challenge::read(Path::new(id))).transpose(),
+    }
+}
+
+/// Replays the solution of a challenge, which earns one point, and another if it is at par.
+fn mark_challenge(challenge: Option<&Challenge>, row: &mut GradedFile) {
+    let Some((challenge, work)) = challenge.zip(row.work.as_ref()) else {
+        return row.flags.push("not graded: name the file of its challenge with --lesson".to_owned());
+    };
+    let (grade, count) = challenge.grade(work);
+    let is_same_task = work.homework.edition == u64::from(challenge.version);
+    match &grade {
+        GoalGrade::Refuted(why) if is_same_task => row.flags.push(format!("its solution does not replay: {why}")),
+        GoalGrade::Refuted(_) => row
+            .flags
+            .push("not graded: it needs the version of the challenge that it was done with; use --lesson".to_owned()),
+        _ => row.remarks.extend(count.map(|count| format!("solved in {}", challenge.count(count)))),
+    }
+    let tasks = challenge.homework_tasks(work, count).map(|(id, outcome)| (id.to_owned(), outcome)).to_vec();
+    let grades = HomeworkGrades { goals: vec![(HOMEWORK_STEP.to_owned(), grade)], ..HomeworkGrades::default() };
+    row.marks = Some(Marks { grades, tasks });
 }

@@ -11,8 +11,8 @@ use crate::ui::kit::modal::SharePage;
 const SECTIONS: [(Section, &str, &str); 5] = [
     (Section::Playground, "./", "Playground"),
     (Section::Lessons, "?page=lessons", "Lessons"),
+    (Section::Challenges, "?page=challenges", "Challenges"),
     (Section::Databases, "?page=databases", "Databases"),
-    (Section::Scenarios, "?page=explore", "Scenarios"),
     (Section::Interview, "?page=interview", "Interview"),
 ];
 

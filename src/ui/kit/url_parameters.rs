@@ -10,7 +10,7 @@ use web_sys::UrlSearchParams;
 /// The URL's parameters. Unknown ones are ignored, and invalid values are reported where they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
-    /// A part of the page by name: `lessons`, `explore`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`.
+    /// A part of the page by name: `lessons`, `explore`, `challenges`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`.
     pub(crate) page: Option<String>,
     /// A lesson's id.
     pub(crate) lesson: Option<String>,
@@ -20,6 +20,8 @@ pub(crate) struct Query {
     pub(crate) option: Option<String>,
     /// Whether the lesson is homework.
     pub(crate) is_homework: bool,
+    /// A challenge's id.
+    pub(crate) challenge: Option<String>,
     /// An interview question's id.
     pub(crate) question: Option<String>,
     /// A scenario's id.
@@ -52,6 +54,8 @@ pub(crate) enum Route {
     Catalogue,
     /// The gallery of scenarios.
     Gallery,
+    /// The list of challenges.
+    Challenges,
     /// The overview of well-known databases.
     Databases,
     /// A real database's recording beside its simulation.
@@ -75,8 +79,8 @@ pub(crate) enum Route {
 pub(crate) enum Section {
     Playground,
     Lessons,
+    Challenges,
     Databases,
-    Scenarios,
     Interview,
 }
 
@@ -97,6 +101,7 @@ impl Query {
             step: name("step"),
             option: name("option"),
             is_homework: is_set("homework"),
+            challenge: name("challenge"),
             question: name("question"),
             scenario: name("scenario"),
             system: name("system"),
@@ -145,9 +150,9 @@ impl Query {
         !self.names_run() && !self.is_interview() && self.route() == Route::Main
     }
 
-    /// Whether the URL names a lesson, a scenario or a database, or holds a run.
+    /// Whether the URL names a lesson, a challenge, a scenario or a database, or holds a run.
     fn names_run(&self) -> bool {
-        [&self.lesson, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some)
+        [&self.lesson, &self.challenge, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some)
             || !matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
     }
 
@@ -156,13 +161,15 @@ impl Query {
         Some(match self.route() {
             Route::Runs | Route::NotFound => return None,
             Route::Catalogue | Route::TeacherPack | Route::Teacher => Section::Lessons,
-            Route::Gallery | Route::Load | Route::Sweep => Section::Scenarios,
+            Route::Gallery | Route::Load | Route::Sweep => Section::Lessons,
+            Route::Challenges => Section::Challenges,
             Route::Databases | Route::Recording => Section::Databases,
             Route::Main if self.lesson.is_some() => Section::Lessons,
+            Route::Main if self.challenge.is_some() => Section::Challenges,
             Route::Main if self.is_interview() => Section::Interview,
             Route::Main if self.system.is_some() => Section::Databases,
             Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && !is_home(id)) => {
-                Section::Scenarios
+                Section::Lessons
             }
             Route::Main => Section::Playground,
         })
@@ -174,6 +181,7 @@ impl Query {
             Some("runs") => Route::Runs,
             Some("lessons") => Route::Catalogue,
             Some("explore") => Route::Gallery,
+            Some("challenges") => Route::Challenges,
             Some("databases") => Route::Databases,
             Some("recording") => Route::Recording,
             Some("load") => Route::Load,
@@ -253,7 +261,7 @@ mod tests {
         let unknown = Query { page: Some("nope".to_owned()), ..Query::default() };
         assert_eq!((unknown.route(), unknown.section(), unknown.is_home()), (Route::NotFound, None, false));
         let with_run = Query { scenario: Some("home".to_owned()), ..unknown };
-        assert_eq!((with_run.route(), with_run.section()), (Route::Main, Some(Section::Scenarios)));
+        assert_eq!((with_run.route(), with_run.section()), (Route::Main, Some(Section::Lessons)));
     }
 
     #[test]

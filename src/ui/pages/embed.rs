@@ -23,6 +23,7 @@ use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::prefs::{self, Theme, use_theme};
 use crate::ui::kit::url_parameters::Query;
+use crate::ui::pages::challenges::ChallengePanel;
 use crate::ui::pages::lessons::{LessonPanel, LessonPlayer, LoadRuns};
 use crate::ui::playground::dialogs::Dialogs;
 use crate::ui::playground::embedded::Embedded;
@@ -178,7 +179,9 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
         preview: StoredValue::new(None),
     };
     provide_context(scene);
-    provide_context(Embedded { has_tools: Signal::derive(move || scene.has_tools()) });
+    // Requests are among a challenge's moves, so its clients always have their forms.
+    let is_challenge = query.challenge.is_some();
+    provide_context(Embedded { has_tools: Signal::derive(move || scene.has_tools() || is_challenge) });
     provide_details(run_state);
     events_to_host::report_url_problems(scene, &problems);
     remote::set_step_range(scene, query.step.as_deref());
@@ -202,7 +205,8 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     let (run_state, loaded) = (scene.run_state, scene.loaded);
     let mode = options.mode;
     let has_text = move || {
-        scene.player.get().is_some() && scene.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
+        (scene.player.get().is_some() || *loaded.read() == LoadState::Challenge)
+            && scene.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
     };
     // The switch would replace a lesson's run, and is an edit like any other.
     let has_switch = Memo::new(move |_| {
@@ -217,7 +221,8 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     let is_open = use_details().is_open;
     let has_tabs = Memo::new(move |_| has_log.get() || is_open.get() && under_load.is_none());
     let lesson = move || match loaded.get() {
-        LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }),
+        LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }.into_any()),
+        LoadState::Challenge => Some(view! { <ChallengePanel /> }.into_any()),
         _ => None,
     };
     view! {

@@ -20,6 +20,7 @@ use crate::ui::kit::catalogue;
 use crate::ui::kit::fetch::FetchError;
 use crate::ui::kit::header::Header;
 use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::pages::lesson_tabs::LessonTabs;
 use crate::ui::pages::list_place;
 use crate::ui::pages::load::source;
 use crate::ui::pages::search::{Search, SearchField, SearchResults};
@@ -52,6 +53,7 @@ pub(crate) fn GalleryPage() -> impl IntoView {
                         <p>"Every picture is a real run. Open one and break it further, or see "
                             <a href="?page=databases">"what your database does"</a> "."</p>
                     </div>
+                    <LessonTabs />
                     <a class="go quiet" href=format!("?scenario={SANDBOX_SCENARIO}")>"A cluster of your own"</a>
                     <SearchField search examples="failover, clock, cart" />
                 </div>

@@ -1,4 +1,4 @@
-//! Runs many scenarios in web workers, for sweeps and batches. Where the browser allows none, as in a sandboxed frame or a page
+//! Runs many scenarios in web workers, for sweeps, batches and searches. Where the browser allows none, as in a sandboxed frame or a page
 //! that is one file, they run on the main thread in time slices.
 //!
 //! A worker loads the page's own program. It gets each job packed, and answers with the packed report.

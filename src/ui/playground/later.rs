@@ -19,13 +19,14 @@ use super::side_by_side::{self, ComparisonCode};
 use super::side_panel::settings::run_again;
 use super::side_panel::{details, setup};
 use super::stage::{self, OpenMenu, StageCode};
-use super::{boards, context_menu, dialogs, show_me, story};
+use super::{boards, context_menu, dialogs, page_panels, show_me, story};
 
 /// The ways into that code. The splitter moves whatever only this table reaches, so the first screen must not call these
 /// functions by name.
 pub(crate) struct LaterCode {
     pub(crate) inspector_tab: fn() -> AnyView,
     pub(crate) log_tab: fn() -> AnyView,
+    pub(crate) failures_tab: fn() -> AnyView,
     pub(crate) settings_tab: fn() -> AnyView,
     pub(crate) fencing_switch: fn() -> AnyView,
     pub(crate) apps: fn() -> AnyView,
@@ -48,6 +49,7 @@ type Loading = Pin<Box<dyn Future<Output = load::Loaded>>>;
 static CODE: LaterCode = LaterCode {
     inspector_tab: details::inspector_tab,
     log_tab: details::log_tab,
+    failures_tab: page_panels::failures_tab,
     settings_tab: details::settings_tab,
     fencing_switch: || view! { <boards::locks::FencingSwitch /> }.into_any(),
     apps: || view! { <boards::apps::Apps /> }.into_any(),
@@ -169,10 +171,15 @@ fn awaited_view_boxed(render: Box<dyn Fn(&'static LaterCode) -> AnyView + Send>)
         if let Some(code) = later.code() {
             return untrack(|| render(code));
         }
-        let (role, text) = if has_failed.get() { ("alert", FAILED) } else { ("status", "Loading…") };
-        view! { <p class="loading" role=role>{text}</p> }.into_any()
+        loading_view(has_failed.get())
     };
     content.into_any()
+}
+
+/// Says that some code is being loaded, or that it couldn't be.
+pub(crate) fn loading_view(has_failed: bool) -> AnyView {
+    let (role, text) = if has_failed { ("alert", FAILED) } else { ("status", "Loading…") };
+    view! { <p class="loading" role=role>{text}</p> }.into_any()
 }
 
 /// A view that is empty on the first screen anyway, and so stays empty until its code is there.

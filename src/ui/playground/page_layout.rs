@@ -75,6 +75,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
                     {move || match shown.get() {
                         LoadState::Scenario => view! { <ScenarioPanel /> }.into_any(),
                         LoadState::Lesson(lesson, step, linked) => PagePanel::Lesson(lesson, step, linked).view(),
+                        LoadState::Challenge => PagePanel::Challenge.view(),
                         LoadState::Interview => PagePanel::Interview.view(),
                         _ => ().into_any(),
                     }}

@@ -4,6 +4,7 @@
 
 pub(crate) mod guided;
 pub(crate) mod interventions;
+pub(crate) mod moves;
 pub(crate) mod other_run;
 pub(crate) mod refresh;
 pub(crate) mod stores;
@@ -195,13 +196,17 @@ impl RunState {
         }
     }
 
+    /// Creates signals that live as long as the page, and not just as long as the calling component.
+    pub(crate) fn with_page_owner<T>(self, create: impl FnOnce() -> T) -> T {
+        match self.owner.get_value() {
+            Some(owner) => owner.with(create),
+            None => create(),
+        }
+    }
+
     /// An empty state for a run to compare with this one.
     pub(crate) fn new_comparison(self) -> RunState {
-        let owner = self.owner.get_value();
-        let run_state = owner.map_or_else(
-            || RunState::with_id_prefix("twin-"),
-            |owner| owner.with(|| RunState::with_id_prefix("twin-")),
-        );
+        let run_state = self.with_page_owner(|| RunState::with_id_prefix("twin-"));
         run_state.main_run.set_value(Some(self));
         run_state
     }
@@ -373,7 +378,11 @@ impl RunState {
     }
 
     pub(crate) fn toggle_play(self) {
-        if self.status.get_untracked().is_playing { self.pause() } else { self.play() }
+        if self.status.get_untracked().is_playing {
+            self.pause();
+        } else if !self.moves_take(moves::Input::Play) {
+            self.play();
+        }
     }
 
     pub(crate) fn set_speed(self, speed: Speed) {

@@ -16,6 +16,7 @@ use netsplit_view::panels::timeline::{
 use crate::ui::kit::text_width::Ruler;
 use crate::ui::kit::time_slice::now;
 use crate::ui::playground::playback::{LessonStepButtons, PlayButton, SpeedButton, UndoButton};
+use crate::ui::playground::run_state::moves::Place;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 use crate::ui::playground::side_by_side::run_label;
 pub(crate) use picture::{Chip, response_chip};
@@ -192,6 +193,7 @@ fn TimelineView() -> impl IntoView {
             {picture::by_index(count.into(), Arc::new(draw))}
             <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
             <div class="now" class:short=move || is_short.get() style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
+            {move || run_state.moves_view(Place::Timeline(slider, timelines))}
             {move || half_second.get().map(|width| view! { <div class="ruler" style:width=format!("{width}px") aria-hidden="true">"0.5 s"</div> })}
         </div>
     }

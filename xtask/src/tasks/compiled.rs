@@ -1,4 +1,4 @@
-//! Generates what the page loads besides its program: compiled scenarios, lessons, interview questions and systems, and the styles.
+//! Generates what the page loads besides its program: compiled scenarios, lessons, interview questions, challenges and systems, and the styles.
 
 use super::cli;
 use crate::args::Args;
@@ -21,7 +21,7 @@ struct Kind {
     shared: Inputs,
 }
 
-const KINDS: [Kind; 4] = [
+const KINDS: [Kind; 5] = [
     Kind {
         folder: "scenarios",
         arguments: &["scenario", "build", "--gallery", "assets/gallery.toml"],
@@ -41,6 +41,12 @@ const KINDS: [Kind; 4] = [
         folder: "interviews",
         arguments: &["lesson", "build", "--no-proof"],
         sources: (&["assets/interviews"], ".toml"),
+        shared: Inputs::of(&[]),
+    },
+    Kind {
+        folder: "challenges",
+        arguments: &["challenge", "build", "--no-proof"],
+        sources: (&["assets/challenges"], ".toml"),
         shared: Inputs::of(&[]),
     },
     Kind { folder: "systems", arguments: &["systems"], sources: (&[], ""), shared: Inputs::of(&["assets/systems"]) },

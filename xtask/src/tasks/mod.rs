@@ -73,7 +73,7 @@ const TASKS: [Task; 18] = [
     Task {
         name: "scenarios",
         usage: "",
-        summary: "Compile the scenarios, lessons, interviews, systems and styles into target/site (serve and build do it too)",
+        summary: "Compile the scenarios, lessons, interviews, challenges, systems and styles into target/site (serve and build do it too)",
         accepts: Accepts::NOTHING,
         run: compiled::run,
     },

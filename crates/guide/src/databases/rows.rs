@@ -1,7 +1,7 @@
 //! The rows of the list of databases. Each cell makes sense without its column's header.
 
 use netsplit_recording::Outcome;
-use netsplit_session::lesson::{KnownSystem, MinorityRead, MinorityWrite, Outcomes, Recorded, SystemCard};
+use netsplit_session::lesson::{KnownSystem, MinorityRead, MinorityWrite, Outcomes, Recorded, System, SystemCard};
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::Class;
 
@@ -57,6 +57,7 @@ impl Row {
             cap: cap_label(known, card),
             class_note: match &known.published.measured {
                 Some((class, _)) => format!("{}; measures as {class}", cap_label(known, card)),
+                None if cap_label(known, card) == "CP" && trusts_clocks(known) => "CP, if clocks behave".to_owned(),
                 None => cap_label(known, card).to_owned(),
             },
             evidence: recorded.map_or_else(|| cell("From the manual", ""), |it| cell("Checked against", &it.version)),
@@ -146,6 +147,15 @@ fn cap_label(known: &KnownSystem, card: &SystemCard) -> &'static str {
         Some(Mode::Cp) => "CP",
         Some(Mode::Ap) => "AP",
         _ => "not CP or AP",
+    }
+}
+
+/// Whether a clock that is too far off can make the database serve a stale read.
+fn trusts_clocks(known: &KnownSystem) -> bool {
+    match &known.scenario().system {
+        System::Clocked(_) => true,
+        System::Backup(config) => config.fencing && config.has_failover(),
+        _ => false,
     }
 }
 

@@ -70,11 +70,18 @@ impl Homework {
     /// Creates empty homework. Returns `None` if the name is empty.
     #[must_use]
     pub fn new(lesson: &Lesson, name: &str) -> Option<Self> {
+        let name = Self::tidy_name(name)?;
+        let (seed, edition) = (seed_for(lesson, &name), task_hash(lesson));
+        Some(Self { lesson: lesson.id.clone(), edition, name, seed, steps: Vec::new() })
+    }
+
+    /// A learner's name on one line, and no longer than allowed. `None` if it is empty.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn tidy_name(name: &str) -> Option<String> {
         let words = name.split(|letter: char| letter.is_whitespace() || letter.is_control());
         let name = words.filter(|word| !word.is_empty()).collect::<Vec<_>>().join(" ");
-        let name = name.chars().take(NAME_MAX).collect::<String>().trim_end().to_owned();
-        let (seed, edition) = (seed_for(lesson, &name), task_hash(lesson));
-        (!name.is_empty()).then(|| Self { lesson: lesson.id.clone(), edition, name, seed, steps: Vec::new() })
+        Some(name.chars().take(NAME_MAX).collect::<String>().trim_end().to_owned()).filter(|name| !name.is_empty())
     }
 
     /// What the learner did in the step with this id; `None` if they never visited it.

@@ -1,4 +1,4 @@
-//! Watches an author's lesson files, and builds the site with the last valid version of each.
+//! Watches an author's lessons and challenges, and builds the site with the last valid version of each.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -11,9 +11,8 @@ use xxhash_rust::xxh64::xxh64;
 
 use super::print_line;
 use crate::Failure;
-use crate::lesson::OwnLesson;
 use crate::site::Site;
-use crate::site::authored::{LessonLoader, lessons_in};
+use crate::site::authored::{Authored, Loader, files_in};
 
 /// The site as it is being served.
 pub(super) struct Snapshot {
@@ -30,7 +29,7 @@ pub(super) struct Snapshot {
 struct WatchedFile {
     bytes: Option<Vec<u8>>,
     /// Its last valid version.
-    lesson: Option<OwnLesson>,
+    valid: Option<Authored>,
     problems: String,
 }
 
@@ -50,7 +49,7 @@ impl<'w> Watcher<'w> {
 
     /// Reloads and verifies the lesson files that have changed, and prints the results. Returns whether anything changed.
     pub(super) fn reload_changed(&mut self) -> bool {
-        let (named, before) = (BTreeSet::from_iter(lessons_in(self.arguments)), self.files.len());
+        let (named, before) = (BTreeSet::from_iter(files_in(self.arguments)), self.files.len());
         // Keep watching a known file whose first line is broken: it is still being edited.
         self.files.retain(|path, _| named.contains(path) || path.exists());
         let mut has_changed = self.files.len() != before;
@@ -64,10 +63,11 @@ impl<'w> Watcher<'w> {
                 continue;
             }
             (file.bytes, has_changed) = (bytes, true);
-            match loader.get_or_insert_with(|| LessonLoader::new(&paths)).load(path) {
+            match loader.get_or_insert_with(|| Loader::new(&paths)).load(path) {
                 Ok(own) => {
-                    print_line(&format!("{}: good, at {}?lesson={}", path.display(), self.page, own.lesson.id));
-                    (file.lesson, file.problems) = (Some(own), String::new());
+                    let (kind, id) = own.address();
+                    print_line(&format!("{}: good, at {}?{kind}={id}", path.display(), self.page));
+                    (file.valid, file.problems) = (Some(own), String::new());
                 }
                 Err(Failure::Input(problems)) => {
                     print_line(&problems);
@@ -82,23 +82,24 @@ impl<'w> Watcher<'w> {
     /// A copy of the site with the last valid version of each watched lesson added, and the lessons' current errors.
     pub(super) fn snapshot(&self, site: &Site) -> Snapshot {
         let mut problems: String = self.files.values().map(|file| file.problems.as_str()).collect();
-        let (mut lessons, mut ids) = (Vec::new(), BTreeSet::new());
-        for (path, own @ OwnLesson { lesson, .. }) in
-            self.files.iter().filter_map(|(path, file)| Some((path, file.lesson.as_ref()?)))
-        {
-            if ids.insert(&lesson.id) {
-                lessons.push(own.clone());
+        let (mut all, mut addresses) = (Vec::new(), BTreeSet::new());
+        for (path, own) in self.files.iter().filter_map(|(path, file)| Some((path, file.valid.as_ref()?))) {
+            if addresses.insert(own.address()) {
+                all.push(own.clone());
             } else {
-                let problem =
-                    format!("{}: another file has the id `{}` too, and is shown\n", path.display(), lesson.id);
+                let (file, (_, id)) = (path.display(), own.address());
+                let problem = format!("{file}: another file has the id `{id}` too, and is shown\n");
                 print_line(&problem);
                 problems += &problem;
             }
         }
-        let mut site = site.clone();
+        let ((lessons, challenges), mut site) = (Authored::by_kind(all), site.clone());
+        let edition = challenges.iter().fold(0, |all, challenge| all ^ xxh64(&packed::pack(challenge), 0));
+        let edition = lessons
+            .iter()
+            .fold(edition, |all, own| all ^ xxh64(&packed::pack(&own.placement), lesson_hash(&own.lesson)));
         site.add_lessons(&lessons);
-        let edition =
-            lessons.iter().fold(0, |all, own| all ^ xxh64(&packed::pack(&own.placement), lesson_hash(&own.lesson)));
+        site.add_challenges(challenges);
         let mistakes = self.files.iter().filter_map(|(path, file)| file.mistakes(path)).collect();
         Snapshot { site, edition, problems, mistakes }
     }

@@ -102,11 +102,15 @@ pub(crate) struct EmbedOptions {
 }
 
 /// All other known URL parameters. The last four are reserved for features that the page doesn't have yet.
-const OTHER_PARAMETERS: [&str; 19] = [
+const OTHER_PARAMETERS: [&str; 23] = [
     "page",
     "lesson",
     "step",
     "option",
+    "challenge",
+    "version",
+    "moves",
+    "changes",
     "scenario",
     "system",
     "beside",

@@ -8,6 +8,7 @@ use wasm_bindgen::JsCast;
 use super::{Scene, events_to_host};
 use crate::ui::kit::prefs;
 use crate::ui::playground::playback::undo;
+use crate::ui::playground::run_state::moves::Input;
 use crate::ui::playground::story::actions::{advance as advance_story, has_more};
 
 /// The direction of a press on a presentation remote.
@@ -130,6 +131,9 @@ pub(super) fn start_over(scene: Scene) {
     let run_state = scene.run_state;
     if let Some(player) = scene.player.get_untracked() {
         return player.go_to(scene.step_range.get_untracked().0);
+    }
+    if run_state.moves_take(Input::StartOver) {
+        return;
     }
     let Some(first) = scene.initial_session.get_value() else { return };
     run_state.pause();

@@ -12,6 +12,7 @@ use super::{fetching, thumbnail};
 use crate::ui::kit::header::Header;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::storage;
+use crate::ui::pages::lesson_tabs::LessonTabs;
 use crate::ui::pages::list_place;
 use crate::ui::pages::search::{Search, SearchField, SearchResults};
 use crate::ui::pages::thumbnails::ThumbnailQueue;
@@ -61,6 +62,7 @@ pub(crate) fn CataloguePage() -> impl IntoView {
                     <h1>"Learn distributed systems by breaking them."</h1>
                     <p>"Short lessons on real runs. Predict what will happen, then watch it run."</p>
                 </div>
+                <LessonTabs />
                 <button type="button" class="go quiet" aria-pressed=move || filter.read().is_for_teachers.to_string() on:click=toggle>"For teachers"</button>
                 <SearchField search examples="Raft, Spanner, retry" />
             </div>

@@ -1,6 +1,7 @@
 //! Handing in homework: the learner's score, what became of each task, and the file that they save.
 
 use leptos::prelude::*;
+use netsplit_challenge::progress::challenge_of_homework;
 use netsplit_guide::lessons::outline::name_in_homework;
 use netsplit_session::session::homework::{HomeworkFile, TaskOutcome};
 
@@ -51,7 +52,9 @@ pub(crate) fn HandIn(file: HomeworkFile, tasks: Vec<(String, TaskOutcome)>) -> i
         if asks.get_untracked() {
             let key = storage_key(&lesson);
             storage::delete(|name| name == key);
-            let _ = window().location().set_search(&format!("?lesson={lesson}&homework=1"));
+            let task =
+                challenge_of_homework(&lesson).map_or(format!("lesson={lesson}"), |id| format!("challenge={id}"));
+            let _ = window().location().set_search(&format!("?{task}&homework=1"));
         }
         asks.set(true);
     };

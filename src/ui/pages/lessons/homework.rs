@@ -24,20 +24,19 @@ pub(super) fn progress_name(lesson: &str) -> String {
 }
 
 /// The name under which a lesson's homework file is stored.
-pub(super) fn storage_key(lesson: &str) -> String {
+pub(crate) fn storage_key(lesson: &str) -> String {
     format!("{KEY_PREFIX}{lesson}")
 }
 
 /// The homework that was begun in this browser. It keeps its seed, even if the lesson's seeds have changed since.
-pub(super) fn load_homework(lesson: &str) -> Option<HomeworkFile> {
+pub(crate) fn load_homework(lesson: &str) -> Option<HomeworkFile> {
     Some(FoundHomework::all_in(&storage::read(&storage_key(lesson))?).pop()?.ok()?.file)
 }
 
 /// The form that asks for the learner's name before homework starts, and then puts the new homework into `begun`.
 #[component]
 pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>) -> impl IntoView {
-    let (name, is_missing) = (RwSignal::new(String::new()), RwSignal::new(false));
-    let title = format!("Homework: {}", lesson.title);
+    let title = lesson.title.clone();
     let lesson = StoredValue::new(lesson);
     // Continues homework that another tab has begun meanwhile, and returns whether there is any.
     let resume = move || {
@@ -45,23 +44,33 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>
         stored.map(|file| begun.set(Some(file))).is_some()
     };
     storage::follow(&storage_key(&lesson.get_value().id), move || _ = resume());
-    let begin = move || {
-        if resume() {
-            return;
-        }
+    let begin = move |name: String| {
         let lesson = lesson.get_value();
-        let Some(homework) = Homework::new(&lesson, &name.get_untracked()) else { return is_missing.set(true) };
-        super::saved_progress::update(&progress_name(&lesson.id), |progress| *progress = Default::default());
-        storage::write(&storage_key(&lesson.id), &homework.to_file());
-        begun.set(Some(homework.into()));
+        if let Some(homework) = Homework::new(&lesson, &name).filter(|_| !resume()) {
+            super::saved_progress::update(&progress_name(&lesson.id), |progress| *progress = Default::default());
+            storage::write(&storage_key(&lesson.id), &homework.to_file());
+            begun.set(Some(homework.into()));
+        }
     };
+    let about = [
+        "Take the lesson as usual. At the end, you save a small file and give it to your teacher. It has your name, your choices and \
+         written answers, what you did to reach each goal, the hints and solutions that you looked at, and your time.",
+        "Each goal earns a point, and so does each question that you get right the first time. You can't look ahead, and a prediction \
+         is final once you go on or hand in. Nothing leaves this browser by itself.",
+    ];
+    name_form(&title, about, Callback::new(begin))
+}
+
+/// The form itself, with two paragraphs on how the homework works. `on_name` gets a name that isn't empty.
+pub(crate) fn name_form(title: &str, about: [&'static str; 2], on_name: Callback<String>) -> AnyView {
+    let (name, is_missing) = (RwSignal::new(String::new()), RwSignal::new(false));
+    let begin =
+        move || Homework::tidy_name(&name.get_untracked()).map_or_else(|| is_missing.set(true), |it| on_name.run(it));
     view! {
         <section class="ask-name">
-            <h1>{title}</h1>
-            <p>"Take the lesson as usual. At the end, you save a small file and give it to your teacher. It has your name, your \
-                choices and written answers, what you did to reach each goal, the hints and solutions that you looked at, and your time."</p>
-            <p>"Each goal earns a point, and so does each question that you get right the first time. You can't look ahead, and a \
-                prediction is final once you go on or hand in. Nothing leaves this browser by itself."</p>
+            <h1>{format!("Homework: {title}")}</h1>
+            <p>{about[0]}</p>
+            <p>{about[1]}</p>
             <label for="name">"Your name, as your teacher knows it"</label>
             <input
                 id="name"
@@ -75,6 +84,7 @@ pub(super) fn AskName(lesson: Arc<Lesson>, begun: RwSignal<Option<HomeworkFile>>
             <button type="button" class="go" id="begin" on:click=move |_| begin()>"Begin"</button>
         </section>
     }
+    .into_any()
 }
 
 impl LessonPlayer {

@@ -139,7 +139,7 @@ fn is_sticky(element: &Element) -> bool {
 }
 
 /// Scrolls the lesson's text, but never the page, so that new feedback is visible from its start.
-pub(super) fn scroll_to_new_feedback() {
+pub(crate) fn scroll_to_new_feedback() {
     let Some(scrolled) = column() else { return };
     let all = |selector: &str| -> Vec<Element> {
         let Ok(found) = scrolled.query_selector_all(selector) else { return Vec::new() };

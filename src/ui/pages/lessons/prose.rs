@@ -15,7 +15,7 @@ pub(crate) fn line(spans: &[TextSpan]) -> impl IntoView + use<> {
 }
 
 /// Renders a line, with a button for each glossary term that `terms` hasn't seen yet.
-pub(super) fn line_with_terms(spans: &[TextSpan], terms: &mut TermFinder) -> Vec<AnyView> {
+pub(crate) fn line_with_terms(spans: &[TextSpan], terms: &mut TermFinder) -> Vec<AnyView> {
     let mut pieces: Vec<Piece<'_>> = Vec::new();
     for span in spans {
         pieces.extend(terms.split(span).into_iter().map(|(text, meaning)| Piece {

@@ -3,6 +3,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use netsplit_challenge::progress::challenge_of_homework;
+
 use crate::ui::kit::storage::{self, StoredText};
 
 /// The local storage key under which the progress in all lessons is saved.
@@ -94,7 +96,10 @@ pub(super) fn follow(reload: impl Fn() + Clone + 'static) {
 pub(super) fn delete_all() {
     // Interview answers share the prefix, but belong to no lesson.
     let is_answer = |name: &str| name.strip_prefix(ANSWER_KEY_PREFIX).is_some_and(|it| !it.starts_with("interview."));
-    storage::delete(|name| name == KEY || is_answer(name) || name.starts_with(super::homework::KEY_PREFIX));
+    let is_homework = |name: &str| {
+        name.strip_prefix(super::homework::KEY_PREFIX).is_some_and(|it| challenge_of_homework(it).is_none())
+    };
+    storage::delete(|name| name == KEY || is_answer(name) || is_homework(name));
 }
 
 /// What the learner writes in their own words at a step.

@@ -1,5 +1,9 @@
-//! One run for the pool, of either kind of scenario, and what is reported of it.
+//! One job for the pool, which is a run or a part of a search, and what is reported of it.
 
+use std::cell::RefCell;
+use std::sync::Arc;
+
+use netsplit_challenge::search::{Findings, Part, PartRun, Query, Search};
 use netsplit_load::sweep::Outcome;
 use netsplit_load::{LoadScenario, Simulation};
 use netsplit_session::lesson::Scenario;
@@ -10,12 +14,13 @@ use serde::{Deserialize, Serialize};
 /// How many events make one step: well below a millisecond of work.
 const EVENTS_PER_STEP: u64 = 500;
 
-/// One simulation for the worker pool to run: a load scenario, or an ordinary scenario with a seed.
+/// One simulation for the worker pool to run: a load scenario, an ordinary scenario with a seed, or a part of a search.
 #[derive(Serialize, Deserialize)]
 pub(crate) enum Job {
     UnderLoad(Box<LoadScenario>),
     /// A scenario and a seed.
     Traced(Box<Scenario>, u32),
+    Search(Box<Query>, Part),
 }
 
 /// The result of a job in the worker pool.
@@ -23,6 +28,7 @@ pub(crate) enum Job {
 pub(crate) enum Report {
     UnderLoad(Outcome),
     Traced(RunSummary),
+    Search(Findings),
     /// Why the scenario can't run.
     Refused(String),
 }
@@ -51,6 +57,7 @@ pub(crate) struct RunSummary {
 pub(super) enum Running {
     UnderLoad(Box<Simulation>),
     Traced(Box<Session>),
+    Search(PartRun),
     Refused(String),
 }
 
@@ -67,6 +74,10 @@ impl Running {
                 Ok(session) => Self::Traced(Box::new(session)),
                 Err(error) => Self::Refused(format!("“{}” cannot be run: {error}", scenario.title)),
             },
+            Job::Search(query, part) => match settled(*query) {
+                Ok(search) => Self::Search(PartRun::new(search, part)),
+                Err(why) => Self::Refused(why),
+            },
         }
     }
 
@@ -75,6 +86,7 @@ impl Running {
         match self {
             Self::UnderLoad(simulation) => simulation.tick(),
             Self::Traced(session) => !session.advance_some(session.scenario().until, EVENTS_PER_STEP),
+            Self::Search(run) => run.step(),
             Self::Refused(_) => false,
         }
     }
@@ -84,9 +96,19 @@ impl Running {
         match self {
             Self::UnderLoad(simulation) => Report::UnderLoad(Outcome::of(&simulation)),
             Self::Traced(session) => Report::Traced(summarize(&session)),
+            Self::Search(run) => Report::Search(run.findings),
             Self::Refused(why) => Report::Refused(why),
         }
     }
+}
+
+/// The search for a query. All its parts start from the same settled cluster, so the latest is kept.
+fn settled(query: Query) -> Result<Arc<Search>, String> {
+    thread_local!(static LATEST: RefCell<Option<Arc<Search>>> = const { RefCell::new(None) });
+    LATEST.with_borrow_mut(|latest| match latest {
+        Some(search) if search.query == query => Ok(search.clone()),
+        _ => Ok(latest.insert(Search::new(query).map_err(|error| error.to_string())?).clone()),
+    })
 }
 
 /// Summarizes a session's run: its trace hash, length, request outcomes, disabled rules and any reason for halting.

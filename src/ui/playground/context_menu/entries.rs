@@ -17,6 +17,7 @@ use netsplit_view::text::terms::Terms;
 
 use super::endpoint_name;
 use crate::ui::playground::interventions;
+use crate::ui::playground::run_state::moves::MenuAction;
 use crate::ui::playground::run_state::{RunState, Selected};
 use crate::ui::playground::side_panel::details::{self, use_details};
 use crate::ui::playground::side_panel::setup;
@@ -27,7 +28,7 @@ use crate::ui::playground::stage::{Gestures, MenuPage, OpenMenu};
 pub(super) struct MenuEntry {
     permission: Permission,
     pub(super) label: String,
-    pub(super) action: Arc<dyn Fn() + Send + Sync>,
+    pub(super) action: MenuAction,
     /// Whether it uses the value that is typed beside it.
     pub(super) takes_value: bool,
 }
@@ -91,7 +92,10 @@ pub(super) fn groups_for(
     OpenMenu { target, page }: OpenMenu,
     typed: StoredValue<String>,
 ) -> Vec<MenuGroup> {
+    let as_entry = |(label, action)| MenuEntry { permission: Permission::Nothing, label, action, takes_value: false };
+    let moves = run_state.moves().and_then(|moves| moves.menu(target));
     let mut groups = match (target, page) {
+        _ if let Some(moves) = moves => vec![("", moves.into_iter().map(as_entry).collect())],
         (Selected::Node(node), MenuPage::Regions) => vec![("", region_entries(run_state, node.into()))],
         (Selected::Client(client), MenuPage::Regions) => vec![("", region_entries(run_state, client.into()))],
         (Selected::Node(node), MenuPage::Links) => vec![("", link_choices(run_state, gestures, node))],

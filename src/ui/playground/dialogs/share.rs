@@ -15,6 +15,9 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 /// # Errors
 /// If there is no run, or it is too long for a link.
 pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
+    if let Some((query, _)) = run_state.moves().and_then(|moves| moves.link()) {
+        return Ok(page_url() + &query);
+    }
     let place = run_state.guided.lesson_query.get_untracked();
     if let Some(run) = run_state.other_run() {
         return Ok(page_url() + &if run_state.guided.is_confined.get_untracked() { place } else { run.link() });
@@ -78,6 +81,7 @@ fn ShareLink() -> impl IntoView {
     let is_in_lesson = !run_state.guided.lesson_query.read_untracked().is_empty();
     let has_run = made.as_ref().is_ok_and(|address| address.contains('#'));
     let about = match (is_in_lesson, has_run) {
+        _ if let Some((_, about)) = run_state.moves().and_then(|moves| moves.link()) => about,
         (false, _) => "Anyone who opens this link sees the same run, event for event, at this moment.",
         _ if run_state.guided.is_confined.get_untracked() => {
             "This link leads to the homework. Your run can be shared once you have answered all its questions."

@@ -42,6 +42,8 @@ pub(crate) enum LoadState {
     Scenario,
     /// A lesson, the step to begin with, and the run of a link, if there is one.
     Lesson(Arc<Lesson>, usize, SharedRun),
+    /// A challenge, which the page around this one has fetched.
+    Challenge,
     /// An interview question in format 1 or 2, which the page around this one has fetched.
     Interview,
     /// The lesson could not be loaded, and why.
@@ -73,8 +75,8 @@ pub(crate) type Loaded = (Result<LoadState, String>, bool);
 /// Starts loading what the URL asks for.
 pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
     let (loaded, mount) = (RwSignal::new(LoadState::Waiting), use_deferred_mount());
-    // Lessons and interviews keep their own progress.
-    let is_saved = !query.is_scene && query.lesson.is_none() && !query.is_interview();
+    // Lessons, challenges and interviews keep their own progress.
+    let is_saved = !query.is_scene && query.lesson.is_none() && query.challenge.is_none() && !query.is_interview();
     let saved = saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit());
     let request = Request { query: query.clone(), saved, lesson: use_context(), linked: SharedRun::new_local(None) };
     let owner = Owner::current();
@@ -129,6 +131,9 @@ async fn load(
     lesson: Option<FetchedLesson>,
     linked: SharedRun,
 ) -> Result<LoadState, String> {
+    if query.challenge.is_some() && lesson.is_none() {
+        return Ok(LoadState::Challenge);
+    }
     let record = match link::decode(&query.fragment) {
         Ok(record) => Some(record),
         Err(LinkError::NoRun) => None,

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 
 use crate::ui::playground::run_state::RunState;
+use crate::ui::playground::run_state::moves::Input;
 
 /// Undoes the last change of settings or the last intervention.
 pub(crate) fn undo(run_state: RunState) {
@@ -11,7 +12,7 @@ pub(crate) fn undo(run_state: RunState) {
     if let Some(run) = run_state.other_run() {
         return run.undo();
     }
-    if run_state.undo_run() {
+    if run_state.moves_take(Input::Undo) || run_state.undo_run() {
         return;
     }
     let done = run_state.with_playback(|playback| playback.session().applied()).unwrap_or_default();
@@ -31,7 +32,7 @@ pub(crate) fn undo(run_state: RunState) {
 pub(crate) fn redo(run_state: RunState) {
     let run_state = run_state.main();
     run_state.clear_notice();
-    if run_state.other_run().is_some() || run_state.redo_run() {
+    if run_state.other_run().is_some() || run_state.moves_take(Input::Redo) || run_state.redo_run() {
         return;
     }
     if let Err(error) = run_state.redo_intervention() {

@@ -1,9 +1,13 @@
 //! What a lesson, an interview or a host page controls: which tools the learner may use, and what the page shows,
 //! highlights and hides.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use netsplit_session::lesson;
 use netsplit_view::stage::client_cards::CardPrediction;
+
+use super::moves::MovesOnStage;
 
 /// What a lesson, an interview or a host page imposes on the UI: allowed tools, hidden outcomes and highlights. Outside
 /// lessons, nothing is restricted.
@@ -31,6 +35,7 @@ pub(crate) struct Guidance {
     pub(crate) is_confined: RwSignal<bool>,
     /// How many commands of the run are the lesson's own: undo stops there.
     pub(crate) undo_floor: RwSignal<usize>,
+    pub(crate) moves: RwSignal<Option<Arc<dyn MovesOnStage>>>,
 }
 
 impl Guidance {
@@ -48,6 +53,7 @@ impl Guidance {
             lesson_query: RwSignal::new(String::new()),
             is_confined: RwSignal::new(false),
             undo_floor: RwSignal::new(0),
+            moves: RwSignal::new(None),
         }
     }
 }

@@ -8,6 +8,7 @@ use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::Action;
 use netsplit_view::playback::Playback;
 
+use super::moves::Input;
 use super::{ComparisonRun, RunState};
 use crate::ui::playground::side_by_side::run_label;
 
@@ -39,6 +40,9 @@ impl RunState {
     }
 
     fn apply_action(self, action: &Action) {
+        if self.moves_take(Input::Action(action)) {
+            return;
+        }
         // One notice serves both runs.
         let main = self.main();
         if let Some(tools) = self.guided.allowed_tools.get_untracked()

@@ -31,6 +31,8 @@ pub(crate) enum DetailsTab {
     EventLog,
     /// The log's list of the run's other branches.
     Branches,
+    /// The search for a sequence of faults that makes the cluster fail.
+    Failures,
     Settings,
 }
 
@@ -47,7 +49,7 @@ impl DetailsTab {
         match self {
             Self::Setup | Self::Run | Self::EventLog | Self::Inspector => true,
             Self::Settings => is_free() || run_state.guided.panels.read().contains(&Panel::Settings),
-            Self::Branches => is_free(),
+            Self::Branches | Self::Failures => is_free(),
         }
     }
 
@@ -94,7 +96,10 @@ pub(crate) fn provide_details(run_state: RunState) -> DetailsState {
         }
         // Only the other tabs show invariants, so the first screen doesn't pay for them. Each new run starts without.
         let can_watch = || mount.is_mounted() && run_state.later.code().is_some();
-        if tab != DetailsTab::Setup && can_watch() && run_state.tracked_scenario().is_some() {
+        if !matches!(tab, DetailsTab::Setup | DetailsTab::Failures)
+            && can_watch()
+            && run_state.tracked_scenario().is_some()
+        {
             run_state.watch_invariants();
         }
     });

@@ -16,6 +16,7 @@ use super::layout_state::LayoutState;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::text_width::measure;
 use crate::ui::playground::embedded;
+use crate::ui::playground::run_state::moves::Place;
 use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 use crate::ui::playground::stage::highlights::is_marked;
 
@@ -226,7 +227,7 @@ fn client_card(id: ClientId) -> AnyView {
                 {header(id, shown)}
                 {lines(shown)}
                 {toggle}
-                {move || has_form.get().then(|| form::request_form(id, shown))}
+                {move || has_form.get().then(|| run_state.moves_view(Place::ClientForm(id)).unwrap_or_else(|| form::request_form(id, shown)))}
             </div>
         </div>
     }

@@ -12,6 +12,7 @@ use netsplit_view::stage::SeenBy;
 use super::actions::perform;
 use super::{answer_prediction, skip_to, track_story_progress};
 use crate::ui::kit::icon::Icon;
+use crate::ui::playground::run_state::moves::Place;
 use crate::ui::playground::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::playground::side_by_side::run_label;
 use crate::ui::playground::story::playground_link::playground_link;
@@ -72,6 +73,7 @@ pub(crate) fn NarrationPanel() -> impl IntoView {
                     let choices = choices.into_iter().map(|choice| choice_button(run_state, choice, asked_at));
                     verdict.map(verdict_pill).into_iter().chain(choices).collect::<Vec<_>>()
                 }}
+                {move || run_state.moves_view(Place::Head)}
                 {playground_link(run_state)}
             </p>
         </section>
@@ -113,7 +115,9 @@ fn narration_memo(run_state: RunState, asks_database: Memo<bool>) -> Memo<StoryP
 fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
     let (frame, reader, guided) = (run_state.frame.get(), run_state.reader.get(), run_state.guided);
     let (is_home, hides_outcomes) = (run_state.is_home.get(), guided.hides_outcomes.get());
-    let is_guided = !guided.lesson_query.read().is_empty() || guided.allowed_tools.read().is_some() && !is_home;
+    let moves = guided.moves.get();
+    let is_guided =
+        moves.is_some() || !guided.lesson_query.read().is_empty() || guided.allowed_tools.read().is_some() && !is_home;
     let audience = match &reader {
         _ if hides_outcomes => Audience::Predictor,
         Some(reader) => Audience::Reader(reader, right),
@@ -124,6 +128,10 @@ fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
         let headline = if is_home { StoryPanel::INVITATION } else { "Netsplit" };
         return StoryPanel { headline: headline.to_owned(), ..StoryPanel::default() };
     };
+    if let Some(moves) = moves {
+        moves.narrate(&mut told);
+        return told;
+    }
     told.choices.retain(|choice| match choice {
         StoryChoice::Main(action) | StoryChoice::Optional(action) => run_state.allows(tool_for(*action)),
         _ => true,

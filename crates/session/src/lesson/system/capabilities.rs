@@ -5,6 +5,7 @@ use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
 use netsplit_protocols::raft::node::{Break, FollowerReads};
 use netsplit_protocols::redlock::node::RedlockConfig;
+use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::Key;
 
 use super::{BackupSettings, FamilyConfig, RaftSettings};
@@ -75,6 +76,23 @@ pub trait Capabilities {
     fn can_be_a_shard(&self) -> bool {
         false
     }
+
+    /// How long it takes to react to a fault: until the timeouts that this starts have expired.
+    fn reaction_time(&self) -> SimDuration {
+        USUAL_REACTION_TIME
+    }
+
+    /// Whether one node has a special task that its role doesn't show, as a witness has.
+    fn singles_out_a_node(&self) -> bool {
+        false
+    }
+}
+
+const USUAL_REACTION_TIME: SimDuration = SimDuration::from_secs(10);
+
+/// Long enough for a timeout to expire twice, as after a split vote or on a slow clock, and for what follows.
+fn with_margin(timeout: SimDuration) -> SimDuration {
+    SimDuration(timeout.0.saturating_mul(5) / 2)
 }
 
 impl Capabilities for RaftSettings {
@@ -88,6 +106,10 @@ impl Capabilities for RaftSettings {
 
     fn forwards_requests(&self) -> bool {
         self.apps.is_some()
+    }
+
+    fn reaction_time(&self) -> SimDuration {
+        with_margin(self.election_timeout.max.max(self.lease_length.unwrap_or_default()))
     }
 
     fn can_be_a_shard(&self) -> bool {
@@ -112,6 +134,17 @@ impl Capabilities for BackupSettings {
         self.wait_for_replica_count == 0 && self.in_sync_within.is_none()
     }
 
+    fn reaction_time(&self) -> SimDuration {
+        let failover = self.has_failover().then(|| self.failover_timeout.max.max(self.lease_length));
+        let in_touch = (self.least_in_touch > 0).then_some(self.in_touch_within);
+        let timeouts = [failover, in_touch, self.semi_sync_timeout, self.in_sync_within];
+        with_margin(timeouts.into_iter().flatten().fold(self.copy_interval, SimDuration::max))
+    }
+
+    fn singles_out_a_node(&self) -> bool {
+        self.witness.is_some()
+    }
+
     fn can_be_a_shard(&self) -> bool {
         true
     }
@@ -134,6 +167,14 @@ impl Capabilities for LeaderlessConfig {
         self.w == 1
     }
 
+    fn reaction_time(&self) -> SimDuration {
+        USUAL_REACTION_TIME.max(self.handoff_interval + self.gossip_interval + self.gossip_interval)
+    }
+
+    fn singles_out_a_node(&self) -> bool {
+        self.one_owner
+    }
+
     fn can_be_a_shard(&self) -> bool {
         true
     }
@@ -141,7 +182,15 @@ impl Capabilities for LeaderlessConfig {
 
 impl Capabilities for RedlockConfig {}
 
-impl Capabilities for ClockedConfig {}
+impl Capabilities for ClockedConfig {
+    fn reaction_time(&self) -> SimDuration {
+        self.lease_length + with_margin(self.election_timeout.max)
+    }
+
+    fn singles_out_a_node(&self) -> bool {
+        self.groups > 1
+    }
+}
 
 impl Capabilities for FamilyConfig {
     fn is_write_once(&self) -> bool {

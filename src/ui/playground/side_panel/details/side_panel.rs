@@ -46,6 +46,7 @@ pub(crate) fn PlaygroundPanel() -> impl IntoView {
         DetailsTab::Setup => "Setup",
         DetailsTab::Inspector => "Inspect",
         DetailsTab::Run | DetailsTab::EventLog | DetailsTab::Branches => "Log",
+        DetailsTab::Failures => "Failures",
         DetailsTab::Settings => "All settings",
     };
     view! {

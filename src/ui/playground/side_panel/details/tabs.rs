@@ -20,10 +20,11 @@ use crate::ui::playground::side_panel::setup::SetupTab;
 /// A tab, the DOM id of its button, and its label.
 type TabSpec = (DetailsTab, &'static str, &'static str);
 
-const TABS: [TabSpec; 4] = [
+const TABS: [TabSpec; 5] = [
     (DetailsTab::Setup, "tab-setup", "Setup"),
     (DetailsTab::Inspector, "tab-inspect", "Inspect"),
     (DetailsTab::Run, "tab-log", "Log"),
+    (DetailsTab::Failures, "tab-failures", "Failures"),
     (DetailsTab::Settings, "tab-settings", "All settings"),
 ];
 
@@ -31,11 +32,12 @@ const TABS: [TabSpec; 4] = [
 const LOG_VIEWS: [(DetailsTab, &str); 3] =
     [(DetailsTab::Run, "Overview"), (DetailsTab::EventLog, "Events"), (DetailsTab::Branches, "Branches")];
 
-/// The tabs and the content of the current one. Without `has_setup`, they have no content until one is chosen.
+/// The tabs and the content of the current one. Without `has_setup`, they have no content until one is chosen, and
+/// don't offer the search for failures, which replaces the run.
 #[component]
 pub(crate) fn DetailsPanel(has_setup: bool) -> impl IntoView {
     let (run_state, details) = (use_run_state(), use_details());
-    let tabs = &TABS[usize::from(!has_setup)..];
+    let tabs: &[TabSpec] = if has_setup { &TABS } else { &[TABS[1], TABS[2], TABS[4]] };
     let current = Memo::new(move |_| details.tab.get().tab());
     let button = move |&(tab, id, label): &TabSpec| {
         let is_tab_stop = move || current.get() == tab || current.get() == DetailsTab::Setup && tab == tabs[0].0;
@@ -62,6 +64,7 @@ pub(crate) fn DetailsPanel(has_setup: bool) -> impl IntoView {
         let (class, content) = match tab {
             DetailsTab::Setup => ("tab-body", view! { <SetupTab /> }.into_any()),
             DetailsTab::Inspector => ("tab-body", tab_content(tab)),
+            DetailsTab::Failures => ("tab-body", awaited_view(|code| (code.failures_tab)())),
             _ => ("tab-body whole", tab_content(tab)),
         };
         Some(view! { <div class=class id="panel" role="tabpanel" tabindex="0" aria-labelledby=id>{content}</div> })

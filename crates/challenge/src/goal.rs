@@ -1,0 +1,193 @@
+//! What a search or a player tries to bring about. Lost writes and stale reads mean what they do on the scoreboard. Finding them
+//! takes a pass over the trace, so a look at the nodes first rules out most positions.
+
+use netsplit_check::RecordedOp;
+use netsplit_session::lesson::{FactContext, Predicate, highest_term};
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::protocol::{Role, Value};
+use netsplit_sim::sim::{Outcome, Tally};
+use netsplit_view::panels::readings::RunIncidents;
+use serde::{Deserialize, Serialize};
+
+use crate::arena::{Arena, READER, WRITER, holds_locks, newest_leader};
+use crate::moves::Move;
+use crate::position::Position;
+
+/// The two failures that the scoreboard counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Failure {
+    LostWrite,
+    StaleRead,
+}
+
+impl Failure {
+    pub const ALL: [Self; 2] = [Self::LostWrite, Self::StaleRead];
+
+    /// "lost write" or "stale read".
+    #[must_use]
+    pub fn noun(self) -> &'static str {
+        match self {
+            Self::LostWrite => "lost write",
+            Self::StaleRead => "stale read",
+        }
+    }
+}
+
+/// Something that is true of a position, or isn't.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Condition {
+    Failure(Failure),
+    /// Bob's latest read returned a write whose outcome Alice doesn't know.
+    TimedOutWriteRead,
+    Holds(Predicate),
+}
+
+/// Conditions that must all hold after a move or a wait.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Goal(pub Vec<Condition>);
+
+impl From<Failure> for Goal {
+    fn from(failure: Failure) -> Self {
+        Self(vec![Condition::Failure(failure)])
+    }
+}
+
+impl Goal {
+    /// A goal that is never reached, for playing a sequence to its end.
+    #[must_use]
+    pub fn never() -> Self {
+        Self(vec![Condition::Holds(Predicate::Any(Vec::new()))])
+    }
+
+    pub(crate) fn is_reached(&self, arena: &Arena, position: &Position) -> bool {
+        // Goals are written in the order of events, so the last condition is the one that is rarely met.
+        self.0.iter().rev().all(|condition| condition.holds(arena, position))
+    }
+
+    /// How many more requests it needs at least, after these moves and `next`.
+    pub(crate) fn missing_requests(&self, arena: &Arena, played: &[Move], next: Move) -> usize {
+        if holds_locks(&arena.scenario) {
+            return 0;
+        }
+        let mut moves = played.iter().copied().chain([next]);
+        let reads_first = moves.clone().any(|it| matches!(it, Move::Read(_)));
+        let has_written = moves.any(|it| matches!(it, Move::Write(_)));
+        let reads_later = moves.any(|it| matches!(it, Move::Read(_)));
+        let missing = |condition: &Condition| match condition {
+            Condition::Failure(Failure::LostWrite) => usize::from(!has_written),
+            Condition::Failure(Failure::StaleRead) => usize::from(!has_written) + usize::from(!reads_later),
+            // A read that waits at a paused node can return a later write.
+            Condition::TimedOutWriteRead => usize::from(!has_written) + usize::from(!reads_first),
+            Condition::Holds(_) => 0,
+        };
+        self.0.iter().map(missing).max().unwrap_or(0)
+    }
+
+    /// Whether it could come to hold without a further move.
+    pub(crate) fn may_follow(&self, arena: &Arena, position: &Position) -> bool {
+        let (writes, reads) = (position.world.tally(Some(WRITER)), position.world.tally(Some(READER)));
+        let may_hold = |condition: &Condition| match condition {
+            Condition::Failure(Failure::LostWrite) => {
+                writes.ok + pending(writes) > 0 && !is_beyond_loss(arena, position)
+            }
+            Condition::Failure(Failure::StaleRead) => {
+                writes.ok > 0 && pending(reads) > 0 || condition.holds(arena, position)
+            }
+            Condition::TimedOutWriteRead | Condition::Holds(_) => true,
+        };
+        holds_locks(&arena.scenario) || self.0.iter().all(may_hold)
+    }
+}
+
+fn pending(tally: Tally) -> u32 {
+    tally.invoked - tally.ok - tally.failed - tally.unknown
+}
+
+impl Condition {
+    pub(crate) fn holds(&self, arena: &Arena, position: &Position) -> bool {
+        let world = &*position.world;
+        match self {
+            Self::Failure(Failure::LostWrite) => has_lost_write(arena, position),
+            Self::Failure(Failure::StaleRead) => {
+                let (reads, latest) = (world.tally(Some(READER)).ok, [Value::Int(position.writes().into())]);
+                let is_fresh = reads == 0 || reads == 1 && world.last_read(READER) == Some(&latest);
+                !is_fresh && world.tally(Some(WRITER)).ok > 0 && world.stale_reads() > 0
+            }
+            Self::TimedOutWriteRead => {
+                let has_timed_out = |value: &Value| matches!(value, Value::Int(nth @ 1..) if world.operation(WRITER, *nth as u32) == Some(Some(Outcome::Unknown)));
+                world.tally(Some(WRITER)).unknown > 0
+                    && world.last_read(READER).is_some_and(|it| it.iter().any(has_timed_out))
+            }
+            Self::Holds(predicate) => {
+                predicate.holds(&FactContext::without_invariants(world, highest_term(&*arena.settled)))
+            }
+        }
+    }
+}
+
+fn has_lost_write(arena: &Arena, position: &Position) -> bool {
+    let (world, system) = (&*position.world, &arena.scenario.system);
+    if !holds_locks(&arena.scenario) && is_every_write_kept(arena, position) {
+        return false;
+    }
+    if system.family().is_some() {
+        let history = world.history();
+        return history.operations().iter().any(|write| is_lost_by_nodes(arena, position, history.operations(), write));
+    }
+    // A write that one replica has discarded only counts once no other serves it.
+    let is_served = |op: OpId| {
+        let serves = |node| world.values(node, &arena.key).is_some_and(|all| all.contains(&position.written_by(op)));
+        system.capabilities().merges_writes() && arena.nodes().iter().any(serves)
+    };
+    RunIncidents::find(&arena.scenario, world, position.now()).lost_writes.iter().any(|lost| !is_served(lost.op))
+}
+
+/// Whether a node has every write that wasn't rejected.
+fn has_all_writes(arena: &Arena, world: &dyn AnyWorld, node: NodeId) -> bool {
+    let writes = world.tally(Some(WRITER));
+    let held = (1..=writes.invoked).filter(|number| world.holds(node, &arena.key, &Value::Int((*number).into())));
+    held.count() as u32 >= writes.invoked - writes.failed
+}
+
+/// Whether it is plain that nothing is lost now: no write was acknowledged, or all that may have been are where reads will find them.
+fn is_every_write_kept(arena: &Arena, position: &Position) -> bool {
+    let world = &*position.world;
+    match newest_leader(world) {
+        _ if world.tally(Some(WRITER)).ok == 0 => true,
+        Some((term, leader)) => term >= position.led_term && has_all_writes(arena, world, leader),
+        None => !arena.scenario.system.has_leaders() && arena.nodes().iter().any(|it| has_all_writes(arena, world, it)),
+    }
+}
+
+/// Whether waiting can't lose a write either: any future leader has them all, or a replica has the only one, which nothing newer
+/// can replace. A protocol with a broken rule may do anything.
+fn is_beyond_loss(arena: &Arena, position: &Position) -> bool {
+    let (world, system) = (&*position.world, &arena.scenario.system);
+    let mut holders = arena.nodes().iter().map(|node| has_all_writes(arena, world, node));
+    match system.capabilities().merges_writes() {
+        _ if system.family().is_some() || !system.switched_off().is_empty() => false,
+        true => position.writes() == 1 && holders.any(|has_all| has_all),
+        false => holders.all(|has_all| has_all),
+    }
+}
+
+/// For a family whose losses the scoreboard can't count: an acknowledged write is lost if neither it nor a later write is on any
+/// node, or on any leader.
+fn is_lost_by_nodes(arena: &Arena, position: &Position, all: &[RecordedOp], write: &RecordedOp) -> bool {
+    let world = &*position.world;
+    if write.operation.update.is_read() || !matches!(write.end, Some((_, Outcome::Ok { swapped: true, .. }))) {
+        return false;
+    }
+    let is_write_once = arena.scenario.system.capabilities().is_write_once();
+    let heirs = || all.iter().filter(|it| it.id == write.id || !is_write_once && it.id > write.id);
+    let keeps = |node: NodeId| {
+        heirs().filter_map(|it| it.operation.update.written()).any(|value| world.holds(node, &arena.key, value))
+    };
+    let role = |node: NodeId| world.observation(node).map(|it| it.role);
+    // The disk of a node that is down may still have it.
+    let is_gone = arena.nodes().iter().all(|node| role(node).is_some() && !keeps(node));
+    let is_led = newest_leader(world).is_some_and(|(term, _)| term >= position.led_term);
+    is_gone || is_led && !arena.nodes().iter().filter(|node| role(*node) == Some(Role::Leader)).any(keeps)
+}

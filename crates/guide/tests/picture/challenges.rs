@@ -1,0 +1,152 @@
+//! Players who make random moves in challenges and on known databases. Their runs get the checks of every other run, and the captions
+//! of their moves and the ticks of their goals are checked against the world and the scoreboard.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use netsplit_challenge::challenge::TaskKind;
+use netsplit_challenge::wording::captions;
+use netsplit_challenge::{Arena, Attempt, Condition, Failure, Goal, Move, MoveKind, Step};
+use netsplit_guide::story::Audience;
+use netsplit_session::lesson::Scenario;
+use netsplit_session::session::AnyWorld;
+use netsplit_sim::base::{ClientId, NodeId, NodeSet};
+use netsplit_sim::protocol::{Key, Role};
+use netsplit_sim::sim::Outcome;
+use netsplit_test_assets::{challenges, known_systems};
+use netsplit_view::panels::readings::ReadingsTracker;
+use netsplit_view::panels::scoreboard::Score;
+use netsplit_view::playback::Playback;
+use netsplit_view::playback::pace::Speed;
+use xxhash_rust::xxh64::xxh64;
+
+use super::check_scripted;
+
+/// How many moves a player tries. Some are refused.
+const TRIES: u32 = 14;
+
+/// Every challenge's cluster and every known database, each with its moves and what solves it.
+fn clusters() -> Vec<(Scenario, Vec<MoveKind>, Vec<Move>)> {
+    let solution = |it: TaskKind| if let TaskKind::Attack(attack) = it { attack.solution } else { Vec::new() };
+    let puzzles = challenges().into_iter().map(|it| (it.scenario, it.kinds, solution(it.task_kind)));
+    puzzles.chain(known_systems().iter().map(|it| (it.scenario(), MoveKind::ALL.to_vec(), Vec::new()))).collect()
+}
+
+/// An attempt that follows the solution for a while, and then makes random moves. It never ends, because its last condition never holds.
+fn random_attempt((scenario, kinds, solution): &(Scenario, Vec<MoveKind>, Vec<Move>), seed: u32) -> Attempt {
+    let draw = |at: u32, below: usize| (xxh64(&at.to_le_bytes(), seed.into()) % below as u64) as usize;
+    let goal = Goal([Failure::ALL.map(Condition::Failure).to_vec(), Goal::never().0].concat());
+    let arena = Arc::new(Arena::new(scenario, kinds).expect("it works"));
+    let mut attempt = Attempt::replay(arena, goal, &solution[..draw(0, 2 * solution.len() + 1).min(solution.len())])
+        .expect("it can be played");
+    let count = scenario.world.nodes;
+    for at in 1..=TRIES {
+        let [node, other] = [100, 200].map(|stream| NodeId::from_slot(draw(stream + at, count.into())));
+        let (client, side) =
+            (ClientId(node.0 % 2).into(), Move::partition(NodeSet::EMPTY.with(node).with(other), count));
+        let faults = [
+            side,
+            side,
+            Move::Heal,
+            Move::Crash(node),
+            Move::Restart(node),
+            Move::Pause(node.into()),
+            Move::Resume(node.into()),
+        ];
+        let rest = [
+            Move::Slow(node),
+            Move::Pause(client),
+            Move::Resume(client),
+            Move::Write(node),
+            Move::Write(NodeId(1)),
+            Move::Read(node),
+        ];
+        let all = [&faults[..], &rest, &[Move::Wait; 4]].concat();
+        let _ = attempt.play(all[draw(at, all.len())]);
+    }
+    attempt
+}
+
+/// The nodes that a text names.
+fn nodes_in(text: &str) -> Vec<NodeId> {
+    let number = |word: &str| word.strip_prefix('n')?.parse().ok();
+    text.split(|it: char| !it.is_alphanumeric()).filter_map(number).map(NodeId).collect()
+}
+
+/// Whether the note of a move is true. `seen` is the cluster at the time that it is shown.
+fn is_true(note: &str, step: &Step, seen: &dyn AnyWorld, later: &[Step]) -> bool {
+    let leads = |world: &dyn AnyWorld, node: NodeId| world.observation(node).is_some_and(|it| it.role == Role::Leader);
+    let history = seen.history();
+    let request = history.operations().iter().find(|it| it.invoked_at == step.start);
+    match (step.played, request.and_then(|it| it.end.as_ref())) {
+        (Move::Partition(_), _) => {
+            let (from, to) =
+                note.split_once("can’t reach").map(|(from, to)| (nodes_in(from), nodes_in(to))).unwrap_or_default();
+            !to.is_empty()
+                && from.iter().all(|from| to.iter().all(|to| !step.world().passes((*from).into(), (*to).into())))
+        }
+        (Move::Heal, _) => nodes_in(note)
+            .iter()
+            .all(|node| [step].into_iter().chain(later.first()).any(|it| !leads(it.world(), *node))),
+        (Move::Write(_) | Move::Read(_), None) => note == "No response yet.",
+        (Move::Write(_), Some((end, Outcome::Ok { .. }))) => {
+            let value = request.and_then(|it| it.operation.update.written()).expect("it is a write");
+            let then = [step].into_iter().chain(later).find(|it| it.end >= *end).expect("it has ended").world();
+            let is_alone = |only: &NodeId| {
+                then.nodes().iter().all(|node| then.holds(*node, &Key::from("x"), value) == (node == only))
+            };
+            note.starts_with("Acknowledged") && nodes_in(note).iter().all(is_alone)
+        }
+        (Move::Read(_), Some((_, Outcome::Ok { values, .. }))) => {
+            values.iter().all(|it| note.contains(&format!(" {it}")))
+        }
+        (Move::Write(_) | Move::Read(_), Some((_, outcome))) => {
+            note.starts_with("Rejected") == matches!(outcome, Outcome::Failed(_))
+        }
+        _ => true,
+    }
+}
+
+/// Checks the captions and the goal's ticks at the end of each step. Returns how many ticks were set.
+fn check_panel(attempt: &Attempt, name: &str) -> usize {
+    let mut playback = Playback::without_invariants(attempt.session_at(attempt.arena.start()), Speed::Requests);
+    for (at, step) in attempt.steps().iter().enumerate() {
+        // The next move is made at the very instant at which this one ends.
+        playback.replace(attempt.session_at(step.end));
+        let score = Score::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback));
+        assert_eq!(step.met[..2], [score.lost_writes.count > 0, score.stale_reads.count > 0], "{name}, step {at}");
+        let leader = step.elected.and_then(|it| step.world().observation(it));
+        assert!(leader.is_none_or(|it| it.role == Role::Leader), "{name}, step {at}");
+        for (earlier, caption) in captions(attempt, step.end).iter().enumerate().take(at + 1) {
+            let (steps, note) = (attempt.steps(), &caption.note);
+            assert!(
+                is_true(note, &steps[earlier], step.world(), &steps[earlier + 1..=at]),
+                "{name}, step {at}: {caption:?}"
+            );
+        }
+    }
+    attempt.steps().iter().flat_map(|step| &step.met).filter(|is_met| **is_met).count()
+}
+
+fn swarm(seeds: Range<u32>) {
+    let (clusters, mut ticks) = (clusters(), 0);
+    let runs = seeds.map(|seed| {
+        let attempt = random_attempt(&clusters[seed as usize % clusters.len()], seed);
+        let scenario = &attempt.arena.scenario;
+        let name = format!("seed {seed}, {}: {}", scenario.id, Move::join(&attempt.sequence(), scenario));
+        ticks += check_panel(&attempt, &name);
+        (name, attempt.session().clone(), attempt.arena.start(), Audience::Learner)
+    });
+    let checks = check_scripted(runs);
+    assert!(checks.total() > 1_000 && ticks > 0, "{ticks} ticks\n{checks}");
+}
+
+#[test]
+fn a_few_players_find_no_contradiction() {
+    swarm(0..16);
+}
+
+#[test]
+fn slow_many_players_find_no_contradiction() {
+    swarm(16..440);
+}

@@ -1,0 +1,288 @@
+//! A challenge that is solved with settings: offers them, runs the search against them, and plays what breaks them.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_challenge::defence::{Breach, Changes, Defence, Offer};
+use netsplit_challenge::search::{Query, Search, USUAL_DEPTH};
+use netsplit_challenge::wording::{self, counted};
+use netsplit_challenge::{Arena, Attempt, Failure, Goal, Move, MoveKind};
+use netsplit_guide::story::StoryPanel;
+use netsplit_session::lesson::Tool;
+use netsplit_view::text::terms::Terms;
+
+use super::panel::{Author, Game, Parts};
+use crate::ui::kit::icon::Icon;
+use crate::ui::pages::moves::{SearchState, Searcher};
+use crate::ui::playground::run_state::moves::{Input, MovesOnStage, Place};
+
+/// The URL parameter with the changes of a shared attempt.
+pub(super) const PARAMETER: &str = "changes";
+
+/// What the checks have made of the current settings.
+#[derive(Clone, PartialEq)]
+enum Verdict {
+    Unchecked,
+    /// Why the cluster doesn't work at all.
+    Invalid(String),
+    Breached(Breach),
+    /// The search found nothing in this many sequences.
+    Holds(u64),
+}
+
+#[derive(Clone, Copy)]
+struct Defender {
+    game: Game,
+    defence: StoredValue<Defence>,
+    changes: RwSignal<Changes>,
+    /// The changes before each of the player's edits.
+    earlier: RwSignal<Vec<Changes>>,
+    verdict: RwSignal<Verdict>,
+    searcher: Searcher,
+}
+
+/// Sets the stage up for a defence.
+pub(super) fn start(game: Game, defence: &Defence) -> Parts {
+    let (changes, earlier, verdict) = (RwSignal::default(), RwSignal::default(), RwSignal::new(Verdict::Unchecked));
+    let defender = Defender {
+        game,
+        defence: StoredValue::new(defence.clone()),
+        changes,
+        earlier,
+        verdict,
+        searcher: Searcher::new(),
+    };
+    let guided = game.sequence.run_state.guided;
+    guided.allowed_tools.set(Some(vec![Tool::Play, Tool::Timeline]));
+    guided.moves.set(Some(Arc::new(defender)));
+    game.sequence.is_known.set(true);
+    Parts {
+        body: body(defender, defence),
+        buttons: buttons(defender),
+        open: Callback::new(move |text: String| defender.open(&text)),
+    }
+}
+
+impl Defender {
+    /// Replaces the changes. Somebody else's are checked at once.
+    fn open(self, text: &str) -> Result<(), String> {
+        let changes =
+            Changes::parse(text, &self.defence.read_value(), &self.game.record.challenge.read_value().scenario)?;
+        self.earlier.set(Vec::new());
+        self.set(changes);
+        if self.game.author.get_untracked() != Author::Player {
+            self.check();
+        }
+        Ok(())
+    }
+
+    /// Shows the healthy cluster with these changes.
+    fn set(self, changes: Changes) {
+        let is_first = self.game.sequence.attempt.read_untracked().is_none();
+        if self.game.author.get_untracked() == Author::Player && !is_first {
+            self.game.record.save_begun(changes.to_string());
+        }
+        self.searcher.stop();
+        self.changes.set(changes);
+        self.game.solved_in.set(None);
+        self.verdict.set(Verdict::Unchecked);
+        self.arena().into_iter().for_each(|arena| self.play(arena, None, &[]));
+    }
+
+    fn edit(self, offer: &Offer, value: &str) {
+        let mut changes = self.changes.get_untracked();
+        self.earlier.update(|earlier| earlier.push(changes.clone()));
+        changes.set(offer.field, value, &self.game.record.challenge.read_value().scenario);
+        self.set(changes);
+    }
+
+    fn undo(self) {
+        let earlier = self.earlier.write().pop();
+        earlier.into_iter().for_each(|changes| self.set(changes));
+    }
+
+    /// The cluster with the current changes. If it doesn't work, the verdict says so.
+    fn arena(self) -> Option<Arc<Arena>> {
+        let challenge = self.game.record.challenge.read_value();
+        let arena = Arena::new(&self.changes.read_untracked().applied_to(&challenge.scenario), &challenge.kinds);
+        arena.map(Arc::new).map_err(|error| self.verdict.set(Verdict::Invalid(error.to_string()))).ok()
+    }
+
+    /// Plays moves on the stage, up to the failure if they cause one.
+    fn play(self, arena: Arc<Arena>, failure: Option<Failure>, moves: &[Move]) {
+        let start = arena.start();
+        if let Ok(attempt) = Attempt::replay(arena, failure.map_or_else(Goal::never, Goal::from), moves) {
+            self.game.sequence.play_within(attempt, start);
+        }
+    }
+
+    fn breach(self, arena: Arc<Arena>, breach: Breach) {
+        match &breach {
+            Breach::Failure(failure, moves) => self.play(arena, Some(*failure), moves),
+            Breach::Unavailable(moves) => self.play(arena, None, moves),
+        }
+        self.verdict.set(Verdict::Breached(breach));
+    }
+
+    /// Runs the quick checks, and then the searches.
+    fn check(self) {
+        let Some(arena) = self.arena() else { return };
+        self.verdict.set(Verdict::Unchecked);
+        let breach = self.defence.read_value().quick_breach(&arena);
+        match breach {
+            Some(breach) => self.breach(arena, breach),
+            None => self.search(arena, 0, 0),
+        }
+    }
+
+    /// Searches for the failure with this index and all later ones. `tried` sequences have caused none of the earlier ones.
+    fn search(self, arena: Arc<Arena>, at: usize, tried: u64) {
+        let Some(failure) = self.defence.read_value().failures.get(at).copied() else {
+            let changes = self.changes.get_untracked();
+            if self.game.author.get_untracked() == Author::Player {
+                self.game.record.save_solution(changes.to_string(), changes.0.len(), None);
+            }
+            self.verdict.set(Verdict::Holds(tried));
+            return self.game.solved_in.set(Some(changes.0.len()));
+        };
+        let query = Query {
+            scenario: arena.scenario.clone(),
+            kinds: arena.kinds.clone(),
+            goal: failure.into(),
+            uses_symmetry: true,
+        };
+        let Ok(search) = Search::new(query) else { return };
+        self.searcher.start(SearchState::new(search, USUAL_DEPTH), move |state| match state.found() {
+            Some(moves) => self.breach(arena.clone(), Breach::Failure(failure, moves.to_vec())),
+            None => self.search(arena.clone(), at + 1, tried + state.deepening.findings().tried),
+        });
+    }
+}
+
+/// What a breach shows, as a headline.
+fn describe(breach: &Breach) -> String {
+    match breach {
+        Breach::Failure(failure, moves) => wording::headline("It", *failure, moves),
+        Breach::Unavailable(moves) if moves.iter().any(|it| matches!(it, Move::Write(_))) => {
+            "One isolated node blocks all writes.".to_owned()
+        }
+        Breach::Unavailable(_) => "One isolated node blocks all reads.".to_owned(),
+    }
+}
+
+impl MovesOnStage for Defender {
+    fn narrate(&self, told: &mut StoryPanel) {
+        let (headline, opening) = match &*self.verdict.read() {
+            Verdict::Breached(breach) => (describe(breach), "It starts from a healthy cluster."),
+            Verdict::Holds(_) => (self.game.headline(), "The search found no failure, and the majority still answers."),
+            _ => (
+                self.game.headline(),
+                "Change the settings, and run the search to see whether it can still break them.",
+            ),
+        };
+        self.game.sequence.narrate(told, headline, opening);
+    }
+
+    fn view(&self, place: Place) -> Option<AnyView> {
+        let (sequence, verdict) = (self.game.sequence, self.verdict);
+        match place {
+            Place::Head => {
+                Some((move || matches!(*verdict.read(), Verdict::Breached(_)).then(|| sequence.stepper())).into_any())
+            }
+            Place::Timeline(slider, timelines) => Some(sequence.badges(slider, timelines)),
+            Place::ClientForm(_) => None,
+        }
+    }
+
+    fn takes(&self, input: Input<'_>) -> bool {
+        match input {
+            Input::Undo => self.undo(),
+            Input::Play if matches!(*self.verdict.read_untracked(), Verdict::Breached(_)) => {
+                self.game.sequence.replay()
+            }
+            Input::StartOver => drop(self.open("")),
+            Input::Action(_) | Input::Play | Input::Redo => {
+                self.game
+                    .sequence
+                    .run_state
+                    .notice
+                    .set(Some("Here the search makes the moves. Change a setting, and run it".to_owned()));
+            }
+        }
+        true
+    }
+
+    fn link(&self) -> Option<(String, &'static str)> {
+        Some(self.game.link(PARAMETER, &self.changes.read_untracked().to_string()))
+    }
+}
+
+/// The goal, the settings, and what the search has made of them.
+fn body(defender: Defender, defence: &Defence) -> AnyView {
+    let Defender { game, changes, verdict, searcher, .. } = defender;
+    let challenge = game.record.challenge.get_value();
+    let (scenario, terms) = (challenge.scenario.clone(), Terms::of(&challenge.scenario.system));
+    let setting = |offer: Offer| {
+        let (key, original) = (offer.field.key(), offer.field.get(&scenario));
+        let changed = move || changes.read().0.iter().find(|(other, _)| other == key).map(|(_, value)| value.clone());
+        let option = |(value, words): &(String, String)| {
+            let (own, original) = (value.clone(), original.clone());
+            view! { <option value=value.clone() prop:selected=move || changed().as_ref().unwrap_or(&original) == &own>{terms.reword(words)}</option> }
+        };
+        let (name, help, options) = (
+            terms.reword(&offer.field.name()),
+            terms.reword(&offer.field.explanation()),
+            offer.values.iter().map(option).collect_view(),
+        );
+        view! {
+            <label class:changed=move || changed().is_some() title=help>
+                <span>{name}</span> <select on:change=move |event| defender.edit(&offer, &event_target_value(&event))>{options}</select>
+            </label>
+        }
+    };
+    let failures: Vec<String> = defence.failures.iter().map(|it| format!("no {}", it.noun())).collect();
+    let holds = move || matches!(*verdict.read(), Verdict::Holds(_));
+    let condition = move |words: String| view! { <li class:met=holds><i><Icon name="check" /></i> {words}</li> };
+    let clocks = if challenge.kinds.contains(&MoveKind::Clock) { "" } else { "slow clocks, " };
+    let result = move || match verdict.get() {
+        _ if searcher.is_running.get() => searcher.progress(),
+        Verdict::Unchecked => ().into_any(),
+        Verdict::Invalid(why) => {
+            view! { <p class="feedback news" role="alert">{format!("These settings don’t work: {why}.")}</p> }
+                .into_any()
+        }
+        Verdict::Breached(breach) => {
+            view! { <h3 class="news">{describe(&breach)}</h3> <ol class="moves news">{game.sequence.items()}</ol> }
+                .into_any()
+        }
+        Verdict::Holds(tried) => {
+            let tried = counted(tried, "sequence");
+            view! { <small>{format!("No failure in {tried} of up to {USUAL_DEPTH} moves. The search didn’t try {clocks}longer sequences or other timings.")}</small> }.into_any()
+        }
+    };
+    view! {
+        <h3>"Goal"</h3>
+        <ul class="goal">
+            {condition(format!("The search finds {}.", failures.join(" and ")))}
+            {condition("With any one node isolated, the others still serve writes and reads.".to_owned())}
+        </ul>
+        {game.tally("Settings", Memo::new(move |_| changes.read().0.len()))}
+        <div class="offers">{defence.offers(&scenario).into_iter().map(setting).collect_view()}</div>
+        {result}
+    }
+    .into_any()
+}
+
+fn buttons(defender: Defender) -> [AnyView; 2] {
+    let is_running = defender.searcher.is_running;
+    let run = move |_| if is_running.get_untracked() { drop(defender.searcher.stop()) } else { defender.check() };
+    [
+        view! {
+            <button type="button" class="go quiet" id="undo-move" aria-disabled=move || defender.earlier.read().is_empty().then_some("true") on:click=move |_| defender.undo()>
+                <Icon name="undo" /> "Undo"
+            </button>
+        }
+        .into_any(),
+        view! { <button type="button" class="go" id="run-search" on:click=run>{move || if is_running.get() { "Stop" } else { "Run the search" }}</button> }.into_any(),
+    ]
+}

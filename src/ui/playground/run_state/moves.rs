@@ -1,0 +1,76 @@
+//! A run that is made of numbered moves: a challenge, or a failure that the search has found. Its code is in `pages`, and the stage
+//! asks it wherever such a run differs from others.
+
+use std::sync::Arc;
+
+use leptos::prelude::*;
+use netsplit_guide::story::StoryPanel;
+use netsplit_sim::base::ClientId;
+use netsplit_sim::sim::Action;
+use netsplit_view::panels::timeline::Timeline;
+
+use super::{RunState, Selected};
+use crate::ui::playground::timeline::Slider;
+
+/// What such a run adds to the page, and takes over from it. Each default leaves things as they are.
+pub(crate) trait MovesOnStage: Send + Sync {
+    /// Changes the headline and the line under it. Tracked.
+    fn narrate(&self, told: &mut StoryPanel);
+
+    /// What it shows in a place, if anything.
+    fn view(&self, place: Place) -> Option<AnyView>;
+
+    /// Handles something that the user has done. Returns false to leave it to the playground.
+    fn takes(&self, _: Input<'_>) -> bool {
+        false
+    }
+
+    /// The entries that replace those of a context menu.
+    fn menu(&self, _: Selected) -> Option<Vec<(String, MenuAction)>> {
+        None
+    }
+
+    /// The query of a link to it, in place of a link to the run, and a sentence on what that opens.
+    fn link(&self) -> Option<(String, &'static str)> {
+        None
+    }
+}
+
+pub(crate) type MenuAction = Arc<dyn Fn() + Send + Sync>;
+
+#[derive(Clone, Copy)]
+pub(crate) enum Place {
+    /// Beside the headline.
+    Head,
+    /// On top of the timeline.
+    Timeline(Slider, RwSignal<Vec<Timeline>>),
+    /// On a client's card, in place of its form.
+    ClientForm(ClientId),
+}
+
+#[derive(Clone, Copy)]
+pub(crate) enum Input<'a> {
+    Action(&'a Action),
+    Undo,
+    Redo,
+    Play,
+    StartOver,
+}
+
+impl RunState {
+    /// The moves that the run is made of, if it is.
+    pub(crate) fn moves(self) -> Option<Arc<dyn MovesOnStage>> {
+        self.guided.moves.get_untracked()
+    }
+
+    /// Offers the user's input to the moves. Returns whether they have handled it.
+    pub(crate) fn moves_take(self, input: Input<'_>) -> bool {
+        self.moves().is_some_and(|moves| moves.takes(input))
+    }
+
+    /// What the moves show in a place. Tracked.
+    pub(crate) fn moves_view(self, place: Place) -> Option<AnyView> {
+        let moves = self.guided.moves.get()?;
+        untrack(|| moves.view(place))
+    }
+}
