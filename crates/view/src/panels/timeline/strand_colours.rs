@@ -8,7 +8,8 @@ use netsplit_sim::sim::{Command, Outcome};
 use super::{ConnectivityPeriod, TimelineInput};
 use crate::stage::{Hue, SeenBy, WriteColours, client_hue};
 use crate::trace::index::{
-    KeyEventKind, MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind, TracePoint,
+    KeyEventKind, LeadershipRole, MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind,
+    TracePoint,
 };
 
 /// The colour of a node's strand (its line along the timeline) from one time onwards.
@@ -238,7 +239,8 @@ impl StrandColours {
         let within = replication(input, from, end).filter(|(from, to, _)| group.contains(*from) && group.contains(*to));
         for (sender, receiver, message) in within {
             let is_other_side = !partition.groups.iter().any(|side| side.contains(sender) && side.contains(receiver));
-            let is_news = settled.contains(sender) || (is_other_side && hue == Hue::Neutral);
+            let is_news = settled.contains(sender) && !is_from_old_primary(input, message)
+                || (is_other_side && hue == Hue::Neutral);
             if let Some(at) = arrival(message, end).filter(|_| is_news && !settled.contains(receiver)) {
                 settled.insert(receiver);
                 self.paint(receiver, at, hue, true);
@@ -281,6 +283,13 @@ fn replication<'a>(
     let sent = all[all.partition_point(|it| it.message < from)..].iter().take_while(move |it| it.message.0 < end);
     let data = sent.filter(|it| matches!(it.kind, MessageKind::Append | MessageKind::Version | MessageKind::Snapshot));
     data.filter_map(|it| Some((it.from.node()?, it.to.node()?, it)))
+}
+
+/// Whether a primary sent a message after another had taken over. No replica accepts its data then.
+fn is_from_old_primary(input: &TimelineInput<'_>, message: &MessageSpan) -> bool {
+    let earlier = input.trace_index.leadership_spans().iter().filter(|it| it.from.record < message.message);
+    let newest = || earlier.filter(|it| it.role == LeadershipRole::Leader).max_by_key(|it| it.term);
+    input.trace_index.is_primary_backup() && newest().is_some_and(|it| Some(it.node) != message.from.node())
 }
 
 /// When a message was delivered, if that was before the record `end`.
