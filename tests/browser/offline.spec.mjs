@@ -60,6 +60,7 @@ const OTHER_PAGES = {
   "?page=pack&lesson=the-cut": ".pack .ways",
   "?page=databases": ".database-table",
   "?page=explore": ".card svg",
+  "?challenge=redis": "#wait",
   "?page=interview&question=concert-seats": ".design-panel",
   "?page=runs": ".runs h1",
   "?embed=1&scenario=across-oceans": ".scene #node-n1",

@@ -145,10 +145,10 @@ test("a question and its answers are in sight, and the timeline leads back in ti
 test("the sections are behind a button that is named after the current one", async ({ page }) => {
   await page.setViewportSize({ width: 320, height: 640 });
   await at(page, "explore", 1);
-  const lessons = page.getByRole("link", { name: "Lessons" });
-  await expect(lessons).toBeHidden();
-  await page.getByRole("button", { name: "Scenarios" }).click();
-  await lessons.click();
-  await expect(page.locator("#menu-key")).toHaveText("Lessons");
+  const challenges = page.getByRole("link", { name: "Challenges" });
+  await expect(challenges).toBeHidden();
+  await page.locator("#menu-key").click();
+  await challenges.click();
+  await expect(page.locator("#menu-key")).toHaveText("Challenges");
   expect(await overflow(page)).toBe(0);
 });

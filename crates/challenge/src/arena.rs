@@ -109,7 +109,13 @@ impl Arena {
     /// Writes once at each node of the healthy cluster, to find the length of a beat and the nodes that are alike.
     fn measure(&mut self) -> Result<(), ArenaError> {
         let probes: Vec<_> = self.nodes().iter().filter_map(|node| self.probe(node)).collect();
-        let (slowest, mut written) = probes.into_iter().max_by_key(|(took, _)| *took).ok_or(ArenaError::NoWrites)?;
+        // A node that stores every write first, wherever it was sent, owns the key.
+        let owner = probes
+            .first()
+            .and_then(|it| it.first_copy)
+            .filter(|it| probes.iter().all(|other| other.first_copy == Some(*it)));
+        let Probe { took: slowest, world: mut written, .. } =
+            probes.into_iter().max_by_key(|it| it.took).ok_or(ArenaError::NoWrites)?;
         // Delays vary, so the next write may take longer than this one.
         self.beat = SimDuration((slowest.0 + slowest.0 / 4).next_multiple_of(SHORTEST_BEAT.0)).max(SHORTEST_BEAT);
         self.wait = self.wait.max(SimDuration(self.beat.0 * BEATS_PER_WAIT));
@@ -120,19 +126,32 @@ impl Arena {
         if world.network.rules.is_empty() && !self.scenario.system.capabilities().singles_out_a_node() {
             written.advance(written.now().time + self.beat);
             self.classes = Classes::all_alike();
-            self.classes.refine(self.nodes(), |node| written.holds(node, &self.key, &Value::Int(1)));
+            self.classes
+                .refine(self.nodes(), |node| (written.holds(node, &self.key, &Value::Int(1)), owner == Some(node)));
         }
         Ok(())
     }
 
-    /// How long a healthy write takes at a node, and the world after it. `None` if it isn't acknowledged.
-    fn probe(&self, node: NodeId) -> Option<(SimDuration, Box<dyn AnyWorld>)> {
-        let mut world = self.settled.clone();
+    /// Writes at a node of the healthy cluster. `None` if that isn't acknowledged.
+    fn probe(&self, node: NodeId) -> Option<Probe> {
+        let (mut world, mut first_copy) = (self.settled.clone(), None);
         world.apply(&self.write(1, node).into()).ok()?;
-        let has_ended = |world: &dyn AnyWorld| world.last_outcome(WRITER).is_some();
-        while !has_ended(&*world) && world.step_until(self.start() + PROBE_TIMEOUT) {}
-        (world.tally(Some(WRITER)).ok > 0).then(|| (world.now().time.since(self.start()), world))
+        while world.last_outcome(WRITER).is_none() && world.step_until(self.start() + PROBE_TIMEOUT) {
+            first_copy =
+                first_copy.or_else(|| self.nodes().iter().find(|it| world.holds(*it, &self.key, &Value::Int(1))));
+        }
+        let took = world.now().time.since(self.start());
+        (world.tally(Some(WRITER)).ok > 0).then_some(Probe { took, first_copy, world })
     }
+}
+
+/// A write to the healthy cluster.
+struct Probe {
+    took: SimDuration,
+    /// The node that stored it first.
+    first_copy: Option<NodeId>,
+    /// The world at its acknowledgement.
+    world: Box<dyn AnyWorld>,
 }
 
 const PROBE_TIMEOUT: SimDuration = SimDuration::from_secs(20);

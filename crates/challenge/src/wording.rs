@@ -93,11 +93,13 @@ fn effect(attempt: &Attempt, at: usize, now: SimTime) -> String {
             let steps_down = |node: &NodeId| {
                 role(before, *node) == Some(Role::Leader) && role(waited.world(), *node) == Some(Role::Follower)
             };
-            let deposed = arena.nodes().iter().find(steps_down).map(|node| format!("{node} steps down."));
+            let change =
+                if newest_leader(waited.world()).is_some() { "learns that it was replaced" } else { "steps down" };
+            let deposed = arena.nodes().iter().find(steps_down).map(|node| format!("{node} {change}."));
             deposed.unwrap_or_else(|| "All links are up again.".to_owned())
         }
         Move::Crash(_) => "It loses what isn’t on its disk.".to_owned(),
-        Move::Pause(_) => "It does nothing, while its clock runs on.".to_owned(),
+        Move::Pause(_) => "The process is frozen, but its clock runs on.".to_owned(),
         Move::Slow(_) => "It jumps back 2 s, and runs at half speed.".to_owned(),
         Move::Restart(_) | Move::Resume(_) | Move::Write(_) | Move::Read(_) | Move::Wait => String::new(),
     }

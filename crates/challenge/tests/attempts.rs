@@ -20,7 +20,13 @@ fn captions_say_what_has_happened_so_far_and_no_more() {
     let write = "Alice writes 1 at n1 | Acknowledged after 1.5 s, but only n1 has it.";
     assert_eq!(
         lines(&attempt, 5),
-        [isolate, write, "Wait until n3 is promoted | ", &format!("{heal}n1 steps down."), "Wait 300 ms | "]
+        [
+            isolate,
+            write,
+            "Wait until n3 is promoted | ",
+            &format!("{heal}n1 learns that it was replaced."),
+            "Wait 300 ms | "
+        ]
     );
     let redirected = play(&database("mysql"), Failure::LostWrite, "write-n2,read-n1");
     assert_eq!(

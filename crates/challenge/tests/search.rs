@@ -102,17 +102,19 @@ fn followers_are_interchangeable_until_a_move_tells_them_apart() {
         [first_moves(3, false), first_moves(3, true), first_moves(5, false), first_moves(5, true)],
         [18, 12, 40, 14]
     );
+    let replicas = |id: &str| search_of(&database(id), Failure::LostWrite, true).part_count(1);
+    assert_eq!([replicas("cassandra"), replicas("pnuts")], [6, 12], "the owner of a key isn't like its other replicas");
 }
 
 #[test]
 fn a_family_whose_losses_the_scoreboard_cannot_count_is_judged_by_its_nodes() {
-    let paxos = |rules: &str| cluster(&format!("cluster = {{ nodes = 5 }}\nsystem.paxos = {{ break_it = [{rules}] }}"));
+    let paxos = |rules: &str| cluster(&format!("cluster = {{ nodes = 5 }}\nsystem.paxos = {{ {rules} }}"));
     let findings = search_of(&paxos(""), Failure::LostWrite, true).run(2);
     assert!(findings.found.is_none() && findings.tried > 10, "{findings:?}");
     // The second proposer overwrites the votes, and the first forgets what it has learned.
     let moves = "isolate-n5,write-n4,isolate-n4,write-n5,crash-n4,restart-n4";
     let loses = |rules: &str| crate::play(&paxos(rules), Failure::LostWrite, moves).is_solved();
-    assert!(loses("\"ignore_reported_values\"") && !loses(""));
+    assert!(loses("break_it = [\"ignore_reported_values\"]") && !loses(""));
 }
 
 #[test]

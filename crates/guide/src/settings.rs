@@ -281,7 +281,12 @@ impl SettingField {
     pub fn display_value(self, scenario: &Scenario) -> String {
         match (self.get(scenario), self.input_kind()) {
             (value, _) if value.is_empty() => "left out".to_owned(),
-            (value, InputKind::Number(unit)) => format!("{value} {unit}").trim_end().to_owned(),
+            (value, InputKind::Number(unit)) => {
+                let (noun, rest) = unit.split_once(' ').unwrap_or((unit, ""));
+                // "ms" and "s" aren't plurals.
+                let singular = noun.strip_suffix('s').filter(|it| value == "1" && it.len() > 1);
+                format!("{value} {} {rest}", singular.unwrap_or(noun)).trim_end().to_owned()
+            }
             (value, InputKind::Choice(all)) => {
                 all.iter().find(|word| word.key == value).map_or(value, |word| word.name.to_owned())
             }

@@ -210,10 +210,10 @@ impl MovesOnStage for Failures {
         }
     }
 
-    fn view(&self, place: Place) -> Option<AnyView> {
+    fn view(&self, place: Place<'_>) -> Option<AnyView> {
         match place {
             Place::Head => Some(self.sequence.stepper()),
-            Place::Timeline(slider, timelines) => Some(self.sequence.badges(slider, timelines)),
+            Place::Timeline(&slider, timelines) => Some(self.sequence.badges(slider, timelines)),
             Place::ClientForm(_) => None,
         }
     }

@@ -193,7 +193,7 @@ fn TimelineView() -> impl IntoView {
             {picture::by_index(count.into(), Arc::new(draw))}
             <div class="ahead" style:scale=move || format!("{:.4} 1", 1.0 - slider.cursor.get())></div>
             <div class="now" class:short=move || is_short.get() style:translate=move || format!("{:.1}px", slider.cursor_x())></div>
-            {move || run_state.moves_view(Place::Timeline(slider, timelines))}
+            {move || run_state.moves_view(Place::Timeline(&slider, timelines))}
             {move || half_second.get().map(|width| view! { <div class="ruler" style:width=format!("{width}px") aria-hidden="true">"0.5 s"</div> })}
         </div>
     }

@@ -25,7 +25,7 @@ pub(super) const LINTED: [Inputs; 2] = [
             "biome.jsonc",
             "clippy.toml",
         ],
-        except: &["assets/page.tgz", "assets/interviews", "assets/lessons", "crates/recorder"],
+        except: &["assets/page.tgz", "assets/challenges", "assets/interviews", "assets/lessons", "crates/recorder"],
     },
     MANIFESTS,
 ];

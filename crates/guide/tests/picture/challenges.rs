@@ -16,8 +16,10 @@ use netsplit_sim::sim::Outcome;
 use netsplit_test_assets::{challenges, known_systems};
 use netsplit_view::panels::readings::ReadingsTracker;
 use netsplit_view::panels::scoreboard::Score;
+use netsplit_view::panels::timeline::{StrandColours, TimelineInput, connectivity_periods};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
+use netsplit_view::stage::{Hue, SeenBy};
 use xxhash_rust::xxh64::xxh64;
 
 use super::check_scripted;
@@ -139,6 +141,21 @@ fn swarm(seeds: Range<u32>) {
     });
     let checks = check_scripted(runs);
     assert!(checks.total() > 1_000 && ticks > 0, "{ticks} ticks\n{checks}");
+}
+
+#[test]
+fn a_write_that_only_the_old_primary_has_colours_no_other_strand_after_the_heal() {
+    let redis = challenges().into_iter().find(|it| it.id == "redis").expect("it is built in");
+    let arena = Arc::new(Arena::new(&redis.scenario, &redis.kinds).expect("it works"));
+    for moves in ["isolate-n1,write-n1,wait,heal", "isolate-n1,wait,write-n1,heal"] {
+        let moves = Move::split(moves, &arena.scenario).expect("they are moves");
+        let attempt = Attempt::replay(arena.clone(), Goal::never(), &moves).expect("they can be played");
+        let playback = Playback::without_invariants(attempt.session_at(attempt.end()), Speed::Requests);
+        let input = TimelineInput::from_playback(&playback, SeenBy::Observer, true);
+        let colours = StrandColours::compute(&input, &connectivity_periods(&input));
+        let has_colour = |node: u8| colours.stops_of(NodeId(node)).iter().any(|it| it.hue != Hue::Neutral);
+        assert_eq!([1, 2, 3].map(has_colour), [true, false, false]);
+    }
 }
 
 #[test]

@@ -112,6 +112,9 @@ impl Player {
                 undone.clear();
             }
         });
+        // Without its last wait, a solution would look like a failure.
+        let mut waited = attempt.clone();
+        let attempt = if waited.play(Move::Wait).is_ok() && waited.is_solved() { waited } else { attempt };
         self.save(&attempt);
         self.game.sequence.play_within(attempt, from);
     }
@@ -142,7 +145,15 @@ impl Player {
         }
     }
 
-    /// The note beside the cursor while the run waits for the next move.
+    /// How moves are made.
+    fn instruction(self) -> String {
+        let (press, drag) = if is_touch_device() { ("Tap", "swipe") } else { ("Click", "drag") };
+        let can_partition = self.blank.read_value().arena.kinds.contains(&MoveKind::Partition);
+        let cut = can_partition.then(|| format!(", or {drag} across the links to partition"));
+        format!("{press} a node or a client for its moves{}.", cut.unwrap_or_default())
+    }
+
+    /// The note on the timeline while the run waits for the next move.
     fn standstill(self, slider: Slider) -> AnyView {
         /// The width of the note, in pixels.
         const ROOM: f64 = 170.0;
@@ -178,17 +189,13 @@ impl Player {
 
 impl MovesOnStage for Player {
     fn narrate(&self, told: &mut StoryPanel) {
-        let kinds = &self.blank.read_value().arena.kinds;
-        let (press, drag) = if is_touch_device() { ("Tap", "swipe") } else { ("Click", "drag") };
-        let cut = kinds.contains(&MoveKind::Partition).then(|| format!(", or {drag} across the links to partition"));
-        let opening = format!("{press} a node or a client for its moves{}.", cut.unwrap_or_default());
-        self.game.sequence.narrate(told, self.game.headline(), &opening);
+        self.game.sequence.narrate(told, self.game.headline(), &self.instruction());
     }
 
-    fn view(&self, place: Place) -> Option<AnyView> {
+    fn view(&self, place: Place<'_>) -> Option<AnyView> {
         match place {
             Place::Head => None,
-            Place::Timeline(slider, timelines) => {
+            Place::Timeline(&slider, timelines) => {
                 Some(view! { {self.game.sequence.badges(slider, timelines)} {self.standstill(slider)} }.into_any())
             }
             Place::ClientForm(client) => Some(self.form(client)),
@@ -259,10 +266,13 @@ fn body(player: Player, attack: &Attack, count: Memo<usize>) -> AnyView {
         view! { <li class:met=is_met><i><Icon name="check" /></i> {words.clone()} <span class="unseen">{move || is_met.get().then_some(" Done.")}</span></li> }
     };
     let advice = move || match player.refusal(Move::Wait) {
-        None => ("Make a move, or wait.", "Timeouts only expire while you wait."),
-        Some(_) => ("Make your move on the stage.", "Each fault, repair or request is one move."),
+        None => ("Make a move, or wait.", "Timeouts and failovers only happen while you wait."),
+        Some(_) => {
+            ("Make your move on the stage.", "Each fault, repair or request is one move. Clients can reach any node.")
+        }
     };
     view! {
+        <small class="how" hidden=move || count.get() != 0>{player.instruction()}</small>
         <h3>"Goal"</h3>
         <ul class="goal">{attack.conditions.iter().enumerate().map(condition).collect_view()}</ul>
         {move || player.game.tally(if author.get() == Author::Player { "Your moves" } else { "Moves" }, count)}

@@ -177,19 +177,19 @@ impl MovesOnStage for Defender {
             Verdict::Holds(_) => (self.game.headline(), "The search found no failure, and the majority still answers."),
             _ => (
                 self.game.headline(),
-                "Change the settings, and run the search to see whether it can still break them.",
+                "Change the settings. The search then tries every short sequence of faults against them.",
             ),
         };
         self.game.sequence.narrate(told, headline, opening);
     }
 
-    fn view(&self, place: Place) -> Option<AnyView> {
+    fn view(&self, place: Place<'_>) -> Option<AnyView> {
         let (sequence, verdict) = (self.game.sequence, self.verdict);
         match place {
             Place::Head => {
                 Some((move || matches!(*verdict.read(), Verdict::Breached(_)).then(|| sequence.stepper())).into_any())
             }
-            Place::Timeline(slider, timelines) => Some(sequence.badges(slider, timelines)),
+            Place::Timeline(&slider, timelines) => Some(sequence.badges(slider, timelines)),
             Place::ClientForm(_) => None,
         }
     }
@@ -229,17 +229,14 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
             let (own, original) = (value.clone(), original.clone());
             view! { <option value=value.clone() prop:selected=move || changed().as_ref().unwrap_or(&original) == &own>{terms.reword(words)}</option> }
         };
-        let (name, help, options) = (
-            terms.reword(&offer.field.name()),
-            terms.reword(&offer.field.explanation()),
-            offer.values.iter().map(option).collect_view(),
-        );
+        let (name, options) = (terms.reword(&offer.field.name()), offer.values.iter().map(option).collect_view());
         view! {
-            <label class:changed=move || changed().is_some() title=help>
+            <label class:changed=move || changed().is_some()>
                 <span>{name}</span> <select on:change=move |event| defender.edit(&offer, &event_target_value(&event))>{options}</select>
             </label>
         }
     };
+    let explain = |Offer { field, .. }: Offer| view! { <dt>{terms.reword(&field.name())}</dt> <dd>{terms.reword(&field.explanation())}</dd> };
     let failures: Vec<String> = defence.failures.iter().map(|it| format!("no {}", it.noun())).collect();
     let holds = move || matches!(*verdict.read(), Verdict::Holds(_));
     let condition = move |words: String| view! { <li class:met=holds><i><Icon name="check" /></i> {words}</li> };
@@ -268,6 +265,7 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
         </ul>
         {game.tally("Settings", Memo::new(move |_| changes.read().0.len()))}
         <div class="offers">{defence.offers(&scenario).into_iter().map(setting).collect_view()}</div>
+        <details class="explained"><summary>"What these settings do"</summary> <dl>{defence.offers(&scenario).into_iter().map(explain).collect_view()}</dl></details>
         {result}
     }
     .into_any()

@@ -143,7 +143,13 @@ fn panel(all: Arc<Vec<Challenge>>, at: usize, is_homework: bool) -> AnyView {
     let hints = RwSignal::new(0);
     Effect::new(move |_| {
         let _ = (hints.get(), game.solved_in.get(), game.sequence.seen.get());
-        request_animation_frame(scroll_to_new_feedback);
+        game.sequence.attempt.track();
+        request_animation_frame(|| {
+            // The prompt for the next move stays the same element, but is news after every step.
+            let prompt = document().query_selector(".moves .is-next").ok().flatten();
+            prompt.into_iter().for_each(|it| drop(it.remove_attribute("data-read")));
+            scroll_to_new_feedback();
+        });
     });
     let shown_hints = move || {
         let item = |hint: &Vec<_>| view! { <li class="news">{line(hint)}</li> };

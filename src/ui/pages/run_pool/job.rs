@@ -103,6 +103,7 @@ impl Running {
 }
 
 /// The search for a query. All its parts start from the same settled cluster, so the latest is kept.
+#[expect(clippy::disallowed_types, reason = "it only saves a worker from settling the same cluster for every part")]
 fn settled(query: Query) -> Result<Arc<Search>, String> {
     thread_local!(static LATEST: RefCell<Option<Arc<Search>>> = const { RefCell::new(None) });
     LATEST.with_borrow_mut(|latest| match latest {

@@ -18,7 +18,7 @@ pub(crate) trait MovesOnStage: Send + Sync {
     fn narrate(&self, told: &mut StoryPanel);
 
     /// What it shows in a place, if anything.
-    fn view(&self, place: Place) -> Option<AnyView>;
+    fn view(&self, place: Place<'_>) -> Option<AnyView>;
 
     /// Handles something that the user has done. Returns false to leave it to the playground.
     fn takes(&self, _: Input<'_>) -> bool {
@@ -39,11 +39,11 @@ pub(crate) trait MovesOnStage: Send + Sync {
 pub(crate) type MenuAction = Arc<dyn Fn() + Send + Sync>;
 
 #[derive(Clone, Copy)]
-pub(crate) enum Place {
+pub(crate) enum Place<'a> {
     /// Beside the headline.
     Head,
     /// On top of the timeline.
-    Timeline(Slider, RwSignal<Vec<Timeline>>),
+    Timeline(&'a Slider, RwSignal<Vec<Timeline>>),
     /// On a client's card, in place of its form.
     ClientForm(ClientId),
 }
@@ -69,7 +69,7 @@ impl RunState {
     }
 
     /// What the moves show in a place. Tracked.
-    pub(crate) fn moves_view(self, place: Place) -> Option<AnyView> {
+    pub(crate) fn moves_view(self, place: Place<'_>) -> Option<AnyView> {
         let moves = self.guided.moves.get()?;
         untrack(|| moves.view(place))
     }

@@ -171,10 +171,6 @@ impl Capabilities for LeaderlessConfig {
         USUAL_REACTION_TIME.max(self.handoff_interval + self.gossip_interval + self.gossip_interval)
     }
 
-    fn singles_out_a_node(&self) -> bool {
-        self.one_owner
-    }
-
     fn can_be_a_shard(&self) -> bool {
         true
     }
