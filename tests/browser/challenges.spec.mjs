@@ -115,6 +115,7 @@ for (const mode of ["lesson", "present"]) {
   test(`a challenge is played in a frame, with mode=${mode}`, { tag: "@rare" }, async ({ page }) => {
     const site = await article(page, `challenge=cassandra-one&mode=${mode}&motion=reduce`);
     await choose(site.frame, "node-n1", "Isolate n1");
+    await site.frame.locator("#wait").click();
     await choose(site.frame, "node-n1", "Alice writes here");
     await choose(site.frame, "node-n2", "Bob reads here");
     await expect(site.frame.getByText("Solved in 3 moves. That’s par.").first()).toBeVisible();

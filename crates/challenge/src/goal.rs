@@ -39,7 +39,7 @@ impl Failure {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Condition {
     Failure(Failure),
-    /// Bob's latest read returned a write whose outcome Alice doesn't know.
+    /// Bob's latest read returned a write that had timed out before the read began.
     TimedOutWriteRead,
     Holds(Predicate),
 }
@@ -72,14 +72,13 @@ impl Goal {
             return 0;
         }
         let mut moves = played.iter().copied().chain([next]);
-        let reads_first = moves.clone().any(|it| matches!(it, Move::Read(_)));
         let has_written = moves.any(|it| matches!(it, Move::Write(_)));
         let reads_later = moves.any(|it| matches!(it, Move::Read(_)));
         let missing = |condition: &Condition| match condition {
             Condition::Failure(Failure::LostWrite) => usize::from(!has_written),
-            Condition::Failure(Failure::StaleRead) => usize::from(!has_written) + usize::from(!reads_later),
-            // A read that waits at a paused node can return a later write.
-            Condition::TimedOutWriteRead => usize::from(!has_written) + usize::from(!reads_first),
+            Condition::Failure(Failure::StaleRead) | Condition::TimedOutWriteRead => {
+                usize::from(!has_written) + usize::from(!reads_later)
+            }
             Condition::Holds(_) => 0,
         };
         self.0.iter().map(missing).max().unwrap_or(0)
@@ -115,16 +114,21 @@ impl Condition {
                 let is_fresh = reads == 0 || reads == 1 && world.last_read(READER) == Some(&latest);
                 !is_fresh && world.tally(Some(WRITER)).ok > 0 && world.stale_reads() > 0
             }
-            Self::TimedOutWriteRead => {
-                let has_timed_out = |value: &Value| matches!(value, Value::Int(nth @ 1..) if world.operation(WRITER, *nth as u32) == Some(Some(Outcome::Unknown)));
-                world.tally(Some(WRITER)).unknown > 0
-                    && world.last_read(READER).is_some_and(|it| it.iter().any(has_timed_out))
-            }
+            Self::TimedOutWriteRead => world.tally(Some(WRITER)).unknown > 0 && has_read_timed_out_write(world),
             Self::Holds(predicate) => {
                 predicate.holds(&FactContext::without_invariants(world, highest_term(&*arena.settled)))
             }
         }
     }
+}
+
+fn has_read_timed_out_write(world: &dyn AnyWorld) -> bool {
+    let history = world.history();
+    let read = history.operations().iter().rfind(|it| it.client == READER && it.is_ok());
+    let Some(RecordedOp { invoked_at, end: Some((_, Outcome::Ok { values, .. })), .. }) = read else { return false };
+    let earlier =
+        history.operations().iter().filter(|it| matches!(it.end, Some((end, Outcome::Unknown)) if end <= *invoked_at));
+    earlier.filter_map(|it| it.operation.update.written()).any(|value| values.contains(value))
 }
 
 fn has_lost_write(arena: &Arena, position: &Position) -> bool {

@@ -73,9 +73,9 @@ impl Move {
     /// Its place in the order in which moves are tried. Of several failures, the one with the most ordinary moves is found.
     pub(crate) fn rank(self) -> u8 {
         match self {
-            Self::Wait | Self::Heal => 0,
-            Self::Partition(_) => 1,
-            Self::Write(_) => 2,
+            Self::Wait | Self::Write(_) => 0,
+            Self::Heal => 1,
+            Self::Partition(_) => 2,
             Self::Read(_) => 3,
             Self::Crash(_) | Self::Restart(_) => 4,
             Self::Pause(_) | Self::Resume(_) => 5,

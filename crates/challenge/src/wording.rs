@@ -79,13 +79,15 @@ fn effect(attempt: &Attempt, at: usize, now: SimTime) -> String {
     match step.played {
         Move::Partition(side) => {
             let (rest, leader) = (arena.nodes().difference(side), newest_leader(before).map(|(_, node)| node));
-            match leader {
+            let replaces = at.checked_sub(1).and_then(|at| steps[at].after.partition());
+            let cut = match leader {
                 Some(leader) => {
                     let away = if side.contains(leader) { rest } else { side };
                     format!("{} can’t reach the {}, {leader}.", list(away.iter()), terms.leader)
                 }
                 None => format!("{} can’t reach {}.", list(side.iter()), list(rest.iter())),
-            }
+            };
+            cut + if replaces.is_some() { " The earlier partition ends." } else { "" }
         }
         Move::Heal => {
             let waited = steps.get(at + 1).filter(|it| it.played == Move::Wait && it.end <= now).unwrap_or(step);

@@ -107,6 +107,14 @@ fn progress_keeps_other_challenges_and_other_versions() {
 }
 
 #[test]
+fn a_read_that_overlaps_a_write_is_not_a_read_of_a_write_that_timed_out() {
+    let challenge = challenge("cassandra-timeout");
+    let TaskKind::Attack(attack) = &challenge.task_kind else { panic!("it is an attack") };
+    let solves = |moves: &str| crate::play(&challenge.scenario, attack.goal(), moves).is_solved();
+    assert!(solves("isolate-n1,write-n1,wait,heal,read-n1") && !solves("isolate-n1,write-n1,heal,read-n1,wait"));
+}
+
+#[test]
 fn homework_earns_a_point_for_a_solution_and_another_at_par() {
     let redis = challenge("redis");
     let points = |answer: &str| {

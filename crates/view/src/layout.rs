@@ -101,6 +101,8 @@ pub struct StageContents<'a> {
     pub is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom, which leaves the whole width to the nodes.
     pub has_slim_cards: bool,
+    /// Whether the cards' forms have one row.
+    pub has_short_forms: bool,
     /// The nodes' cards, if they are drawn as cards. Clients, roles and tears are then left out.
     pub node_cards: &'a [(NodeId, CardSize)],
 }

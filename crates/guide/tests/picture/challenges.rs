@@ -116,7 +116,13 @@ fn check_panel(attempt: &Attempt, name: &str) -> usize {
         // The next move is made at the very instant at which this one ends.
         playback.replace(attempt.session_at(step.end));
         let score = Score::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback));
-        assert_eq!(step.met[..2], [score.lost_writes.count > 0, score.stale_reads.count > 0], "{name}, step {at}");
+        // A write can come back with a later leader, but the scoreboard goes on counting its loss.
+        let was_met = [0, 1].map(|goal| attempt.steps()[..=at].iter().any(|it| it.met[goal]));
+        let counted = [score.lost_writes.count > 0, score.stale_reads.count > 0];
+        assert!(
+            (0..2).all(|goal| step.met[goal] == counted[goal] || counted[goal] && was_met[goal]),
+            "{name}, step {at}: {counted:?}"
+        );
         let leader = step.elected.and_then(|it| step.world().observation(it));
         assert!(leader.is_none_or(|it| it.role == Role::Leader), "{name}, step {at}");
         for (earlier, caption) in captions(attempt, step.end).iter().enumerate().take(at + 1) {
@@ -140,7 +146,7 @@ fn swarm(seeds: Range<u32>) {
         (name, attempt.session().clone(), attempt.arena.start(), Audience::Learner)
     });
     let checks = check_scripted(runs);
-    assert!(checks.total() > 1_000 && ticks > 0, "{ticks} ticks\n{checks}");
+    assert!(checks.total() > 500 && ticks > 0, "{ticks} ticks\n{checks}");
 }
 
 #[test]

@@ -76,7 +76,7 @@ impl Layout {
             width >= 900.0 && (300.0..420.0).contains(&height) && !contents.clients.iter().any(|it| it.has_form);
         let (margin, card_width, tiers): (f32, f32, &[(f32, f32)]) = match (is_slide, is_full_size) {
             (true, _) => (14.0, 172.0, &[(106.0, 106.0), (88.0, 88.0), (56.0, 56.0)]),
-            (_, true) if contents.has_counter => {
+            (_, true) if contents.has_counter || contents.has_short_forms => {
                 (12.0, 156.0, &[(124.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)])
             }
             (_, true) => (12.0, 148.0, &[(158.0, 88.0), (88.0, 88.0), (68.0, 68.0), (56.0, 56.0)]),

@@ -39,6 +39,8 @@ pub struct LayoutInput {
     is_mirrored: bool,
     /// Whether the cards are slim and lie along the bottom.
     has_slim_cards: bool,
+    /// Whether the cards' forms have one row.
+    has_short_forms: bool,
     /// The sizes of the nodes' cards; empty if they are discs.
     node_cards: Vec<(NodeId, CardSize)>,
 }
@@ -90,6 +92,7 @@ impl LayoutInput {
             has_counter: frame.has_counter,
             is_mirrored: frame.clients.iter().zip(MIRRORED_NAMES).any(|(client, name)| client.name == name),
             has_slim_cards: false,
+            has_short_forms: false,
             node_cards: frame
                 .diagram
                 .iter()
@@ -103,6 +106,12 @@ impl LayoutInput {
     #[must_use]
     pub fn with_slim_cards(self, has_slim_cards: bool) -> Self {
         Self { has_slim_cards, ..self }
+    }
+
+    /// The same input with forms of one row, or of two.
+    #[must_use]
+    pub fn with_short_forms(self, has_short_forms: bool) -> Self {
+        Self { has_short_forms, ..self }
     }
 
     /// The same input with all links healed.
@@ -142,6 +151,7 @@ impl LayoutInput {
             has_counter: false,
             is_mirrored: false,
             has_slim_cards: false,
+            has_short_forms: false,
             node_cards: Vec::new(),
             nodes,
             groups,
@@ -183,6 +193,7 @@ impl LayoutInput {
             has_counter: self.has_counter,
             is_mirrored: self.is_mirrored,
             has_slim_cards: self.has_slim_cards,
+            has_short_forms: self.has_short_forms,
             node_cards: &self.node_cards,
         };
         Layout::new(size, &contents)

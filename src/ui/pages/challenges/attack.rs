@@ -64,7 +64,7 @@ pub(super) fn start(game: Game, attack: &Attack) -> Result<Parts, String> {
 /// The gestures with which these kinds of moves are made.
 fn tools(kinds: &[MoveKind]) -> Vec<Tool> {
     let of_kind = |kind: &MoveKind| match kind {
-        MoveKind::Partition => &[Tool::Links, Tool::Knife, Tool::Partition, Tool::Heal][..],
+        MoveKind::Partition => &[Tool::Knife, Tool::Partition, Tool::Heal][..],
         MoveKind::Write | MoveKind::Read => &[Tool::Write, Tool::Read],
         MoveKind::Crash | MoveKind::Pause | MoveKind::Clock => &[],
     };
@@ -202,6 +202,10 @@ impl MovesOnStage for Player {
         }
     }
 
+    fn has_short_forms(&self) -> bool {
+        true
+    }
+
     fn takes(&self, input: Input<'_>) -> bool {
         match input {
             Input::Action(action) => self.play(self.attempt().move_for(action)),
@@ -266,7 +270,7 @@ fn body(player: Player, attack: &Attack, count: Memo<usize>) -> AnyView {
         view! { <li class:met=is_met><i><Icon name="check" /></i> {words.clone()} <span class="unseen">{move || is_met.get().then_some(" Done.")}</span></li> }
     };
     let advice = move || match player.refusal(Move::Wait) {
-        None => ("Make a move, or wait.", "Timeouts and failovers only happen while you wait."),
+        None => ("Make a move, or wait.", "Timeouts only expire while you wait. You can wait once after each move."),
         Some(_) => {
             ("Make your move on the stage.", "Each fault, repair or request is one move. Clients can reach any node.")
         }

@@ -1,8 +1,11 @@
 //! Draws a sequence of moves: as a list, on the timeline, and as the buttons that step through it.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
-use netsplit_challenge::Move;
 use netsplit_challenge::wording::Caption;
+use netsplit_challenge::{Attempt, Move, Step};
+use netsplit_sim::base::SimDuration;
 use netsplit_view::panels::timeline::Timeline;
 
 use super::Sequence;
@@ -16,7 +19,7 @@ impl Sequence {
     /// The items of the list of moves and waits. The one at the cursor is marked, if the outcome is known.
     pub(crate) fn items(self) -> AnyView {
         let item = move |(at, Caption { number, title, note }): (usize, Caption)| {
-            let is_current = move || self.is_known.get() && self.begun.get() == at + 1;
+            let is_current = move || self.is_known.get() && self.begun.get().min(self.listed()) == at + 1;
             let mark = number.map_or_else(
                 || view! { <Icon name="wait" /> }.into_any(),
                 |it| view! { <i class="move">{it}</i> }.into_any(),
@@ -26,7 +29,17 @@ impl Sequence {
                 <li class:is-wait=number.is_none() aria-current=move || is_current().then_some("step")>{mark} <p><b>{title}</b>{note}</p></li>
             }
         };
-        (move || self.captions.get().into_iter().enumerate().map(item).collect_view()).into_any()
+        (move || self.captions.get().into_iter().take(self.listed()).enumerate().map(item).collect_view()).into_any()
+    }
+
+    /// How many steps are listed: all but a brief wait at the end, which only lets the last move take effect. Tracked.
+    fn listed(self) -> usize {
+        let is_brief =
+            |step: &Step| step.played == Move::Wait && step.end.since(step.start) < SimDuration::from_secs(1);
+        let count = |it: &Arc<Attempt>| {
+            it.steps().len() - usize::from(it.is_solved() && it.steps().last().is_some_and(is_brief))
+        };
+        self.attempt.read().as_ref().map_or(0, count)
     }
 
     /// "Move 2 of 3", between the buttons that play the previous move and the next.

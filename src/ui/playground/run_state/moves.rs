@@ -20,6 +20,11 @@ pub(crate) trait MovesOnStage: Send + Sync {
     /// What it shows in a place, if anything.
     fn view(&self, place: Place<'_>) -> Option<AnyView>;
 
+    /// Whether the forms that it puts on clients' cards have one row.
+    fn has_short_forms(&self) -> bool {
+        false
+    }
+
     /// Handles something that the user has done. Returns false to leave it to the playground.
     fn takes(&self, _: Input<'_>) -> bool {
         false

@@ -1,7 +1,7 @@
 //! Sequences a second of the search and of the naive enumeration, on one thread and in one run:
 //! `cargo bench -p netsplit-challenge`.
 
-#[path = "../tests/naive.rs"]
+#[path = "../../tests/naive.rs"]
 mod naive;
 
 use std::hint::black_box;
