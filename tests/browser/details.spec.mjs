@@ -2,7 +2,7 @@
 import { at, choose, clock, details, node, mend, press, readings, shared } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const TABS = ["Setup", "Inspect", "Log", "All settings"];
+const TABS = ["Setup", "Inspect", "Log", "Failures", "All settings"];
 
 const tab = (page, name) => page.getByRole("tab", { name, exact: true });
 const reading = (page, title) => page.locator(".reading").filter({ has: page.getByRole("heading", { name: title }) });
