@@ -10,7 +10,7 @@ use netsplit_view::playback::caption::wording::capitalize;
 use netsplit_view::text::describe::{format_duration, list};
 use netsplit_view::text::terms::Terms;
 
-use crate::arena::newest_leader;
+use crate::arena::{holds_locks, newest_leader};
 use crate::attempt::{Attempt, Step};
 use crate::defence::fields;
 use crate::goal::Failure;
@@ -156,6 +156,8 @@ pub fn subject<'k>(scenario: &Scenario, known: impl IntoIterator<Item = &'k Know
     let is_same =
         |it: &&KnownSystem| [it.system.clone(), it.system_for(scenario.world.nodes)].map(plain).contains(&own);
     match known.into_iter().find(is_same) {
+        // Neither is the fault of the protocol or the database.
+        _ if holds_locks(scenario) || !scenario.system.switched_off().is_empty() => "This cluster".to_owned(),
         Some(known) => known.name.split(',').next().unwrap_or_default().to_owned(),
         None if scenario.system.has_leaders() && !scenario.system.capabilities().has_primary() => {
             capitalize(scenario.system.title())

@@ -74,7 +74,9 @@ fn a_headline_names_a_database_only_with_its_own_settings() {
     let known = netsplit_test_assets::known_systems();
     assert_eq!(wording::subject(&database("mysql"), &known), "MySQL");
     assert_eq!(wording::subject(&crate::challenge("raft-lease").scenario, &known), "Raft");
-    assert_eq!(wording::subject(&crate::challenge("defend-quorums").scenario, &known), "This cluster");
+    for id in ["defend-quorums", "unfenced-lock", "raft-election"] {
+        assert_eq!(wording::subject(&crate::challenge(id).scenario, &known), "This cluster");
+    }
     assert_eq!(search_of(&database("single-server"), Failure::StaleRead, true).run(3).found, None);
 }
 
