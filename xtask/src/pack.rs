@@ -45,7 +45,7 @@ pub(crate) const PAGE: Inputs = Inputs {
 pub(crate) struct Sources {
     pub(crate) program: u64,
     pub(crate) styles: u64,
-    /// Scenarios, lessons, interview questions and systems, and the command line that compiles them.
+    /// Scenarios, lessons, challenges, interview questions and systems, and the command line that compiles them.
     pub(crate) content: u64,
 }
 
