@@ -7,7 +7,7 @@ use netsplit_session::lesson::Scenario;
 use netsplit_view::text::terms::Terms;
 use serde::{Deserialize, Serialize};
 
-use crate::arena::Arena;
+use crate::arena::{Arena, newest_leader};
 use crate::attempt::Attempt;
 use crate::defence::{fields, outage, with_value};
 use crate::moves::Move;
@@ -25,7 +25,7 @@ pub struct Remedy {
 }
 
 /// The changes that an engineer would try first, in that order: the key, the value or `*` for any, the title and the effect.
-const USUAL: [[&str; 4]; 15] = [
+const USUAL: [[&str; 4]; 16] = [
     [
         "semi_sync_timeout",
         "",
@@ -50,6 +50,12 @@ const USUAL: [[&str; 4]; 15] = [
         "read_index",
         "Make followers ask the leader",
         "A read at a follower costs another round trip, and fails without a leader.",
+    ],
+    [
+        "reads",
+        "sync",
+        "Call sync before each read",
+        "The node first catches up with its leader, which costs a round trip. No quorum confirms that leader.",
     ],
     ["reads", "primary", "Read only from the primary", "The backups no longer take any of the read load."],
     [
@@ -135,8 +141,9 @@ impl RemedySearch {
         sequence.extend((sequence.last() != Some(&Move::Wait)).then_some(Move::Wait));
         let replayed = Attempt::replay(arena.clone(), attempt.goal.clone(), &sequence).ok()?;
         // Almost any setting can change who wins an election, and so send a later move to the wrong node. That is luck.
-        let has_same_leaders =
-            attempt.steps().iter().zip(replayed.steps()).all(|(one, other)| one.elected == other.elected);
+        let first_leader = |arena: &Arena| newest_leader(&*arena.settled).map(|(_, node)| node);
+        let has_same_leaders = first_leader(&arena) == first_leader(&attempt.arena)
+            && attempt.steps().iter().zip(replayed.steps()).all(|(one, other)| one.elected == other.elected);
         (!replayed.is_solved() && (is_usual || has_same_leaders)).then_some(arena)
     }
 }

@@ -6,7 +6,7 @@ use netsplit_guide::databases::Row;
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{ScenarioRef, Session, link};
 
-use crate::{database, naive, play, search_of};
+use crate::{cluster, database, naive, play, search_of};
 
 fn find(scenario: &Scenario, failure: Failure, kinds: &[MoveKind]) -> Option<Attempt> {
     let query = Query { scenario: scenario.clone(), kinds: kinds.to_vec(), goal: failure.into(), uses_symmetry: true };
@@ -52,6 +52,15 @@ fn a_remedy_is_the_usual_one_and_prevents_its_sequence() {
             assert!(!naive::scoreboard(&replayed).contains(&failure), "{id}");
         }
     }
+}
+
+#[test]
+fn another_first_leader_is_not_a_remedy() {
+    let zab = |settings: &str| cluster(&format!("system.zab = {{ {settings} }}"));
+    let moves = "isolate-n1,write-n2,read-n1";
+    assert!(!play(&zab("highest_id = 1"), Failure::StaleRead, moves).is_solved(), "the moves now isolate the leader");
+    let remedy = remedy::find(&play(&zab(""), Failure::StaleRead, moves)).expect("there is one");
+    assert_eq!(remedy.setting, ("reads".to_owned(), "sync".to_owned()));
 }
 
 #[test]
