@@ -54,7 +54,7 @@ test("somebody else's solution plays but doesn't count, and a broken link says w
   await expect(page.locator(".total")).toContainText("0 of 16 solved");
 });
 
-test("a drag across a node's links isolates it, and across a single link is refused", { tag: "@rare" }, async ({ page }) => {
+test("a drag across a node's links isolates it, even during a partition, and across a single link is refused", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?challenge=redis");
   const centre = async (node) => {
     const box = await page.locator(`#node-${node} .hit`).boundingBox();
@@ -72,6 +72,10 @@ test("a drag across a node's links isolates it, and across a single link is refu
   await expect(page.getByText(/exactly two sides/)).toBeVisible();
   await drag([x, n2.y - 40], [x, n3.y + 40]);
   await expect(moves(page)).toHaveText(["Isolate n1"]);
+  await choose(page, "node-n3", "Isolate n3");
+  await expect(page.locator(".moves")).toContainText("The earlier partition ends.");
+  await drag([x, n2.y - 40], [x, n3.y + 40]);
+  await expect(moves(page)).toHaveText(["Isolate n1", "Isolate n3", "Isolate n1"]);
 });
 
 test("the partition dialog has two sides and no clients, and the panel says why a write isn't lost yet", { tag: "@rare" }, async ({ page }) => {
@@ -82,6 +86,17 @@ test("the partition dialog has two sides and no clients, and the panel says why 
   await page.locator("#wait").click();
   await button(page, "Write").click();
   await expect(page.locator(".is-next")).toContainText("doesn’t count as lost");
+});
+
+test("a client's form shows the node of its latest request, wherever that was made", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?challenge=cassandra-one&version=1&moves=write-n2");
+  await expect(page.getByLabel("Write at")).toHaveValue("2");
+  await page.getByLabel("Read at").selectOption("2");
+  await choose(page, "node-n3", "Alice writes here");
+  await expect(page.getByLabel("Write at")).toHaveValue("3");
+  await expect(page.getByLabel("Read at")).toHaveValue("2");
+  await choose(page, "node-n1", "Bob reads here");
+  await expect(page.getByLabel("Read at")).toHaveValue("1");
 });
 
 test("a lock holder is paused from her menu", { tag: "@rare" }, async ({ page }) => {

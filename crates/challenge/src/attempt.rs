@@ -224,20 +224,31 @@ impl Attempt {
 
     /// The partition that an action would leave, or a heal if it leaves none.
     fn partition_after(&self, action: &Action) -> Result<Move, &'static str> {
-        let (mut world, nodes) = (self.position().world, self.arena.nodes());
+        let mut world = self.position().world;
         world.apply(action).map_err(|_| NOT_A_MOVE)?;
+        let next = self.move_that_leaves(&|from, to| world.passes(from, to));
+        next.filter(|it| *it != Move::Heal || self.position().partition().is_some()).ok_or(
+            "A move partitions the nodes into exactly two sides. Draw a line between them, or open a node’s menu and isolate it",
+        )
+    }
+
+    /// The partition that cuts exactly these links between nodes, whatever is cut now.
+    #[must_use]
+    pub fn partition_across(&self, links: &[(Endpoint, Endpoint)]) -> Option<Move> {
+        let is_up = |from, to| !links.contains(&(from, to)) && !links.contains(&(to, from));
+        self.move_that_leaves(&is_up).filter(|it| *it != Move::Heal)
+    }
+
+    /// The partition or heal after which exactly these links are up.
+    fn move_that_leaves(&self, is_up: &dyn Fn(Endpoint, Endpoint) -> bool) -> Option<Move> {
+        let (nodes, count) = (self.arena.nodes(), self.arena.scenario.world.nodes);
         let reached = |from: NodeId| {
-            nodes.iter().filter(|to| from == *to || world.passes(from.into(), (*to).into())).collect::<NodeSet>()
+            nodes.iter().filter(|to| from == *to || is_up(from.into(), (*to).into())).collect::<NodeSet>()
         };
-        let (first, count) = (reached(NodeId(1)), self.arena.scenario.world.nodes);
+        let first = reached(NodeId(1));
         let own_side = |node: NodeId| if first.contains(node) { first } else { nodes.difference(first) };
-        match nodes.iter().all(|node| reached(node) == own_side(node)) {
-            true if first == nodes && self.position().partition().is_some() => Ok(Move::Heal),
-            true if first != nodes => Ok(Move::partition(first, count)),
-            _ => Err(
-                "A move partitions the nodes into exactly two sides. Draw a line between them, or open a node’s menu and isolate it",
-            ),
-        }
+        let is_clean = nodes.iter().all(|node| reached(node) == own_side(node));
+        is_clean.then(|| if first == nodes { Move::Heal } else { Move::partition(first, count) })
     }
 }
 

@@ -93,6 +93,17 @@ fn a_gesture_is_a_move_only_if_it_leaves_two_sides_or_none() {
 }
 
 #[test]
+fn a_stroke_replaces_an_earlier_partition() {
+    let attempt = play(&database("redis"), Goal::never(), "isolate-n3");
+    let stroke = |pairs: &[(u8, u8)]| {
+        let links: Vec<_> = pairs.iter().map(|(from, to)| (NodeId(*from).into(), NodeId(*to).into())).collect();
+        attempt.partition_across(&links)
+    };
+    assert_eq!(stroke(&[(1, 2), (1, 3)]), Some(Move::Partition(NodeSet::EMPTY.with(NodeId(1)))));
+    assert_eq!([stroke(&[]), stroke(&[(1, 2)]), stroke(&[(1, 2), (1, 3), (2, 3)])], [None; 3]);
+}
+
+#[test]
 fn moves_are_read_as_they_are_written() {
     let scenario = challenge("unfenced-lock").scenario;
     let text = "isolate-n4,partition-n1-n3,heal,crash-n2,restart-n2,pause-Alice,resume-Alice,pause-n1,slow-n3,write-n1,read-n2,wait";

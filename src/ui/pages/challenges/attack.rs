@@ -60,6 +60,7 @@ pub(super) fn start(game: Game, attack: &Attack) -> Result<Parts, String> {
             game.solved_in.set(solved_in);
         }
     });
+    [WRITER, READER].into_iter().for_each(|client| player.follow_requests(client));
     let open = Callback::new(move |moves: String| player.open(&moves));
     Ok(Parts { body: body(player, attack, count), buttons: buttons(player), open })
 }
@@ -185,12 +186,30 @@ impl Player {
         view! { <small class="standstill" hidden=move || !is_shown.get()>"Time stands still" <br /> "until you move or wait."</small> }.into_any()
     }
 
+    /// Keeps a client's form on the node of its latest request, because the response is shown right above it.
+    fn follow_requests(self, client: ClientId) {
+        let sequence = self.game.sequence;
+        let latest = Memo::new(move |_| {
+            let (attempt, now) = (sequence.attempt.read(), sequence.run_state.status.read().time);
+            let mut begun = attempt.as_ref()?.steps().iter().rev().filter(|step| step.start < now);
+            begun.find_map(|step| match (step.played, client) {
+                (Move::Write(node), WRITER) | (Move::Read(node), READER) => Some((step.start, node)),
+                _ => None,
+            })
+        });
+        Effect::new(move |_| {
+            if let Some((_, node)) = latest.get() {
+                self.targets[client.slot()].set(node);
+            }
+        });
+    }
+
     /// A client's form: the node to ask, and the button for its one kind of request.
     fn form(self, client: ClientId) -> AnyView {
         let (label, request): (_, fn(NodeId) -> Move) =
             if client == WRITER { ("Write", Move::Write) } else { ("Read", Move::Read) };
-        let (target, nodes) = (self.targets[usize::from(client == READER)], self.blank.read_value().arena.nodes());
-        let option = |node: NodeId| view! { <option value=node.0 selected=node == target.get_untracked()>{node.to_string()}</option> };
+        let (target, nodes) = (self.targets[client.slot()], self.blank.read_value().arena.nodes());
+        let option = |node: NodeId| view! { <option value=node.0 prop:selected=move || node == target.get()>{node.to_string()}</option> };
         let choose = move |event| target.set(NodeId(event_target_value(&event).parse().unwrap_or(1)));
         let send = move |event: web_sys::SubmitEvent| {
             event.prevent_default();
@@ -232,6 +251,10 @@ impl MovesOnStage for Player {
     fn takes(&self, input: Input<'_>) -> bool {
         match input {
             Input::Action(action) => self.play(self.attempt().move_for(action)),
+            Input::Stroke(links) => {
+                let Some(partition) = self.attempt().partition_across(links) else { return false };
+                self.play(Ok(partition));
+            }
             Input::Undo => self.undo(),
             Input::Redo => {
                 self.undone.with_value(|it| it.last().copied()).into_iter().for_each(|next| self.play(Ok(next)))
@@ -313,13 +336,14 @@ fn body(player: Player, attack: &Attack, count: Memo<usize>) -> AnyView {
     let advice = move || {
         let can_wait = player.refusal(Move::Wait).is_none();
         let rule = match () {
-            () if is_at_risk.get() => "A write doesn’t count as lost while a node that thinks it leads still has it.",
+            () if is_at_risk.get() => "A write doesn’t count as lost while the node that was replaced still has it.",
             () if can_wait => {
                 "A move takes only a moment. A wait lets timeouts expire, and ends early if a node is elected."
             }
-            () => {
-                "Each fault, repair or request is one move. Clients can reach any node, and a new partition replaces the old one."
+            () if count.get() > 0 => {
+                "You can wait again after that. Clients can reach any node, and a new partition replaces the old one."
             }
+            () => "Each fault, repair or request is one move, and you can wait after each. Clients can reach any node.",
         };
         (if can_wait { "Make a move, or wait." } else { "Make your move on the stage." }, rule)
     };

@@ -179,7 +179,7 @@ impl MovesOnStage for Defender {
             Verdict::Holds(_) => (self.game.headline(), "The search found no failure, and the majority still answers."),
             _ => (
                 self.game.headline(),
-                "Change the settings. The search then tries every short sequence of faults against them.",
+                "Change the settings. The search then attacks them with short sequences of faults.",
             ),
         };
         self.game.sequence.narrate(told, headline, opening);
@@ -205,6 +205,7 @@ impl MovesOnStage for Defender {
 
     fn takes(&self, input: Input<'_>) -> bool {
         match input {
+            Input::Stroke(_) => return false,
             Input::Undo => self.undo(),
             Input::Play if matches!(*self.verdict.read_untracked(), Verdict::Breached(_)) => {
                 self.game.sequence.replay()

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_guide::story::StoryPanel;
-use netsplit_sim::base::ClientId;
+use netsplit_sim::base::{ClientId, Endpoint};
 use netsplit_sim::sim::Action;
 use netsplit_view::panels::timeline::Timeline;
 use netsplit_view::playback::Playback;
@@ -61,6 +61,8 @@ pub(crate) enum Place<'a> {
 #[derive(Clone, Copy)]
 pub(crate) enum Input<'a> {
     Action(&'a Action),
+    /// The links that a stroke has crossed, including those that are cut already.
+    Stroke(&'a [(Endpoint, Endpoint)]),
     Undo,
     Redo,
     Play,

@@ -6,12 +6,16 @@ use netsplit_view::layout::Point;
 use netsplit_view::stage::network_edits::cut_along;
 
 use super::{Gestures, Hint};
+use crate::ui::playground::run_state::moves::Input;
 use crate::ui::playground::story::actions::resume;
 
 impl Gestures {
     /// Cuts the links that a stroke has crossed.
     pub(super) fn cut(self, stroke: &[Point]) {
         let (frame, layout) = (self.run_state.frame.get_untracked(), self.layout_state.current());
+        if self.run_state.moves_take(Input::Stroke(&layout.links_crossed_by(stroke))) {
+            return self.mark_used(Hint::Cut);
+        }
         // A lesson may allow the stroke without allowing partitions.
         let is_free = self.run_state.guided.allowed_tools.read_untracked().is_none();
         match cut_along(&frame, &layout, stroke, is_free) {
