@@ -102,7 +102,7 @@ fn effect(attempt: &Attempt, at: usize, now: SimTime) -> String {
         }
         Move::Crash(_) => "It loses what isn’t on its disk.".to_owned(),
         Move::Pause(_) => "The process is frozen, but its clock runs on.".to_owned(),
-        Move::Slow(_) => "It runs at half speed, and its time of day jumps back 2 s.".to_owned(),
+        Move::Slow(_) => "It runs at half speed, and its time of day jumps back two seconds.".to_owned(),
         Move::Restart(_) | Move::Resume(_) | Move::Write(_) | Move::Read(_) | Move::Wait => String::new(),
     }
 }

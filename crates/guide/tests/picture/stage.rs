@@ -132,7 +132,7 @@ fn check_nodes(page: &Page<'_>, checks: &mut Checks) -> Verdict {
         }
         if node.role == DisplayRole::Follower {
             let zombies =
-                page.frame.summary.split_once("hasn’t stepped down: ").and_then(|(_, rest)| rest.split('.').next());
+                page.frame.summary.split_once("Replaced in a failover: ").and_then(|(_, rest)| rest.split('.').next());
             let is_named = zombies.is_some_and(|names| names.contains(&node.id.to_string()));
             checks.expect("the summary doesn't call a follower a zombie", !is_named, || page.frame.summary.clone())?;
             let leads = node.role_label.contains("leader") || node.accessible_name.contains("says: leader");

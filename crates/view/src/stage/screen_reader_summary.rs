@@ -46,7 +46,7 @@ pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &
     let leader = capitalize(terms.leader);
     let groups = [
         (DisplayRole::Leader, leader.as_str()),
-        (DisplayRole::StaleLeader, "Replaced, but hasn’t stepped down"),
+        (DisplayRole::StaleLeader, "Replaced in a failover"),
         (DisplayRole::Candidate, "Asking for votes"),
         (DisplayRole::Down, "Down"),
     ];
