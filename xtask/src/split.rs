@@ -29,10 +29,12 @@ const NO_HASH_YET: &str = "HASH-OF-THE-PROGRAM";
 const LOADER: &str = include_str!("split_loader.js");
 
 /// The first two are the features that Rust's target uses. The last two make the result compress better.
-const WASM_OPT: [&str; 5] = [
+const WASM_OPT: [&str; 7] = [
     "--enable-bulk-memory",
     "--enable-nontrapping-float-to-int",
     "-Oz",
+    "--strip-producers",
+    "--strip-target-features",
     "--one-caller-inline-max-function-size=40",
     "--reorder-functions-by-name",
 ];
