@@ -143,7 +143,7 @@ impl<'a> LatestMove<'a> {
             && process::<Raft>(world, node)
                 .is_some_and(|(it, _)| !it.log().iter().any(|(_, it)| it.writes(key, value)));
         let text = match shows(world)? {
-            true if is_only_applied => "log dropped ",
+            true if is_only_applied => "log lost the ",
             false if shows(world_after(self.arena, self.earlier))? && !world.holds(node, key, value) => "was ",
             _ => return None,
         };

@@ -5,18 +5,22 @@ use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::mechanisms::{Mechanisms, MoveMarks};
-use netsplit_view::stage::{SeenBy, StageFrame};
+use netsplit_view::stage::{Hue, SeenBy, StageFrame};
 
 use crate::{challenge, play};
 
 /// What the stage explains at the end of each step.
 fn stages(id: &str, moves: &str) -> Vec<Mechanisms> {
+    frames(id, moves).into_iter().map(|frame| frame.mechanisms).collect()
+}
+
+fn frames(id: &str, moves: &str) -> Vec<StageFrame> {
     let attempt = play(&challenge(id).scenario, Goal::never(), moves);
     let stage = |end| {
         let playback = Playback::without_invariants(attempt.session_at(end), Speed::Requests);
         let mut frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
         marks::add_to(&mut frame, &attempt, &playback);
-        frame.mechanisms
+        frame
     };
     attempt.steps().iter().map(|step| stage(step.end)).collect()
 }
@@ -57,5 +61,18 @@ fn the_nodes_that_are_not_replicas_are_called_fallbacks() {
 #[test]
 fn a_node_that_still_shows_a_value_says_that_its_log_has_dropped_it() {
     let summary = stages("raft-election", "isolate-n3,write-n1,isolate-n1,wait")[3].summary();
-    assert!(summary.starts_with("Lost write: n3 doesn’t have it. n2: log dropped 1."), "{summary}");
+    assert!(summary.starts_with("Lost write: n3 doesn’t have it. n2: log lost the 1."), "{summary}");
+}
+
+#[test]
+fn a_no_op_does_not_take_the_colour_of_the_write_after_it() {
+    let logs = &stages("raft-local-reads", "isolate-n1,wait,write-n3")[2].logs;
+    let entries = || logs.iter().flat_map(|log| &log.entries);
+    assert!(entries().any(|it| !it.is_noop) && entries().all(|it| it.is_noop == (it.hue == Hue::Neutral)), "{logs:?}");
+}
+
+#[test]
+fn the_summary_leaves_out_the_links_that_the_storage_server_never_uses() {
+    let summary = &frames("unfenced-lock", "pause-Alice")[0].summary;
+    assert!(summary.starts_with("4 nodes, 3 links."), "{summary}");
 }

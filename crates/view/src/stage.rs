@@ -166,7 +166,9 @@ impl StageFrame {
             WriteColours::compute(playback.trace_index(), data, playback.records_at_cursor(), frame.has_counter);
         values_on_discs::show_values(&mut frame, playback, seen_by);
         frame.cards = cards_at_cursor(playback, &frame.write_colours, seen_by);
-        frame.lock = LockFrame::at_cursor(playback, seen_by);
+        if let Some(lock) = LockFrame::at_cursor(playback, seen_by) {
+            frame.change_with_summary(|frame| frame.lock = Some(lock));
+        }
         show_tokens(&mut frame, playback);
         frame.keep_contacts(playback);
         if frame.has_counter && seen_by == SeenBy::Observer {
@@ -207,8 +209,7 @@ impl StageFrame {
         if let Some(diagram) = P::diagram(world, seen_by == SeenBy::Observer) {
             frame.show_diagram(diagram, seen_by);
         }
-        frame.summary =
-            screen_reader_summary::summarize_stage(&frame.nodes, &frame.links, &frame.sides, P::terms(world));
+        frame.summary = screen_reader_summary::summarize_stage(&frame, &frame.sides, P::terms(world));
         frame.add_locations_to_names();
         frame
     }

@@ -118,7 +118,8 @@ fn is_lagging_map(frame: &StageFrame) -> bool {
 
 /// What the nodes of one colour hold.
 fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
-    let version = frame.mechanisms.merge.iter().flat_map(|merge| &merge.versions).find(|version| version.hue == hue);
+    let versions = || frame.mechanisms.merge.iter().flat_map(|merge| &merge.versions);
+    let version = versions().find(|version| version.hue == hue);
     let writer = frame.cards.iter().find(|card| card.hue == hue);
     match (hue, version, writer) {
         (Hue::Neutral, ..) if frame.lock.is_some() => "No token".to_owned(),
@@ -126,6 +127,9 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
         (Hue::Neutral, ..) => "Stored value".to_owned(),
         (Hue::Stale, ..) => "Stale value".to_owned(),
         _ if is_lagging_map(frame) => "Latest value".to_owned(),
+        (_, Some(version), _) if version.client.is_some() && versions().all(|it| it.client == version.client) => {
+            format!("One of {}’s versions", version.writer)
+        }
         (_, Some(version), _) if version.client.is_some() => format!("{}’s version", version.writer),
         (_, _, Some(card)) if frame.lock.is_some() => format!("{}’s token", card.name),
         (_, _, Some(card)) => format!("{}’s write", card.name),

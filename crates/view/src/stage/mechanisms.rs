@@ -31,7 +31,6 @@ pub use tally_words::Tone;
 pub use crate::playback::deposed::Beat;
 
 use crate::playback::pauses::Pause;
-use crate::stage::screen_reader_summary::summarize_stage;
 use crate::trace::index::SiblingRead;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
@@ -205,11 +204,11 @@ pub(crate) fn show_mechanisms(frame: &mut StageFrame, playback: &Playback, seen_
         {
             card.siblings = read;
         }
-        let summarize = |frame: &StageFrame| summarize_stage(&frame.nodes, &frame.links, &frame.sides, frame.terms);
-        let before = (shown.step_down.is_some() || !replaced.is_empty()).then(|| summarize(frame));
-        colour_counter(frame, &shown, &hues, replaced);
-        if let Some(before) = before {
-            frame.summary = frame.summary.replacen(&before, &summarize(frame), 1);
+        let colour = |frame: &mut StageFrame| colour_counter(frame, &shown, &hues, replaced);
+        if shown.step_down.is_some() || !replaced.is_empty() {
+            frame.change_with_summary(colour)
+        } else {
+            colour(frame)
         }
     }
     if let Some(card) = &shown.merge {

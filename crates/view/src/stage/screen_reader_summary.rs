@@ -15,18 +15,32 @@ impl StageFrame {
     #[must_use]
     pub fn summary_without_spoilers(&self) -> String {
         let sides: Vec<Side> = self.sides.iter().map(|side| Side { total_voters: 0, ..*side }).collect();
-        summarize_stage(&self.nodes, &self.links, &sides, self.terms)
+        summarize_stage(self, &sides, self.terms)
+    }
+
+    /// Makes a change, and rewrites the summary for it without losing the sentences that were added to it.
+    pub(super) fn change_with_summary(&mut self, change: impl FnOnce(&mut Self)) {
+        let before = summarize_stage(self, &self.sides, self.terms);
+        change(self);
+        self.summary = self.summary.replacen(&before, &summarize_stage(self, &self.sides, self.terms), 1);
     }
 }
 
 /// A summary for screen readers: "5 nodes, 10 links, 2 cut. Leader: n4."
-pub(super) fn summarize_stage(nodes: &[NodeFrame], links: &[LinkFrame], sides: &[Side], terms: Terms) -> String {
-    let cut = links.iter().filter(|link| matches!(link.state, LinkState::Cut | LinkState::OneWay)).count();
+pub(super) fn summarize_stage(frame: &StageFrame, sides: &[Side], terms: Terms) -> String {
+    let StageFrame { nodes, links, lock, .. } = frame;
+    let is_cut = |link: &&LinkFrame| matches!(link.state, LinkState::Cut | LinkState::OneWay);
+    let is_used = |link: &&LinkFrame| match (lock, link.from.node(), link.to.node()) {
+        (Some(lock), Some(from), Some(to)) => lock.nodes_communicate(from, to),
+        _ => true,
+    };
+    let (cut, shown) =
+        (links.iter().filter(is_cut).count(), links.iter().filter(|it| is_used(it) || is_cut(it)).count());
     let number = |many: usize, one: &str, several: &str| match many {
         0 => format!("no {several}"),
         many => count(many as u64, one, several),
     };
-    let mut text = format!("{}, {}", number(nodes.len(), "node", "nodes"), number(links.len(), "link", "links"));
+    let mut text = format!("{}, {}", number(nodes.len(), "node", "nodes"), number(shown, "link", "links"));
     if cut > 0 {
         text += &format!(", {cut} cut");
     }

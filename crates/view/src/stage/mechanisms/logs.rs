@@ -94,9 +94,10 @@ pub fn log_tails(playback: &Playback, frame: &StageFrame, count: usize) -> Vec<N
                 TracedCommand::Hole => String::new(),
                 _ => "–".to_owned(),
             };
-            // A no-op belongs to the history that follows it.
+            // A counter's colours stand for histories, and a no-op belongs to the one that follows it. Elsewhere they stand for writes.
             let next = entries.iter().find(|next| is_noop && (next.index, next.term) == (entry.index + 1, entry.term));
-            let (index, term, hue) = (entry.index, entry.term, hue(next.unwrap_or(entry)));
+            let (index, term, hue) =
+                (entry.index, entry.term, hue(next.filter(|_| frame.has_counter).unwrap_or(entry)));
             LogCell {
                 index,
                 term,
