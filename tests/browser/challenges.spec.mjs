@@ -124,6 +124,15 @@ test("a defence must stop the search and keep the majority available", async ({ 
   await expect(headline(page)).toContainText("That’s par.", SEARCH);
 });
 
+test("a defence explains each option, and names the longer attacks that it has survived", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?challenge=defend-leases");
+  await page.getByText("What these settings do").click();
+  await expect(page.locator("dd", { hasText: /^read-index: / }).first()).toBeVisible();
+  await page.locator(".offers label", { hasText: /^Reads/ }).locator("select").selectOption("read_index");
+  await page.locator("#run-search").click();
+  await expect(page.getByText(/up to 3 moves, or in 2 known longer attacks/)).toBeVisible(SEARCH);
+});
+
 test("a challenge is handed in as homework, and graded", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?challenge=redis&homework=1");
   await page.locator("#name").fill("Zoë Müller");

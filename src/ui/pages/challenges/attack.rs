@@ -333,10 +333,14 @@ fn body(player: Player, attack: &Attack, count: Memo<usize>) -> AnyView {
             && run_state.frame.read().mechanisms.rivalry.is_some()
             && run_state.with_playback(writes_at_risk) > Some(0)
     });
+    let has_leaders = player.blank.read_value().arena.scenario.system.has_leaders();
     let advice = move || {
         let can_wait = player.refusal(Move::Wait).is_none();
         let rule = match () {
-            () if is_at_risk.get() => "A write doesn’t count as lost while the node that was replaced still has it.",
+            () if is_at_risk.get() => {
+                "Alice’s write doesn’t count as lost yet: the node that was replaced still has it."
+            }
+            () if can_wait && !has_leaders => "A move takes only a moment. A wait lets timeouts expire.",
             () if can_wait => {
                 "A move takes only a moment. A wait lets timeouts expire, and ends early if a node is elected."
             }

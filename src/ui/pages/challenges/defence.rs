@@ -7,6 +7,7 @@ use netsplit_challenge::defence::{Breach, Changes, Defence, Offer};
 use netsplit_challenge::search::{Query, Search, USUAL_DEPTH};
 use netsplit_challenge::wording::{self, counted};
 use netsplit_challenge::{Arena, Attempt, Failure, Goal, Move, MoveKind};
+use netsplit_guide::settings::InputKind;
 use netsplit_guide::story::StoryPanel;
 use netsplit_session::lesson::Tool;
 use netsplit_view::playback::Playback;
@@ -246,11 +247,21 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
             </label>
         }
     };
-    let explain = |Offer { field, .. }: Offer| view! { <dt>{terms.reword(&field.name())}</dt> <dd>{terms.reword(&field.explanation())}</dd> };
+    let explain = |Offer { field, values }: Offer| {
+        let options = if let InputKind::Choice(options) = field.input_kind() { options } else { &[] };
+        let offered = options.iter().filter(|option| values.iter().any(|(value, _)| value == option.key));
+        let meanings =
+            offered.map(|it| view! { <dd><i>{terms.reword(it.name)}</i> ": " {terms.reword(it.sentence)}</dd> });
+        view! { <dt>{terms.reword(&field.name())}</dt> <dd>{terms.reword(&field.explanation())}</dd> {meanings.collect_view()} }
+    };
     let failures: Vec<String> = defence.failures.iter().map(|it| format!("no {}", it.noun())).collect();
     let holds = move || matches!(*verdict.read(), Verdict::Holds(_));
     let condition = move |words: String| view! { <li class:met=holds><i><Icon name="check" /></i> {words}</li> };
     let clocks = if challenge.kinds.contains(&MoveKind::Clock) { "" } else { "slow clocks, " };
+    let (attacks, other) = match defence.attacks.len() as u64 {
+        0 => (String::new(), ""),
+        count => (format!(", or in {}", counted(count, "known longer attack")), "any other "),
+    };
     let result = move || match verdict.get() {
         _ if searcher.is_running.get() => searcher.progress(),
         Verdict::Unchecked => ().into_any(),
@@ -264,7 +275,7 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
         }
         Verdict::Holds(tried) => {
             let tried = counted(tried, "sequence");
-            view! { <small>{format!("No failure in {tried} of up to {USUAL_DEPTH} moves. The search didn’t try {clocks}longer sequences or other timings.")}</small> }.into_any()
+            view! { <small>{format!("No failure in {tried} of up to {USUAL_DEPTH} moves{attacks}. The search didn’t try {clocks}{other}longer sequences or other timings.")}</small> }.into_any()
         }
     };
     view! {
