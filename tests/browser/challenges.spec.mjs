@@ -128,7 +128,7 @@ test("a defence explains each option, and names the longer attacks that it has s
   await page.goto("./?challenge=defend-leases");
   await page.getByText("What these settings do").click();
   await expect(page.locator("dd", { hasText: /^read-index: / }).first()).toBeVisible();
-  await page.locator(".offers label", { hasText: /^Reads/ }).locator("select").selectOption("read_index");
+  await page.locator(".offers label", { hasText: "read-index" }).locator("select").selectOption("read_index");
   await page.locator("#run-search").click();
   await expect(page.getByText(/up to 3 moves, or in 2 known longer attacks/)).toBeVisible(SEARCH);
 });
