@@ -4,7 +4,6 @@
 mod cases;
 
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
-use netsplit_session::lesson::{FamilyConfig, Scenario, SettingValue, System};
 use netsplit_sim::base::SimTime;
 
 use cases::Load;
@@ -23,32 +22,6 @@ fn rates(criterion: &mut Criterion) {
         group.finish();
     }
     leaderless(criterion);
-    consensus(criterion);
-}
-
-/// Five nodes of each consensus protocol under the same writes, with a heartbeat every 50 ms.
-fn consensus_clusters() -> Vec<Scenario> {
-    netsplit_families::install();
-    let raft = cases::scenario(5, Load::Writes);
-    let other = |name: &str, key: &str, micros: u64| {
-        let settings = vec![(key.to_owned(), SettingValue::Number(Some(micros)))];
-        Scenario { system: System::Other(FamilyConfig { name: name.to_owned(), settings }), ..raft.clone() }
-    };
-    vec![raft.clone(), other("multipaxos", "heartbeat_interval", 50_000), other("zab", "tick", 100_000)]
-}
-
-fn consensus(criterion: &mut Criterion) {
-    let mut group = criterion.benchmark_group("consensus, loaded");
-    group.sample_size(20);
-    for scenario in consensus_clusters() {
-        // A cluster that rejected writes would look fast.
-        let tally = cases::run(&scenario, Load::Writes.rate_span()).tally(None);
-        assert!(tally.ok >= tally.invoked * 98 / 100, "{}: {tally:?}", scenario.system.name());
-        group.bench_function(scenario.system.name(), |bencher| {
-            bencher.iter(|| cases::run(&scenario, Load::Writes.rate_span()))
-        });
-    }
-    group.finish();
 }
 
 fn leaderless(criterion: &mut Criterion) {

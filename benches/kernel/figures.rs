@@ -4,6 +4,7 @@
 #![expect(clippy::disallowed_types, reason = "a benchmark stands outside of every run and takes real time")]
 
 mod cases;
+mod consensus;
 mod measure;
 mod memory;
 
@@ -15,5 +16,7 @@ static MEMORY: memory::Counting = memory::Counting;
 fn main() {
     let start = Instant::now();
     let clock = move || start.elapsed().as_secs_f64() * 1_000.0;
-    measure::all("native", &clock, &mut |line| println!("{line}"));
+    let say = &mut |line: String| println!("{line}");
+    consensus::compare(&clock, say);
+    measure::all("native", &clock, say);
 }

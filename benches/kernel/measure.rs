@@ -12,7 +12,7 @@ const SEEKS: u64 = 200;
 const COPIES: u32 = 1_000;
 
 /// How many times throughput is measured. The best run counts, because other load on the machine can only slow it down.
-const RUNS: u32 = 20;
+pub(crate) const RUNS: u32 = 20;
 
 /// Runs every measurement and reports each as one line of JSON.
 pub(crate) fn all(side: &str, clock: &dyn Fn() -> f64, say: &mut dyn FnMut(String)) {
