@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 use std::fs;
 
 use netsplit_check::Invariant;
-use netsplit_session::lesson::{Scenario, packed};
+use netsplit_session::lesson::{Lesson, Scenario, ScriptAction, StepKind, packed};
 use netsplit_session::session::proof::prove;
 use netsplit_session::session::run_scenario;
+use netsplit_sim::base::NodeId;
+use netsplit_sim::sim::{Extra, HeldMessage};
 use netsplit_test_assets::id_of;
 use netsplit_test_support::{assert_golden, files_in, root};
 
@@ -29,6 +31,23 @@ fn every_lesson_is_proven() {
         let proof = prove(&lesson);
         assert!(proof.is_good(), "{}: {:#?}", lesson.id, proof.refuted);
     }
+}
+
+/// FLP assumes reliable links, so an adversary who drops a message has shown nothing.
+#[test]
+fn the_goal_of_delaying_consensus_fails_if_a_message_is_dropped() {
+    let lessons: Vec<_> = folders().iter().flat_map(Folder::lessons).collect();
+    let mut lesson = Lesson::clone(lessons.iter().find(|it| it.id == "two-generals").expect("the lesson exists"));
+    let step = lesson.steps.iter_mut().find(|it| it.id == "delay").expect("the step exists");
+    let StepKind::Goal { solution, .. } = &mut step.kind else { panic!("it is a goal") };
+    // The solution never delivers this one.
+    let message = HeldMessage { from: NodeId(4).into(), to: NodeId(3).into(), older: 0 };
+    solution.insert(0, ScriptAction::Do(Extra::Drop(message).into()));
+    let refuted = prove(&lesson.into()).refuted;
+    assert!(
+        matches!(&refuted[..], [it] if it.step.as_deref() == Some("delay") && it.what.contains("dropped")),
+        "{refuted:#?}"
+    );
 }
 
 #[test]
