@@ -23,8 +23,6 @@ pub(crate) struct Plan {
     pub(crate) settings: Vec<&'static str>,
     /// The name and the driver settings of each connection, starting with `MAIN` and `DEFAULTS`.
     pub(crate) connections: &'static [(&'static str, &'static str)],
-    /// How many seconds the partition lasts: long enough for a failover.
-    pub(crate) partition: f64,
     /// How many seconds the clients go on after the heal: long enough for n1 to rejoin.
     pub(crate) recovery: f64,
 }

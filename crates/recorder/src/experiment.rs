@@ -4,7 +4,7 @@ use std::thread;
 
 use anyhow::{Result, ensure};
 use futures_util::future::join_all;
-use netsplit_recording::workload::LEAD_IN;
+use netsplit_recording::workload::{LEAD_IN, PARTITION};
 use netsplit_recording::{Client, ConnectionSetup, Kind, NODES, Recording, Setup, Status};
 use tokio::runtime::{Builder, Runtime};
 
@@ -25,7 +25,7 @@ pub(crate) fn run(database: &dyn Database, programs: Programs) -> Result<Recordi
     progress.step(&format!("Starting three nodes of {}", plan.id));
     let cluster = Cluster::new(programs)?;
     let versions = runtime.block_on(database.start(&cluster))?;
-    let stop = LEAD_IN + plan.partition + plan.recovery;
+    let stop = LEAD_IN + PARTITION + plan.recovery;
     progress.step(&format!("Recording {} for {stop} s", versions.join(", ")));
     let clock = Clock::start();
     let mut recording = Recording { setup: setup(&plan, versions), ..Recording::default() };
@@ -65,7 +65,7 @@ async fn partition_and_heal(
     let partition = clock.now_rounded_up();
     progress.step(&format!("{partition:5.1} s  Partitioned n1 and Alice from n2, n3 and Bob"));
     database.after_partition(cluster).await?;
-    clock.wait_until(LEAD_IN + database.plan().partition).await;
+    clock.wait_until(LEAD_IN + PARTITION).await;
     let heal = clock.now();
     network::set_partitioned(&cluster.programs, false)?;
     progress.step(&format!("{heal:5.1} s  Healed the partition"));

@@ -12,6 +12,9 @@ pub const TIMEOUT: f64 = 1.0;
 /// How long the clients run before the partition.
 pub const LEAD_IN: f64 = 5.0;
 
+/// How long the partition lasts. It is the same for every database, and long enough for the slowest failover.
+pub const PARTITION: f64 = 45.0;
+
 /// The time between two writes on the main connection, and between two samples of a node.
 pub const TICK: f64 = 0.25;
 

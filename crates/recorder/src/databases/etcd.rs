@@ -44,7 +44,6 @@ impl Database for Etcd {
                 (DEFAULTS, "No timeout"),
                 (REQUIRE_LEADER, "No timeout, with require-leader"),
             ],
-            partition: 20.0,
             recovery: 10.0,
         }
     }

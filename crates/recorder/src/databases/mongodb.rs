@@ -53,7 +53,6 @@ impl Database for MongoDb {
                 (MAIN, "Deadline and connection timeout 1 s, server selection 0.9 s, no retries"),
                 (DEFAULTS, "No deadline, connection timeout 10 s, server selection 30 s, one retry"),
             ],
-            partition: 35.0,
             recovery: 20.0,
         }
     }

@@ -91,7 +91,6 @@ impl Database for MySql {
                 "the recorder promotes n2 after 15 s, and stops n1 at the heal",
             ],
             connections: &[(MAIN, "Deadline 1 s, then a new connection"), (DEFAULTS, "No timeout")],
-            partition: 25.0,
             recovery: 10.0,
         }
     }

@@ -82,7 +82,6 @@ impl Database for PostgreSql {
                 (DEFAULTS, "No timeout"),
                 (CANCEL, "Cancels a statement after 1 s; connection timeout 0.25 s per host"),
             ],
-            partition: 45.0,
             recovery: 25.0,
         }
     }

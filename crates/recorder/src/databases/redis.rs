@@ -53,7 +53,6 @@ impl Database for Redis {
                 (DEFAULTS, "Connection timeout 1 s, response timeout 0.5 s"),
                 (WAIT, "Timeouts 1 s, and WAIT 1 500 after each write"),
             ],
-            partition: 40.0,
             recovery: 22.0,
         }
     }

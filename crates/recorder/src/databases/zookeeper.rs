@@ -86,8 +86,7 @@ impl Database for ZooKeeper {
                 true => &[(MAIN, "Deadline 1 s, then a new session; session timeout 10 s"), DEFAULT_CONNECTION],
                 false => &[(MAIN, "Deadline 1 s, session timeout 10 s"), DEFAULT_CONNECTION],
             },
-            partition: 30.0,
-            recovery: 20.0,
+            recovery: 27.0,
         }
     }
 
