@@ -93,7 +93,10 @@ const BALANCING: Control =
 const IDEMPOTENT: Control = switch(Setting::Idempotent, 1, "Idempotency keys", "The store applies each write once.");
 
 /// Controls for particular incidents, which only the scenarios that are about them get.
-const INCIDENTS: [Control; 5] = [
+const INCIDENTS: [Control; 8] = [
+    slider(Setting::VirtualNodes, 1, 64, 1),
+    slider(Setting::ReportPause, 0, 5 * SECOND, 100 * MS),
+    switch(Setting::ReadLocks, 1, "Read locks", "A report keeps each account locked until it has read both."),
     slider(Setting::FlushShare, 0, 100 * PERCENT, 5 * PERCENT),
     choice(
         Setting::CrashPoint,
@@ -128,6 +131,9 @@ impl Controls {
             INCIDENTS.into_iter().filter(|it| scenario.changes(it.setting()) && scenario.can_use(it.setting()))
         {
             if matches!(control, Control::Switch { .. }) { &mut second } else { &mut first }.push(control);
+        }
+        if !scenario.settings.report_every.is_zero() && !scenario.changes(Setting::ReadLocks) {
+            second.extend(Control::of(Setting::ReadLocks, topic));
         }
         Self { first, heading, second }
     }

@@ -17,16 +17,34 @@ pub fn popularity(settings: &Settings) -> Vec<f64> {
     weights.into_iter().map(|weight| weight / total).collect()
 }
 
+/// A key's hash.
+#[must_use]
+pub fn position(key: u32) -> RingPosition {
+    RingPosition::of_key(&key.to_le_bytes())
+}
+
+/// The virtual nodes of this many shards.
+#[must_use]
+pub fn ring(settings: &Settings, shards: u32) -> Ring {
+    Ring::new(NodeSet::first(shards as u8), settings.virtual_nodes as u16)
+}
+
+/// The index of the shard that has a position of its ring.
+#[must_use]
+pub fn owner(ring: &Ring, position: RingPosition) -> u8 {
+    ring.vnodes()[ring.start(position)].1.slot() as u8
+}
+
 /// The index of the shard that stores each key, if there are this many shards.
 #[must_use]
 pub fn owners(settings: &Settings, shards: u32) -> Vec<u8> {
-    let hashes = (0..settings.keys).map(|key| RingPosition::of_key(&key.to_le_bytes()));
+    let hashes = (0..settings.keys).map(position);
     match settings.placement {
         Placement::Modulo => hashes.map(|hash| (hash.0 % u64::from(shards)) as u8).collect(),
         Placement::RoundRobin => (0..settings.keys).map(|key| (key % shards) as u8).collect(),
         Placement::Ring => {
-            let ring = Ring::new(NodeSet::first(shards as u8), settings.virtual_nodes as u16);
-            hashes.map(|hash| ring.vnodes()[ring.start(hash)].1.slot() as u8).collect()
+            let ring = ring(settings, shards);
+            hashes.map(|hash| owner(&ring, hash)).collect()
         }
     }
 }

@@ -7,6 +7,7 @@
 pub mod application;
 mod claim;
 mod controls;
+pub mod details;
 mod draws;
 mod group;
 pub mod keys;

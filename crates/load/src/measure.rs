@@ -41,6 +41,8 @@ words! {
         AtomicityViolations = "atomicity_violations", "Transfers that both committed and aborted, plus wrong balances.";
         Repairs = "repair_backlog", "The most repairs that waited at one node. A key counts each time that it is sent.";
         ExpiredJobs = "expired_jobs", "Jobs discarded because of their age. The audit doesn't count them as lost writes.";
+        Reports = "reports", "Reports that have read both accounts.";
+        WrongTotals = "wrong_totals", "Reports whose total was wrong, because they saw only half of a transfer.";
     }
 }
 
@@ -146,6 +148,8 @@ impl<'a> Window<'a> {
             Measure::Aborts => self.count(|it| it.aborts),
             Measure::Locks => self.peak(|it| it.shards.iter().map(|shard| shard.locks).sum()),
             Measure::BlockedReads => self.count(|it| it.blocked_reads),
+            Measure::Reports => self.count(|it| it.reports),
+            Measure::WrongTotals => self.count(|it| it.wrong_totals),
             Measure::InTransit => self.peak(|it| it.gauges.cents_in_transit) / 100.0,
             Measure::LostWrites | Measure::DuplicateWrites | Measure::AtomicityViolations => return None,
         })

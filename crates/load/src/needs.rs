@@ -95,7 +95,7 @@ const NEEDS: &[Need<Moment>] = &[
         is_met: |it| !it.settings.repair_cost.is_zero() || it.settings.shared_queue,
     },
     Need {
-        keys: &["cache_invalidation", "cache_coalescing", "cache_warm", "flush_share"],
+        keys: &["cache_invalidation", "cache_coalescing", "cache_warm", "flush_share", "cache_fill_once"],
         what: "a cache, which `cache_ttl` turns on",
         is_met: |it| !it.settings.cache_ttl.is_zero(),
     },
@@ -106,9 +106,14 @@ const NEEDS: &[Need<Moment>] = &[
         is_met: |it| it.settings.work_queue,
     },
     Need {
-        keys: &["declined", "log_sync", "crash_point"],
+        keys: &["declined", "log_sync", "crash_point", "amount"],
         what: "`writes = \"two_phase_commit\"` or `\"saga\"`",
         is_met: |it| it.settings.writes.are_transfers(),
+    },
+    Need {
+        keys: &["report_pause", "read_locks"],
+        what: "reports, which `report_every` turns on",
+        is_met: |it| !it.settings.report_every.is_zero(),
     },
     Need {
         keys: &["crash_point"],
@@ -160,10 +165,16 @@ impl LoadScenario {
         Need::unmet(NEEDS, setting.describe().key, self.moments().collect::<Vec<_>>().iter()).is_none()
     }
 
+    /// Whether a setting differs from its default at some time in the run.
+    #[must_use]
+    pub fn sets(&self, setting: Setting) -> bool {
+        self.moments().any(|it| it.settings.get(setting) != Settings::default().get(setting))
+    }
+
     /// Whether the run, one of its claims or its sweep changes a setting.
     #[must_use]
     pub fn changes(&self, setting: Setting) -> bool {
-        self.moments().any(|it| it.settings.get(setting) != Settings::default().get(setting))
+        self.sets(setting)
             || self.claims.iter().flat_map(|claim| &claim.with).any(|(other, _)| *other == setting)
             || self.sweep.is_some_and(|it| it.vary == setting || it.compare.is_some_and(|(other, _)| other == setting))
     }

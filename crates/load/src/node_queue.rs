@@ -30,8 +30,8 @@ pub(crate) struct NodeQueue {
     waiting: VecDeque<Task>,
     /// Low-priority repair tasks, which start only while `waiting` is empty.
     background: VecDeque<Task>,
-    /// The tasks that occupy a thread.
-    serving: Vec<Task>,
+    /// The tasks that occupy a thread, each with when it started and how long it takes.
+    serving: Vec<(Task, SimTime, SimDuration)>,
     /// How many of the waiting tasks are requests.
     pub(crate) requests: u32,
     /// How many replication messages are waiting or being served.
@@ -105,20 +105,26 @@ impl NodeQueue {
     /// Gives a task to a thread, and returns how long it takes. Repair is served one key at a time.
     pub(crate) fn start(&mut self, now: SimTime, task: Task, settings: &Settings) -> SimDuration {
         self.count_busy_time(now);
-        self.serving.push(task);
-        match task.work {
+        let takes = match task.work {
             Work::Request { .. } | Work::Forwarded => self.draw_service_time(settings),
             Work::Replication(entries) => SimDuration(settings.replication_cost.0 * u64::from(entries)),
             Work::Repair(_) => settings.repair_cost,
             Work::Control => SimDuration::ZERO,
-        }
+        };
+        self.serving.push((task, now, takes));
+        takes
+    }
+
+    /// How much of its service time each busy thread has had, in per cent.
+    pub(crate) fn progress(&self, now: SimTime) -> impl Iterator<Item = u8> {
+        self.serving.iter().map(move |(_, start, takes)| (now.since(*start).0 * 100 / takes.0.max(1)).min(100) as u8)
     }
 
     /// Frees a task's thread. Returns whether the task is complete; if not, the rest of it is queued again.
     pub(crate) fn finish(&mut self, now: SimTime, ticket: u32, settings: &Settings) -> bool {
         self.count_busy_time(now);
-        let at = self.serving.iter().position(|task| task.ticket == ticket).expect("the task is in service");
-        let task = self.serving.swap_remove(at);
+        let at = self.serving.iter().position(|it| it.0.ticket == ticket).expect("the task is in service");
+        let (task, ..) = self.serving.swap_remove(at);
         self.replication -= u32::from(matches!(task.work, Work::Replication(_)));
         self.repair_keys -= u32::from(matches!(task.work, Work::Repair(_)));
         let Work::Repair(keys @ 2..) = task.work else { return true };
@@ -132,7 +138,7 @@ impl NodeQueue {
         self.count_busy_time(now);
         self.incarnation += 1;
         (self.requests, self.replication, self.repair_keys, self.stalled_until) = (0, 0, 0, now);
-        self.serving.drain(..).chain(self.waiting.drain(..)).chain(self.background.drain(..)).collect()
+        self.serving.drain(..).map(|it| it.0).chain(self.waiting.drain(..)).chain(self.background.drain(..)).collect()
     }
 
     /// Draws one request's service time, including the extra delay if it is a straggler.

@@ -3,6 +3,8 @@
 use netsplit_sim::base::{NodeId, SimDuration};
 use netsplit_sim::protocol::Role;
 
+use crate::details::Details;
+
 /// The simulated time between two samples of a run's metrics.
 pub const SAMPLE_INTERVAL: SimDuration = SimDuration::from_millis(100);
 
@@ -14,6 +16,7 @@ pub struct Sample {
     /// In microseconds, for each call that succeeded or timed out.
     pub latencies: Box<[u32]>,
     pub shards: Box<[ShardSample]>,
+    pub details: Details,
 }
 
 /// How often each kind of event happened during one sample's interval, in the whole system.
@@ -57,6 +60,10 @@ pub struct Counts {
     pub aborts: u32,
     /// Reads that timed out behind a transaction's lock.
     pub blocked_reads: u32,
+    /// Reports that have read both accounts.
+    pub reports: u32,
+    /// Those whose total was wrong.
+    pub wrong_totals: u32,
 }
 
 /// The state of the work queue, resharding and the transaction coordinator at the end of a sample's interval.

@@ -120,6 +120,16 @@ settings! {
         "When a crash of the coordinator takes effect: at once, or as the next transfer reaches this point.";
     HedgeBudget hedge_budget: bool = false, Switch, "Charge hedges to the retry budget",
         "Whether a hedge takes a retry from the budget, and isn't sent if none is left. Otherwise hedges are free.";
+    CacheFillOnce cache_fill_once: bool = false, Switch, "Fill only missing entries",
+        "Whether a read leaves a live entry alone, like Memcached's `add`. Otherwise every result renews the entry.";
+    Amount amount: u32 = 0, Count(0, 100, "dollars"), "Amount",
+        "What each transfer moves. 0 means a random amount of up to 100 dollars.";
+    ReportEvery report_every: SimDuration = ms(0), Duration(0, MINUTE), "Time between reports",
+        "The wait before each report, which reads both of two accounts and adds them up. 0 means no reports.";
+    ReportPause report_pause: SimDuration = ms(0), Duration(0, MINUTE), "Time between a report's reads",
+        "How long a report waits after reading the first account, before it reads the second.";
+    ReadLocks read_locks: bool = false, Switch, "Read locks",
+        "Whether a report locks each account that it reads until it has read both (two-phase locking).";
 }
 
 impl Setting {
@@ -128,5 +138,6 @@ impl Setting {
     pub fn is_fixed(self) -> bool {
         use Setting::{CacheWarm, Keys, NetworkDelay, Nodes, Placement, Shards, VirtualNodes, WorkQueue, Writes};
         matches!(self, Keys | Writes | Shards | Nodes | Placement | VirtualNodes | NetworkDelay | WorkQueue | CacheWarm)
+            || self == Self::ReportEvery
     }
 }

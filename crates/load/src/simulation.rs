@@ -12,15 +12,18 @@ mod cache;
 mod clients;
 mod coordinator;
 mod due_times;
+mod following;
 mod increments;
 mod ledger;
 mod operations;
+mod report;
 mod resharding;
 mod router;
 mod saga;
 mod sampling;
 mod serving;
 mod shard;
+mod tracing;
 mod two_phase_commit;
 mod work_queue;
 
@@ -29,6 +32,7 @@ use std::sync::Arc;
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::sim::EventQueue;
 
+use crate::details::CACHE_INTERVAL;
 use crate::group::{Arrival, Group};
 use crate::layout::Layout;
 use crate::{Break, Counts, LoadScenario, SAMPLE_INTERVAL, Sample, Settings, Window};
@@ -67,6 +71,10 @@ enum Event {
     Logged { transfer: u32, record: coordinator::LogRecord, incarnation: u32 },
     /// A prepared participant stops waiting and aborts by itself, which only `Break::ParticipantTimesOut` allows.
     ParticipantTimeout { transfer: u32, side: u8 },
+    /// The wait between two reports ends.
+    ReportBegins,
+    /// A report reads its second account, or one that it has found locked.
+    ReportReads { key: u32 },
     /// An event of the simulated application and its users.
     Application(application::Event),
 }
@@ -93,6 +101,9 @@ pub struct Simulation {
     work_queue: work_queue::WorkQueue,
     resharding: resharding::Resharding,
     coordinator: coordinator::Coordinator,
+    reporter: report::Reporter,
+    following: following::Following,
+    tracer: tracing::Tracer,
     ledger: ledger::Ledger,
     increments: increments::Increments,
     atomicity: atomicity::AtomicityMonitor,
@@ -133,6 +144,9 @@ impl Simulation {
             work_queue: work_queue::WorkQueue::default(),
             resharding: resharding::Resharding::new(settings.shards),
             coordinator: coordinator::Coordinator::new(seed),
+            reporter: report::Reporter::default(),
+            following: following::Following::default(),
+            tracer: tracing::Tracer::default(),
             ledger: ledger::Ledger::new(&settings),
             increments: increments::Increments::default(),
             atomicity: atomicity::AtomicityMonitor::default(),
@@ -147,6 +161,7 @@ impl Simulation {
         }
         run.on_health_check();
         run.restart_arrivals();
+        run.schedule_report();
         run
     }
 
@@ -202,15 +217,25 @@ impl Simulation {
         if self.halted.is_some() {
             return false;
         }
-        let end = self.now + SAMPLE_INTERVAL;
+        let (end, mut cache) = (self.now + SAMPLE_INTERVAL, Vec::new());
+        let records_cache = !self.settings.cache_ttl.is_zero() && !self.app.is_running;
+        while records_cache && self.now < end {
+            self.advance_with_actions(self.now + CACHE_INTERVAL);
+            cache.push(self.record_cache());
+        }
+        self.advance_with_actions(end);
+        self.take_sample(cache);
+        true
+    }
+
+    /// Applies the scheduled actions and processes the events before `end`.
+    fn advance_with_actions(&mut self, end: SimTime) {
         while let Some(&(time, action)) = self.scenario.schedule.get(self.actions_applied).filter(|it| it.0 < end) {
             self.advance(time);
             self.actions_applied += 1;
             self.apply(action);
         }
         self.advance(end);
-        self.take_sample();
-        true
     }
 
     /// Processes every event before `end`, and moves the clock there. At the same instant, the shards' events go first,
@@ -251,6 +276,8 @@ impl Simulation {
             Event::JobVisible { job } => self.on_job_visible(job),
             Event::Logged { transfer, record, incarnation } => self.on_logged(transfer, record, incarnation),
             Event::ParticipantTimeout { transfer, side } => self.on_participant_timeout(transfer, side),
+            Event::ReportBegins => self.begin_report(),
+            Event::ReportReads { key } => self.read_for_report(key),
             Event::Application(event) => self.on_application_event(event),
         }
     }

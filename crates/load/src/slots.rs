@@ -50,6 +50,11 @@ impl<T> Slots<T> {
         self.trim();
     }
 
+    /// The entries, in the order of their ids.
+    pub(crate) fn values(&self) -> impl Iterator<Item = &T> {
+        self.slots.iter().flatten()
+    }
+
     /// Frees the empty slots before the oldest entry.
     fn trim(&mut self) {
         while self.slots.pop_front_if(|slot| slot.is_none()).is_some() {

@@ -192,6 +192,13 @@ impl Sweep {
         (0..self.seeds).map(move |seed| (point * self.seeds + seed) * self.series() + series)
     }
 
+    /// The numbers of all runs, in the order in which to start them: one seed of every point, and then the next. A
+    /// sweep that is under way or was stopped then already covers its whole range.
+    pub fn order(self) -> impl Iterator<Item = u32> {
+        let (series, per_seed) = (self.series(), self.points() * self.series());
+        (0..self.runs()).map(move |at| (at % per_seed / series * self.seeds + at / per_seed) * series + at % series)
+    }
+
     /// The settings that the run with this number overrides: the varied one, and then the compared one if any.
     fn settings(&self, run: u32) -> Vec<(Setting, u64)> {
         let Position { point, series, .. } = self.position(run);

@@ -146,6 +146,16 @@ impl LoadScenario {
             rule(Setting::WorkQueue, !settings.work_queue, "transfers can't go through the work queue")?;
             rule(Setting::CacheTtl, settings.cache_ttl.is_zero(), "accounts can't be cached")?;
         }
+        if !settings.report_every.is_zero() {
+            rule(Setting::ReportEvery, settings.writes.are_transfers(), "reports need `writes` that are transfers")?;
+            rule(Setting::Keys, settings.keys == 2, "a report adds up two accounts: set `keys` to 2")?;
+            let can_lock = settings.writes == Writes::TwoPhaseCommit;
+            rule(
+                Setting::ReadLocks,
+                can_lock || !settings.read_locks,
+                "a saga takes no locks, so it would ignore read locks",
+            )?;
+        }
         Ok(())
     }
 

@@ -17,7 +17,9 @@ const SETTLE_MAX: SimDuration = SimDuration::from_secs(600);
 const READS_AT_ONCE: usize = 5_000;
 
 /// Settings under which any backlog is worked off quickly.
-const CATCH_UP: [(Setting, u64); 13] = [
+const CATCH_UP: [(Setting, u64); 15] = [
+    (Setting::ReportEvery, 0),
+    (Setting::ReportPause, 0),
     (Setting::Rate, 0),
     (Setting::Retries, 0),
     (Setting::Timeout, 10_000_000),
@@ -126,6 +128,7 @@ impl Simulation {
                 shard.leaders(shard.nodes).count() == 1 && !shard.group.has_requests_in_flight()
             };
             unfinished == 0
+                && !self.reporter.is_busy
                 && self.work_queue.busy_workers + self.resharding.keys_left() == 0
                 && self.shards.iter().all(is_calm)
         })

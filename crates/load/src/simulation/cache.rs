@@ -3,12 +3,13 @@
 
 use std::collections::BTreeMap;
 
-use netsplit_sim::base::Purpose;
+use netsplit_sim::base::{Purpose, SimDuration};
 use netsplit_sim::protocol::{Update, Value};
 
 use super::Simulation;
 use super::operations::{Answer, Failure, Operation, Owner, Reader};
 use crate::Settings;
+use crate::details::CacheState;
 use crate::draws::Draws;
 
 /// A look-aside cache whose entries expire, but are never evicted for lack of space.
@@ -21,6 +22,8 @@ pub(super) struct Cache {
     shared_misses: BTreeMap<u32, Vec<Reader>>,
     /// The random numbers that decide which keys a partial flush removes.
     flush_draws: Draws,
+    /// The hits, misses and queries since the last record.
+    recent: CacheState,
 }
 
 impl Cache {
@@ -29,7 +32,8 @@ impl Cache {
         let (mut ages, oldest) = (Draws::new(seed, Purpose::Key, 1), settings.cache_ttl.0.saturating_sub(1) as u32);
         let warm = 0..if settings.cache_warm { settings.keys } else { 0 };
         let entries = warm.map(|key| (key, (None, -i64::from(ages.between(0, oldest))))).collect();
-        Self { entries, shared_misses: BTreeMap::new(), flush_draws: Draws::new(seed, Purpose::Key, 2) }
+        let flush_draws = Draws::new(seed, Purpose::Key, 2);
+        Self { entries, shared_misses: BTreeMap::new(), flush_draws, recent: CacheState::default() }
     }
 
     /// Removes each entry with a probability of `share` parts per million.
@@ -43,7 +47,34 @@ impl Simulation {
     /// from the store is cached.
     pub(super) fn cached(&self, key: u32) -> Option<Option<Value>> {
         let (value, stored_at) = self.cache.entries.get(&key)?;
-        (self.now.0 as i64 - stored_at < self.settings.cache_ttl.0 as i64).then(|| value.clone())
+        (!self.time_left(*stored_at).is_zero()).then(|| value.clone())
+    }
+
+    /// How much longer an entry lives that was cached at this time.
+    fn time_left(&self, stored_at: i64) -> SimDuration {
+        SimDuration((stored_at + self.settings.cache_ttl.0 as i64 - self.now.0 as i64).max(0) as u64)
+    }
+
+    /// How many entries haven't expired.
+    pub(super) fn cached_keys(&self) -> u32 {
+        self.cache.entries.values().filter(|(_, stored_at)| !self.time_left(*stored_at).is_zero()).count() as u32
+    }
+
+    /// The state of the cache and the store, with what has happened since the last record.
+    pub(super) fn record_cache(&mut self) -> CacheState {
+        let mut state = std::mem::take(&mut self.cache.recent);
+        state.time_left = self.cache.entries.get(&0).map_or(SimDuration::ZERO, |it| self.time_left(it.1));
+        state.waiting = self.cache.shared_misses.values().map(|readers| readers.len() as u32).sum();
+        for queue in self.shards.iter().flat_map(|shard| &shard.queues) {
+            state.queued += queue.requests;
+            for progress in queue.progress(self.now) {
+                if let Some(slot) = state.progress.get_mut(state.busy_threads as usize) {
+                    *slot = progress;
+                }
+                state.busy_threads += 1;
+            }
+        }
+        state
     }
 
     /// Answers a read from the cache or, if misses are coalesced, makes it wait for one shared fetch of the key.
@@ -54,15 +85,19 @@ impl Simulation {
         }
         if let Some(value) = self.cached(key) {
             self.counts.cache_hits += 1;
+            self.cache.recent.hits += 1;
             self.counts.stale_reads += u32::from(self.ledger.missing(key, reader.acknowledged, value.as_ref()) > 0);
             self.answer_directly(reader.call);
             return true;
         }
         self.counts.cache_misses += 1;
+        self.cache.recent.misses += 1;
+        let is_shared = self.settings.cache_coalescing && self.cache.shared_misses.contains_key(&key);
+        self.cache.recent.queries += u32::from(!is_shared);
         if self.settings.cache_coalescing {
             let readers = self.cache.shared_misses.entry(key).or_default();
             readers.push(reader);
-            if readers.len() == 1 {
+            if !is_shared {
                 self.start_operation(Operation::new(Owner::SharedMiss, key, Update::Read));
             }
         }
@@ -78,9 +113,11 @@ impl Simulation {
         }
     }
 
-    /// Caches the value that a read returned. Does nothing if the read failed or there is no cache.
+    /// Caches the value that a read returned. Does nothing if the read failed or there is no cache, or if the key is
+    /// cached and `cache_fill_once` is on.
     pub(super) fn fill_cache(&mut self, key: u32, result: &Result<Answer, Failure>) {
-        if let (Ok(answer), false) = (result, self.settings.cache_ttl.is_zero()) {
+        let is_kept = self.settings.cache_fill_once && self.cached(key).is_some();
+        if let (Ok(answer), false) = (result, self.settings.cache_ttl.is_zero() || is_kept) {
             self.cache.entries.insert(key, (answer.value.clone(), self.now.0 as i64));
         }
     }

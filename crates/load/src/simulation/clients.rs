@@ -13,7 +13,7 @@ use crate::settings::Writes;
 use crate::slots::Slots;
 
 /// The shortest wait before a read checks a lock again.
-const LOCK_POLL: SimDuration = SimDuration::from_millis(20);
+pub(super) const LOCK_POLL: SimDuration = SimDuration::from_millis(20);
 
 /// A client call in progress: one read, write or transfer as its user sees it, however many requests it takes.
 #[derive(Clone, Copy, Debug)]
@@ -23,6 +23,8 @@ pub(super) struct Call {
     parts: u32,
     /// Whether it is a read that has found an account locked by a transaction.
     is_blocked: bool,
+    /// The account that it has found locked, until it has read that.
+    waits_for: Option<u32>,
 }
 
 /// The open-loop load generator, and the calls that it has in progress.
@@ -53,6 +55,11 @@ impl Clients {
             kind_draws: Draws::new(seed, Purpose::Operation, 0),
             key_draws: Draws::new(seed, Purpose::Key, 0),
         }
+    }
+
+    /// The account that each waiting read has found locked.
+    pub(super) fn blocked(&self) -> impl Iterator<Item = u32> {
+        self.calls.values().filter_map(|call| call.waits_for)
     }
 
     /// Picks a random key according to the keys' popularity.
@@ -99,7 +106,10 @@ impl Simulation {
     pub(super) fn make_call(&mut self, is_read: bool) {
         self.counts.calls += 1;
         let parts = if is_read { self.settings.fan_out } else { 1 };
-        let call = self.clients.calls.insert(Call { began_at: self.now, parts, is_blocked: false });
+        let call = self.clients.calls.insert(Call { began_at: self.now, parts, is_blocked: false, waits_for: None });
+        if is_read && (parts > 1 || self.settings.stragglers > 0) {
+            self.tracer.on_call(self.now, call);
+        }
         for _ in 0..parts {
             let key = self.clients.draw_key();
             if is_read {
@@ -128,11 +138,15 @@ impl Simulation {
         match result {
             Err(failure) => self.end_call(reader.call, Err(*failure)),
             Ok(answer)
-                if self.settings.writes == Writes::TwoPhaseCommit && Account::of(answer.value.as_ref()).is_locked() =>
+                if self.settings.writes == Writes::TwoPhaseCommit
+                    && Account::of(answer.value.as_ref()).is_prepared() =>
             {
                 self.wait_for_lock(reader.call, key);
             }
             Ok(answer) => {
+                if let Some(call) = self.clients.calls.get_mut(reader.call) {
+                    call.waits_for.take_if(|locked| *locked == key);
+                }
                 self.counts.stale_reads +=
                     u32::from(self.ledger.missing(key, reader.acknowledged, answer.value.as_ref()) > 0);
                 self.finish_part(reader.call);
@@ -145,6 +159,7 @@ impl Simulation {
     fn wait_for_lock(&mut self, call: u32, key: u32) {
         let Some(state) = self.clients.calls.get_mut(call) else { return };
         let began_at = state.began_at;
+        state.waits_for = Some(key);
         if !std::mem::replace(&mut state.is_blocked, true) {
             self.events.push(self.now.max(began_at + self.settings.timeout), Event::CallTimeout { call });
         }
@@ -202,6 +217,7 @@ impl Simulation {
             }
         }
         self.on_user_call_ended(call, result);
+        self.tracer.on_call_ended(self.now, call, result.is_ok());
         // A quick rejection would make an overloaded system look fast.
         if result != Err(Failure::Rejected) {
             self.latencies.push(self.now.since(state.began_at).0 as u32);

@@ -8,6 +8,7 @@ use netsplit_sim::base::Purpose;
 use super::operations::{Answer, Failure, Owner};
 use super::two_phase_commit::Account;
 use super::{Event, Simulation};
+use crate::details::{Progress, Vote};
 use crate::draws::Draws;
 use crate::settings::{CrashPoint, Writes};
 
@@ -59,6 +60,8 @@ pub(super) struct Transfer {
     pub(super) step: Option<Step>,
     /// How many of the two participants have completed the current phase of a two-phase commit.
     pub(super) replies: u8,
+    /// What an observer has seen of it, which a crash doesn't erase. The coordinator never reads this.
+    pub(super) progress: Progress,
 }
 
 impl Transfer {
@@ -116,12 +119,16 @@ impl Simulation {
     pub(super) fn start_transfer(&mut self, id: u32, sender: u32) {
         let transfer = Transfer {
             keys: [sender, self.choose_receiver(sender)],
-            amount: self.coordinator.draws.between(1, 10_000).into(),
+            amount: match self.settings.amount {
+                0 => self.coordinator.draws.between(1, 10_000).into(),
+                dollars => i64::from(dollars) * 100,
+            },
             is_declined: self.coordinator.draws.chance(self.settings.declined),
             accounts: Default::default(),
             logged: None,
             step: None,
             replies: 0,
+            progress: Progress { began_at: self.now, ..Progress::default() },
         };
         if self.coordinator.is_down {
             return self.end_call(id, Err(Failure::Rejected));
@@ -157,6 +164,7 @@ impl Simulation {
         let is_current = incarnation == self.coordinator.incarnation;
         let Some(transfer) = self.coordinator.transfers.get_mut(&id).filter(|_| is_current) else { return };
         transfer.logged = Some(record);
+        transfer.progress.is_commit_logged |= record == LogRecord::Commit;
         let has_gone_ahead = transfer.step.is_some();
         if record == LogRecord::Commit && self.crash_if_planned(CrashPoint::AfterDecision) {
             return;
@@ -173,8 +181,10 @@ impl Simulation {
     /// Passes a shard's answer to the handler for that step of the transfer; `None` means that the request failed.
     /// Ignored if the transfer is no longer waiting for that step.
     pub(super) fn on_step_ended(&mut self, id: u32, side: u8, step: Step, answer: Option<Answer>) {
-        if self.coordinator.transfers.get(&id).is_none_or(|transfer| transfer.step != Some(step)) {
-            return;
+        let Some(transfer) = self.coordinator.transfers.get_mut(&id).filter(|it| it.step == Some(step)) else { return };
+        if matches!(step, Step::Prepare | Step::Debit | Step::Credit) {
+            let vote = answer.as_ref().map_or(Vote::Missing, |it| if it.swapped { Vote::Yes } else { Vote::No });
+            transfer.progress.votes[usize::from(side)] = Some(vote);
         }
         match (step, answer) {
             (Step::Read, answer) => self.on_account_read(id, side, answer),
@@ -188,6 +198,7 @@ impl Simulation {
 
     /// Records that a transfer has committed or aborted, and tells its client if that is still waiting.
     pub(super) fn announce(&mut self, id: u32, is_committed: bool) {
+        self.coordinator.transfer(id).progress.decision = Some(is_committed);
         if is_committed {
             self.counts.commits += u32::from(self.atomicity.committed(id, self.coordinator.transfer(id)));
         } else {

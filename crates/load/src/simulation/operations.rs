@@ -66,6 +66,8 @@ pub(super) enum Owner {
     Coordinator { transfer: u32, side: u8, step: Step },
     /// A participant that aborts by itself.
     Participant { transfer: u32 },
+    /// The report, for one step on one account.
+    Report(super::report::Step),
     /// The audit, which reads a key's final value after the run.
     Audit,
     /// The application, for the store request with the id `task`.
@@ -249,6 +251,7 @@ impl Simulation {
                     self.atomicity.aborted(transfer);
                 }
             }
+            (Owner::Report(step), Ok(answer)) => self.on_report_answered(key, step, &answer),
             (Owner::Audit, Ok(answer)) => self.ledger.final_values.push((key, answer)),
             (_, Err(_)) => unreachable!("{owner:?} retries until it is answered"),
         }

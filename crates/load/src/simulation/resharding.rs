@@ -10,11 +10,13 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
+use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Update;
 
 use super::Simulation;
 use super::operations::{Answer, Operation, Owner, ordered_read};
 use super::router::Location;
+use crate::details::{Moves, MovingKey};
 use crate::{Break, keys};
 
 /// How many keys move at once. It is small, because copying competes with the clients' requests.
@@ -29,6 +31,7 @@ struct Move {
     /// The ids of the requests that are held back until the move is done. `None` if `Break::WriteDuringCopy` lets them
     /// through.
     held: Option<Vec<u32>>,
+    shown: MovingKey,
 }
 
 /// The progress of moving keys to their new shards after a shard has been added.
@@ -36,6 +39,8 @@ struct Move {
 pub(super) struct Resharding {
     /// The number of shards that the current moves lead to.
     planned_for: u32,
+    /// The number of shards before them, and when they were planned. `None` until a shard is added.
+    planned_from: Option<(u32, SimTime)>,
     /// The keys whose move hasn't started, each with its new shard.
     waiting: VecDeque<(u32, u8)>,
     /// The moves in progress, by key.
@@ -44,7 +49,18 @@ pub(super) struct Resharding {
 
 impl Resharding {
     pub(super) fn new(shards: u32) -> Self {
-        Self { planned_for: shards, waiting: VecDeque::new(), moving: BTreeMap::new() }
+        Self { planned_for: shards, planned_from: None, waiting: VecDeque::new(), moving: BTreeMap::new() }
+    }
+
+    /// How far the latest moves have got.
+    pub(super) fn record(&self) -> Option<Moves> {
+        let (before, began_at) = self.planned_from?;
+        Some(Moves {
+            shards: [before, self.planned_for],
+            began_at,
+            next_key: self.waiting.front().map_or(u32::MAX, |(key, _)| *key),
+            moving: self.moving.values().map(|it| it.shown).collect(),
+        })
     }
 
     /// How many keys are moving or waiting to move.
@@ -67,6 +83,7 @@ impl Simulation {
             let owners = (0..).zip(keys::owners(&self.settings, shards));
             self.resharding.waiting =
                 owners.filter(|&(key, shard)| self.router.locations[key as usize].shard != shard).collect();
+            self.resharding.planned_from = Some((self.resharding.planned_for, self.now));
             self.resharding.planned_for = shards;
         }
         while self.resharding.moving.len() < CONCURRENT_MOVES
@@ -75,7 +92,8 @@ impl Simulation {
             let generation = self.resharding.planned_for as u8;
             let to = Location { shard, name: format!("{key}.{generation}").as_str().into(), generation };
             let held = (!self.breaks(Break::WriteDuringCopy)).then(Vec::new);
-            self.resharding.moving.insert(key, Move { to, is_draining: true, held });
+            let shown = MovingKey { key, is_being_written: false, since: self.now };
+            self.resharding.moving.insert(key, Move { to, is_draining: true, held, shown });
             self.copy_if_drained(key);
         }
     }
@@ -96,7 +114,9 @@ impl Simulation {
     /// Writes the value that was read from a moving key's old shard to its new one. A key without a value switches over
     /// at once.
     pub(super) fn on_copy_read(&mut self, key: u32, answer: Answer) {
-        let to = self.resharding.moving[&key].to.clone();
+        let state = self.resharding.moving.get_mut(&key).expect("the key is moving");
+        state.shown = MovingKey { key, is_being_written: true, since: self.now };
+        let to = state.to.clone();
         self.trace_copy(key, &to, &answer);
         let Some(value) = answer.value else { return self.switch_shard(key) };
         let update = match self.breaks(Break::CopyOverwrites) {

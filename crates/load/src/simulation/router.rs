@@ -3,7 +3,7 @@
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, Purpose, RequestId, SimTime};
 use netsplit_sim::protocol::{self, Context, Key, Refusal, Reply};
 
-use super::operations::{Answer, Failure};
+use super::operations::{Answer, Failure, Owner};
 use super::shard::View;
 use super::{Event, Simulation};
 use crate::draws::Draws;
@@ -164,6 +164,9 @@ impl Simulation {
             self.router.writes_in_flight[key as usize] += 1;
         }
         self.trace_request(id, owner, (key, generation));
+        if let Owner::Read(reader) = owner {
+            self.tracer.on_request(self.now, [reader.call, id, operation], shard, matches!(reason, Reason::Hedge(_)));
+        }
         let state = &mut self.shards[usize::from(shard)];
         state.outstanding[node.slot()] += 1;
         state.counts.requests += u32::from(reason != Reason::Redirect);
@@ -264,7 +267,7 @@ impl Simulation {
                 Err(Failure::TimedOut)
             }
         };
-        self.end_request(request, result);
+        self.end_request(id, request, result);
     }
 
     /// Fails a request as timed out, unless it has been answered.
@@ -273,12 +276,13 @@ impl Simulation {
         if let Some((shard, _)) = request.to {
             self.shards[usize::from(shard)].counts.timed_out += 1;
         }
-        self.end_request(request, Err(Failure::TimedOut));
+        self.end_request(id, request, Err(Failure::TimedOut));
     }
 
     /// Stops counting a request as in flight, which may let its key's move proceed, and passes its result to its
     /// operation.
-    fn end_request(&mut self, request: Request, result: Result<Answer, Failure>) {
+    fn end_request(&mut self, id: u32, request: Request, result: Result<Answer, Failure>) {
+        self.tracer.on_request_ended(self.now, id, result.is_ok());
         if let Some((shard, node)) = request.to {
             self.shards[usize::from(shard)].outstanding[node.slot()] -= 1;
         }

@@ -26,6 +26,10 @@ impl Simulation {
             Step::Credit => (1, 1, Update::Add(transfer.amount)),
             _ => (2, 0, Update::Add(transfer.amount)),
         };
+        match step {
+            Step::Refund => transfer.progress.decision = Some(false),
+            _ => transfer.progress.asked[usize::from(side)] = true,
+        }
         let session =
             SessionStamp { client: ClientId(0), sequence: id * STEPS + number, outstanding_from: oldest * STEPS };
         let operation =
@@ -41,7 +45,7 @@ impl Simulation {
             Step::Credit if !was_applied && self.app.settings.compensation => self.start_saga_step(id, Step::Refund),
             _ => {
                 self.announce(id, step == Step::Credit && was_applied);
-                self.coordinator.transfers.remove(&id);
+                self.finish_transfer(id);
             }
         }
     }

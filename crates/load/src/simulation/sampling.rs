@@ -9,6 +9,7 @@ use xxhash_rust::xxh64::Xxh64;
 use super::Simulation;
 use super::shard::Shard;
 use super::two_phase_commit::Account;
+use crate::details::{CacheState, Details};
 use crate::group::ROUTER;
 use crate::settings::Writes;
 use crate::{Gauges, NodeSample, Sample, Settings, ShardSample};
@@ -38,7 +39,7 @@ pub enum Halt {
 impl Simulation {
     /// Records the metrics of the interval that has just ended, and resets the counters. It also takes a snapshot of
     /// any application, and halts the run if it has reached a resource limit.
-    pub(super) fn take_sample(&mut self) {
+    pub(super) fn take_sample(&mut self, cache: Vec<CacheState>) {
         self.expire_jobs();
         let mut shards: Box<[ShardSample]> = self
             .shards
@@ -63,8 +64,16 @@ impl Simulation {
             is_coordinator_down: self.coordinator.is_down,
             transfers: self.coordinator.transfers_by_phase(),
         };
+        let has_bank = self.settings.writes.are_transfers() && !self.app.is_running;
+        let details = Details {
+            bank: has_bank.then(|| Box::new(self.record_bank())),
+            moves: self.resharding.record().map(Box::new),
+            calls: self.tracer.take_complete(),
+            cached_keys: if cache.is_empty() { 0 } else { self.cached_keys() },
+            cache,
+        };
         let (counts, latencies) = (std::mem::take(&mut self.counts), self.latencies.drain(..).collect());
-        self.samples.push(Arc::new(Sample { counts, gauges, latencies, shards }));
+        self.samples.push(Arc::new(Sample { counts, gauges, latencies, shards, details }));
         self.take_frame();
         self.halted = self.limit_reached();
     }

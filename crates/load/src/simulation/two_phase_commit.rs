@@ -13,14 +13,17 @@ use super::{Event, Simulation};
 use crate::Break;
 use crate::settings::CrashPoint;
 
+/// What an account's lock holds while a report has locked it. No transfer has this id.
+pub(super) const READ_LOCK: u32 = u32::MAX;
+
 /// A bank account as a shard stores it under one key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct Account {
-    /// In cents. It starts at zero, and may be negative.
+    /// The difference from the opening balance, in cents.
     pub(super) balance: i64,
     /// Grows with every commit and abort, so that no state comes back and a delayed message can't match.
     version: i64,
-    /// The id of the transaction that has prepared and so locked it, or 0 if it is unlocked.
+    /// The id of the transaction that has prepared and so locked it, `READ_LOCK`, or 0 if it is unlocked.
     pub(super) lock: u32,
 }
 
@@ -40,25 +43,30 @@ impl Account {
         }
     }
 
-    /// Whether a prepared transaction has locked the account.
+    /// Whether a transfer or a report has locked the account.
     pub(super) fn is_locked(self) -> bool {
         self.lock != 0
     }
 
+    /// Whether a prepared transfer has locked it. Only that keeps other readers out.
+    pub(super) fn is_prepared(self) -> bool {
+        self.is_locked() && self.lock != READ_LOCK
+    }
+
     /// The same account, locked by the transaction with this id.
-    fn locked_by(self, lock: u32) -> Self {
+    pub(super) fn locked_by(self, lock: u32) -> Self {
         Self { lock, ..self }
     }
 
     /// A compare-and-set that replaces the stored account with `new`, if it still equals `self`.
-    fn change_to(self, new: Self) -> Update {
+    pub(super) fn change_to(self, new: Self) -> Update {
         let value = |it: Self| Value::List([it.balance, it.version, it.lock.into()].map(Element::Int).to_vec());
         Update::CompareAndSet { expect: (self != Self::default()).then(|| value(self)), value: value(new) }
     }
 
     /// A compare-and-set that unlocks the account, adds `change` cents to its balance and increments its version, if it
     /// still equals `self`.
-    fn release(self, change: i64) -> Update {
+    pub(super) fn release(self, change: i64) -> Update {
         self.change_to(Self { balance: self.balance + change, version: self.version + 1, lock: 0 })
     }
 }
@@ -69,6 +77,9 @@ impl Simulation {
     pub(super) fn start_phase(&mut self, id: u32, step: Step) {
         let transfer = self.coordinator.transfer(id);
         (transfer.step, transfer.replies) = (Some(step), 0);
+        if step == Step::Prepare {
+            transfer.progress.asked = [true; 2];
+        }
         let transfer = *transfer;
         if matches!(step, Step::Commit | Step::Abort) {
             self.announce(id, step == Step::Commit);
@@ -108,8 +119,7 @@ impl Simulation {
         // A transaction that finds a lock aborts instead of waiting, so there are no deadlocks.
         let Some(account) = account.filter(|it| !it.is_locked() || self.breaks(Break::IgnoreLocks)) else {
             self.announce(id, false);
-            self.coordinator.transfers.remove(&id);
-            return;
+            return self.finish_transfer(id);
         };
         self.coordinator.transfer(id).accounts[usize::from(side)] = account;
         match self.count_reply(id) {
@@ -148,7 +158,7 @@ impl Simulation {
         if step == Step::Abort && !answer.swapped && (can_be_prepared || current.lock == id) {
             self.ask_participant(id, side, step, current.release(0));
         } else if self.count_reply(id) {
-            self.coordinator.transfers.remove(&id);
+            self.finish_transfer(id);
         }
     }
 
