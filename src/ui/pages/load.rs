@@ -11,7 +11,8 @@ mod sweep;
 use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_load_view::load::{Area, LoadRun, Narration, TIMELINE_MARGINS};
+use netsplit_load::Action;
+use netsplit_load_view::load::{Area, LoadRun, Narration, StageButton};
 use netsplit_sim::base::SimTime;
 
 use crate::ui::kit::element_size::use_size;
@@ -74,10 +75,16 @@ fn run_view(opened: &Opened) -> Result<AnyView, String> {
     .into_any())
 }
 
-/// The button with the fault or repair that suits the moment.
+/// The button beside the headline: the picture's own replay, or else the fault or repair that suits the moment.
 pub(crate) fn main_action(player: Player) -> impl IntoView {
     let action = Memo::new(move |_| player.moment.read().main_action(player.selected()));
-    view! { <button type="button" class="go" on:click=move |_| player.act(action.get_untracked().action)>{move || action.read().label.clone()}</button> }
+    let replay = move || player.moment.read().replay().filter(|_| !action.read().is_repair());
+    let label = Memo::new(move |_| replay().map_or_else(|| action.read().label.clone(), |it| it.label.to_owned()));
+    let press = move |_| match untrack(replay) {
+        Some(replay) => player.replay(replay),
+        None => player.act(action.get_untracked().action),
+    };
+    view! { <button type="button" class="go" on:click=press>{label}</button> }
 }
 
 /// The headline and the line under it. `detail` replaces that line.
@@ -113,7 +120,7 @@ pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<
     .into_any()
 }
 
-/// The drawing of the system at the playhead, with a button over each shard to select it.
+/// The drawing of the system at the playhead, with a button over each shard to select it, and over each of its own controls.
 pub(crate) fn stage(player: Player) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
@@ -123,7 +130,6 @@ pub(crate) fn stage(player: Player) -> impl IntoView {
     });
     let targets = Memo::new(move |_| drawing.read().shards.clone());
     let target = move |(shard, (area, name)): (usize, (Area, String))| {
-        let px = |length: f64| format!("{}px", length.round());
         view! {
             <button
                 type="button"
@@ -137,25 +143,55 @@ pub(crate) fn stage(player: Player) -> impl IntoView {
             ></button>
         }
     };
+    let controls = Memo::new(move |_| drawing.read().buttons.clone());
     let least = move || format!("{}px", player.moment.read().stage_height(width.get()));
     view! {
         <div class="load-stage" node_ref=element style:min-height=least>
             {picture(drawing, [width, height])}
             {move || targets.get().into_iter().enumerate().map(target).collect_view()}
+            {move || controls.get().into_iter().map(|it| stage_button(player, it)).collect_view()}
         </div>
+    }
+}
+
+fn px(length: f64) -> String {
+    format!("{}px", length.round())
+}
+
+/// The button over a control that the stage has drawn.
+fn stage_button(player: Player, StageButton { area, name, action, is_pressed }: StageButton) -> impl IntoView {
+    let is_allowed = Memo::new(move |_| player.allows(action));
+    let press = move |_| match action {
+        Action::Set(setting, value) => player.set(setting, value),
+        _ => player.act(action),
+    };
+    view! {
+        <button
+            type="button"
+            class="stage-control"
+            aria-label=name
+            aria-pressed=is_pressed.map(|it| it.to_string())
+            title=move || (!is_allowed.get()).then_some("This step doesn’t let you change it")
+            disabled=move || !is_allowed.get()
+            style:left=px(area.x)
+            style:top=px(area.y)
+            style:width=px(area.width)
+            style:height=px(area.height)
+            on:click=press
+        ></button>
     }
 }
 
 /// The timeline of a run under load: its chart, the slider for seeking, and the playback buttons.
 pub(crate) fn timeline(player: Player) -> impl IntoView {
-    let has_lanes = Memo::new(move |_| player.moment.read().topic.is_about_shards());
+    let kind = Memo::new(move |_| player.moment.read().timeline_kind());
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
     let drawing = Memo::new(move |_| match width.get() {
         0.0 => Default::default(),
         width => player.read(|run| run.timeline(&player.moment.read(), width, height.get())),
     });
-    let margins = move || TIMELINE_MARGINS[usize::from(has_lanes.get())];
+    let margins = move || kind.get().margins();
     let seconds = |time: SimTime| (time.0 as f64 / 1e6).to_string();
     let end = move || {
         player.moment.track();
@@ -166,7 +202,7 @@ pub(crate) fn timeline(player: Player) -> impl IntoView {
         player.seek(SimTime(tenths * 100_000));
     };
     view! {
-        <div class="load-timeline" class:has-lanes=has_lanes>
+        <div class=move || format!("load-timeline {}", kind.get().class())>
             {player.buttons()}
             <div class="replay-plot" node_ref=element>
                 {picture(drawing, [width, height])}

@@ -2,6 +2,7 @@
 
 use std::fmt::Write;
 
+use netsplit_load::Action;
 use netsplit_view::stage::mechanisms::Tone;
 
 /// A position as (x, y) in pixels, with y growing downwards.
@@ -91,6 +92,16 @@ pub enum Shape {
     Text { class: &'static str, x: f64, y: f64, phrase: Phrase },
 }
 
+/// A part of a picture that changes the run when it is pressed.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StageButton {
+    pub area: Area,
+    pub name: String,
+    pub action: Action,
+    /// Whether it is the chosen one, if it is one of several options.
+    pub is_pressed: Option<bool>,
+}
+
 /// A picture as plain data, which the page renders as SVG.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
@@ -98,6 +109,7 @@ pub struct Drawing {
     pub shapes: Vec<Shape>,
     /// For each shard that can be selected, its clickable area and its name.
     pub shards: Vec<(Area, String)>,
+    pub buttons: Vec<StageButton>,
 }
 
 impl Drawing {

@@ -12,11 +12,24 @@ pub(super) fn flushed_part(settings: &Settings) -> Option<String> {
         .then(|| Setting::FlushShare.describe().kind.label(settings.flush_share.into()))
 }
 
+/// The label of a button that flushes the cache.
+pub(super) fn flush_label(settings: &Settings) -> String {
+    flushed_part(settings).map_or("Flush the cache".to_owned(), |part| format!("Flush {part} of the cache"))
+}
+
 /// The button beside the headline: its label, and the fault or repair that it triggers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MainAction {
     pub label: String,
     pub action: Action,
+}
+
+impl MainAction {
+    /// Whether it undoes a fault.
+    #[must_use]
+    pub fn is_repair(&self) -> bool {
+        matches!(self.action, Action::Heal(_) | Action::Restart(_) | Action::RestartCoordinator)
+    }
 }
 
 impl Moment {
@@ -33,16 +46,13 @@ impl Moment {
         let down = state.sample.nodes.iter().position(|node| node.role.is_none());
         let (label, action) = match (self.topic, burst, down) {
             _ if state.has_cut_links() => (format!("Heal {name}"), Action::Heal(target.shard)),
+            _ if self.sample().gauges.is_coordinator_down => {
+                ("Restart the coordinator".to_owned(), Action::RestartCoordinator)
+            }
             (_, _, Some(node)) => (format!("Restart n{}{of_shard}", node + 1), Action::Restart(target.shard)),
             (Topic::Shards | Topic::Cells, ..) => (format!("Cut links in {name}"), Action::Partition(target)),
             (Topic::Resharding, ..) => ("Add a shard".to_owned(), Action::AddShard),
-            (Topic::Cache, ..) if let Some(part) = flushed_part(&self.settings) => {
-                (format!("Flush {part} of the cache"), Action::FlushCache)
-            }
-            (Topic::Cache, ..) => ("Flush the cache".to_owned(), Action::FlushCache),
-            (Topic::Transactions, ..) if self.sample().gauges.is_coordinator_down => {
-                ("Restart the coordinator".to_owned(), Action::RestartCoordinator)
-            }
+            (Topic::Cache, ..) => (flush_label(&self.settings), Action::FlushCache),
             (Topic::Transactions, ..) => ("Crash the coordinator".to_owned(), Action::CrashCoordinator),
             (Topic::Repair, ..) => {
                 let node = NodeId(self.settings.nodes as u8);

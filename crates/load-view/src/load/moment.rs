@@ -8,10 +8,17 @@ use netsplit_protocols::raft::node::FollowerReads;
 use netsplit_sim::base::SimTime;
 
 use super::Topic;
+use super::mechanism::Mechanism;
 use super::shard::{Health, ShardState};
 
 /// How many samples of metrics a run takes in each simulated second.
 pub(super) const SAMPLES_PER_SECOND: usize = (1_000_000 / SAMPLE_INTERVAL.0) as usize;
+
+/// How many of the latest seconds a rate is averaged over, and the name of that window. One second is so noisy that a
+/// node would often seem to exceed its capacity, but a longer window would blur the waves of a thundering herd.
+fn rate_window(topic: Topic) -> (usize, &'static str) {
+    if topic == Topic::Herd { (1, "last second") } else { (3, "last 3 s") }
+}
 
 /// The simulated time at which a run has taken this many samples.
 pub(super) fn time_of(samples: usize) -> SimTime {
@@ -83,7 +90,12 @@ pub struct Moment {
     pub scenario: Arc<LoadScenario>,
     /// The settings in force at `time`.
     pub settings: Settings,
+    /// The end of the latest sample.
     pub time: SimTime,
+    /// The same, or up to a sample later if the picture moves in smaller steps.
+    pub playhead: SimTime,
+    /// Whether the user may give any action, so that the stage offers faults.
+    pub is_free: bool,
     /// Whether a narrow stage saves height, as it must above a lesson's text.
     pub is_compact: bool,
     /// The run so far; never empty.
@@ -94,6 +106,8 @@ pub struct Moment {
     pub(super) shares: Arc<[f64]>,
     /// The resource limit that stopped the run, if it stopped at this very moment.
     pub(super) halted: Option<Halt>,
+    /// The picture that replaces the diagram of shards and queues.
+    pub(super) mechanism: Option<Arc<dyn Mechanism>>,
 }
 
 impl Moment {
@@ -110,6 +124,26 @@ impl Moment {
     /// All samples from the start of the run up to this moment.
     pub(super) fn so_far(&self) -> Window<'_> {
         Window(&self.samples)
+    }
+
+    /// The samples over which rates are averaged.
+    pub(super) fn recent(&self) -> Window<'_> {
+        self.last(rate_window(self.topic).0)
+    }
+
+    /// The name of that window, such as "last 3 s".
+    pub(super) fn recent_name(&self) -> &'static str {
+        rate_window(self.topic).1
+    }
+
+    /// Whether the run has lasted a second. Before that, a handful of calls would be scaled up to a rate.
+    pub(super) fn has_rates(&self) -> bool {
+        self.samples.len() >= SAMPLES_PER_SECOND
+    }
+
+    /// A rate as the page states it: averaged over the recent samples, and `None` until the run has rates.
+    pub(super) fn rate(&self, measure: Measure) -> Option<f64> {
+        self.recent().measure(measure).filter(|_| self.has_rates())
     }
 
     /// A metric over the last second, or zero if there was nothing to measure.
@@ -154,10 +188,10 @@ impl Moment {
         }
     }
 
-    /// How fast the first shard's queues have grown over the last three seconds, in requests per second. Negative if
+    /// How fast the first shard's queues have grown over the recent samples, in requests per second. Negative if
     /// they are shrinking.
     pub(super) fn queue_growth(&self) -> f64 {
-        let window = self.last(3);
+        let window = self.recent();
         let queued = |sample: &Sample| f64::from(sample.shards[0].nodes.iter().map(|node| node.queued).sum::<u32>());
         (queued(self.sample()) - queued(&window.0[0])) / window.seconds()
     }
@@ -170,11 +204,11 @@ impl Moment {
         f64::from(rate) * (1.0 + allowed.min(retries.into()))
     }
 
-    /// Whether the last second had replies but no goodput, because the nodes work only on requests that have timed out.
+    /// Whether there are replies but no recent goodput, because the nodes work only on requests that have timed out.
     /// False while the node that the router talks to in any shard is stalled.
     #[must_use]
     pub fn is_all_late(&self) -> bool {
-        self.now(Measure::Goodput) == 0.0
+        self.rate(Measure::Goodput) == Some(0.0)
             && self.last(1).count(|it| it.late_replies) > 0.0
             && self.shards.iter().all(|shard| !shard.front().is_stalled)
     }

@@ -1,12 +1,13 @@
 //! The headline of a run under load, and the line under it.
 
-use netsplit_load::settings::{BackoffJitter, Balancing, CrashPoint, Placement, Writes};
-use netsplit_load::{Action, Measure, Window};
+use netsplit_load::settings::{BackoffJitter, Balancing};
+use netsplit_load::{Action, Measure};
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::caption::wording::capitalize;
 
-use super::moment::{SAMPLES_PER_SECOND, node_capacity, seconds, settings_at};
+use super::moment::{SAMPLES_PER_SECOND, node_capacity, seconds};
 use super::shard::{Cause, Health};
+use super::status::Status;
 use super::units::{counted, duration, percent, whole};
 use super::{Moment, Topic};
 
@@ -18,7 +19,7 @@ pub struct Narration {
 }
 
 /// Makes a `Narration` from its two texts.
-fn say(headline: impl Into<String>, detail: impl Into<String>) -> Narration {
+pub(super) fn say(headline: impl Into<String>, detail: impl Into<String>) -> Narration {
     Narration { headline: headline.into(), detail: detail.into() }
 }
 
@@ -29,16 +30,16 @@ impl Moment {
         if let Some(halt) = self.halted {
             return say("The simulation has reached a limit.", format!("It stopped because {halt}."));
         }
+        if let Some(mechanism) = &self.mechanism {
+            return mechanism.narration(self);
+        }
         let special = match self.topic {
-            Topic::Transactions => Some(self.about_transfers()),
             Topic::WorkQueue => Some(self.about_backlog()),
-            Topic::Cache => Some(self.about_cache()),
             Topic::TailLatency => self.about_latency(),
             Topic::Repair => self.about_repair(),
             Topic::Election => self.about_elections(),
             Topic::Herd => self.about_herd(),
-            Topic::Resharding => self.about_resharding(),
-            Topic::Shards | Topic::Cells | Topic::Retries | Topic::Capacity => None,
+            _ => None,
         };
         let is_sharded = self.shards.len() > 1 || self.topic.is_about_shards();
         special.unwrap_or_else(|| if is_sharded { self.about_shards() } else { self.about_queue() })
@@ -63,28 +64,28 @@ impl Moment {
         if self.is_all_late() {
             return self.about_late_replies();
         }
-        if counts(|it| it.dropped) > 0.0 {
+        if let Some(goodput) = self.rate(Measure::Goodput).filter(|_| counts(|it| it.dropped) > 0.0) {
             let detail =
                 "Skipping an expired request takes no time, so the queue holds only those that clients still wait for.";
-            return say(
-                format!("Goodput is {}/s. Expired requests are dropped.", whole(self.now(Measure::Goodput))),
-                detail,
-            );
+            return say(format!("Goodput is {}/s. Expired requests are dropped.", whole(goodput)), detail);
         }
         if counts(|it| it.shed) > 0.0 {
-            let detail =
-                format!("It can serve {} requests/s, and rejects those that don’t fit in its queue.", whole(capacity));
+            let detail = format!(
+                "It can serve about {} requests/s, and rejects those that don’t fit in its queue.",
+                whole(capacity)
+            );
             return say(format!("The {server} is saturated, and sheds load."), detail);
         }
         match shard.health {
-            Health::Failing => {
-                say(format!("{} of requests fail.", percent(shard.failed)), shard.status(false).text() + ".")
-            }
-            Health::Slow => say(
-                format!("Requests wait {} in the queue.", duration(shard.wait)),
-                format!("Clients give up after {}. So far, most replies arrive in time.", self.settings.timeout),
+            Health::Failing => say(
+                format!("{} of requests failed in the last second.", percent(shard.failed)),
+                self.why_requests_fail(),
             ),
-            Health::Healthy if self.settings.rate == 0 => say("No new calls arrive.", "The cluster is idle."),
+            Health::Slow => say(
+                format!("New requests can expect to wait {}.", duration(shard.wait)),
+                format!("That follows from the queue’s length. Clients give up after {}.", self.settings.timeout),
+            ),
+            Health::Healthy if let Some(narration) = self.unless_keeping_up() => narration,
             Health::Healthy => say(
                 format!("The {server} keeps up with {} calls/s.", whole(self.settings.rate.into())),
                 format!(
@@ -93,6 +94,49 @@ impl Moment {
                 ),
             ),
         }
+    }
+
+    /// The most likely reason why the first shard's requests fail.
+    fn why_requests_fail(&self) -> String {
+        let (shard, timeout) = (&self.shards[0], self.settings.timeout);
+        match shard.cause() {
+            Cause::Partition => "A partition has cut links that they need.".to_owned(),
+            Cause::Crash => "A node is down.".to_owned(),
+            _ if shard.sample.leader.is_none() && self.scenario.has_leaders() => "There is no leader.".to_owned(),
+            _ => format!("A request fails if it is rejected, or has no reply within {timeout}."),
+        }
+    }
+
+    /// The commentary for when no queue is the story, but it would be wrong to say that the system keeps up.
+    fn unless_keeping_up(&self) -> Option<Narration> {
+        let [failing, slow, _] = self.affected().percentages();
+        let name = |shard: usize| match self.shards.len() {
+            1 => "The cluster".to_owned(),
+            _ => format!("{} {}", capitalize(self.topic.group()), shard + 1),
+        };
+        let outcomes = "A call fails if its last attempt is rejected or times out.";
+        let delay = "Requests that get no reply count as failed only once they time out.";
+        Some(match self.status() {
+            Status::KeepingUp => return None,
+            Status::Idle => say("No new calls arrive.", "The cluster is idle."),
+            Status::Partitioned(shard) => say(format!("{} is partitioned.", name(shard)), delay),
+            Status::Stalled(shard) => say(format!("{} has a stalled node.", name(shard)), delay),
+            Status::NoLeader(shard) => say(format!("{} has no leader.", name(shard)), delay),
+            Status::OverCapacity(limit) => say(
+                format!("The load of {} calls/s is over capacity.", whole(self.settings.rate.into())),
+                format!("The expected capacity is {} calls/s, so a queue will build up.", whole(limit)),
+            ),
+            _ if failing >= slow.max(1) => say(format!("{failing}% of calls failed in the last second."), outcomes),
+            _ if slow > 0 && self.status() != Status::RecentFailures => say(
+                format!("{slow}% of calls were slow in the last second."),
+                "A slow call takes at least 30 times the mean service time.",
+            ),
+            _ if self.recent_failures() > 0.0 => say(
+                format!("{} failed in the {}.", counted(self.recent_failures(), "call"), self.recent_name()),
+                outcomes,
+            ),
+            _ => say("Some requests are slow or have to be retried.", "No call has failed because of that."),
+        })
     }
 
     /// A sentence that announces the next scheduled stall, with a leading space. `None` if there is none to come.
@@ -109,7 +153,7 @@ impl Moment {
             let served_in_time = node_capacity(&self.settings) * seconds(self.settings.timeout.0);
             let left = ((f64::from(self.shards[0].queued()) - served_in_time) / spare).max(1.0).ceil();
             let outlook = format!(
-                "{} requests/s to spare, so replies should be in time again in roughly {}.",
+                "about {} requests/s to spare, so replies should be in time again in roughly {}.",
                 whole(spare),
                 duration(left)
             );
@@ -168,6 +212,7 @@ impl Moment {
             })
             .collect();
         let subject = match causes[..] {
+            [] if let Some(narration) = self.unless_keeping_up() => return narration,
             [] => {
                 let verb = if count == 1.0 { "keeps" } else { "keep" };
                 return say(
@@ -190,33 +235,12 @@ impl Moment {
         }
     }
 
-    /// The commentary on how many keys have moved since the last shard was added. `None` before one is added, or if the
-    /// moves are done and some shard is unhealthy.
-    fn about_resharding(&self) -> Option<Narration> {
-        let (added_at, _) = self.latest(|action| action == Action::AddShard)?;
-        let moved = Window::between(&self.samples, added_at, self.time).count(|it| it.keys_moved);
-        let detail = match self.settings.placement {
-            Placement::Ring => "With consistent hashing, only the keys that the new shard takes over have to move.",
-            _ => "When N changes, most keys get another remainder, so they move between the old shards too.",
-        };
-        match self.sample().gauges.keys_to_move {
-            0 if self.shards.iter().any(|shard| shard.health != Health::Healthy) => None,
-            0 => Some(say(
-                format!("Resharding moved {} of {} keys.", whole(moved), whole(self.settings.keys.into())),
-                detail,
-            )),
-            left => Some(say(format!("{} moved, {} to go.", counted(moved, "key"), whole(left.into())), detail)),
-        }
-    }
-
-    /// The commentary on how the calls since the latest burst (a thundering herd) have fared. `None` before the first
-    /// burst.
+    /// The commentary on how the calls have fared so far, after a burst of them (a thundering herd). `None` before the
+    /// first burst.
     fn about_herd(&self) -> Option<Narration> {
-        let (time, Action::Burst(calls)) = self.latest(|action| matches!(action, Action::Burst(_)))? else {
-            return None;
-        };
-        let since = Window::between(&self.samples, time, self.time);
-        let (served, failed) = (since.count(|it| it.succeeded), since.count(|it| it.rejected + it.timed_out));
+        self.latest(|action| matches!(action, Action::Burst(_)))?;
+        let (all, calls) = (self.so_far(), self.so_far().count(|it| it.calls));
+        let (served, failed) = (all.count(|it| it.succeeded), all.count(|it| it.rejected + it.timed_out));
         let detail = match self.settings.jitter {
             _ if self.settings.retries == 0 => "The queue holds only a few of them, and the others don’t retry.",
             _ if self.settings.backoff.is_zero() => {
@@ -227,7 +251,6 @@ impl Moment {
             }
             _ => "Each rejected client waits a random time, so the retries arrive spread out.",
         };
-        let calls = f64::from(calls).max(since.count(|it| it.calls));
         let rest = match () {
             () if failed > 0.0 => format!(" and {} failed", whole(failed)),
             () if served < calls => " so far".to_owned(),
@@ -296,9 +319,6 @@ impl Moment {
                     it.hedge_after
                 )
             }
-            _ if it.fan_out > 1 => {
-                format!("Each call sends {} requests, and is as slow as the slowest of them.", it.fan_out)
-            }
             Balancing::BestOfTwo => {
                 "Each read goes to the less busy of two random replicas, which keeps the queues even.".to_owned()
             }
@@ -313,33 +333,6 @@ impl Moment {
         Some(say(format!("The median is {}, and p99 is {}.", median?, tail?), detail))
     }
 
-    /// The commentary on a cache stampede if there is one, and otherwise on the hit rate.
-    fn about_cache(&self) -> Narration {
-        let queued: u32 = self.shards.iter().map(super::shard::ShardState::queued).sum();
-        let (is_flooded, has_many_keys) = (self.shards.iter().any(|shard| shard.wait >= 0.2), self.settings.keys > 1);
-        if is_flooded && has_many_keys {
-            let detail = "Every miss waits for the store, and only the replies that arrive in time refill the cache.";
-            return say(format!("Cache misses have left {} queries queued.", whole(queued.into())), detail);
-        }
-        if is_flooded && !self.settings.cache_coalescing {
-            let detail =
-                "Each reader that misses runs the query itself. One would have been enough to refill the cache.";
-            return say(format!("A cache miss has left {} queries queued.", whole(queued.into())), detail);
-        }
-        let detail = match self.settings.cache_coalescing {
-            true => "When an entry expires, one reader runs the query and the others wait for its result.".to_owned(),
-            false if has_many_keys => format!(
-                "An entry expires {} after it was stored, and the next read of its key goes to the store.",
-                self.settings.cache_ttl
-            ),
-            false => format!(
-                "An entry expires {} after it was stored, and every reader then misses at once.",
-                self.settings.cache_ttl
-            ),
-        };
-        say(format!("The cache answers {}% of reads.", whole(self.now(Measure::CacheHits))), detail)
-    }
-
     /// The commentary on whether the workers keep up with the work queue, and on any redeliveries.
     fn about_backlog(&self) -> Narration {
         let gauges = self.sample().gauges;
@@ -349,10 +342,8 @@ impl Moment {
             return say(format!("{} expired so far.", counted(expired, "job")), detail);
         }
         if gauges.backlog_age.0 < 1_000_000 {
-            return say(
-                "The workers keep up with the queue.",
-                "A write is acknowledged once it is in the work queue, and a worker applies it later.",
-            );
+            let detail = "A write is acknowledged once it is in the work queue, and a worker applies it later.";
+            return self.unless_keeping_up().unwrap_or_else(|| say("The workers keep up with the queue.", detail));
         }
         let detail = match (self.so_far().count(|it| it.redeliveries), self.settings.idempotent) {
             (0.0, _) => "These writes have been acknowledged, but reads don’t see them yet.".to_owned(),
@@ -367,68 +358,11 @@ impl Moment {
         };
         say(
             format!(
-                "{} wait, the oldest for {}.",
-                counted(gauges.backlog.into(), "job"),
+                "{} waiting, the oldest for {}.",
+                counted(gauges.backlog.into(), "job") + if gauges.backlog == 1 { " is" } else { " are" },
                 duration(seconds(gauges.backlog_age.0))
             ),
             detail,
         )
     }
-
-    /// The commentary on two-phase commit or sagas: how they work or, while the coordinator is down, what is blocked.
-    fn about_transfers(&self) -> Narration {
-        let gauges = self.sample().gauges;
-        let locks = f64::from(self.sample().shards.iter().map(|shard| shard.locks).sum::<u32>());
-        let crash = self.latest(|action| action == Action::CrashCoordinator);
-        // A crash at a chosen phase has to wait for a transfer, so it can come later than its action.
-        let samples_down = self.samples.iter().rev().take_while(|it| it.gauges.is_coordinator_down).count();
-        let since_action = crash.map_or(0, |(time, _)| self.time.since(time).0.div_ceil(1_000_000));
-        let down_for = since_action.min(samples_down.div_ceil(SAMPLES_PER_SECOND) as u64);
-        match (gauges.is_coordinator_down, self.settings.writes) {
-            (true, Writes::Saga) if gauges.cents_in_transit > 0 => say(
-                format!("${} is stuck between accounts.", dollars(gauges.cents_in_transit.into())),
-                "Reads aren’t blocked, but they see debits whose credits haven’t happened yet.",
-            ),
-            (true, _) if locks > 0.0 => say(
-                format!("The crash has kept {} locked for {down_for} s.", counted(locks, "account")),
-                "A lock normally lasts milliseconds. Now reads of these accounts time out, and no new transfer can start.",
-            ),
-            (true, _) => {
-                say("The coordinator is down.", "No transfer was halfway, so nothing is blocked. New transfers fail.")
-            }
-            (false, _) if let Some(narration) = self.about_crash_point() => narration,
-            (false, Writes::Saga) => say(
-                "Each transfer is a debit, then a credit.",
-                "If the receiver declines the credit, a third step refunds the debit.",
-            ),
-            (false, _) => say(
-                "Each transfer commits on both sides or neither.",
-                "The coordinator asks both accounts’ shards to prepare, logs its decision, and then tells them.",
-            ),
-        }
-    }
-
-    /// The commentary on a crash at a chosen phase that is still to come, or that recovery has just dealt with.
-    fn about_crash_point(&self) -> Option<Narration> {
-        let (crashed_at, _) = self.latest(|action| action == Action::CrashCoordinator)?;
-        let restart =
-            self.latest(|action| action == Action::RestartCoordinator).filter(|(time, _)| *time >= crashed_at);
-        let was_down = self.last(3).0.iter().any(|sample| sample.gauges.is_coordinator_down);
-        let rule = "It commits a transfer only if the decision is in its log, and otherwise aborts it.";
-        match (settings_at(&self.scenario, crashed_at).crash_point, restart) {
-            (CrashPoint::AtOnce, _) => None,
-            (_, None) => Some(say(
-                "The coordinator is about to crash.",
-                "It will as soon as a transfer gets as far as the chosen point.",
-            )),
-            _ if !was_down || self.settings.writes == Writes::Saga => None,
-            (CrashPoint::BeforeDecision, _) => Some(say("Recovery aborts the undecided transfer.", rule)),
-            (CrashPoint::AfterDecision, _) => Some(say("Recovery commits the decided transfer.", rule)),
-        }
-    }
-}
-
-/// An amount of money, with its cents if it is below $100.
-fn dollars(cents: f64) -> String {
-    if cents < 10_000.0 { format!("{}.{:02}", cents as u32 / 100, cents as u32 % 100) } else { whole(cents / 100.0) }
 }

@@ -39,9 +39,11 @@ impl Moment {
             Setting::Shards => capitalize(self.topic.group()) + "s",
             _ => description.label.to_owned(),
         };
+        let added = self.shards.len().saturating_sub(self.settings.shards as usize);
         let value = match (setting, value) {
             (Setting::Zipf, 0) => "Uniform".to_owned(),
             (Setting::Zipf, _) => format!("Zipf {}", description.kind.plain(value)),
+            (Setting::Shards, _) if added > 0 => format!("{value} + {added} added"),
             (Setting::HedgeAfter, 0) => "Never".to_owned(),
             (Setting::Rate, _) => whole(value as f64) + " calls/s",
             _ => description.kind.label(value),
@@ -59,7 +61,7 @@ impl Moment {
             }
             Setting::Shards => {
                 let capacity = whole(shard_capacity(&self.scenario, it)?);
-                Some(format!("Each has {} and can serve {capacity} requests/s.", counted(it.nodes.into(), "node")))
+                Some(format!("Each has {} and can serve ≈{capacity} requests/s.", counted(it.nodes.into(), "node")))
             }
             Setting::Declined => Some("They abort, and count as failing calls.".to_owned()),
             Setting::Zipf if it.zipf == 0 => Some(format!("All {} keys are equally popular.", whole(it.keys.into()))),
@@ -86,6 +88,20 @@ impl Moment {
         Some(shard_capacity(&self.scenario, &self.settings).filter(|_| is_direct)? / busiest)
     }
 
+    /// The most calls per second that the settings let the system serve in the long run. `None` if that has no simple
+    /// formula.
+    pub(super) fn load_limit(&self) -> Option<f64> {
+        let it = &self.settings;
+        match self.topic {
+            Topic::WorkQueue => {
+                let workers = f64::from(it.workers) / (seconds(it.work_time.0) + seconds(it.service_time.0));
+                Some(workers.min(node_capacity(it))).filter(|_| it.reads == 0 && it.shards == 1)
+            }
+            topic if topic.is_about_shards() => Some(shard_capacity(&self.scenario, it)? / self.busiest_share()),
+            _ => self.capacity(),
+        }
+    }
+
     /// The side panel's note on what follows from the settings, such as the capacity, or `None` if there is nothing to
     /// say. Its tone is bad if the settings can't work.
     #[must_use]
@@ -100,7 +116,7 @@ impl Moment {
                 let capacity = shard_capacity(&self.scenario, it)?;
                 let limit = capacity / keys::popularity(it)[0];
                 let before = format!(
-                    "These shards keep up with {}. More of them can’t split a hot key, so the limit is ",
+                    "The expected capacity is {}. More shards can’t split a hot key, so the limit is ",
                     per_second(capacity / self.busiest_share())
                 );
                 Phrase::new(&before, &per_second(limit), ", however many you add.", Tone::Plain)
@@ -108,28 +124,32 @@ impl Moment {
             Topic::Shards | Topic::Resharding => {
                 let busiest = self.busiest_share();
                 let limit = shard_capacity(&self.scenario, it)? / busiest;
-                let before = format!(
-                    "The fullest shard gets {} of the requests, so the cluster keeps up with ",
-                    percent(busiest)
-                );
-                Phrase::new(&before, &per_second(limit), " at most.", tone(rate > limit))
+                let before =
+                    format!("The fullest shard has {} of the keys, so the expected capacity is ", percent(busiest));
+                Phrase::new(&before, &per_second(limit), ".", tone(rate > limit))
             }
             Topic::Capacity if it.reads == 0 => {
                 let limit = self.capacity()?;
                 let after = ". Every write goes through its shard’s leader, so more replicas add nothing.";
-                Phrase::new("The capacity is ", &per_second(limit), after, tone(rate > limit))
+                Phrase::new("The expected capacity is ", &per_second(limit), after, tone(rate > limit))
             }
             Topic::TailLatency if it.stragglers > 0 => {
                 let chance = 1.0 - libm::pow(1.0 - f64::from(it.stragglers) / 1e6, it.fan_out.into());
                 let before = format!("A call waits for {}, so ", counted(it.fan_out.into(), "request"));
-                Phrase::new(&before, &percent(chance), " of calls meet a straggler.", Tone::Plain)
+                Phrase::new(&before, &percent(chance), " of calls are expected to meet a straggler.", Tone::Plain)
             }
             Topic::WorkQueue => {
                 let limit = f64::from(it.workers) / (seconds(it.work_time.0) + seconds(it.service_time.0));
-                let before = format!("{} can finish about ", counted(it.workers.into(), "worker"));
+                let before = format!("With {}, the expected capacity is ", counted(it.workers.into(), "worker"));
                 let after = ". Anything above that joins the backlog.";
-                Phrase::new(&before, &format!("{} jobs/s", whole(limit.min(capacity))), after, tone(rate > limit))
+                Phrase::new(
+                    &before,
+                    &format!("{} jobs/s", whole(limit.min(capacity))),
+                    after,
+                    tone(rate > limit.min(capacity)),
+                )
             }
+            Topic::Transactions if !it.report_every.is_zero() => return None,
             Topic::Transactions if it.writes == Writes::Saga => {
                 "A saga commits each step separately. It holds no locks, but others can see a transfer half done."
                     .into()
@@ -148,29 +168,29 @@ impl Moment {
         let (it, storm) = (&self.settings, self.storm_rate());
         let before = match it.retry_budget {
             budget if budget > 0 && it.retries > 0 => {
-                format!("{} calls/s + {} retries = ", it.rate, percent(f64::from(budget) / 1e6))
+                format!("At worst, {} calls/s + {} retries = ", it.rate, percent(f64::from(budget) / 1e6))
             }
-            _ => format!("{} calls/s × {} = ", it.rate, counted((it.retries + 1).into(), "attempt")),
+            _ => format!("At worst, {} calls/s × {} = ", it.rate, counted((it.retries + 1).into(), "attempt")),
         };
         let limit = whole(capacity);
         let (after, tone) = match () {
             () if f64::from(it.rate) >= capacity => {
-                (format!(". Even without retries, the load reaches the capacity of {limit}."), Tone::Bad)
+                (format!(". Even without retries, the load reaches the expected capacity of {limit}."), Tone::Bad)
             }
             () if storm < capacity => {
-                (format!(". That is below the capacity of {limit}, so the queue drains after a stall."), Tone::Plain)
+                (format!(". That is below the expected capacity of {limit}, so the queue drains after a stall."), Tone::Plain)
             }
             () if it.drop_expired => {
-                (" at worst. Dropping restores some goodput, but in a long queue many requests start just before their deadline and finish late.".to_owned(), Tone::Wait)
+                (". Dropping restores some goodput, but in a long queue many requests start just before their deadline and finish late.".to_owned(), Tone::Wait)
             }
             () if it.queue_limit > 0 => {
-                (" at worst. The leader rejects what its queue can’t hold.".to_owned(), Tone::Plain)
+                (". The leader rejects what its queue can’t hold.".to_owned(), Tone::Plain)
             }
             () if !it.backoff.is_zero() => {
-                (format!(". Backoff only delays them, so that still exceeds the capacity of {limit}."), Tone::Bad)
+                (format!(". Backoff only delays them, so that still exceeds the expected capacity of {limit}."), Tone::Bad)
             }
-            () if self.is_metastable() => (format!(". That exceeds the capacity of {limit}, so the storm sustains itself: a metastable failure."), Tone::Bad),
-            () => (format!(". That exceeds the capacity of {limit}, so with these settings a storm doesn’t end."), Tone::Bad),
+            () if self.is_metastable() => (format!(". That exceeds the expected capacity of {limit}, so the storm sustains itself: a metastable failure."), Tone::Bad),
+            () => (format!(". That exceeds the expected capacity of {limit}, so with these settings a storm doesn’t end."), Tone::Bad),
         };
         Phrase::new(&before, &format!("{} requests/s", whole(storm)), &after, tone)
     }
@@ -192,10 +212,10 @@ impl Bars {
                     share: 1.0 / f64::from(cells),
                     is_current: cells == shards,
                 };
-                let caption = "Clients affected by the same fault".to_owned();
+                let caption = "Expected share of clients that one fault affects".to_owned();
                 Some(Self { heading: "Blast radius", caption, bars: counts.into_iter().map(bar).collect() })
             }
-            Topic::Shards | Topic::Resharding => {
+            Topic::Shards => {
                 let bar = |placement: Placement| Bar {
                     label: Setting::Placement.describe().kind.label(placement as u64),
                     share: keys::share_moved(&Settings { placement, ..*settings }, shards, shards + 1),

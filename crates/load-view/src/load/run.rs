@@ -7,8 +7,9 @@ use netsplit_load::{
 };
 use netsplit_session::session::Session;
 use netsplit_session::session::homework::GoalActions;
-use netsplit_sim::base::SimTime;
+use netsplit_sim::base::{SimDuration, SimTime};
 
+use super::mechanism::{self, Ownership, Sources};
 use super::moment::{SAMPLES_PER_SECOND, last, settings_at, time_of};
 use super::shard::{Health, ShardState};
 use super::timeline::Chart;
@@ -35,6 +36,10 @@ pub struct LoadRun {
     pub(super) values: Vec<Vec<Option<f64>>>,
     /// The shards' shares of the calls, and the settings that they were computed for.
     shares: Option<(Settings, Arc<[f64]>)>,
+    /// The same calls without hedging or coalescing, if the picture compares the run with that.
+    baseline: Option<Simulation>,
+    /// Where the keys of a hash ring were at the last moment.
+    ownership: Option<Arc<Ownership>>,
 }
 
 fn setup_of(session: &Session) -> &SceneSetup {
@@ -65,7 +70,10 @@ impl LoadRun {
             health: Vec::new(),
             values: Vec::new(),
             shares: None,
+            baseline: None,
+            ownership: None,
         };
+        run.renew_baseline();
         run.add_new_samples();
         run
     }
@@ -109,9 +117,38 @@ impl LoadRun {
         if self.simulation().halted().is_some() { self.reached() } else { self.scenario().until }
     }
 
-    /// Simulates the next 100 ms, unless the run has reached `time` or its end. Returns whether it did.
+    /// The smallest step of the playhead.
+    #[must_use]
+    pub fn resolution(&self) -> SimDuration {
+        mechanism::resolution(self.topic, &self.scenario)
+    }
+
+    /// Starts the baseline again, unless a change has left it as it was.
+    fn renew_baseline(&mut self) {
+        let wanted = mechanism::baseline(self.topic, &self.scenario);
+        if self.baseline.as_ref().map(|run| &**run.scenario()) != wanted.as_ref() {
+            self.baseline = wanted.map(Simulation::new);
+        }
+    }
+
+    /// Whether the baseline has yet to get to a time that the run itself has reached.
+    fn is_baseline_behind(&self, time: SimTime) -> bool {
+        self.baseline.as_ref().is_some_and(|run| run.now() < time.min(self.reached()) && run.halted().is_none())
+    }
+
+    /// Whether everything that is shown at `time` has been simulated.
+    #[must_use]
+    pub fn has_reached(&self, time: SimTime) -> bool {
+        self.reached() >= time.min(self.end()) && !self.is_baseline_behind(time)
+    }
+
+    /// Simulates the next 100 ms of the run or of its baseline, unless both have reached `time` or the end. Returns
+    /// whether it did.
     pub fn step_towards(&mut self, time: SimTime) -> bool {
-        if self.reached() >= time.min(self.end()) {
+        if self.is_baseline_behind(time) {
+            return self.baseline.as_mut().is_some_and(Simulation::tick);
+        }
+        if self.has_reached(time) {
             return false;
         }
         self.session.advance_some(time_of(self.simulation().samples().len() + 1), 1);
@@ -126,7 +163,7 @@ impl LoadRun {
             let (samples, settings) = (&self.samples, self.settings_at(self.reached()));
             self.health.push(shards.map(|shard| ShardState::of(last(samples, 1), shard, &settings).health).collect());
             if samples.len().is_multiple_of(SAMPLES_PER_SECOND) {
-                self.values.push(Chart::of(self.topic, &settings).map_or(Vec::new(), |chart| chart.values(samples)));
+                self.values.push(Chart::of(self.topic).map_or(Vec::new(), |chart| chart.values(samples)));
             }
         }
     }
@@ -136,13 +173,17 @@ impl LoadRun {
     pub fn moment(&mut self, time: SimTime) -> Option<Moment> {
         let count = (time.min(self.end()).0 / time_of(1).0).max(1) as usize;
         let samples = self.samples.get(..count)?.to_vec();
+        let playhead = SimTime(time.0 - time.0 % self.resolution().0).min(self.reached()).max(time_of(count));
         let (time, scenario) = (time_of(count), self.scenario().clone());
         let (settings, shards) = (settings_at(&scenario, time), samples[count - 1].shards.len());
         let cached = self.shares.take().filter(|(known, shares)| *known == settings && shares.len() == shards);
         let shares = cached.map_or_else(|| keys::shard_shares(&settings, shards as u32).into(), |(_, shares)| shares);
         self.shares = Some((settings, Arc::clone(&shares)));
-        Some(Moment {
+        let moment = Moment {
             topic: self.topic,
+            playhead,
+            is_free: false,
+            mechanism: None,
             is_compact: false,
             shards: (0..shards).map(|shard| ShardState::of(last(&samples, 1), shard, &settings)).collect(),
             halted: self.simulation().halted().filter(|_| time == self.end()),
@@ -151,7 +192,10 @@ impl LoadRun {
             time,
             samples,
             shares,
-        })
+        };
+        let baseline = self.baseline.as_ref().filter(|run| run.now() >= playhead).map(Simulation::samples);
+        let sources = Sources { samples: &self.samples, baseline, ownership: &mut self.ownership };
+        Some(Moment { mechanism: mechanism::of(&moment, sources), ..moment })
     }
 
     /// Gives an action at `time`, or at the start if it changes a setting for the whole run.
@@ -234,6 +278,7 @@ impl LoadRun {
         let commands = changes.into_iter().map(|(at, action)| (SteeredRun::moment_at(at), action.into()));
         let kept = self.session.reschedule(commands.collect()).map_or(usize::MAX, |moment| moment.events as usize);
         self.scenario = Arc::new(scenario);
+        self.renew_baseline();
         self.samples.truncate(kept);
         self.health.truncate(kept);
         self.values.truncate(kept / SAMPLES_PER_SECOND);

@@ -110,6 +110,11 @@ impl ShardState {
         self.sample.nodes.iter().any(|node| node.cut_links != 0)
     }
 
+    /// Whether a stall has stopped one of its nodes.
+    pub(super) fn is_stalled(&self) -> bool {
+        self.sample.nodes.iter().any(|node| node.is_stalled)
+    }
+
     /// Whether the router and one node are on one side of a partition, and all other nodes on the other.
     pub(super) fn is_torn(&self) -> bool {
         let peers = self.sample.nodes.len() as u32 - 1;
@@ -122,7 +127,7 @@ impl ShardState {
         let nodes = &self.sample.nodes;
         let all = [
             (self.has_cut_links(), Cause::Partition),
-            (nodes.iter().any(|node| node.is_stalled), Cause::Stall),
+            (self.is_stalled(), Cause::Stall),
             (self.is_backed_up || self.busiest() >= 0.9, Cause::Overload),
             (nodes.iter().any(|node| node.role.is_none()), Cause::Crash),
         ];
@@ -140,15 +145,16 @@ impl ShardState {
             {
                 ("Partitioned:", "the router can’t reach a quorum".to_owned())
             }
+            (_, Cause::Partition) if self.failed == 0.0 => ("Partitioned:", "no request failed".to_owned()),
             (_, Cause::Partition) => ("Partitioned:", format!("{} of requests fail", percent(self.failed))),
             (_, Cause::Stall) => ("Stalled:", format!("{} queued", whole(self.queued().into()))),
             (Health::Slow, _) => {
-                (overloaded, format!("{} queued, a {} wait", whole(self.queued().into()), duration(self.wait)))
+                (overloaded, format!("{} queued, ≈{} wait", whole(self.queued().into()), duration(self.wait)))
             }
             (Health::Failing, Cause::Overload) => (overloaded, format!("{} of requests fail", percent(self.failed))),
             (Health::Failing, _) => ("Failing:", format!("{} of requests", percent(self.failed))),
             (Health::Healthy, _) => {
-                let replies = self.latency.map(|latency| format!(", replies in {}", duration(latency)));
+                let replies = self.latency.map(|latency| format!(", replies took {}", duration(latency)));
                 return format!("{} busy{}", percent(self.busiest()), replies.unwrap_or_default()).into();
             }
         };

@@ -1,10 +1,9 @@
 //! The stage of a run under load. One leader gets a close-up of its queue, a few shards or replicas get a row each, and
-//! many shards get tiles.
+//! many shards get tiles. A mechanism that has a picture of its own replaces all that.
 
 mod clients;
 mod close_up;
 mod cluster;
-mod coordinator;
 pub(super) mod queue;
 mod rows;
 mod tiles;
@@ -80,6 +79,9 @@ impl Moment {
     /// The least height that the main picture of the cluster needs at this width, both in pixels.
     #[must_use]
     pub fn stage_height(&self, width: f64) -> f64 {
+        if let Some(mechanism) = &self.mechanism {
+            return mechanism.height(self, width);
+        }
         let is_narrow = width < NARROW;
         let above = clients::narrow_height(self);
         let beside_clients = |height: f64| if is_narrow { above + height } else { height.max(352.0) };
@@ -98,6 +100,10 @@ impl Moment {
     pub fn stage(&self, width: f64, height: f64, selected: usize) -> Drawing {
         let (mut drawing, layout) = (Drawing::default(), self.layout());
         let (whole, is_narrow) = (Area::new(0.0, 0.0, width, height.max(self.stage_height(width))), width < NARROW);
+        if let Some(mechanism) = &self.mechanism {
+            mechanism.draw(self, &mut drawing, whole);
+            return drawing;
+        }
         if layout == Layout::CloseUp {
             close_up::draw(&mut drawing, self, whole, is_narrow);
             return drawing;
@@ -123,7 +129,7 @@ impl Moment {
     /// shows tiles, which are too small to tell what it is doing.
     #[must_use]
     pub fn shard_detail(&self, shard: usize, width: f64) -> Option<ShardDetail> {
-        let it = self.shards.get(shard).filter(|_| self.layout() == Layout::Tiles)?;
+        let it = self.shards.get(shard).filter(|_| self.layout() == Layout::Tiles && self.mechanism.is_none())?;
         let (mut drawing, sheet) = (Drawing::default(), Area::new(0.5, 0.5, width - 1.0, ShardDetail::HEIGHT - 1.0));
         drawing.path("sheet", rectangle(sheet, 14.0));
         let followers = Area::new(width - 146.0, 32.0, 130.0, 120.0);

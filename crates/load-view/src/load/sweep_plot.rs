@@ -62,7 +62,7 @@ impl Axis {
 
 impl SweepResults {
     /// Plots the sweep's two main metrics against the varied setting, at a size in pixels. `focus` is the index of the
-    /// value to highlight, which the headline and the table are about.
+    /// value to highlight, which the table is about.
     #[must_use]
     pub fn plot(&self, width: f64, height: f64, focus: Option<u32>) -> SweepPlot {
         let (sweep, mut plot) = (&self.sweep, SweepPlot::default());

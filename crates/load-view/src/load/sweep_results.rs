@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use netsplit_load::settings::{Balancing, Kind};
+use netsplit_load::settings::Kind;
 use netsplit_load::sweep::{Outcome, Spread, Sweep};
 use netsplit_load::{LoadScenario, Measure, Setting};
 
 use super::moment::{seconds, shard_capacity};
-use super::units::{counted, duration, percent, round_step, whole};
-use super::{Narration, Topic};
+use super::units::{counted, duration, round_step, whole};
+use super::{Finding, Topic};
 
 /// A parameter sweep and the results of its runs so far. A *point* is the index of a value of the varied setting, and a
 /// *series* that of a value of the compared one.
@@ -102,6 +102,12 @@ impl SweepResults {
         self.outcomes.iter().flatten().count()
     }
 
+    /// The first run in the sweep's order that hasn't finished.
+    #[must_use]
+    pub fn next_run(&self) -> Option<u32> {
+        self.sweep.order().find(|run| self.outcomes[*run as usize].is_none())
+    }
+
     /// The results of the finished runs at one value of the varied setting (`point`) and one of the compared setting
     /// (`series`).
     pub(super) fn at(&self, point: u32, series: u32) -> impl Iterator<Item = &Outcome> {
@@ -137,13 +143,14 @@ impl SweepResults {
             .filter(|first| self.sweep.vary == Setting::Rate && of_series(self.sweep.series() - 1) == Some(*first))
     }
 
-    /// The index of the value to feature by default: the highest whose runs have all finished and that is stable in
-    /// some series, or else the highest whose runs have all finished. `None` if there is none yet.
+    /// The index of the value to feature by default: the one that the finding is about, or else the highest with
+    /// results that is stable in some series, or else the highest with results. `None` if there is none yet.
     #[must_use]
     pub fn main_point(&self) -> Option<u32> {
-        let mut complete = (0..self.sweep.points()).rev().filter(|point| self.is_complete(*point));
+        let has_results = |point: &u32| (0..self.sweep.series()).all(|series| self.at(*point, series).next().is_some());
+        let mut begun = (0..self.sweep.points()).rev().filter(has_results);
         let is_stable = |point: &u32| (0..self.sweep.series()).any(|series| !self.is_unstable(*point, series));
-        complete.clone().find(is_stable).or_else(|| complete.next())
+        self.finding().and_then(Finding::point).or_else(|| begun.clone().find(is_stable)).or_else(|| begun.next())
     }
 
     /// A label for the varied setting's value at a point: "240 calls/s", "4 shards".
@@ -153,6 +160,9 @@ impl SweepResults {
         match self.sweep.vary {
             Setting::Rate => whole(value as f64) + " calls/s",
             Setting::Shards => counted(value as f64, "shard"),
+            Setting::Nodes => counted(value as f64, "node"),
+            Setting::Threads => counted(value as f64, "thread"),
+            Setting::Workers => counted(value as f64, "worker"),
             _ => format!(
                 "{} {}",
                 description.label.to_lowercase(),
@@ -177,51 +187,6 @@ impl SweepResults {
             }
             _ => setting.describe().kind.label(value),
         }
-    }
-
-    /// The headline and explanation for the main metric's median at a point, and for how the compared setting changes
-    /// it. It gives a placeholder if `point` is `None` or lacks results.
-    #[must_use]
-    pub fn narration(&self, point: Option<u32>) -> Narration {
-        let measure = self.measures()[0];
-        let median = |series: u32| Some(self.spread(point?, series, measure)?.median);
-        let (Some(point), Some(first), Some(second)) = (point, median(0), median(self.sweep.series() - 1)) else {
-            let detail = "Each dot is one run. The seed decides when calls arrive and how long they take.".to_owned();
-            return Narration { headline: "No point has all its runs yet.".to_owned(), detail };
-        };
-        let (name, [before, after]) =
-            (name_and_unit(measure).0.to_lowercase(), [first, second].map(|it| with_unit(measure, it)));
-        let place = self
-            .capacity()
-            .map_or(self.point_name(point), |limit| percent(self.sweep.value(point) as f64 / limit) + " load");
-        let two_choices = Some((Setting::Balancing, [Balancing::Random as u64, Balancing::BestOfTwo as u64]));
-        if self.is_complete(point)
-            && self.sweep.compare == two_choices
-            && measure == Measure::P99
-            && second < 0.95 * first
-        {
-            return Narration {
-                headline: format!("At {place}, two choices cut p99 latency by {}.", percent(1.0 - second / first)),
-                detail: "Sending each request to the less busy of two replicas matters most under a high load."
-                    .to_owned(),
-            };
-        }
-        let seeds = counted(self.at(point, 0).count() as f64, "seed");
-        let Some((setting, _)) = self.sweep.compare else {
-            return Narration {
-                headline: format!("At {place}, {name} is {before}."),
-                detail: format!("That is the median of {seeds}."),
-            };
-        };
-        let change = match second > first {
-            _ if before == after => format!("stays at {before}"),
-            true => format!("rises from {before} to {after}"),
-            false => format!("falls from {before} to {after}"),
-        };
-        let [from, to] = [0, 1].map(|series| self.series_name(series));
-        let detail =
-            format!("That is the median of {seeds} when “{}” changes from {from} to {to}.", setting.describe().label);
-        Narration { headline: format!("At {place}, {name} {change}."), detail }
     }
 
     /// The table for one value of the varied setting: the medians of both plotted metrics, and the range of the main

@@ -1,6 +1,7 @@
-//! The picture on the card of a load scenario or of a lesson under load: its queues at their worst.
+//! The picture on the card of a load scenario or of a lesson under load: its mechanism, or its queues at their worst.
 
 use netsplit_load::Sample;
+use netsplit_load::details::Details;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
 use netsplit_view::stage::thumbnail::SIZE;
@@ -9,7 +10,7 @@ use super::drawing::{Area, Drawing, circle, cross, line, rectangle};
 use super::moment::time_of;
 use super::shard::Health;
 use super::stage::queue;
-use super::{LoadRun, Moment};
+use super::{LoadRun, Moment, Topic};
 
 /// The most queues that a thumbnail draws as rows. With more shards than this, it draws tiles.
 const ROWS_MAX: usize = 5;
@@ -37,12 +38,22 @@ impl LoadRun {
     /// waiting work. `None` if nothing has been simulated yet.
     pub fn thumbnail(&mut self) -> Option<Drawing> {
         let whole = self.moment(self.reached())?;
-        let waiting = |it: &Sample| it.nodes().map(|node| node.queued).sum::<u32>() + it.gauges.backlog;
+        let waiting = |it: &Sample| match &it.details {
+            Details { bank: Some(bank), .. } => bank.waiting_reads + 100 * u32::from(it.gauges.is_coordinator_down),
+            Details { moves: Some(_), .. } => u32::MAX,
+            Details { calls, .. } if whole.topic == Topic::TailLatency && whole.mechanism.is_some() => {
+                calls.iter().flat_map(|call| &call.requests).map(|request| request.end.0 as u32).max().unwrap_or(0)
+            }
+            _ => it.nodes().map(|node| node.queued).sum::<u32>() + it.gauges.backlog,
+        };
         let failing = |at: usize| self.health[at].iter().filter(|it| **it == Health::Failing).count();
         let worst = (0..whole.samples.len()).max_by_key(|at| (failing(*at), waiting(&whole.samples[*at])))?;
         let (moment, mut drawing) = (self.moment(time_of(worst + 1))?, Drawing::default());
-        match moment.shards.len() {
-            ..=ROWS_MAX => draw_rows(&mut drawing, &rows(&moment)),
+        match (&moment.mechanism, moment.shards.len()) {
+            (Some(it), _) => {
+                it.draw_thumbnail(&moment, &mut drawing, Area::new(0.0, 0.0, SIZE.0.into(), SIZE.1.into()))
+            }
+            (None, ..=ROWS_MAX) => draw_rows(&mut drawing, &rows(&moment)),
             _ => draw_tiles(&mut drawing, &moment),
         }
         Some(drawing)

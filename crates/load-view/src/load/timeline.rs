@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_load::settings::{CrashPoint, Writes};
+use netsplit_load::settings::CrashPoint;
 use netsplit_load::{Action, Measure, Sample, Setting, Settings, Window};
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::caption::wording::capitalize;
@@ -10,6 +10,7 @@ use netsplit_view::stage::mechanisms::Tone;
 
 use super::drawing::{Area, CHARACTER_WIDTH, Drawing, Phrase, Point, circle, line, rectangle, spread};
 use super::main_action::flushed_part;
+use super::mechanism::TimeAxis;
 use super::moment::{SAMPLES_PER_SECOND, last, seconds};
 use super::shard::Health;
 use super::units::{duration, round_step, whole};
@@ -22,8 +23,43 @@ const SHORTEST_AXIS: SimTime = SimTime::from_secs(36);
 /// The most lanes that the timeline has. With more shards, those of little interest share the last one.
 const LANES_MAX: usize = 4;
 
-/// The left and right margins of the time axis in pixels: first for a chart, and then for a lane per shard.
-pub const TIMELINE_MARGINS: [[f64; 2]; 2] = [[40.0, 76.0], [72.0, 12.0]];
+/// What a timeline shows, which decides its size.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum TimelineKind {
+    Chart,
+    /// A lane for each shard.
+    Lanes,
+    /// The history of a transfer or of a cache.
+    Mechanism,
+    Ring,
+    /// Latencies instead of times, under a thin track for seeking.
+    Histogram,
+}
+
+impl TimelineKind {
+    /// The CSS class that gives it its height.
+    #[must_use]
+    pub fn class(self) -> &'static str {
+        ["has-chart", "has-lanes", "has-mechanism", "has-ring", "has-histogram"][self as usize]
+    }
+
+    /// The left and right margins of its axis, in pixels.
+    #[must_use]
+    pub fn margins(self) -> [f64; 2] {
+        [[40.0, 76.0], [72.0, 12.0], [56.0, 12.0], [56.0, 12.0], [26.0, 38.0]][self as usize]
+    }
+}
+
+impl Moment {
+    #[must_use]
+    pub fn timeline_kind(&self) -> TimelineKind {
+        match &self.mechanism {
+            Some(mechanism) => mechanism.timeline_kind(),
+            None if self.topic.is_about_shards() => TimelineKind::Lanes,
+            None => TimelineKind::Chart,
+        }
+    }
+}
 
 /// The definition of the timeline's line chart: which metrics a topic plots over time.
 pub(super) struct Chart {
@@ -35,10 +71,10 @@ pub(super) struct Chart {
 }
 
 impl Chart {
-    /// The chart for a topic, or `None` if its timeline has a lane for each shard instead.
-    pub(super) fn of(topic: Topic, settings: &Settings) -> Option<Self> {
+    /// The chart for a topic, or `None` if its timeline never has one.
+    pub(super) fn of(topic: Topic) -> Option<Self> {
         let (title, lines, label): (_, &[_], fn(f64) -> String) = match topic {
-            Topic::Shards | Topic::Cells | Topic::Resharding => return None,
+            Topic::Shards | Topic::Cells | Topic::Resharding | Topic::Transactions => return None,
             Topic::TailLatency => (
                 "Latency over the last 5 s, in ms",
                 &[("p99", Measure::P99, "series"), ("Median", Measure::P50, "series good")],
@@ -46,14 +82,8 @@ impl Chart {
             ),
             Topic::Cache => ("The store’s longest queue in each second", &[("Queue", Measure::Queue, "series")], whole),
             Topic::WorkQueue => ("Unfinished jobs", &[("Backlog", Measure::Backlog, "series")], whole),
-            Topic::Transactions if settings.writes == Writes::Saga => {
-                ("Dollars between accounts", &[("In transit", Measure::InTransit, "series")], |it| {
-                    format!("${}", whole(it))
-                })
-            }
-            Topic::Transactions => ("Locked accounts", &[("Locked", Measure::Locks, "series")], whole),
             Topic::Retries | Topic::Herd | Topic::Capacity | Topic::Election | Topic::Repair => (
-                "Requests per second",
+                "Requests in each second",
                 &[("Offered", Measure::Requests, "series"), ("Goodput", Measure::Goodput, "series good")],
                 |rate| whole(rate) + "/s",
             ),
@@ -65,12 +95,21 @@ impl Chart {
     pub(super) fn values(&self, samples: &[Arc<Sample>]) -> Vec<Option<f64>> {
         let window = |measure: Measure| match measure {
             Measure::P50 | Measure::P99 => last(samples, LATENCY_SECONDS),
-            // The stage shows these as they are now, not their peak.
-            Measure::Backlog | Measure::Locks | Measure::InTransit => Window(&samples[samples.len() - 1..]),
+            // The stage shows it as it is now, not its peak.
+            Measure::Backlog => Window(&samples[samples.len() - 1..]),
             _ => last(samples, 1),
         };
-        self.lines.iter().map(|&(_, measure, _)| window(measure).measure(measure)).collect()
+        let is_known = |measure: Measure| !is_rate(measure) || samples.len() >= SAMPLES_PER_SECOND;
+        self.lines
+            .iter()
+            .map(|&(_, measure, _)| window(measure).measure(measure).filter(|_| is_known(measure)))
+            .collect()
     }
+}
+
+/// Whether a line shows events per second. It then has a point for each second, but its label is smoothed.
+fn is_rate(measure: Measure) -> bool {
+    matches!(measure, Measure::Requests | Measure::Goodput)
 }
 
 /// Maps times to positions in the plot.
@@ -96,20 +135,21 @@ impl LoadRun {
         self.reached().max(SHORTEST_AXIS.min(self.end()))
     }
 
-    /// Whether the timeline shows each shard's health in a lane, instead of a line chart.
-    fn has_lanes(&self) -> bool {
-        self.topic.is_about_shards()
-    }
-
     /// Draws the timeline of the run so far: its chart or lanes, its events, and the playhead at `moment`. The size is
     /// in pixels.
     #[must_use]
     pub fn timeline(&self, moment: &Moment, width: f64, height: f64) -> Drawing {
-        let [left, right] = TIMELINE_MARGINS[usize::from(self.has_lanes())];
-        let top = if self.has_lanes() { 28.0 } else { 50.0 };
+        let [left, right] = moment.timeline_kind().margins();
+        if let Some(mechanism) = &moment.mechanism {
+            let (plot, mut drawing) =
+                (Area::new(left, 0.0, (width - left - right).max(1.0), height), Drawing::default());
+            mechanism.draw_timeline(moment, &mut drawing, TimeAxis { plot, end: self.axis_end() });
+            return drawing;
+        }
+        let top = if moment.timeline_kind() == TimelineKind::Lanes { 28.0 } else { 50.0 };
         let plot = Area::new(left, top, (width - left - right).max(1.0), (height - top - 28.0).max(1.0));
         let (axis, mut drawing) = (Axis { plot, end: seconds(self.axis_end().0) }, Drawing::default());
-        match Chart::of(self.topic, &moment.settings) {
+        match Chart::of(self.topic) {
             Some(chart) => self.draw_chart(&mut drawing, &chart, moment, axis),
             None => self.draw_lanes(&mut drawing, axis),
         }
@@ -138,8 +178,8 @@ impl LoadRun {
         let notes = self.chart_notes(moment, axis).filter(|_| has_goodput).unwrap_or_default();
         let hint = match plot.width {
             _ if !has_goodput || notes.iter().any(|(class, ..)| *class == "good centre") => "",
-            400.0.. => " · Goodput counts the replies that arrive in time.",
-            240.0.. => " · Goodput: replies in time",
+            520.0.. => " · Goodput counts the replies that arrive in time.",
+            350.0.. => " · Goodput: replies in time",
             _ => "",
         };
         drawing.text("mute body", (4.0, 22.0), Phrase::new("", chart.title, hint, Tone::Plain));
@@ -161,7 +201,8 @@ impl LoadRun {
                 drawing.path("goodput", line(&outline));
             }
             lines.push((class, line(&points)));
-            labels.extend(now[at].map(|value| (name, value, class)));
+            let current = if is_rate(measure) { moment.rate(measure) } else { now[at] };
+            labels.extend(current.map(|value| (name, value, class)));
         }
         if let Some(capacity) = capacity {
             drawing.path("capacity", line(&[(plot.x, y(capacity)), (plot.right(), y(capacity))]));
@@ -170,6 +211,13 @@ impl LoadRun {
         lines.into_iter().for_each(|(class, data)| drawing.path(class, data));
         for (class, x, text) in notes {
             drawing.text(class, (x, plot.bottom() - 10.0), text);
+        }
+        if has_goodput {
+            drawing.text(
+                "mute end",
+                (plot.right() + TimelineKind::Chart.margins()[1], 22.0),
+                capitalize(moment.recent_name()),
+            );
         }
         let wanted: Vec<f64> = labels.iter().map(|(_, value, _)| y(*value) - 3.0).collect();
         for ((name, value, class), y) in
@@ -181,7 +229,8 @@ impl LoadRun {
                 _ => ["mute", "strong"],
             };
             drawing.text(plain, (plot.right() + 10.0, y), name);
-            drawing.text(strong, (plot.right() + 10.0, y + 16.0), (chart.label)(value));
+            let sign = if class == "mute" { "≈" } else { "" };
+            drawing.text(strong, (plot.right() + 10.0, y + 16.0), format!("{sign}{}", (chart.label)(value)));
         }
     }
 

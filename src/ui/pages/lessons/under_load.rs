@@ -8,7 +8,7 @@ use std::sync::Arc;
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::SceneSetup;
-use netsplit_load_view::load::{Area, Controls};
+use netsplit_load_view::load::{Area, Controls, TimelineKind};
 use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Tool};
 
 use super::panel::LessonPanel;
@@ -16,7 +16,7 @@ use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::header::Header;
 use crate::ui::kit::panic_screen::remove_boot_message;
 use crate::ui::pages::load::controls::control;
-use crate::ui::pages::load::panel::{figures, note, shard_detail};
+use crate::ui::pages::load::panel::{figures, note, shard_detail, table};
 use crate::ui::pages::load::{error_bar, main_action, narration, run_column, source, stage, timeline};
 use crate::ui::playground::dialogs::Dialogs;
 use crate::ui::playground::page_layout::{Notice, SharedRun};
@@ -30,7 +30,8 @@ pub(super) fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -
     let (run_state, player) = (RunState::new(), runs.player);
     provide_context(run_state);
     runs.attach(run_state);
-    let button = move || match runs.is_free.get() {
+    let has_replay = Memo::new(move |_| player.moment.read().replay().is_some());
+    let button = move || match runs.is_free.get() || has_replay.get() {
         true => main_action(player).into_any(),
         false => {
             let address = move || player.read(|run| source::link_address(run.scenario(), player.time.get()));
@@ -87,7 +88,8 @@ impl LoadRuns {
         let fault = move || (self.is_free.get() && run_state.allows(Tool::Settings)).then(|| main_action(player));
         // A run is watched in its chart, if it has one. Questions are about the mechanism, which the stage shows.
         Effect::new(move |_| {
-            shows_chart.set(self.is_watched.get() && !player.moment.read_untracked().topic.is_about_shards())
+            shows_chart
+                .set(self.is_watched.get() && player.moment.read_untracked().timeline_kind() == TimelineKind::Chart)
         });
         let element = NodeRef::<Div>::new();
         let [width, height] = use_size(element);
@@ -124,11 +126,11 @@ impl LoadRuns {
         .into_any()
     }
 
-    /// The controls that a step offers, with the run's key figures.
+    /// The picture's table, and the controls that a step offers, with the run's key figures.
     pub(super) fn settings(self, step: &LessonStep) -> impl IntoView + use<> {
         let (run_state, player) = (use_run_state(), self.player);
         let (scene, is_goal) = (SceneSetup::of_step(step, None).cloned(), matches!(step.kind, StepKind::Goal { .. }));
-        move || {
+        let controls = move || {
             let (scene, is_free) = (scene.as_ref()?, self.is_free.get());
             let all = Controls::of(scene.topic, &scene.scenario);
             let controls =
@@ -147,7 +149,8 @@ impl LoadRuns {
                 </fieldset>
                 {is_free.then(|| untrack(|| note(player)))}
             })
-        }
+        };
+        (move || (!run_state.guided.hides_outcomes.get()).then(|| untrack(|| table(player))), controls)
     }
 
     /// The details of the shard that the user has selected.

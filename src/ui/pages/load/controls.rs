@@ -10,6 +10,7 @@ use super::player::Player;
 /// Renders the slider, segmented buttons or switch for one setting of the run.
 pub(crate) fn control(player: Player, control: Control) -> AnyView {
     match control {
+        _ if player.moment.read_untracked().has_control_on_stage(control.setting()) => ().into_any(),
         Control::Slider { setting, min, max, step } => slider(player, setting, [min, max, step]),
         Control::Choice { setting, values } => choice(player, setting, values),
         Control::Switch { setting, on, label, help } => switch(player, setting, on, [label, help]),
@@ -26,7 +27,7 @@ fn slider(player: Player, setting: Setting, [min, max, step]: [u64; 3]) -> AnyVi
     let (applied, dragged) = (value_of(player, setting), RwSignal::new(None::<u64>));
     let (min, max) = (min.min(applied.get_untracked()), max.max(applied.get_untracked()));
     let value = move || dragged.get().unwrap_or_else(|| applied.get());
-    let texts = Memo::new(move |_| player.moment.read_untracked().slider_texts(setting, value()));
+    let texts = Memo::new(move |_| player.moment.read().slider_texts(setting, value()));
     let position = move |value: f64| format!("{}%", (100.0 * (value - min as f64) / (max - min) as f64).round());
     let settings = Memo::new(move |_| player.moment.read().settings);
     let help = move || {
@@ -38,7 +39,7 @@ fn slider(player: Player, setting: Setting, [min, max, step]: [u64; 3]) -> AnyVi
     let scale = move || {
         let limit = capacity.get()?;
         let is_inside = (0.2..0.8).contains(&(limit / max as f64));
-        let mark = is_inside.then(|| view! { <span class="load-capacity" style:left=position(limit)>{format!("capacity {}", limit.round())}</span> });
+        let mark = is_inside.then(|| view! { <span class="load-capacity" style:left=position(limit)>{format!("capacity ≈{}", limit.round())}</span> });
         Some(view! { <small class="load-scale"><span>{min}</span> {mark} <span>{max}</span></small> })
     };
     let release = move |event| {

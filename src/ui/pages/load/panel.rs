@@ -6,7 +6,8 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::LoadScenario;
 use netsplit_load::sweep::{Outcome, Sweep};
-use netsplit_load_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Topic};
+use netsplit_load_view::load::{Bar, Bars, Controls, Figure, Phrase, ShardDetail, Table, Topic};
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::controls::control;
 use super::drawing::picture;
@@ -40,7 +41,7 @@ pub(super) fn panel(player: Player, opened: &Opened) -> impl IntoView + use<> {
             <div>
                 <section>{opened.title()} {summary} {controls(first)} {note(player)}</section>
                 {shard_detail(player)}
-                <section>{(!heading.is_empty()).then(|| view! { <h2>{heading}</h2> })} {controls(second)} {bars(player, topic)} {replay_button(player)}</section>
+                <section>{(!heading.is_empty()).then(|| view! { <h2>{heading}</h2> })} {controls(second)} {table(player)} {bars(player, topic)} {replay_button(player)}</section>
             </div>
             {footer(player, topic)}
         </aside>
@@ -53,6 +54,21 @@ pub(crate) fn note(player: Player) -> impl IntoView {
     move || {
         note.get().map(|Phrase { before, strong, after, tone }| {
             view! { <p class=format!("load-note {}", tone.class())>{before}<b>{strong}</b>{after}</p> }
+        })
+    }
+}
+
+/// The picture's comparison of two runs, or of a run with what is expected.
+pub(crate) fn table(player: Player) -> impl IntoView {
+    let table = Memo::new(move |_| player.moment.read().table());
+    let row = |(name, cells): (&'static str, [(String, Tone); 2])| {
+        let cells = cells.map(|(text, tone)| view! { <td class=tone.class()>{text}</td> });
+        view! { <tr><th scope="row">{name}</th> {cells.into_iter().collect_view()}</tr> }
+    };
+    move || {
+        table.get().map(|Table { headings, rows }| {
+            let headings = headings.into_iter().map(|text| view! { <th scope="col">{text}</th> }).collect_view();
+            view! { <table class="load-table"><thead><tr>{headings}</tr></thead> <tbody>{rows.into_iter().map(row).collect_view()}</tbody></table> }
         })
     }
 }
@@ -85,7 +101,6 @@ pub(crate) fn shard_detail(player: Player) -> impl IntoView {
 
 /// The bar chart of percentages that follow from the current settings, if the topic has one.
 fn bars(player: Player, topic: Topic) -> impl IntoView {
-    // For resharding, the comparison stays about the first shard that is added.
     let inputs = Memo::new(move |_| player.moment.read().scenario.settings);
     let bar = |Bar { label, share, is_current }| {
         let percent = format!("{}%", (share * 100.0).round());
@@ -102,9 +117,9 @@ fn bars(player: Player, topic: Topic) -> impl IntoView {
     }
 }
 
-/// Renders one labelled figure with its unit, highlighted if it is bad.
-fn figure(Figure { value, unit, label, is_bad }: Figure) -> impl IntoView {
-    view! { <div><dt>{label}</dt> <dd><b class:is-harmful=is_bad>{value}</b>{unit}</dd></div> }
+/// Renders one labelled figure with its unit and basis, highlighted if it is bad.
+fn figure(Figure { value, unit, label, basis, is_bad }: Figure) -> impl IntoView {
+    view! { <div><dt>{label} " " <small>{basis}</small></dt> <dd><b class:is-harmful=is_bad>{value}</b>{unit}</dd></div> }
 }
 
 /// The figures of the run so far, as the entries of a description list.
@@ -155,6 +170,6 @@ fn stuck_seeds(player: Player) -> impl IntoView {
             "Of runs with the same changes at the same times, but other random arrivals, how many have no goodput at {} s",
             scenario.read().until.0 / 1_000_000
         );
-        view! { <div title=help><dt>"Seeds that end stuck"</dt> <dd><b>{value}</b>{unit}</dd></div> }
+        view! { <div title=help><dt>"Seeds stuck" " " <small>"at the end"</small></dt> <dd><b>{value}</b>{unit}</dd></div> }
     }
 }

@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load::lesson::SPEEDS;
 use netsplit_load::{Action, LoadScenario, Problem, SAMPLE_INTERVAL, Setting, Settings};
-use netsplit_load_view::load::{LoadRun, Moment, Topic};
+use netsplit_load_view::load::{LoadRun, Moment, Replay, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 
 use super::source::{Opened, keep_in_address};
@@ -33,6 +33,8 @@ pub(crate) struct Player {
     pub(crate) is_behind: RwSignal<bool>,
     pub(crate) chosen_shard: RwSignal<Option<usize>>,
     pub(crate) error: RwSignal<Option<String>>,
+    /// Whether the user may give any action. In a lesson, that depends on the step.
+    is_free: StoredValue<bool>,
     /// Where playing again starts, and where playback stops if that is before the run's end.
     span: StoredValue<(SimTime, Option<SimTime>)>,
     /// A lesson's run isn't kept in the address bar, and has less room.
@@ -64,6 +66,7 @@ impl Player {
             is_behind: RwSignal::new(false),
             chosen_shard: RwSignal::new(None),
             error: RwSignal::new(None),
+            is_free: StoredValue::new(!is_in_lesson),
             span: StoredValue::new((SimTime::ZERO, None)),
             is_in_lesson,
         };
@@ -107,17 +110,39 @@ impl Player {
         self.playhead.is_playing.set(self.time.get_untracked() < self.end());
     }
 
-    /// Lets the playhead advance the run, one whole sample at a time.
+    /// Lets the stage offer its faults, or takes them away.
+    pub(crate) fn allow_actions(self, is_free: bool) {
+        if self.is_free.get_value() != is_free {
+            self.is_free.set_value(is_free);
+            self.publish();
+        }
+    }
+
+    /// Whether the user may press a button on the stage. Tracked.
+    pub(crate) fn allows(self, action: Action) -> bool {
+        self.moment.read().is_free
+            || action.setting().is_some_and(|it| self.read(|run| run.setup().allow.contains(&it)))
+    }
+
+    /// Moves the playhead to what a picture offers to show.
+    pub(crate) fn replay(self, Replay { time, first, plays, .. }: Replay) {
+        self.seek(if time <= self.end() { time } else { first });
+        self.playhead.is_playing.set(plays);
+    }
+
+    /// Lets the playhead advance the run, in steps of its resolution.
     fn drive(self) {
-        // The simulated microseconds that haven't made a whole sample yet.
+        // The simulated microseconds that haven't made a whole step yet.
         let rest = StoredValue::new(0_u64);
         self.playhead.drive(FRAME_MS, move |seconds| {
             if self.is_behind.get_untracked() {
                 return;
             }
-            let (due, time) = (rest.get_value() + (seconds * 1e6) as u64, self.time.get_untracked());
-            rest.set_value(due % SAMPLE_INTERVAL.0);
-            if due >= SAMPLE_INTERVAL.0 {
+            let passed = self.moment.read_untracked().playback(SimDuration((seconds * 1e6) as u64));
+            let (due, time) = (rest.get_value() + passed.0, self.time.get_untracked());
+            let step = self.read(LoadRun::resolution).0;
+            rest.set_value(due % step);
+            if due >= step {
                 self.go_to(time + SimDuration(due));
             } else if due >= SAMPLE_INTERVAL.0 / 2 {
                 // With fifty shards, simulating a sample and drawing it don't fit into one frame together.
@@ -150,7 +175,7 @@ impl Player {
 
     /// Moves the playhead, and simulates up to it in time slices.
     fn go_to(self, time: SimTime) {
-        let time = SimTime(time.0 - time.0 % SAMPLE_INTERVAL.0).min(self.end()).max(FIRST_SAMPLE);
+        let time = SimTime(time.0 - time.0 % self.read(LoadRun::resolution).0).min(self.end()).max(FIRST_SAMPLE);
         self.time.set(time);
         self.settings.set(self.read(|run| run.settings_at(time)));
         let mut slice = TimeSlice::start();
@@ -180,7 +205,7 @@ impl Player {
         let (time, mut run) = (self.time.get_untracked(), self.run.write_value());
         while run.step_towards(time) {
             if slice.is_over() {
-                return run.reached() >= time;
+                return run.has_reached(time);
             }
         }
         true
@@ -191,7 +216,7 @@ impl Player {
         let (time, end) = (self.time.get_untracked().min(self.read(LoadRun::reached)), self.end());
         let moment = self.run.write_value().moment(time);
         if let Some(mut moment) = moment {
-            moment.is_compact = self.is_in_lesson;
+            (moment.is_compact, moment.is_free) = (self.is_in_lesson, self.is_free.get_value());
             self.moment.set(Arc::new(moment));
         }
         if time >= end {
@@ -224,9 +249,9 @@ impl Player {
         }
     }
 
-    /// Makes a change at the playhead, or shows why it can't be made.
+    /// Makes a change at the playhead, which moves on to the end of its sample for that, or shows why it can't be made.
     fn edit(self, change: impl FnOnce(&mut LoadRun, SimTime) -> Result<(), Problem>) {
-        let time = self.time.get_untracked();
+        let time = SimTime(self.time.get_untracked().0.next_multiple_of(SAMPLE_INTERVAL.0));
         let was_over = time >= self.end();
         let result = change(&mut self.run.write_value(), time);
         self.error.set(result.err().map(|problem| problem.message));

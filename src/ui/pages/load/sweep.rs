@@ -45,7 +45,7 @@ impl Sweeper {
     /// Starts the runs that haven't finished.
     fn resume(self) {
         let SweepResults { scenario, sweep, outcomes } = self.results.get_untracked();
-        let missing = (0..sweep.runs()).filter(|run| outcomes[*run as usize].is_none()).collect();
+        let missing = sweep.order().filter(|run| outcomes[*run as usize].is_none()).collect();
         self.started.set(Some((now(), outcomes.iter().flatten().count())));
         let pool = RunPool::under_load(
             WORKERS_MAX,
@@ -122,7 +122,7 @@ impl Sweeper {
         }
     }
 
-    /// The point that the headline and the table are about.
+    /// The point that the table is about.
     fn focus(self) -> Option<u32> {
         let results = self.results.read();
         self.pointed.get().map(|dot| results.sweep.position(dot.run).point).or_else(|| results.main_point())
@@ -144,7 +144,7 @@ pub(super) fn sweep_view(opened: Opened) -> Result<AnyView, String> {
     if !sweeper.restore_results() {
         sweeper.resume();
     }
-    let narration = Memo::new(move |_| sweeper.results.read().narration(sweeper.focus()));
+    let narration = Memo::new(move |_| sweeper.results.read().narration());
     let saved = RwSignal::new(String::new());
     let save = move |_| {
         let results = sweeper.results.read_untracked();
@@ -216,8 +216,8 @@ fn progress(sweeper: Sweeper) -> impl IntoView {
     };
     let running = move || {
         let results = sweeper.results.read();
-        let run = results.outcomes.iter().position(Option::is_none).filter(|_| sweeper.started.read().is_some())?;
-        let position = results.sweep.position(run as u32);
+        let run = results.next_run().filter(|_| sweeper.started.read().is_some())?;
+        let position = results.sweep.position(run);
         Some(format!("Running {}, seed {}", results.point_name(position.point), position.seed))
     };
     let is_running = move || sweeper.started.read().is_some();

@@ -4,28 +4,20 @@ use netsplit_load::Measure;
 use netsplit_load::settings::{Balancing, Placement};
 use netsplit_view::stage::mechanisms::Tone;
 
-use super::{coordinator, queue};
+use super::queue;
 use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, circle, line, rectangle};
 use crate::load::units::{counted, whole};
 
-/// The height that the clients, the router and any coordinator take above the shards of a narrow stage.
+/// The height that the clients and the router take above the shards of a narrow stage.
 pub(super) fn narrow_height(moment: &Moment) -> f64 {
-    let coordinator = if moment.settings.writes.are_transfers() { coordinator::BAR_HEIGHT + 8.0 } else { 0.0 };
-    coordinator + if moment.is_compact { 36.0 } else { 196.0 }
+    if moment.is_compact { 36.0 } else { 196.0 }
 }
 
-/// In the narrow layout, draws any coordinator beside the line that leads down from `exit` to the shards. Returns
-/// `exit`, and the area that is left for the shards.
-fn leave_downwards(drawing: &mut Drawing, moment: &Moment, whole_stage: Area, exit: Point) -> (Point, Area) {
+/// The area that is left for the shards of a narrow stage.
+fn room_below(moment: &Moment, whole_stage: Area) -> Area {
     let top = narrow_height(moment);
-    let rest = Area::new(22.0, top, whole_stage.width - 22.5, whole_stage.height - top);
-    if moment.settings.writes.are_transfers() {
-        let bar = Area { y: top - coordinator::BAR_HEIGHT - 8.0, height: coordinator::BAR_HEIGHT, ..rest };
-        drawing.path("route", line(&[(exit.0, bar.middle()), (bar.x, bar.middle())]));
-        coordinator::draw_bar(drawing, moment, bar);
-    }
-    (exit, rest)
+    Area::new(22.0, top, whole_stage.width - 22.5, whole_stage.height - top)
 }
 
 /// Draws the background of the clients' card, with the title "Clients" and a subtitle.
@@ -33,6 +25,11 @@ pub(super) fn card(drawing: &mut Drawing, card: Area, subtitle: String) {
     drawing.path("lifted", rectangle(card, 14.0));
     drawing.text("title", (card.x + 14.0, card.y + 26.0), "Clients");
     drawing.text("mute", (card.x + 14.0, card.y + 45.0), subtitle);
+}
+
+/// The load that was asked for. Calls arrive at random, so the measured rate differs from it.
+pub(super) fn load(moment: &Moment) -> String {
+    format!("set to {} calls/s", whole(moment.settings.rate.into()))
 }
 
 /// SVG path data for one client's marker, about `size` pixels in radius: a square for kind 0 (failing), a diamond for 1
@@ -93,13 +90,12 @@ fn router(moment: &Moment) -> (&'static str, String) {
     ("Router", rule.to_owned())
 }
 
-/// Draws the clients as a one-line bar with their rate and how many fail or are slow. Returns the point from which
+/// Draws the clients as a one-line bar with how many of their calls fail or are slow. Returns the point from which
 /// requests leave it, and the area that is left for the shards.
 pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: Area) -> (Point, Area) {
     let (width, [failing, slow, _]) = (whole_stage.width, moment.affected().percentages());
     drawing.path("lifted", rectangle(Area::new(0.5, 0.5, width - 1.0, 28.0), 10.0));
-    let rate = format!("{} calls/s", whole(moment.settings.rate.into()));
-    drawing.text("mute", (10.0, 19.0), Phrase::new("", &rate, "", Tone::Plain));
+    drawing.text("mute", (10.0, 19.0), Phrase::new("", "Calls", ", last second", Tone::Plain));
     for (share, name, tone, x) in
         [(failing, " failing", Tone::Bad, width - 92.0), (slow, " slow", Tone::Wait, width - 10.0)]
     {
@@ -109,7 +105,7 @@ pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: 
             Phrase::new("", &format!("{share}%"), name, if share > 0 { tone } else { Tone::Plain }),
         );
     }
-    leave_downwards(drawing, moment, whole_stage, (9.0, 28.0))
+    ((9.0, 28.0), room_below(moment, whole_stage))
 }
 
 /// Draws 100 clients and the router. Returns where requests leave the router, and the room that is left for the shards.
@@ -125,34 +121,25 @@ pub(super) fn draw_with_router(
     let names = [(" failing", Tone::Bad), (" slow", Tone::Wait), (" unaffected", Tone::Plain)];
     let labels =
         [0, 1, 2].map(|kind| Some(Phrase::new("", &format!("{}%", counts[kind]), names[kind].0, names[kind].1)));
-    let subtitle = format!("{} calls/s", whole(moment.settings.rate.into()));
+    let subtitle = load(moment);
     let (name, detail) = router(moment);
     let has_backlog = moment.settings.work_queue;
-    let (router_width, router_height) = match () {
-        () if moment.settings.writes.are_transfers() => (132.0, 60.0),
-        () if has_backlog => (150.0, 190.0),
-        () => (82.0, 60.0),
-    };
+    let (router_width, router_height) = if has_backlog { (150.0, 190.0) } else { (82.0, 60.0) };
     let (router, exit, rest) = if is_narrow {
         card(drawing, Area::new(0.5, 0.5, width - 1.0, 112.0), subtitle);
         marks(drawing, Area::new(width - 132.0, 8.0, 120.0, 97.0), 10, &kinds, (14.0, 66.0), labels);
+        drawing.text("mute end", (width - 2.0, 129.0), "Over the last second");
         let router = Area::new(0.5, 138.0, if has_backlog { width - 1.0 } else { router_width + 20.0 }, 48.0);
         drawing.arrow((router.x + router.width / 2.0, 114.0), (router.x + router.width / 2.0, 135.0));
-        let (exit, rest) = leave_downwards(drawing, moment, whole_stage, (9.0, router.bottom() - 3.0));
-        (router, exit, rest)
+        (router, (9.0, router.bottom() - 3.0), room_below(moment, whole_stage))
     } else {
         let top = middle - 136.0;
         card(drawing, Area::new(0.5, top, 156.0, 272.0), subtitle);
         marks(drawing, Area::new(13.0, top + 57.0, 130.0, 130.0), 10, &kinds, (14.0, top + 212.0), labels);
+        drawing.text("mute", (2.0, top + 291.0), "Measured over the last second");
+        drawing.text("mute", (2.0, top + 307.0), "≈ marks an expected value");
         let router = Area::new(182.0, middle - router_height / 2.0, router_width, router_height);
         drawing.arrow((158.0, middle), (179.0, middle));
-        if moment.settings.writes.are_transfers() {
-            let height = coordinator::CARD_HEIGHT;
-            let (card, centre) =
-                (Area { y: router.y - 20.0 - height, height, ..router }, router.x + router.width / 2.0);
-            drawing.path("wire", line(&[(centre, card.bottom()), (centre, router.y)]));
-            coordinator::draw_card(drawing, moment, card);
-        }
         let left = router.right() + 28.0;
         (router, (router.right(), middle), Area::new(left, 0.5, width - left - 0.5, whole_stage.height - 1.0))
     };

@@ -6,6 +6,7 @@ use netsplit_view::stage::mechanisms::Tone;
 use super::{clients, cluster, queue};
 use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, arrowhead, bent_line, line, rectangle};
+use crate::load::shard::ShardState;
 use crate::load::units::{counted, percent, whole};
 
 /// How many markers stand for the clients in the close-up.
@@ -15,7 +16,7 @@ const NODE_NUMBERS: &str = "Nodes count applied log entries";
 
 /// The least height of the close-up of a leader's queue, in pixels.
 pub(super) fn height(is_narrow: bool) -> f64 {
-    if is_narrow { 520.0 } else { 352.0 }
+    if is_narrow { 538.0 } else { 352.0 }
 }
 
 /// Draws the close-up of a single shard: the clients, the leader's queue, the nodes, and the flows of retries and
@@ -33,7 +34,7 @@ fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     draw_clients(drawing, moment, card, Area::new(24.0, card.y + 57.0, 124.0, 81.0), (26.0, card.y + 166.0));
     let queue = Area::new(222.0, middle - 48.0, width - 520.0, 96.0);
     drawing.arrow((161.0, middle), (218.0, middle));
-    drawing.text("label centre", (189.0, middle - 11.0), whole(moment.now(Measure::Requests)) + "/s");
+    drawing.text("label centre", (189.0, middle - 11.0), offered(moment));
     draw_queue(drawing, moment, queue, queue.right());
     let (top, bottom) = (middle - 140.0, middle + 138.0);
     draw_retries(drawing, moment, &[(234.0, queue.y - 4.0), (234.0, top), (86.0, top), (86.0, card.y - 5.0)]);
@@ -51,6 +52,7 @@ fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     drawing.path("wire", arrowhead(back[1], back[2]));
     drawing.text("mute body centre", (centre, bottom + 4.0), replies(moment));
     drawing.text("mute end", (width - 16.0, sheet.bottom() - 10.0), NODE_NUMBERS);
+    drawing.text("mute", (16.0, sheet.bottom() - 10.0), format!("{}, and vary by chance", rate_window(moment)));
 }
 
 /// Draws the close-up from top to bottom on the background area `sheet`: clients, queue, nodes.
@@ -60,7 +62,7 @@ fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     draw_clients(drawing, moment, card, Area::new(card.right() - 134.0, 22.0, 124.0, 81.0), (26.0, 79.0));
     let queue = Area::new(12.0, 196.0, width - 24.0, 96.0);
     drawing.arrow((26.0, 114.0), (26.0, 192.0));
-    drawing.text("label", (34.0, 137.0), whole(moment.now(Measure::Requests)) + "/s");
+    drawing.text("label", (34.0, 137.0), offered(moment));
     draw_queue(drawing, moment, queue, width - 40.0);
     draw_retries(drawing, moment, &[(width - 26.0, 192.0), (width - 26.0, 117.0)]);
     drawing.text("mute end", (width - 40.0, 137.0), retries(moment, false));
@@ -72,14 +74,26 @@ fn draw_narrow(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     cluster::draw(drawing, shard, (leader, 36.0), Area::new(width - 146.0, 356.0, 130.0, 104.0), 28.0, nodes);
     drawing.text("label centre", (leader.0, 464.0), activity(moment));
     drawing.text("mute centre", (width / 2.0, 486.0), replies(moment));
-    drawing.text("mute centre", (width / 2.0, 506.0), NODE_NUMBERS);
+    drawing.text("mute centre", (width / 2.0, 506.0), rate_window(moment));
+    drawing.text("mute centre", (width / 2.0, 524.0), NODE_NUMBERS);
 }
 
-/// Draws the clients' card with a grid of markers. The fraction marked as retrying is the fraction of the last second's
+/// The caption that says what the rates in the picture are based on.
+fn rate_window(moment: &Moment) -> String {
+    format!("Rates are measured over the {}", moment.recent_name())
+}
+
+/// The label of the arrow into the queue: the requests per second, including retries.
+fn offered(moment: &Moment) -> String {
+    moment.rate(Measure::Requests).map_or(String::new(), |rate| whole(rate) + "/s")
+}
+
+/// Draws the clients' card with a grid of markers. The fraction marked as retrying is the fraction of the recent
 /// requests that were retries.
 fn draw_clients(drawing: &mut Drawing, moment: &Moment, card: Area, grid: Area, legend: Point) {
-    clients::card(drawing, card, format!("{} new calls/s", whole(moment.settings.rate.into())));
-    let share = moment.last(1).rate(|it| it.retries) / moment.now(Measure::Requests).max(1.0);
+    clients::card(drawing, card, clients::load(moment));
+    let share =
+        moment.recent().rate(|it| it.retries) / moment.recent().measure(Measure::Requests).unwrap_or(0.0).max(1.0);
     let retrying = (share * CLIENTS as f64).round() as usize;
     // 37 and 60 have no common factor, so this scatters the marks and uses each position once.
     let kinds: Vec<usize> = (0..CLIENTS).map(|at| if at * 37 % CLIENTS < retrying { 1 } else { 2 }).collect();
@@ -99,7 +113,7 @@ fn draw_queue(drawing: &mut Drawing, moment: &Moment, area: Area, right: f64) {
     let length = if right - area.x >= 220.0 { counted(queued.into(), "request") } else { whole(queued.into()) };
     drawing.text("title end", (right, area.y - 30.0), length + " queued");
     let growth = moment.queue_growth();
-    let trend = match growth.abs() >= 10.0 && shard.is_backed_up && has_room {
+    let trend = match growth.abs() >= 10.0 && shard.is_backed_up && has_room && moment.has_rates() {
         true => format!("{} by {}/s · ", if growth > 0.0 { "growing" } else { "shrinking" }, whole(growth.abs())),
         false => String::new(),
     };
@@ -125,9 +139,9 @@ fn draw_queue(drawing: &mut Drawing, moment: &Moment, area: Area, right: f64) {
     drawing.text("mute end", (end.min(right) - 2.0, y + 38.0), "their clients have timed out");
 }
 
-/// Draws the arrow along `route` from the queue back to the clients, animated if there were retries in the last second.
+/// Draws the arrow along `route` from the queue back to the clients, animated if there were recent retries.
 fn draw_retries(drawing: &mut Drawing, moment: &Moment, route: &[Point]) {
-    let is_active = moment.last(1).count(|it| it.retries) > 0.0;
+    let is_active = moment.recent().count(|it| it.retries) > 0.0;
     let head = arrowhead(route[route.len() - 2], route[route.len() - 1]);
     drawing.path(if is_active { "loop" } else { "wire idle" }, bent_line(route) + &head);
     drawing.path("loop moving", if is_active { bent_line(route) } else { String::new() });
@@ -135,11 +149,12 @@ fn draw_retries(drawing: &mut Drawing, moment: &Moment, route: &[Point]) {
 
 /// The label of the retry arrow: the retries per second and, if `has_room`, what causes them.
 fn retries(moment: &Moment, has_room: bool) -> Phrase {
-    let window = moment.last(1);
+    let window = moment.recent();
     let rate = window.rate(|it| it.retries);
     let cause = match window.count(|it| it.shed) > 0.0 {
         _ if moment.settings.retries == 0 => return "Clients don’t retry".into(),
         _ if rate == 0.0 => return "No call is retrying".into(),
+        _ if rate < 0.5 || !moment.has_rates() => return "Some calls are retrying".into(),
         _ if !has_room => String::new(),
         true => "Rejections cause ".to_owned(),
         false if moment.shards[0].expired() > 0 || window.count(|it| it.dropped) > 0.0 => {
@@ -150,23 +165,26 @@ fn retries(moment: &Moment, has_room: bool) -> Phrase {
     Phrase::new(&cause, &format!("{} retries/s", whole(rate)), "", Tone::Wait)
 }
 
-/// The label under the leader: "Stalled", or the utilization of the shard's busiest node.
+/// The label under the leader: "Stalled", or the recent utilization of the shard's busiest node.
 fn activity(moment: &Moment) -> Phrase {
     match moment.shards[0].front().is_stalled {
         true => Phrase::new("", "Stalled", "", Tone::Bad),
-        false => format!("{} busy", percent(moment.shards[0].busiest())).into(),
+        false => format!("{} busy", percent(ShardState::of(moment.recent(), 0, &moment.settings).busiest())).into(),
     }
 }
 
 /// The label of the reply arrow: the replies per second, and whether they are in time or requests are being rejected.
 fn replies(moment: &Moment) -> Phrase {
-    let window = moment.last(1);
+    let window = moment.recent();
     let (in_time, late, shed) =
         (window.rate(|it| it.succeeded), window.rate(|it| it.late_replies), window.rate(|it| it.shed));
     let (after, tone) = match (in_time > 0.0, late > 0.0) {
-        _ if shed > 0.0 => (format!(", and {} rejections/s", whole(shed)), Tone::Wait),
+        _ if moment.shards[0].front().is_stalled => return "No replies during the stall".into(),
+        _ if !moment.has_rates() => return "Replies".into(),
+        _ if shed >= 0.5 => (format!(", and {} rejections/s", whole(shed)), Tone::Wait),
         (false, false) => return "No replies".into(),
         (false, true) => (", all too late to be used".to_owned(), Tone::Bad),
+        (true, true) if late < 0.5 => (", nearly all in time".to_owned(), Tone::Wait),
         (true, true) => (format!(", {} of them too late", whole(late)), Tone::Wait),
         (true, false) => (", all in time".to_owned(), Tone::Ok),
     };

@@ -1,6 +1,5 @@
 //! A row for each shard, or for each replica of a single shard, with its queue.
 
-use netsplit_load::settings::Writes;
 use netsplit_sim::protocol::Role;
 use netsplit_view::stage::mechanisms::Tone;
 
@@ -91,20 +90,15 @@ pub(super) fn draw_shards(
     let count = moment.shards.len();
     for ((at, shard), area) in moment.shards.iter().enumerate().zip(areas(room, count, is_narrow)) {
         let name = if count > 1 || moment.topic.is_about_shards() { moment.shard_name(at) } else { "Store".to_owned() };
-        let about = match moment.settings.writes {
-            Writes::TwoPhaseCommit => {
-                format!(" · {} locked", counted(shard.sample.locks.into(), "account"))
-            }
-            _ if count == 1 => format!(" · {} requests/s", whole(shard.requests)),
-            _ => format!(" · {} of requests", percent(moment.share(at))),
+        let about = match () {
+            () if count == 1 && !moment.has_rates() => String::new(),
+            () if count == 1 => format!(" · {} requests/s", whole(shard.requests)),
+            () if moment.sample().gauges.keys_to_move > 0 => format!(" · {} of requests", percent(moment.share(at))),
+            () if is_narrow => format!(" · expects {}", percent(moment.share(at))),
+            () => format!(" · expects {} of requests", percent(moment.share(at))),
         };
         let is_compact = area.width < 480.0;
         let mut status = shard.status(moment.is_hot(at));
-        let is_blocked = moment.sample().gauges.is_coordinator_down && shard.sample.locks > 0;
-        if is_blocked && shard.health == Health::Healthy {
-            let locks = if shard.sample.locks == 1 { "Lock waits" } else { "Locks wait" };
-            status = Phrase::new("", locks, " for the coordinator", Tone::Bad);
-        }
         if is_compact && shard.is_torn() {
             // The tear runs through where the rest would be.
             status = Phrase::new("", "Partitioned", "", status.tone);
@@ -158,7 +152,7 @@ pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point,
             }
             _ if is_backed_up => {
                 let wait = duration(f64::from(node.queued) / node_capacity(&moment.settings));
-                (Health::Slow, Phrase::new("", "Backed up:", &format!("{queued}, a {wait} wait"), Tone::Wait))
+                (Health::Slow, Phrase::new("", "Backed up:", &format!("{queued}, ≈{wait} wait"), Tone::Wait))
             }
             _ => (Health::Healthy, format!("{} busy", percent(shard.busy[slot])).into()),
         };

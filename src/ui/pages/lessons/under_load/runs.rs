@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use netsplit_load::lesson::solution_of;
 use netsplit_load::{Action, Counts, SceneSetup, Window};
 use netsplit_load_view::load::LoadRun;
-use netsplit_session::lesson::{FactContext, LessonStep, StepKind};
+use netsplit_session::lesson::{FactContext, LessonStep, StepKind, Tool};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::playback::pace::{Rate, Speed};
@@ -60,6 +60,7 @@ impl LoadRuns {
             let (time, is_playing) = (time.get(), playhead.is_playing.get());
             run_state.status.update(|status| *status = PlaybackStatus { time, is_playing, ..*status });
         });
+        Effect::new(move |_| self.player.allow_actions(self.is_free.get() && run_state.allows(Tool::Settings)));
         Effect::new(move |_| {
             let per_second = SimDuration((playhead.speed.get() * 1e6) as u64);
             run_state.speed.set(Speed::Fixed(Rate::per_second(per_second)));

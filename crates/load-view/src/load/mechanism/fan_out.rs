@@ -1,0 +1,226 @@
+//! One call that waits for many requests, and the latencies of all calls on the same axis.
+
+mod call;
+mod histogram;
+mod scale;
+
+use std::sync::Arc;
+
+use netsplit_load::details::{TRACE_INTERVAL, TracedCall, TracedRequest};
+use netsplit_load::{Measure, Sample, Window};
+use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_view::stage::mechanisms::Tone;
+
+use super::parts::{NARROW, verb};
+use super::{Mechanism, Replay, Table, TimeAxis};
+use crate::load::moment::{SAMPLES_PER_SECOND, seconds, time_of};
+use crate::load::narration::say;
+use crate::load::units::{counted, duration, whole};
+use crate::load::{Area, Drawing, Moment, Narration, TimelineKind};
+use scale::Scale;
+
+/// The most seconds that the histograms cover.
+const WINDOW_MAX: usize = 60;
+/// How long the replay of a call takes to cross the axis, in simulated seconds.
+const REPLAY: f64 = 1.4;
+
+/// A traced call and the latest latencies, at one moment.
+#[derive(Debug)]
+pub(super) struct FanOut {
+    call: Option<Call>,
+    /// This run's latencies, after those of the same calls without hedging if it hedges.
+    latencies: Vec<Latencies>,
+    scale: Scale,
+    /// A request that takes this long is a straggler. `None` if there are none.
+    slow_after: Option<SimDuration>,
+}
+
+/// A traced call that is being replayed.
+#[derive(Debug)]
+struct Call {
+    latency: SimDuration,
+    has_succeeded: bool,
+    /// The requests for each of its keys, ordered by shard.
+    reads: Vec<Vec<TracedRequest>>,
+    /// How much of the axis the replay has covered, from 0 to 1.
+    replayed: f64,
+}
+
+/// The calls of one run that ended within the window.
+#[derive(Debug)]
+struct Latencies {
+    title: &'static str,
+    /// In microseconds.
+    all: Vec<u32>,
+    /// The median and p99, in milliseconds.
+    percentiles: [Option<f64>; 2],
+    /// The hedges, as a share of the other requests.
+    extra: f64,
+}
+
+/// The samples that a picture of fan-out counts, and the name of that window: those since the last change of a setting.
+pub(in crate::load) fn latency_window(moment: &Moment) -> Option<(Window<'_>, &'static str)> {
+    if moment.settings.fan_out == 1 && moment.settings.stragglers == 0 {
+        return None;
+    }
+    let changed_at = moment.latest(|action| action.setting().is_some()).map(|(time, _)| time);
+    let window = Window::between(&moment.samples, changed_at.unwrap_or(SimTime::ZERO), moment.time);
+    Some(match changed_at {
+        _ if window.0.len() > WINDOW_MAX * SAMPLES_PER_SECOND => (moment.last(WINDOW_MAX), "last minute"),
+        Some(_) => (window, "since change"),
+        None => (window, "so far"),
+    })
+}
+
+/// A latency, in milliseconds as long as that is short enough.
+fn millis(length: SimDuration) -> String {
+    if length.0 < 10_000_000 { whole(length.0 as f64 / 1e3) + " ms" } else { duration(seconds(length.0)) }
+}
+
+impl Latencies {
+    fn of(title: &'static str, window: Window<'_>) -> Self {
+        let (hedges, requests) = (window.count(|it| it.hedges), window.measure(Measure::Requests).unwrap_or(0.0));
+        Self {
+            title,
+            all: window.latencies().collect(),
+            percentiles: [Measure::P50, Measure::P99].map(|measure| window.measure(measure)),
+            // A hedge at the start of the window can belong to a request before it.
+            extra: (hedges / (requests * window.seconds() - hedges).max(1.0)).min(1.0),
+        }
+    }
+}
+
+impl Call {
+    fn of(traced: &TracedCall, replayed: f64) -> Self {
+        let mut requests = traced.requests.clone();
+        netsplit_sim::base::sort_by_key(&mut requests, |it| (it.shard, it.operation, it.start));
+        let reads = requests.chunk_by(|one, other| one.operation == other.operation).map(<[_]>::to_vec).collect();
+        Self { latency: traced.latency, has_succeeded: traced.has_succeeded, reads, replayed }
+    }
+
+    /// The requests that aren't hedges.
+    fn originals(&self) -> impl Iterator<Item = &TracedRequest> {
+        self.reads.iter().flatten().filter(|it| !it.is_hedge)
+    }
+
+    /// When the call would have ended without its hedges, if that is later. The slower requests ran to their end, so this
+    /// is measured, unless one of them failed.
+    fn without_hedges(&self) -> Option<SimDuration> {
+        let is_known = self.has_succeeded && self.originals().all(|it| it.has_succeeded);
+        self.originals().map(|it| it.end).max().filter(|end| is_known && end.0 >= self.latency.0 + 1_000)
+    }
+}
+
+impl FanOut {
+    pub(super) fn of(moment: &Moment, baseline: Option<&[Arc<Sample>]>) -> Option<Self> {
+        let ((window, _), it) = (latency_window(moment)?, &moment.settings);
+        let range = moment.samples.len() - window.0.len()..moment.samples.len();
+        let latencies = match baseline.and_then(|all| all.get(range)) {
+            _ if it.hedge_after.is_zero() => vec![Latencies::of("All calls", window)],
+            Some(same) => vec![Latencies::of("Without hedging", Window(same)), Latencies::of("With hedging", window)],
+            None => vec![Latencies::of("With hedging", window)],
+        };
+        let traced = moment.samples.iter().enumerate().rev().find_map(|(at, it)| Some((at, it.details.calls.last()?)));
+        let call = traced.map(|(at, traced)| {
+            let is_over = moment.playhead >= moment.scenario.until;
+            Call::of(
+                traced,
+                if is_over { 1.0 } else { (seconds(moment.playhead.since(time_of(at + 1)).0) / REPLAY).min(1.0) },
+            )
+        });
+        let scale = Scale::of(it, &latencies);
+        // Without a longer delay than that, a straggler can't be told from an ordinary request.
+        let is_distinct = it.stragglers > 0 && it.straggler_delay.0 >= 5 * it.service_time.0;
+        Some(Self { call, latencies, scale, slow_after: is_distinct.then_some(it.straggler_delay) })
+    }
+
+    fn is_straggler(&self, request: &TracedRequest) -> bool {
+        self.slow_after.is_some_and(|least| request.end.0 - request.start.0 >= least.0)
+    }
+
+    /// How many of a call's requests straggle, and when the last of the others ends.
+    fn stragglers(&self, call: &Call) -> (u32, Option<SimDuration>) {
+        let others = call.originals().filter(|it| !self.is_straggler(it)).map(|it| it.end).max();
+        (call.originals().filter(|it| self.is_straggler(it)).count() as u32, others)
+    }
+
+    /// What became of the traced call.
+    fn describe(&self, call: &Call) -> String {
+        let ((count, others), took) = (self.stragglers(call), millis(call.latency));
+        let subject = if count == 1 { "One straggler".to_owned() } else { format!("{count} stragglers") };
+        match (count, call.without_hedges(), others) {
+            _ if !call.has_succeeded => format!("This call failed after {took}."),
+            (0, Some(end), _) => format!("This call met no straggler. Hedging cuts it from {} to {took}.", millis(end)),
+            (_, Some(end), _) => {
+                format!("{subject} would have held this call for {}. Hedging cuts that to {took}.", millis(end))
+            }
+            (0, ..) => format!("This call met no straggler, and took {took}."),
+            (_, None, Some(end)) if end < call.latency && call.originals().all(|it| it.has_succeeded) => {
+                format!(
+                    "{subject} {} this call for {took}. The other requests are done by {}.",
+                    verb(count, "holds", "hold"),
+                    millis(end)
+                )
+            }
+            _ => format!("This call met {}, and took {took}.", counted(count.into(), "straggler")),
+        }
+    }
+}
+
+impl Mechanism for FanOut {
+    fn height(&self, moment: &Moment, width: f64) -> f64 {
+        if width < NARROW && moment.is_compact { 300.0 } else { 380.0 }
+    }
+
+    fn draw(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+        call::draw(self, moment, drawing, stage);
+    }
+
+    fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
+        histogram::draw(self, moment, drawing, axis);
+    }
+
+    fn draw_thumbnail(&self, _: &Moment, drawing: &mut Drawing, card: Area) {
+        call::draw_thumbnail(self, drawing, card.grown(-12.0));
+    }
+
+    fn timeline_kind(&self) -> TimelineKind {
+        TimelineKind::Histogram
+    }
+
+    fn narration(&self, moment: &Moment) -> Narration {
+        let recent = moment.last(1);
+        let headline = match moment.settings.fan_out {
+            _ if recent.count(|it| it.timed_out) > recent.count(|it| it.succeeded) => "Most calls time out.",
+            1 => "Each call is a single request.",
+            _ => "A call is as slow as its slowest request.",
+        };
+        let waiting = || "Every three seconds, the picture replays one call in slow motion.".to_owned();
+        say(headline, self.call.as_ref().map_or_else(waiting, |call| self.describe(call)))
+    }
+
+    fn table(&self, moment: &Moment) -> Option<Table> {
+        let [without, with] = &self.latencies[..] else { return None };
+        let row = |name, at: usize| {
+            let values = [without, with].map(|it| it.percentiles[at]);
+            let is_better = values[0].zip(values[1]).is_some_and(|(without, with)| with < without * 0.8);
+            let tones = if is_better { [Tone::Wait, Tone::Ok] } else { [Tone::Plain; 2] };
+            (name, [0, 1].map(|at| (values[at].map_or("–".to_owned(), |ms| duration(ms / 1e3)), tones[at])))
+        };
+        let extra = [without, with].map(|it| (format!("{}%", (it.extra * 1e3).round() / 10.0), Tone::Plain));
+        Some(Table {
+            headings: [format!("Hedging, {}", latency_window(moment)?.1), "Without".to_owned(), "With".to_owned()],
+            rows: vec![row("Median", 0), row("p99", 1), ("Extra requests", extra)],
+        })
+    }
+
+    fn replay(&self, moment: &Moment) -> Option<Replay> {
+        // The replay of each period's call is over when that period ends.
+        let (time, first) = (moment.playhead.0, SimTime::ZERO + TRACE_INTERVAL);
+        let skipped = u64::from(
+            self.call.as_ref().is_some_and(|call| call.replayed >= 1.0 && time % TRACE_INTERVAL.0 > 1_500_000),
+        );
+        let time = SimTime((time / TRACE_INTERVAL.0 + 1 + skipped) * TRACE_INTERVAL.0);
+        Some(Replay { label: "Show another call", time, first, plays: false })
+    }
+}
