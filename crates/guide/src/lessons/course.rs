@@ -58,8 +58,11 @@ pub const PARTS: [(&str, &[&str]); 9] = [
     ),
     ("Time and order", &["causal-chat", "broadcast-order", "snapshots", "truetime"]),
     ("Paxos and Zab", &["paxos", "two-generals", "multi-paxos", "zab", "raft-paxos-zab"]),
-    ("Sharding and transactions", &["leader-bottleneck", "hot-keys", "cell-architecture", "two-phase-commit"]),
-    ("Latency and overload", &["tail-latency", "retry-storms", "repair-traffic"]),
+    (
+        "Sharding and transactions",
+        &["leader-bottleneck", "hot-keys", "cell-architecture", "two-phase-commit", "read-skew"],
+    ),
+    ("Latency and overload", &["tail-latency", "retry-storms", "cache-stampedes", "repair-traffic"]),
     ("More lessons", &[]),
 ];
 
