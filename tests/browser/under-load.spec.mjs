@@ -72,6 +72,7 @@ test("workers give the command line's results, and a dot opens its run", async (
   });
   await page.goto("./?page=sweep&scenario=two-choices");
   await runSmallSweep(page);
+  await expect(page.locator(".replay-head p")).toContainText(/\b5 seeds(?! so far)/);
   expect([workers[0].split("/").at(-1), await page.evaluate(() => window.hasSliced)]).toEqual(["run-worker.js", undefined]);
   const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download CSV").click()]);
   const native = execFileSync(netsplit(), ["sweep", "two-choices", "--vary", "rate=30:60:30", "--compare", "balancing=random,best_of_two", "--seeds", "5", "--out", "-"]);

@@ -80,6 +80,13 @@ fn merged_parts_equal_the_whole_sweep_and_a_row_can_be_run_again() {
 }
 
 #[test]
+fn a_sweep_states_its_finding_if_it_has_enough_seeds() {
+    let said = |seeds| out(&run(&["sweep", "queue-election", "--vary", "rate=5:25:10", "--seeds", seeds])).to_owned();
+    assert!(said("10").contains("\nGoodput rises as “Load” goes up.\n"), "{}", said("10"));
+    assert!(said("2").contains("\nThere are too few seeds for a finding.\n"));
+}
+
+#[test]
 fn a_sweep_says_when_a_database_loses_writes() {
     for (system, loses) in [("redis", true), ("etcd", false), ("single-server", false)] {
         let output = run(&["sweep", "hot-key", "--system", system, "--vary", "rate=50:50:1", "--seeds", "1"]);

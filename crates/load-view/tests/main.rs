@@ -2,4 +2,7 @@
 
 mod load;
 mod load_lessons;
+mod mechanisms;
+mod picture;
 mod recordings;
+mod sweep_findings;

@@ -4,12 +4,13 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use clap::Args;
 use netsplit_format::load::setting_value;
 use netsplit_load::sweep::{Outcome, Spread, Sweep};
 use netsplit_load::{LoadScenario, Measure, Setting, link};
-use netsplit_load_view::load::SweepResults;
+use netsplit_load_view::load::{Narration, SweepResults};
 
 use super::run::{describe_change, figure};
 use super::{changed, find, merge, parse_change, refuse, simulate, split_setting};
@@ -114,6 +115,9 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<bool, Failure> {
     if out != Some(stdout) {
         let mut out = output::stdout();
         write_table(&mut out, &sweep, &outcomes)?;
+        if arguments.shard.is_none() {
+            write_finding(&mut out, &scenario, sweep, &outcomes)?;
+        }
         write_first_violation(&mut out, &scenario, &sweep, &outcomes)?;
         out.flush()?;
     }
@@ -124,10 +128,11 @@ pub(crate) fn run(arguments: &SweepArguments) -> Result<bool, Failure> {
 /// Simulates in parallel the runs that `--shard` selects, or all of them, and returns the outcomes by run number.
 fn run_part(scenario: &LoadScenario, sweep: &Sweep, arguments: &SweepArguments) -> BTreeMap<u32, Outcome> {
     let part = arguments.shard.unwrap_or(Shard::WHOLE);
-    let (runs, mut outcomes) = (part.count_of(sweep.runs().into()), BTreeMap::new());
+    let order: Vec<u32> = sweep.order().filter(|run| u64::from(*run) % part.of == part.at).collect();
+    let (runs, mut outcomes) = (order.len() as u64, BTreeMap::new());
     let mut progress = ProgressReporter::counting(runs, "runs");
-    let work = |_, n| {
-        let run = part.nth(n) as u32;
+    let work = |_, n: u64| {
+        let run = order[n as usize];
         Some((run, Outcome::of(&simulate(sweep.scenario(scenario, run)).ok()?)))
     };
     parallel::run(runs, parallel::threads(arguments.threads, runs), work, |finished| {
@@ -184,6 +189,18 @@ fn write_table(out: &mut impl Write, sweep: &Sweep, outcomes: &BTreeMap<u32, Out
         }
     }
     Ok(())
+}
+
+/// Writes what the runs show as a whole, or why they allow no conclusion.
+fn write_finding(
+    out: &mut impl Write,
+    base: &LoadScenario,
+    sweep: Sweep,
+    outcomes: &BTreeMap<u32, Outcome>,
+) -> io::Result<()> {
+    let outcomes = (0..sweep.runs()).map(|run| outcomes.get(&run).copied()).collect();
+    let Narration { headline, detail } = SweepResults { scenario: Arc::new(base.clone()), sweep, outcomes }.narration();
+    writeln!(out, "\n{headline}\n{detail}")
 }
 
 /// Says in how many runs the audit failed, if it did, and how to repeat the first of them.
