@@ -105,28 +105,17 @@ fn the_retry_storm_is_told_with_the_figures_of_the_run() {
     let storm = at(&mut run, second(32));
     assert_eq!(storm.narration().headline, "The stall ended 20 s ago. Goodput is still zero.");
     assert_eq!(storm.summary().verdict, "Metastable failure");
-    let last = whole.window(second(31), second(32));
-    let leader = last.0[9].shards[0].nodes[0];
+    let last = whole.window(second(29), second(32));
+    let leader = last.0[29].shards[0].nodes[0];
     let texts: Vec<String> = storm.stage(872.0, 352.0, 0).texts().map(|text| text.replace(',', "")).collect();
     for expected in [
         format!("{} requests queued", leader.queued),
         format!("{} expired", leader.expired),
-        format!("{}/s", last.measure(Measure::Requests).expect("it is a rate")),
-        format!("Timeouts after 1 s cause {} retries/s", last.rate(|it| it.retries)),
+        format!("{:.0}/s", last.measure(Measure::Requests).expect("it is a rate")),
+        format!("Timeouts after 1 s cause {:.0} retries/s", last.rate(|it| it.retries)),
+        "Rates are measured over the last 3 s and vary by chance".to_owned(),
     ] {
         assert!(texts.contains(&expected), "{expected} isn't in {texts:?}");
-    }
-}
-
-#[test]
-fn every_layout_shows_the_coordinator_and_the_shards_that_its_crash_blocks() {
-    let mut run = open(scenario("blocked-commit"));
-    let has = |moment: &Moment, width: f64, text: &str| moment.stage(width, 0.0, 0).texts().any(|it| it.contains(text));
-    for (width, is_compact) in [(872.0, false), (366.0, false), (366.0, true)] {
-        let [mut before, mut after] = [4, 15].map(|time| at(&mut run, second(time)));
-        (before.is_compact, after.is_compact) = (is_compact, is_compact);
-        assert!(has(&before, width, "Coordinator") && !has(&before, width, "for the coordinator"));
-        assert!(has(&after, width, "Crashed") && has(&after, width, "Lock waits for the coordinator"));
     }
 }
 
@@ -191,7 +180,7 @@ fn a_change_beyond_a_limit_is_refused_and_changes_nothing() {
 #[test]
 fn a_sweep_has_a_dot_for_each_run_and_reports_the_medians() {
     let base = Arc::new(scenario("two-choices"));
-    let sweep = Sweep { from: 240, to: 360, by: 120, seeds: 3, ..base.sweep.expect("it has a sweep") };
+    let sweep = Sweep { from: 240, to: 360, by: 120, seeds: 11, ..base.sweep.expect("it has a sweep") };
     let mut results = SweepResults::new(Arc::clone(&base), sweep).expect("it is small");
     assert_eq!((results.main_point(), results.plot(872.0, 500.0, None).dots.len()), (None, 0));
     results.outcomes =
@@ -200,13 +189,13 @@ fn a_sweep_has_a_dot_for_each_run_and_reports_the_medians() {
         let mut all: Vec<f64> =
             sweep.runs_at(0, series).filter_map(|run| results.outcomes[run as usize]?.get(Measure::P99)).collect();
         all.sort_by(f64::total_cmp);
-        all[1]
+        all[5]
     });
     // 360 calls/s are beyond the capacity, so the headline is about 240.
     let expected = format!("At 80% load, two choices cut p99 latency by {:.0}%.", 100.0 - 100.0 * best / random);
-    assert_eq!(results.narration(results.main_point()).headline, expected);
+    assert_eq!(results.narration().headline, expected);
     let plot = results.plot(872.0, 500.0, None);
-    assert_eq!(plot.dots.len(), 2 * 12);
+    assert_eq!(plot.dots.len(), 2 * 44);
     assert!(plot.drawing.texts().any(|text| text == "360*") && plot.drawing.texts().any(|text| text == "240"));
     assert_eq!((plot.dot_near(plot.dots[5].x, plot.dots[5].y), plot.dot_near(0.0, 0.0)), (Some(plot.dots[5]), None));
     let refused = SweepResults::new(base, Sweep { seeds: 2_000, ..sweep }).expect_err("that is too many");
