@@ -55,6 +55,13 @@ pub(super) const RECORDED: TableDef<Recorded> = TableDef {
         let varies = form.optional("varies", DurationRange(DurationKind::ANY), doc);
         let differs = form.required("differs", SENTENCE, "Where the simulation differs from the recording, and why.");
         let system = form.optional("system", SYSTEM_CHANGE, "The real timeouts, where the model shortens them.");
+        let doc = "One or two short lines on the cluster, for its strip. Without them, the strip shows `deployment`.";
+        let cluster = form.optional("cluster", List { of: NAME, min: 1, max: 2 }, doc).unwrap_or_default();
+        let doc = "What the strip says about the setting in `[remedy]`, after the other value's count of lost writes. \
+            Without it, the strip shows `costs`.";
+        let trade_off = form.optional("trade_off", SENTENCE, doc);
+        let label =
+            form.optional("label", NAME, "What the strip's switch calls this configuration, in place of `here`.");
         Some(Recorded {
             version: version?,
             writes: writes?,
@@ -66,6 +73,9 @@ pub(super) const RECORDED: TableDef<Recorded> = TableDef {
             lost,
             differs: differs?,
             system: system.or_else(|| form.reader()?.names.system.clone())?,
+            cluster,
+            trade_off,
+            label,
         })
     },
 };

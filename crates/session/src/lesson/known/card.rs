@@ -46,6 +46,15 @@ pub struct Recorded {
     pub differs: String,
     /// The model with the real system's timeouts.
     pub system: System,
+    /// One or two lines on the recorded cluster, for its strip.
+    #[serde(default)]
+    pub cluster: Vec<String>,
+    /// What its strip says about the setting that matters, after the other value's count of lost writes.
+    #[serde(default)]
+    pub trade_off: Option<String>,
+    /// What its strip's switch calls this configuration, if the setting's value says too little.
+    #[serde(default)]
+    pub label: Option<String>,
 }
 
 /// The outcomes of Alice's writes or reads during the partition.
