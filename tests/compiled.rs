@@ -19,7 +19,7 @@ pub(crate) fn folder(kind: &str) -> &'static Path {
         "scenarios" => (0, &["scenario", "build", "--gallery", "assets/gallery.toml"], Some("toml")),
         "lessons" => (1, &["lesson", "build", "--no-proof"], Some("md")),
         "interviews" => (2, &["lesson", "build", "--no-proof"], Some("toml")),
-        "systems" => (3, &["systems"], None),
+        "systems" => (3, &["systems", "--recordings", "assets/recordings"], None),
         _ => panic!("the page loads no {kind}"),
     };
     FOLDERS[slot].get_or_init(|| {

@@ -81,6 +81,9 @@ pub(super) enum CliCommand {
         /// Write them in compiled form for the page into this folder
         #[arg(long, value_name = "DIR", conflicts_with = "json")]
         out: Option<PathBuf>,
+        /// With --out, also compile the recordings in this folder into the strips that the list of databases opens with
+        #[arg(long, value_name = "DIR", requires = "out")]
+        recordings: Option<PathBuf>,
     },
     /// Partition a real database, and print what happened beside what the simulation says
     ///

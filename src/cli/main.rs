@@ -84,8 +84,8 @@ fn main() -> ExitCode {
             challenge::build(&expand(files), out, !no_proof).map(code)
         }
         CliCommand::List { json } => list::run(*json).map(code),
-        CliCommand::Systems { json, out } => match out {
-            Some(folder) => systems::build(folder),
+        CliCommand::Systems { json, out, recordings } => match out {
+            Some(folder) => systems::build(folder, recordings.as_deref()),
             None => systems::run(*json),
         }
         .map(code),

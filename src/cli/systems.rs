@@ -1,10 +1,14 @@
 //! `netsplit systems`: the databases that come with the program; and `--system`, which runs a scenario on one of them.
 
+use std::fmt::Display;
+use std::fs;
 use std::io::Write;
 use std::path::Path;
 
 use netsplit_format::known;
 use netsplit_guide::databases::{self, Row};
+use netsplit_load_view::recording::Strip;
+use netsplit_recording::Recording;
 use netsplit_session::lesson::{KnownSystem, MeasuredSystem, Remedy, Scenario, SystemCard};
 use netsplit_session::session::pacelc::PacelcMeasurement;
 use netsplit_session::session::under_cut::measure_partition;
@@ -81,7 +85,8 @@ pub(super) fn run(is_json: bool) -> Result<bool, Failure> {
 }
 
 /// Measures every real-world database profile, and writes them into the folder `to` for the web page.
-pub(super) fn build(to: &Path) -> Result<bool, Failure> {
+/// With a folder of `recordings`, it writes their strips too.
+pub(super) fn build(to: &Path, recordings: Option<&Path>) -> Result<bool, Failure> {
     let placed = |system: KnownSystem| {
         let place = system.published.class.map(|_| place::measure(&system.scenario())).transpose()?;
         let lasts = |length: fn(&PacelcMeasurement) -> SimDuration| place.as_ref().map_or(SimDuration::ZERO, length);
@@ -93,6 +98,7 @@ pub(super) fn build(to: &Path) -> Result<bool, Failure> {
         })
     };
     let (systems, cards): (Vec<KnownSystem>, Vec<SystemCard>) = load_all()?.into_iter().unzip();
+    let strips = recordings.map(|folder| strips(&cards, folder)).transpose()?;
     let all: Vec<MeasuredSystem> = systems.into_iter().map(placed).collect::<Result<_, Failure>>()?;
     // The first screen's menu offers whatever `systems` has, so that it needs no code to leave any out.
     let (listed, superseded): (Vec<_>, Vec<_>) = all.into_iter().partition(|it| databases::is_listed(&it.system.id));
@@ -102,7 +108,21 @@ pub(super) fn build(to: &Path) -> Result<bool, Failure> {
     folder::write_if_changed(&to.join("cards.json"), &cards)?;
     let recorded: Vec<&String> = cards.iter().filter(|card| card.recorded.is_some()).map(|card| &card.id).collect();
     folder::write_if_changed(&to.join("recorded.json"), &recorded)?;
+    if let Some(strips) = strips {
+        folder::write_if_changed(&to.join("strips.json"), &strips)?;
+    }
     Ok(true)
+}
+
+/// The strip of each listed database that was recorded, from its file in `folder`.
+fn strips(cards: &[SystemCard], folder: &Path) -> Result<Vec<Strip>, Failure> {
+    let strip = |card: &SystemCard| {
+        let path = folder.join(format!("{}.jsonl", databases::recording_id(&card.id)));
+        let cannot = |why: &dyn Display| Failure::Input(format!("error: cannot read {}: {why}", path.display()));
+        let text = fs::read_to_string(&path).map_err(|error| cannot(&error))?;
+        Ok(Strip::of(&card.id, &Recording::parse(&text).map_err(|error| cannot(&error))?))
+    };
+    cards.iter().filter(|card| card.recorded.is_some() && databases::is_listed(&card.id)).map(strip).collect()
 }
 
 /// Simulates a database profile to measure its PACELC class and its behaviour in a partition.

@@ -48,6 +48,34 @@ test("frames and lessons take a database", { tag: "@rare" }, async ({ page }) =>
   await expect(page.locator("#client-c1")).toHaveAccessibleName(/timed out/);
 });
 
+test("the list opens with a strip for each recorded database, whose switch changes the recording", async ({ page }) => {
+  const fetched = [];
+  page.on("request", (request) => request.url().endsWith(".jsonl") && fetched.push(request.url()));
+  await page.goto("./?page=databases");
+  await expect(page.locator(".strip")).toHaveCount(6);
+  const redis = page.getByRole("group", { name: "Redis" });
+  const promised = await redis.locator(".strip-setting b").innerText();
+  await expect(redis.locator(".strip-lost")).not.toHaveText(promised);
+  await redis.getByRole("button", { name: "1" }).click();
+  await expect(redis.locator(".strip-lost")).toHaveText(promised);
+  await expect(redis.getByRole("img").first()).toHaveAccessibleName(/^Alice: acknowledged, lost from 0 s, rejected from/);
+  expect(fetched).toEqual([]);
+  await redis.getByRole("link").click();
+  await expect(page).toHaveTitle(/^Redis with min-replicas-to-write, recorded/, { timeout: 30_000 });
+  await expect(page.getByRole("row", { name: "Acknowledged, then lost" }).getByRole("cell").last()).toHaveText(promised.split(" ")[0]);
+});
+
+test("a database without a recording opens in the same layout, and leads on to the playground", async ({ page }) => {
+  await page.goto("./?page=databases");
+  await page.getByRole("table").getByRole("link", { name: "Cassandra", exact: true }).click();
+  await expect(page.locator(".replay-run h2")).toHaveText(["Simulated"], { timeout: 30_000 });
+  await expect(page.getByRole("button", { name: "Real recording" })).toHaveCount(0);
+  await page.getByRole("slider").fill("30");
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText("Both sides acknowledge writes.");
+  await page.getByRole("link", { name: "Try the simulated cluster in the playground" }).click();
+  await expect(page).toHaveTitle(/^Cassandra at ONE in a partition/, { timeout: 30_000 });
+});
+
 test("the page of all databases finds yours, and shows what a cut does to it", async ({ page }) => {
   await page.goto("./?page=databases");
   const rows = page.getByRole("row");
@@ -56,9 +84,12 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   await expect(rows.filter({ hasText: "Kafka" })).toContainText("From the manual");
   await page.getByRole("button", { name: "+1 variant of MongoDB" }).click();
   await expect(rows.filter({ hasText: "MongoDB with w: 1" })).toContainText("Writes acknowledged for 10 s, then rejected");
-  await page.getByRole("button", { name: "PACELC map" }).click();
-  await expect(page.locator(".pacelc section").first()).toContainText(/PA\/EC.*MySQL, semi-synchronous not CP or AP/);
-  await page.getByRole("button", { name: "Table" }).click();
+  const classes = page.getByRole("group", { name: "PACELC class" });
+  await classes.getByRole("button", { name: "PA/EC" }).click();
+  await expect(rows.filter({ hasText: "MySQL" })).toContainText(/semi-synchronous.*PA\/EC not CP or AP/);
+  await expect(rows.filter({ hasText: "Kafka" })).toContainText("acks=1");
+  await expect(rows.filter({ hasText: "Redis" })).toHaveCount(0);
+  await classes.getByRole("button", { name: "All" }).click();
   await page.getByRole("searchbox").fill("mongo");
   await expect(page.locator("#results a").first()).toHaveAttribute("href", "?system=mongodb");
   await expect(rows).toHaveCount(0);

@@ -60,14 +60,16 @@ test("Kafka has a leader, a log and an in-sync set, and no recording", { tag: "@
   await expect(page.locator(".partition-log")).toContainText("n1’s ISR: n1, n2 and n3. High watermark 1 (exclusive).");
   expect((await page.locator("body").innerText()).replace("Primary/backup", "")).not.toMatch(/primary|backup|Real recording/i);
   await page.goto("./?page=recording&system=kafka");
-  await expect(page.getByRole("alert")).toContainText("There is no recording of “kafka”");
+  await expect(page).toHaveTitle(/^Kafka, simulated in a partition/, { timeout: 30_000 });
+  await page.goto("./?page=recording&system=nosuchthing");
+  await expect(page.getByRole("alert")).toContainText("There is no database “nosuchthing”");
 });
 
 for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
   test(`the list and a recording fit, and axe finds nothing, at ${width} px`, { tag: "@rare" }, async ({ page }) => {
     await page.setViewportSize({ width, height: 720 });
     await page.emulateMedia({ colorScheme });
-    for (const query of ["page=databases", "page=recording&system=redis&start=51000"]) {
+    for (const query of ["page=databases", "page=recording&system=redis&start=51000", "page=recording&system=riak&start=30000"]) {
       await page.goto(`./?${query}`);
       await expect(page.getByRole("table")).toBeVisible();
       expect(await overflow(page)).toBe(0);
@@ -77,7 +79,7 @@ for (const [width, colorScheme] of [[1280, "light"], [320, "dark"]]) {
 }
 
 test("a client's curved connection is a line, not a filled shape", { tag: "@rare" }, async ({ page }) => {
-  await page.goto("./?page=recording&system=redis&start=60000");
+  await page.goto("./?page=recording&system=redis&start=65000");
   await expect(page.locator(".replay-contact").first()).toHaveCSS("fill", "none", { timeout: 20_000 });
 });
 

@@ -89,8 +89,9 @@ for (const query of [...databases.map((id) => `?system=${id}`), "?system=postgre
   });
 }
 
-for (const id of JSON.parse(readFileSync(join(dist, "systems", "recorded.json"), "utf8"))) {
-  test(`the recording of ${id} can be read from its start to its end`, RARE, async ({ page, look }) => {
+const recorded = JSON.parse(readFileSync(join(dist, "systems", "recorded.json"), "utf8"));
+for (const id of new Set([...recorded, ...databases])) {
+  test(`the replay of ${id} can be read from its start to its end`, RARE, async ({ page, look }) => {
     await page.goto(`./?page=recording&system=${id}`);
     const time = page.getByRole("slider");
     const end = Number(await time.getAttribute("max"));
@@ -98,8 +99,9 @@ for (const id of JSON.parse(readFileSync(join(dist, "systems", "recorded.json"),
       await time.fill(String(Math.floor(end * share)));
       await look(`at ${share}`);
     }
-    await page.getByRole("combobox", { name: "Requests to show" }).selectOption("defaults");
-    await look("defaults");
+    const requests = recorded.includes(id) ? "defaults" : "reads";
+    await page.getByRole("combobox", { name: "Requests to show" }).selectOption(requests);
+    await look(requests);
   });
 }
 

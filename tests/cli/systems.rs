@@ -1,5 +1,8 @@
 //! Selecting real-world databases by the names that users type.
 
+use netsplit_guide::databases::recording_id;
+use netsplit_load_view::recording::Strip;
+
 use super::{err, folder, json, out, run};
 
 #[test]
@@ -119,6 +122,31 @@ fn check_finds_lost_writes_in_exactly_the_recordings_that_have_them() {
         assert_eq!(done.status.code(), Some((lost > 0).into()), "{}", out(&done));
         assert!(out(&done).contains(&format!("lost {lost},")), "{}", out(&done));
     }
+}
+
+#[test]
+fn each_strip_counts_the_lost_writes_that_check_finds_on_the_main_connection() {
+    let site = folder("strips");
+    let recordings = netsplit_test_support::root().join("assets/recordings");
+    let [site_name, recordings_name] = [&site, &recordings].map(|path| path.to_str().expect("the path is text"));
+    let done = run(&["systems", "--out", site_name, "--recordings", recordings_name]);
+    assert!(done.status.success(), "{}", err(&done));
+    let strips: Vec<Strip> =
+        serde_json::from_slice(&std::fs::read(site.join("strips.json")).expect("it was written")).expect("it is JSON");
+    assert_eq!(strips.len(), netsplit_test_support::files_in("assets/recordings", "jsonl").len());
+    for Strip { id, lost, .. } in strips {
+        let file = format!("{recordings_name}/{}.jsonl", recording_id(&id));
+        let done = run(&["check", "--model", "acknowledged-writes", &file]);
+        let said = out(&done);
+        let by_key = said.lines().find_map(|line| line.split_once("lost writes by key: ")).map_or("", |it| it.1);
+        let counts = by_key.split(", ").filter_map(|it| it.split_once(" in "));
+        let on_main = counts.filter(|(_, key)| ["alice/all", "bob/all"].contains(key));
+        let found: u32 = on_main.map(|(count, _)| count.parse::<u32>().expect("it is a number")).sum();
+        assert_eq!(lost, found, "{id}: {said}");
+        assert_eq!(by_key.is_empty(), said.contains("lost 0,"), "{id}: {said}");
+    }
+    let done = run(&["systems", "--out", site_name, "--recordings", site_name]);
+    assert!(done.status.code() == Some(2) && err(&done).contains("etcd"), "{}", err(&done));
 }
 
 #[test]

@@ -2,14 +2,16 @@
 
 use netsplit_guide::databases::{Row, class_source, is_listed, recording_id, successor};
 use netsplit_guide::story::HEADLINE_MAX;
-use netsplit_load_view::recording::{Comparison, Lane, ReplayFrame, Tick, merge_ticks, most_common_message};
-use netsplit_recording::workload::{DEFAULTS, MAIN};
+use netsplit_load_view::recording::{
+    Comparison, Lane, ReplayCluster, ReplayFrame, Strip, StripAxis, StripPair, Tick, merge_ticks, most_common_message,
+    simulate_unrecorded, simulated_figures,
+};
+use netsplit_recording::workload::{DEFAULTS, MAIN, PARTITION};
 use netsplit_recording::{Client, Kind, Outcome, Recording, Status};
 use netsplit_session::lesson::{KnownSystem, MinorityRead, MinorityWrite, Outcomes, Recorded};
 use netsplit_sim::base::SimDuration;
 use netsplit_test_assets::{recording, systems_with_cards};
 use netsplit_test_support::files_in;
-use netsplit_view::text::terms::Terms;
 
 fn recorded() -> Vec<(KnownSystem, Recorded, Recording)> {
     let all = systems_with_cards().into_iter();
@@ -88,7 +90,7 @@ fn each_model_goes_through_the_recorded_outcomes_at_about_the_recorded_times() {
             for (lane, t) in
                 Lane::all(run).iter().flat_map(|lane| (0..run.end as u32).step_by(3).map(move |t| (lane, t)))
             {
-                let headline = ReplayFrame::at(run, lane, it.terms, t.into()).headline;
+                let headline = ReplayFrame::at(run, lane, ReplayCluster::of(&known), t.into()).headline;
                 assert!(headline.chars().count() <= HEADLINE_MAX, "{headline}");
             }
         }
@@ -138,13 +140,91 @@ fn a_wrong_model_disagrees() {
 #[test]
 fn redis_keeps_two_colours_after_the_heal_until_n1_is_demoted() {
     let (known, _, real) = one("redis");
-    let at = |t: f64| ReplayFrame::at(&real, &Lane::all(&real)[0], Terms::of(&known.system), t);
+    let at = |t: f64| ReplayFrame::at(&real, &Lane::all(&real)[0], ReplayCluster::of(&known), t);
     assert!(at(3.0).nodes.iter().chain(&at(real.end).nodes).all(|node| !node.is_ahead && node.latest.is_some()));
     assert_eq!((at(10.0).has_diverged, at(real.end).has_diverged), ([true, false], [false, false]));
     let healed = at(real.heal + 5.0);
     assert_eq!((healed.is_partitioned, healed.has_diverged), (false, [true, true]));
     assert_eq!((healed.nodes[0].pill.as_str(), healed.clients[0].hindsight), ("Old primary", "will be lost"));
-    assert_eq!(healed.nodes.map(|it| it.latest.map(|it| it.0)), [Client::Alice, Client::Bob, Client::Bob].map(Some));
+    let writers: Vec<_> = healed.nodes.iter().map(|it| it.latest.map(|it| it.0)).collect();
+    assert_eq!(writers, [Client::Alice, Client::Bob, Client::Bob].map(Some));
+}
+
+#[test]
+fn a_model_without_a_recording_does_what_its_card_says_in_the_same_experiment() {
+    for (known, _) in systems_with_cards().into_iter().filter(|(_, card)| card.recorded.is_none()) {
+        let (run, id) = (simulate_unrecorded(&known), &known.id);
+        let [write, read] = [Kind::Write, Kind::Read].map(|kind| run.phases(kind).last().expect("it has one").outcome);
+        let fails = |outcome| matches!(outcome, Outcome::Rejected | Outcome::TimedOut);
+        let writes_agree = match known.cut.write {
+            MinorityWrite::Lost => write == Outcome::Lost,
+            MinorityWrite::Refused | MinorityWrite::NoAnswer => fails(write),
+            // The clients write different keys, so nothing conflicts.
+            MinorityWrite::Kept | MinorityWrite::Both | MinorityWrite::Yields => write == Outcome::Acknowledged,
+        };
+        let reads_agree = if known.cut.read == MinorityRead::Old { read == Outcome::Stale } else { fails(read) };
+        assert!(writes_agree && reads_agree, "{id}: {:?}", simulated_figures(&run));
+        assert_eq!(run.lost(MAIN).count() > 0, known.cut.write == MinorityWrite::Lost, "{id}");
+        assert!(run.first_acknowledgement(Client::Bob, MAIN).is_some_and(|t| t < run.heal), "{id}");
+        for (lane, t) in Lane::all(&run).iter().flat_map(|lane| (0..66).step_by(3).map(move |t| (lane, t))) {
+            let frame = ReplayFrame::at(&run, lane, ReplayCluster::of(&known), t.into());
+            assert_eq!(frame.nodes.len(), usize::from(known.nodes));
+            assert!(frame.headline.chars().count() <= HEADLINE_MAX, "{}", frame.headline);
+        }
+    }
+}
+
+#[test]
+fn the_headline_says_what_both_sides_of_a_cluster_without_a_leader_see() {
+    let headlines = |id: &str| {
+        let (known, _) = systems_with_cards().into_iter().find(|(it, _)| it.id == id).expect("it is bundled");
+        let run = simulate_unrecorded(&known);
+        let at = |lane: &Lane| ReplayFrame::at(&run, lane, ReplayCluster::of(&known), 30.0).headline;
+        Lane::all(&run).iter().map(at).collect::<Vec<_>>()
+    };
+    assert_eq!(headlines("cassandra"), ["Both sides acknowledge writes.", "Reads are stale on both sides."]);
+    assert_eq!(headlines("single-server"), ["Alice’s writes time out.", "Alice’s reads time out."]);
+}
+
+fn strips() -> Vec<Strip> {
+    let listed = recorded().into_iter().filter(|(known, ..)| is_listed(&known.id));
+    listed.map(|(known, _, real)| Strip::of(&known.id, &real)).collect()
+}
+
+#[test]
+fn a_strip_shows_every_write_with_its_outcome_in_the_same_partition() {
+    for strip in strips() {
+        let (real, id) = (recording(recording_id(&strip.id)), &strip.id);
+        assert!((f64::from(strip.heal) / 1e3 - PARTITION).abs() < 0.5, "{id}: {} ms", strip.heal);
+        for (client, lane) in Client::BOTH.into_iter().zip(&strip.lanes) {
+            assert!(lane.windows(2).all(|it| it[0].until == it[1].from && it[0].outcome != it[1].outcome), "{id}");
+            assert_eq!(lane.last().map(|it| it.outcome), Some(Outcome::Acknowledged), "{id} recovers");
+            for write in real.lane(client, MAIN, Kind::Write) {
+                let time = ((write.start - real.partition) * 1e3).round() as i32;
+                let shown = lane.iter().find(|it| (it.from..it.until).contains(&time)).map(|it| it.outcome);
+                assert_eq!(shown, Some(real.outcome(write)), "{id}: {write:?}");
+            }
+        }
+    }
+    let axis = StripAxis::of(&strips()).expect("there are strips");
+    assert_eq!(axis.labels().map(|it| it.1), ["Partition starts", "20 s", "45 s: heal"]);
+}
+
+#[test]
+fn each_switch_gives_the_count_of_its_other_position() {
+    let (mut cards, strips) = (systems_with_cards(), strips());
+    cards.sort_by_key(|(_, card)| card.position);
+    let pairs = StripPair::all(&cards.iter().map(|(known, card)| (known, card)).collect::<Vec<_>>(), &strips);
+    assert_eq!(pairs.len() * 2, strips.len());
+    for StripPair { choices: [one, other], .. } in &pairs {
+        assert_eq!(
+            [&one.effect[1], &other.effect[1]],
+            [other, one].map(|it| format!("{} lost", it.strip.lost)).each_ref()
+        );
+    }
+    let postgres = &pairs[0].choices[0];
+    assert!(postgres.effect.concat().starts_with("With on, 0 lost, except cancelled commits. "), "{postgres:?}");
+    assert!(postgres.strip.describe(Client::Alice).starts_with("Alice: acknowledged, lost from 0 s, rejected from "));
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Runs a checker and collects what it finds besides the verdict: a witness order, statistics or a bad pattern.
 
+use std::collections::BTreeMap;
+
 use netsplit_check::{
     BadPattern, CausalLevel, Consistency, CounterRead, LossDoubt, Observed, Setup, Undecided, Verdict, audit_writes,
     causality, counter_bounds, linearizable, sequential, set_full, staleness,
@@ -7,7 +9,7 @@ use netsplit_check::{
 
 use super::first_violation::{self, FirstViolation};
 use super::model::ModelArg;
-use super::shorten::name_members;
+use super::shorten::{name_counts, name_members};
 
 /// The result of a checker.
 pub(super) struct CheckerResult {
@@ -115,11 +117,23 @@ fn check_acknowledged_writes(observed: &Observed, setup: &Setup) -> CheckerResul
     let counts =
         [("acknowledged", audit.acknowledged), ("lost", audit.found.lost.len()), ("overwritten", audit.overwritten)];
     let caveat = "a write that was lost and then overwritten can leave no trace; to show every loss, add unique elements to a set";
+    let caveat = (audit.overwritten > 0 && !verdict.is_violated()).then(|| caveat.to_owned());
     CheckerResult {
         doubt: audit.doubt.filter(|_| !verdict.is_violated()),
-        notes: Vec::from_iter((audit.overwritten > 0 && !verdict.is_violated()).then(|| caveat.to_owned())),
+        notes: caveat.into_iter().chain(losses_by_key(observed, &audit.found.lost)).collect(),
         ..CheckerResult::with_stats(verdict, counts.map(|(name, count)| (name, count as u64)).to_vec())
     }
+}
+
+/// A note on how many of the `lost` writes each key has, if the history has several keys.
+fn losses_by_key(observed: &Observed, lost: &[usize]) -> Option<String> {
+    let ops = observed.ops();
+    let mut counts: BTreeMap<&str, usize> = BTreeMap::new();
+    for at in lost {
+        *counts.entry(ops[*at].key.as_deref()?).or_default() += 1;
+    }
+    let has_several_keys = ops.iter().any(|op| op.key != ops[0].key);
+    (has_several_keys && !counts.is_empty()).then(|| format!("lost writes by key: {}", name_counts(&counts)))
 }
 
 /// Checks a history for stale reads, and collects how many there were and how far behind.

@@ -1,5 +1,7 @@
 //! Shortens long values and lists, so that a verdict stays readable.
 
+use std::collections::BTreeMap;
+
 use netsplit_check::{Datum, SetMember};
 
 /// How many characters a long text keeps at its start and at its end.
@@ -18,6 +20,16 @@ pub(super) fn shorten(text: &str) -> String {
     let start = start.rfind(", ").map_or(start, |at| &start[..at + 2]);
     let end = end.find(", ").map_or(end, |at| &end[at..]);
     format!("{start}...{end}")
+}
+
+/// Names a count for each key: "3 in x, 1 in y".
+pub(super) fn name_counts(counts: &BTreeMap<&str, usize>) -> String {
+    let named: Vec<String> =
+        counts.iter().take(NAMED_MAX).map(|(key, count)| format!("{count} in {}", shorten(key))).collect();
+    match counts.values().skip(NAMED_MAX).sum::<usize>() {
+        0 => named.join(", "),
+        more => format!("{}, and {more} more", named.join(", ")),
+    }
 }
 
 /// Names the elements of sets, with runs of whole numbers as ranges: "7, 150 to 153".

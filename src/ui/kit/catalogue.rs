@@ -50,7 +50,7 @@ pub(crate) async fn fetch_recorded_ids() -> Result<Vec<String>, FetchError> {
     fetch::packed("systems/recorded.bin").await
 }
 
-/// The address of a database's bundled recording.
+/// The address of a database's replay: its simulation, with its bundled recording if it has one.
 pub(crate) fn recording_url(id: &str) -> String {
     format!("{RECORDING_PAGE}&system={id}")
 }

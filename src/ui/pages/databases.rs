@@ -1,35 +1,39 @@
-//! The page of all databases: their PACELC classes, and what clients experience during a partition.
+//! The page of all databases: the strips of those that were recorded, and a table of what clients see in a partition.
 
+mod strips;
 mod table;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::databases::{Row, class_source, is_listed};
+use netsplit_guide::databases::{class_source, is_listed};
+use netsplit_load_view::recording::Strip;
 use netsplit_session::lesson::{KnownSystem, MeasuredSystem, SystemCard};
-use netsplit_sim::protocol::{Class, OnPartition, Otherwise};
 use netsplit_view::text::describe::format_duration;
 
 use crate::ui::kit::catalogue;
 use crate::ui::kit::dropped_files::RECORDING_PAGE;
+use crate::ui::kit::fetch::{self, FetchError};
 use crate::ui::kit::header::Header;
 use crate::ui::pages::list_place;
 use crate::ui::pages::search::{Search, SearchField, SearchResults};
 
 type Database = (MeasuredSystem, SystemCard);
 
-/// The page that compares real-world databases by PACELC class and by their behaviour in a partition.
+/// Fetches the listed databases, and the strips of their recordings.
+async fn fetch_all() -> Result<(Vec<Database>, Vec<Strip>), FetchError> {
+    let mut all = catalogue::fetch_cards().await?;
+    all.retain(|(_, card)| is_listed(&card.id));
+    Ok((all, fetch::packed("systems/strips.bin").await?))
+}
+
+/// The page that compares real-world databases by their behaviour in a partition and by PACELC class.
 #[component]
 pub(crate) fn DatabasesPage() -> impl IntoView {
-    let all = RwSignal::new(None);
+    let fetched = RwSignal::new(None);
     spawn_local(async move {
-        let listed = |all: Vec<Database>| all.into_iter().filter(|(_, card)| is_listed(&card.id)).collect::<Vec<_>>();
-        all.try_set(Some(catalogue::fetch_cards().await.map(listed)));
+        fetched.try_set(Some(fetch_all().await));
     });
-    let (search, shows_map) = (Search::new(), RwSignal::new(false));
-    let view_button = move |is_map: bool, label: &'static str| {
-        let is_pressed = move || (shows_map.get() == is_map).to_string();
-        view! { <button type="button" aria-pressed=is_pressed on:click=move |_| shows_map.set(is_map)>{label}</button> }
-    };
+    let search = Search::new();
     document().set_title("All databases – Netsplit");
     view! {
         <div class="catalogue databases">
@@ -37,36 +41,42 @@ pub(crate) fn DatabasesPage() -> impl IntoView {
             <main class="page">
                 <div class="course-head">
                     <div>
-                        <h1>"What does your database do in a partition?"</h1>
-                        <p>"One node of three is isolated with its client: the leader, if there is one. Open a row to watch."</p>
+                        <h1>"We cut the network under six real databases."</h1>
+                        <p>"Alice is cut off with the leader; Bob stays with the other two nodes. The configuration decides what is lost. Select a strip to replay it."</p>
                     </div>
-                    <span class="segmented" role="group" aria-label="View">{view_button(false, "Table")} {view_button(true, "PACELC map")}</span>
-                    <SearchField search examples="postgres, acks, etcd" />
                 </div>
-                <SearchResults search />
-                {move || match &*all.read() {
+                {move || match &*fetched.read() {
                     None => view! { <p role="status">"Loading …"</p> }.into_any(),
                     Some(Err(error)) => view! {
                         <p class="trouble" role="alert">{error.to_string()} ". " <a href="?page=databases">"Try again"</a></p>
                     }
                     .into_any(),
-                    Some(Ok(all)) => view! { <div hidden=move || search.is_active()>{database_list(all, shows_map)}</div> }.into_any(),
+                    Some(Ok((all, recorded))) => (strips::strips(all, recorded), all_databases(all, search)).into_any(),
                 }}
             </main>
         </div>
     }
 }
 
-/// The table or the PACELC map, and then the details of each database.
-fn database_list(all: &[Database], shows_map: RwSignal<bool>) -> impl IntoView + use<> {
+/// The list of all databases under its heading, or the results of a search in its place.
+fn all_databases(all: &[Database], search: Search) -> impl IntoView + use<> {
+    let class = RwSignal::new(None);
+    let list = (table::table(all, class), notes(all));
     list_place::restore_and_keep();
     view! {
-        <div hidden=move || shows_map.get()>{table::table(all)}</div>
-        <div hidden=move || !shows_map.get()>
-            <div class="pacelc" role="group" aria-label="Each database's class">
-                {QUADRANTS.into_iter().map(|class| quadrant(class, all)).collect_view()}
-            </div>
+        <div class="all-databases">
+            <h2>"All databases " <small>"Recorded, or simulated from the manual"</small></h2>
+            <div hidden=move || search.is_active()>{table::class_filter(class)}</div>
+            <SearchField search examples="postgres, acks, etcd" />
         </div>
+        <SearchResults search />
+        <div hidden=move || search.is_active()>{list}</div>
+    }
+}
+
+/// What follows the table: its terms, a comparison of two databases, and the details of each.
+fn notes(all: &[Database]) -> impl IntoView + use<> {
+    view! {
         <p class="database-notes">
             "In a partition, PC keeps one history of writes, even if reads are stale, and PA gives that up. Otherwise, EC favours consistency and EL low latency. "
             <b>"CP for writes"</b>" means that reads can be stale. A database whose failover discards acknowledged writes is "
@@ -80,36 +90,6 @@ fn database_list(all: &[Database], shows_map: RwSignal<bool>) -> impl IntoView +
         <section class="cards" aria-labelledby="shown">
             <h2 id="shown">"Classes, sources and limits of the models"</h2>
             {all.iter().map(database_card).collect_view()}
-        </section>
-    }
-}
-
-/// The PACELC classes in grid order: PA on the left, EC on top.
-const QUADRANTS: [Class; 4] = [
-    Class::new(OnPartition::Answer, Otherwise::Wait),
-    Class::new(OnPartition::Refuse, Otherwise::Wait),
-    Class::new(OnPartition::Answer, Otherwise::BeFast),
-    Class::new(OnPartition::Refuse, Otherwise::BeFast),
-];
-
-/// The databases of one class, each with its CAP class, and with its model's class if that differs.
-fn quadrant(class: Class, all: &[Database]) -> impl IntoView + use<> {
-    let side = if class.when_cut == OnPartition::Answer { "first" } else { "second" };
-    let more = if class.otherwise == Otherwise::Wait { "otherwise consistent" } else { "otherwise low latency" };
-    let when = if class.when_cut == OnPartition::Answer {
-        "writes can conflict or be lost in a partition"
-    } else {
-        "one history of writes in a partition"
-    };
-    let item = |(it, card): &Database| {
-        let cap = Row::new(&it.system, card).class_note;
-        view! { <li><a href=format!("?system={}", card.id)>{it.system.name.clone()}</a> " " <small>{cap}</small></li> }
-    };
-    let all = all.iter().filter(|(it, _)| it.system.published.class == Some(class)).map(item).collect_view();
-    view! {
-        <section class=side>
-            <h2>{class.name()} " " <small>{when} ", " {more}</small></h2>
-            <ul>{all}</ul>
         </section>
     }
 }

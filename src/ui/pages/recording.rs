@@ -1,4 +1,5 @@
-//! The page that replays a real database's recording beside its simulation.
+//! The page that replays a real database's recording beside its simulation, or the simulation alone if there is no
+//! recording.
 
 pub(crate) mod excerpt;
 mod load;
@@ -10,7 +11,7 @@ mod timeline;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_load_view::recording::{Lane, ReplayFrame};
+use netsplit_load_view::recording::{Lane, ReplayCluster, ReplayFrame};
 use netsplit_recording::Recording;
 
 use crate::ui::kit::header::Header;
@@ -25,13 +26,6 @@ struct Replay {
     shows_real: RwSignal<bool>,
     lane: RwSignal<Lane>,
     position: Position,
-}
-
-impl Loaded {
-    /// The real database's recording if `is_real`, or else that of its simulation.
-    fn run(&self, is_real: bool) -> &Recording {
-        if is_real { &self.comparison.real } else { &self.comparison.simulated }
-    }
 }
 
 /// The lane with this id, or else the main connection's writes.
@@ -67,7 +61,9 @@ pub(crate) fn RecordingPage(query: Query) -> impl IntoView {
 
 /// Sets the document's title, and renders a loaded recording's stage, timeline and side panel.
 fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
-    document().set_title(&format!("{}, recorded in a partition – Netsplit", loaded.known.name));
+    let (is_recorded, cluster) = (loaded.comparison().is_some(), ReplayCluster::of(&loaded.known));
+    let how = if is_recorded { "recorded" } else { "simulated" };
+    document().set_title(&format!("{}, {how} in a partition – Netsplit", loaded.known.name));
     let requests = Query::pairs().into_iter().find(|(name, _)| name == "requests").map(|(_, id)| id);
     if loaded.file_name.is_none() {
         let is_lane = |id: &String| Lane::all(loaded.run(true)).iter().any(|lane| lane.id() == id.as_str());
@@ -80,7 +76,7 @@ fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
     }
     let start = query.start().ok().filter(|_| query.start.is_some() && loaded.file_name.is_none());
     let replay = Replay {
-        shows_real: RwSignal::new(true),
+        shows_real: RwSignal::new(is_recorded),
         lane: RwSignal::new(lane_named(loaded.run(true), requests.as_deref())),
         position: Position::new(loaded.run(true), start.map(|time| time.0 as f64 / 1e6)),
         loaded: StoredValue::new(loaded),
@@ -88,22 +84,41 @@ fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
     let frame = Memo::new(move |_| {
         let loaded = replay.loaded.read_value();
         let run = loaded.run(replay.shows_real.get());
-        ReplayFrame::at(run, &replay.lane.read(), loaded.comparison.terms, replay.position.tenths.get())
+        ReplayFrame::at(run, &replay.lane.read(), cluster, replay.position.tenths.get())
     });
-    let subtitle = move || {
-        let product = replay.loaded.read_value().card.product.clone();
-        let source = match replay.shows_real.get() {
-            true => format!("A replay of three real {product} nodes."),
-            false => format!("The model, with {product}’s real timeouts."),
-        };
-        source
-            + if replay.lane.read().is_main() {
-                " Each node shows its latest write: A for Alice’s, B for Bob’s."
-            } else {
-                ""
-            }
+    view! {
+        <main class="replay-frame">
+            <div class="replay-main">
+                <div class="replay-head">
+                    <h1 aria-live="polite">{move || frame.read().headline.clone()}</h1>
+                    {is_recorded.then(|| source_switch(replay))}
+                    <p>{move || subtitle(replay)}</p>
+                </div>
+                {stage::stage(frame, cluster, replay.position)}
+                {timeline::timeline(replay)}
+            </div>
+            {panel::panel(replay, loader)}
+        </main>
+    }
+    .into_any()
+}
+
+/// Says what the stage shows.
+fn subtitle(replay: Replay) -> String {
+    let loaded = replay.loaded.read_value();
+    let product = &loaded.card.product;
+    let source = match replay.shows_real.get() {
+        true => format!("A replay of three real {product} nodes."),
+        false if loaded.comparison().is_some() => format!("The model, with {product}’s real timeouts."),
+        false => "A simulation, not a recording.".to_owned(),
     };
-    let source_button = move |is_real: bool, label: &'static str| {
+    let values = " Each node shows its latest write: A for Alice’s, B for Bob’s.";
+    source + if replay.lane.read().is_main() { values } else { "" }
+}
+
+/// The switch between the simulation and the recording.
+fn source_switch(replay: Replay) -> impl IntoView {
+    let button = move |is_real: bool, label: &'static str| {
         let show = move |_| {
             if !is_real && !replay.lane.read_untracked().is_main() {
                 replay.lane.set(lane_named(replay.loaded.read_value().run(true), None));
@@ -114,20 +129,8 @@ fn replay_view(loaded: Arc<Loaded>, loader: Loader, query: &Query) -> AnyView {
         view! { <button type="button" aria-pressed=is_pressed on:click=show>{label}</button> }
     };
     view! {
-        <main class="replay-frame">
-            <div class="replay-main">
-                <div class="replay-head">
-                    <h1 aria-live="polite">{move || frame.read().headline.clone()}</h1>
-                    <div class="segmented" role="group" aria-label="What the stage shows">
-                        {source_button(false, "Simulated")} {source_button(true, "Real recording")}
-                    </div>
-                    <p>{subtitle}</p>
-                </div>
-                {stage::stage(frame, replay.position)}
-                {timeline::timeline(replay)}
-            </div>
-            {panel::panel(replay, loader)}
-        </main>
+        <div class="segmented" role="group" aria-label="What the stage shows">
+            {button(false, "Simulated")} {button(true, "Real recording")}
+        </div>
     }
-    .into_any()
 }

@@ -49,7 +49,12 @@ const KINDS: [Kind; 5] = [
         sources: (&["assets/challenges"], ".toml"),
         shared: Inputs::of(&[]),
     },
-    Kind { folder: "systems", arguments: &["systems"], sources: (&[], ""), shared: Inputs::of(&["assets/systems"]) },
+    Kind {
+        folder: "systems",
+        arguments: &["systems", "--recordings", "assets/recordings"],
+        sources: (&[], ""),
+        shared: Inputs::of(&["assets/systems", "assets/recordings"]),
+    },
 ];
 
 /// The task `scenarios`, which is also Trunk's hook before each build.

@@ -1,11 +1,11 @@
 //! The figures of a recording and of its simulation, and whether the two agree.
 
 use netsplit_recording::workload::MAIN;
-use netsplit_recording::{Client, Kind, Outcome, Recording};
+use netsplit_recording::{Client, Kind, Outcome, Recording, Status};
 use netsplit_session::lesson::{KnownSystem, Recorded};
 use netsplit_view::text::terms::Terms;
 
-use super::simulation::simulate;
+use super::simulation::{Timing, simulate};
 
 /// How far a simulated figure may be from the real one, as a share of the real one.
 const TOLERANCE: f64 = 0.25;
@@ -57,11 +57,34 @@ fn time_or_never(time: Option<f64>) -> String {
     time.map_or_else(|| "never".to_owned(), seconds)
 }
 
+/// How long Bob waited for his first acknowledgement in the partition.
+fn bob_resumes(recording: &Recording) -> String {
+    time_or_never(recording.first_acknowledgement(Client::Bob, MAIN).map(|t| t - recording.partition))
+}
+
+/// The figures of a simulation that has no recording to compare with, each after its label.
+#[must_use]
+pub fn simulated_figures(run: &Recording) -> [(&'static str, String); 4] {
+    let mut during = run.lane(Client::Bob, MAIN, Kind::Write).filter(|it| it.end > run.partition && it.end < run.heal);
+    let is_served = during.all(|it| it.status == Status::Ok);
+    [
+        ("Alice's writes", describe_phases(run, Kind::Write)),
+        ("Alice's reads", describe_phases(run, Kind::Read)),
+        if is_served {
+            ("Bob's writes", "acknowledged".to_owned())
+        } else {
+            ("Bob writes again after", bob_resumes(run))
+        },
+        ("Acknowledged, then lost", run.lost(MAIN).count().to_string()),
+    ]
+}
+
 impl Comparison {
     /// Simulates the database, with its real timeouts, in the partition of `real`.
     #[must_use]
     pub fn new(known: &KnownSystem, recorded: &Recorded, real: Recording) -> Self {
-        let mut runs: Vec<Recording> = (1..=SEEDS).map(|seed| simulate(known, &recorded.system, &real, seed)).collect();
+        let mut runs: Vec<Recording> =
+            (1..=SEEDS).map(|seed| simulate(known, &recorded.system, Timing::of(&real), seed)).collect();
         netsplit_sim::base::sort_by_key(&mut runs, |run| failover_time(run).map(f64::to_bits));
         let failover_times = runs.iter().filter_map(failover_time).collect();
         Self { simulated: runs.swap_remove(runs.len() / 2), failover_times, real, terms: Terms::of(&known.system) }
@@ -92,11 +115,10 @@ impl Comparison {
     /// What the timelines show, in words.
     #[must_use]
     pub fn client_figures(&self) -> [Figure; 3] {
-        let resumes = |it: &Recording| it.first_acknowledgement(Client::Bob, MAIN).map(|t| t - it.partition);
         [
             self.figure("Alice's writes", false, &|it| describe_phases(it, Kind::Write)),
             self.figure("Alice's reads", false, &|it| describe_phases(it, Kind::Read)),
-            self.figure("Bob writes again after", false, &|it| time_or_never(resumes(it))),
+            self.figure("Bob writes again after", false, &bob_resumes),
         ]
     }
 

@@ -1,12 +1,11 @@
 //! The stage of a recording at one moment.
 
 use netsplit_recording::workload::{MAIN, TICK};
-use netsplit_recording::{Client, Kind, NODES, Outcome, Recording, Request, RoleChange, Status};
+use netsplit_recording::{Client, Kind, Outcome, Recording, Request, RoleChange, Status};
 use netsplit_view::playback::caption::wording::capitalize;
 use netsplit_view::text::describe::count;
-use netsplit_view::text::terms::Terms;
 
-use super::{Lane, seconds};
+use super::{Lane, ReplayCluster, seconds};
 
 /// What the stage shows at one moment of a real database's recording, or of its simulation: a headline, the nodes, the
 /// clients, and whether the cluster is partitioned and its sides have diverged.
@@ -17,8 +16,8 @@ pub struct ReplayFrame {
     /// Whether n1's side, and the majority side, has acknowledged writes that the other doesn't have.
     pub has_diverged: [bool; 2],
     /// A line about each side: its bold start, and the rest.
-    pub notes: [(String, &'static str); 2],
-    pub nodes: [ReplayNode; 3],
+    pub notes: [(String, String); 2],
+    pub nodes: Vec<ReplayNode>,
     pub clients: [ReplayClient; 2],
 }
 
@@ -63,21 +62,21 @@ const SAMPLING_LAG: f64 = 2.0 * TICK;
 struct Moment<'r> {
     recording: &'r Recording,
     lane: &'r Lane,
-    terms: Terms,
+    cluster: ReplayCluster,
     t: f64,
 }
 
 impl ReplayFrame {
     #[must_use]
-    pub fn at(recording: &Recording, lane: &Lane, terms: Terms, t: f64) -> Self {
-        let now = Moment { recording, lane, terms, t };
+    pub fn at(recording: &Recording, lane: &Lane, cluster: ReplayCluster, t: f64) -> Self {
+        let now = Moment { recording, lane, cluster, t };
         let clients = Client::BOTH.map(|client| now.client(client));
         Self {
             headline: now.headline(&clients),
             is_partitioned: now.is_partitioned(),
             has_diverged: Client::BOTH.map(|client| now.has_diverged(client)),
             notes: now.notes(),
-            nodes: NODES.map(|node| now.node(node)),
+            nodes: (1..=cluster.nodes).map(|node| now.node(node)).collect(),
             clients,
         }
     }
@@ -98,7 +97,7 @@ impl Moment<'_> {
     }
 
     fn new_leader(&self) -> Option<&RoleChange> {
-        [2, 3].into_iter().filter_map(|node| self.role(node)).find(|it| it.leads)
+        (2..=self.cluster.nodes).filter_map(|node| self.role(node)).find(|it| it.leads)
     }
 
     /// The sides stay apart after the heal for as long as both have a leader.
@@ -131,10 +130,10 @@ impl Moment<'_> {
         let is_replaced = leads && node == 1 && self.new_leader().is_some();
         let role = self.role(node).map_or("", |it| &it.role);
         let pill = match leads {
-            true if is_replaced => format!("Old {}", self.terms.leader),
-            true if node != 1 => format!("New {}", self.terms.leader),
-            true => capitalize(self.terms.leader),
-            false if role == self.terms.follower && node != 1 => String::new(),
+            true if is_replaced => format!("Old {}", self.cluster.terms.leader),
+            true if node != 1 => format!("New {}", self.cluster.terms.leader),
+            true => capitalize(self.cluster.terms.leader),
+            false if role == self.cluster.terms.follower && node != 1 => String::new(),
             false => capitalize(&role.chars().take(16).collect::<String>()),
         };
         ReplayNode {
@@ -187,8 +186,11 @@ impl Moment<'_> {
     /// A recording doesn't say which node a driver chose, but the outcome does.
     fn contact(&self, client: Client, outcome: Option<Outcome>) -> Option<u8> {
         match (client, outcome) {
-            // Their clients stay with one member, which forwards to the leader.
-            _ if self.terms.is_consensus() => Some(client as u8 + 1),
+            (Client::Alice, _) if self.is_partitioned() && self.cluster.minority == 0 => None,
+            // Their clients stay with one member, which forwards to the leader if there is one.
+            _ if self.cluster.terms.is_consensus() || !self.cluster.has_leader => {
+                Some([1, self.cluster.near_bob()][client as usize])
+            }
             _ if self.t < self.recording.partition => Some(1),
             (Client::Alice, _) if self.is_partitioned() => Some(1),
             (Client::Alice, Some(Outcome::Lost | Outcome::Stale)) => Some(1),
@@ -199,19 +201,31 @@ impl Moment<'_> {
         }
     }
 
-    fn notes(&self) -> [(String, &'static str); 2] {
-        let leader = self.terms.leader;
+    fn notes(&self) -> [(String, String); 2] {
+        let ReplayCluster { nodes, minority, has_leader, .. } = self.cluster;
+        let share = |side: &str, size: u8| (format!("{side}:"), format!(" {size} of {nodes}"));
+        match has_leader {
+            true => self.notes_on_leaders(share("Minority", minority)),
+            false if !self.is_partitioned() => Default::default(),
+            false if minority == 0 => [("No node on this side".to_owned(), String::new()), Default::default()],
+            false => [share("Minority", minority), share("Majority", nodes - minority)],
+        }
+    }
+
+    /// What each side's leader does. `share` is the note on the minority while n1 still leads it.
+    fn notes_on_leaders(&self, share: (String, String)) -> [(String, String); 2] {
+        let note = |start: &str, rest: &str| (start.to_owned(), rest.to_owned());
         let minority = match self.recording.demotion().filter(|t| *t <= self.t) {
-            _ if self.t < self.recording.partition => (String::new(), ""),
-            Some(_) => ("n1 no longer leads".to_owned(), ""),
-            None if self.is_partitioned() => ("Minority:".to_owned(), " 1 of 3"),
-            None if self.is_losing_after_heal() => ("Not demoted yet:".to_owned(), " its new writes will be discarded"),
-            None => ("Not demoted yet".to_owned(), ""),
+            _ if self.t < self.recording.partition => note("", ""),
+            Some(_) => note("n1 no longer leads", ""),
+            None if self.is_partitioned() => share,
+            None if self.is_losing_after_heal() => note("Not demoted yet:", " its new writes will be discarded"),
+            None => note("Not demoted yet", ""),
         };
         let majority = match self.new_leader() {
-            Some(new) => (format!("{} since {}", capitalize(leader), seconds(new.t)), ""),
-            None if self.is_partitioned() => ("Majority:".to_owned(), " no failover yet"),
-            None => (String::new(), ""),
+            Some(new) => note(&format!("{} since {}", capitalize(self.cluster.terms.leader), seconds(new.t)), ""),
+            None if self.is_partitioned() => note("Majority:", " no failover yet"),
+            None => note("", ""),
         };
         [minority, majority]
     }
@@ -228,7 +242,8 @@ impl Moment<'_> {
         let Recording { partition, heal, .. } = *self.recording;
         let requests = if self.lane.kind == Kind::Write { "writes" } else { "reads" };
         match alice.outcome {
-            _ if self.t < partition => format!("n1 is the {}, and both clients write.", self.terms.leader),
+            _ if self.t < partition => self.headline_before_partition(),
+            Some(Outcome::Stale) if bob.outcome == Some(Outcome::Stale) => "Reads are stale on both sides.".to_owned(),
             Some(Outcome::Stale) => "Alice’s reads are stale.".to_owned(),
             _ if self.t >= heal => self.headline_after_heal(),
             Some(Outcome::Lost) if bob.outcome == Some(Outcome::Acknowledged) && self.new_leader().is_some() => {
@@ -237,10 +252,26 @@ impl Moment<'_> {
             Some(Outcome::Lost) => "n1 acknowledges writes that will be lost.".to_owned(),
             Some(Outcome::Rejected) => format!("Alice’s {requests} are rejected."),
             Some(Outcome::TimedOut) => format!("Alice’s {requests} time out."),
+            Some(Outcome::Acknowledged | Outcome::Answered) if self.cluster.minority == 0 => {
+                "Alice is cut off from the only node.".to_owned()
+            }
+            Some(Outcome::Acknowledged) if Client::BOTH.into_iter().all(|client| self.has_diverged(client)) => {
+                "Both sides acknowledge writes.".to_owned()
+            }
             Some(Outcome::Answered) => "n1 is cut off, but still serves reads.".to_owned(),
             None if bob.outcome.is_none() => "Both clients are waiting for a response.".to_owned(),
             None => "Alice is waiting for a response.".to_owned(),
             Some(Outcome::Acknowledged) => "n1 and Alice are cut off.".to_owned(),
+        }
+    }
+
+    fn headline_before_partition(&self) -> String {
+        match self.cluster {
+            ReplayCluster { has_leader: true, terms, .. } => {
+                format!("n1 is the {}, and both clients write.", terms.leader)
+            }
+            ReplayCluster { nodes: 1, .. } => "Both clients write to the only node.".to_owned(),
+            _ => "Each client writes through a nearby node.".to_owned(),
         }
     }
 

@@ -5,23 +5,45 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::databases::{is_listed, recording_id};
-use netsplit_load_view::recording::Comparison;
+use netsplit_load_view::recording::{Comparison, simulate_unrecorded};
 use netsplit_recording::Recording;
 use netsplit_session::lesson::{KnownSystem, SystemCard};
 use web_sys::{File, HtmlInputElement};
 
 use crate::ui::kit::dropped_files::{self, RECORDING_PAGE};
+use crate::ui::kit::url_parameters::shortened;
 use crate::ui::kit::{catalogue, fetch};
 
-/// A loaded recording of a real database, with that database's profile and the comparison with its simulation.
+/// A database with its simulation, and with its recording if it has one.
 pub(super) struct Loaded {
     pub(super) known: KnownSystem,
     pub(super) card: SystemCard,
-    pub(super) comparison: Comparison,
-    /// `None` for a bundled recording.
+    runs: Runs,
+    /// `None` unless the recording is the user's own.
     pub(super) file_name: Option<String>,
-    /// Every database that has a recording, in the order of the list.
-    pub(super) recorded: Vec<(KnownSystem, SystemCard)>,
+    /// Every database, in the order of the list.
+    pub(super) databases: Vec<(KnownSystem, SystemCard)>,
+}
+
+enum Runs {
+    Compared(Box<Comparison>),
+    Simulated(Box<Recording>),
+}
+
+impl Loaded {
+    /// `None` for a database without a recording.
+    pub(super) fn comparison(&self) -> Option<&Comparison> {
+        if let Runs::Compared(it) = &self.runs { Some(it) } else { None }
+    }
+
+    /// The real database's recording if `is_real` and there is one, or else that of its simulation.
+    pub(super) fn run(&self, is_real: bool) -> &Recording {
+        match &self.runs {
+            Runs::Compared(it) if is_real => &it.real,
+            Runs::Compared(it) => &it.simulated,
+            Runs::Simulated(it) => it,
+        }
+    }
 }
 
 /// Loads recordings, and holds the last one loaded, any error, and whether it is still loading.
@@ -34,7 +56,7 @@ pub(super) struct Loader {
 }
 
 impl Loader {
-    /// Loads the named database's recording, or else the file that this tab opened last.
+    /// Loads the named database, or else the file that this tab opened last.
     pub(super) fn start(system: Option<String>) -> Self {
         let loader = Self { loaded: RwSignal::new(None), error: RwSignal::new(None), is_loading: RwSignal::new(true) };
         dropped_files::listen(move |file| loader.open(file));
@@ -100,37 +122,32 @@ pub(super) async fn fetch_recording(id: &str) -> Result<Recording, String> {
     Recording::parse(&text).map_err(|error| rejection(&file, &error.to_string()))
 }
 
-/// Fetches the profiles of the databases that have a bundled recording.
-async fn recorded_databases() -> Result<Vec<(KnownSystem, SystemCard)>, String> {
+/// Fetches the profiles of all databases.
+async fn fetch_databases() -> Result<Vec<(KnownSystem, SystemCard)>, String> {
     let all = catalogue::fetch_cards().await.map_err(|error| error.to_string())?;
-    Ok(all.into_iter().filter(|(_, card)| card.recorded.is_some()).map(|(it, card)| (it.system, card)).collect())
+    Ok(all.into_iter().map(|(it, card)| (it.system, card)).collect())
 }
 
-/// Fetches the bundled recording of the database that `word` names, and compares it with its simulation.
+/// Simulates the database that `word` names, and compares that with its bundled recording if it has one.
 async fn load_bundled(word: &str) -> Result<Loaded, String> {
-    let all = recorded_databases().await?;
-    let found = all.iter().find(|(it, _)| it.is_called(word)).cloned();
-    let (known, card) = found.ok_or(format!("There is no recording of “{word}”"))?;
-    let real = fetch_recording(&known.id).await?;
-    Ok(compare((known, card), real, None, all))
+    let databases = fetch_databases().await?;
+    let found = databases.iter().find(|(it, _)| it.is_called(word)).cloned();
+    let (known, card) = found.ok_or(format!("There is no database “{}”", shortened(word)))?;
+    let runs = match &card.recorded {
+        Some(recorded) => Runs::Compared(Comparison::new(&known, recorded, fetch_recording(&known.id).await?).into()),
+        None => Runs::Simulated(simulate_unrecorded(&known).into()),
+    };
+    Ok(Loaded { known, card, runs, file_name: None, databases })
 }
 
 /// Parses the text of the user's recording file, and compares it with the listed model of the database in its header.
 async fn load_own(name: &str, text: &str) -> Result<Loaded, String> {
     let real = Recording::parse(text).map_err(|error| error.to_string())?;
-    let all = recorded_databases().await?;
-    let found = all.iter().find(|(it, _)| is_listed(&it.id) && recording_id(&it.id) == real.setup.system).cloned();
-    let model = found.ok_or("this version of the page has no model of the system in its header")?;
-    Ok(compare(model, real, Some(name.to_owned()), all))
-}
-
-/// Simulates one of the `recorded` databases, and pairs that run with the real one.
-fn compare(
-    (known, card): (KnownSystem, SystemCard),
-    real: Recording,
-    file_name: Option<String>,
-    recorded: Vec<(KnownSystem, SystemCard)>,
-) -> Loaded {
-    let comparison = Comparison::new(&known, card.recorded.as_ref().expect("the list was filtered"), real);
-    Loaded { known, card, comparison, file_name, recorded }
+    let databases = fetch_databases().await?;
+    let found =
+        databases.iter().find(|(it, _)| is_listed(&it.id) && recording_id(&it.id) == real.setup.system).cloned();
+    let no_model = "this version of the page has no model of the system in its header";
+    let (known, card) = found.ok_or(no_model)?;
+    let runs = Runs::Compared(Comparison::new(&known, card.recorded.as_ref().ok_or(no_model)?, real).into());
+    Ok(Loaded { known, card, runs, file_name: Some(name.to_owned()), databases })
 }

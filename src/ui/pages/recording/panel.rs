@@ -1,9 +1,12 @@
 //! The panel beside a replay: the figures of both runs, the real error texts, and the setting that matters.
 
 use leptos::prelude::*;
-use netsplit_guide::databases::is_listed;
-use netsplit_load_view::recording::{Figure, Lane, connection_summary, most_common_message};
+use netsplit_guide::databases::{Row, is_listed};
+use netsplit_load_view::recording::{
+    Comparison, Figure, Lane, connection_summary, most_common_message, simulated_figures,
+};
 use netsplit_recording::{Client, Recording, Setup};
+use netsplit_session::lesson::MinorityWrite;
 
 use super::Replay;
 use super::load::{Loaded, Loader};
@@ -11,9 +14,63 @@ use crate::ui::kit::catalogue::recording_url;
 use crate::ui::kit::copy_field::copy;
 use crate::ui::kit::icon::Icon;
 
-/// The replay's side panel: simulated and real figures, what the clients saw, the setting that matters, and the setup.
-pub(super) fn panel(replay: Replay, loader: Loader) -> impl IntoView {
+/// The replay's side panel.
+pub(super) fn panel(replay: Replay, loader: Loader) -> AnyView {
     let loaded = replay.loaded.get_value();
+    match loaded.comparison() {
+        Some(comparison) => recorded_panel(&loaded, comparison, replay, loader),
+        None => simulated_panel(&loaded, replay),
+    }
+}
+
+/// The panel of a database without a recording: its figures, the setting that matters, and the limits of its model.
+fn simulated_panel(loaded: &Loaded, replay: Replay) -> AnyView {
+    let rows = simulated_figures(loaded.run(false))
+        .map(|(label, value)| view! { <tr><th scope="row">{label}</th><td>{value}</td></tr> });
+    let (failover, detail) = Row::new(&loaded.known, &loaded.card).failover;
+    let comma = if detail.is_empty() { "" } else { ", " };
+    let conflicts = match loaded.known.cut.write {
+        MinorityWrite::Yields => Some("the last write wins, and the other is lost."),
+        MinorityWrite::Both => Some("both values are kept as siblings."),
+        _ => None,
+    };
+    let conflicts = conflicts.map(|outcome| {
+        view! { <p>"Alice and Bob write different keys here. In the playground they write the same key, so " {outcome}</p> }
+    });
+    let limits = loaded.known.missing.iter().map(|line| view! { <li>{line.clone()}</li> }).collect_view();
+    view! {
+        <aside class="replay-panel is-simulated" aria-label="About this simulation">
+            <div tabindex="0" role="group" aria-label="Figures and limits">
+                <section>
+                    {title(loaded)}
+                    <table>
+                        <thead><tr><td></td><th scope="col">"Simulated"</th></tr></thead>
+                        <tbody>{Vec::from(rows)}</tbody>
+                    </table>
+                    <small>{format!("The real system: {}{comma}{detail}.", uncapitalized(&failover))}</small>
+                </section>
+                <section><h2>"The model"</h2> <p>{loaded.known.setup.clone()}</p> {conflicts}</section>
+                {setting(loaded, replay)}
+                <section><h2>"Limits of the model"</h2> <ul>{limits}</ul></section>
+            </div>
+            <footer>{playground_link(loaded)}</footer>
+        </aside>
+    }
+    .into_any()
+}
+
+/// A text with its first letter in lower case.
+fn uncapitalized(text: &str) -> String {
+    let mut letters = text.chars();
+    letters.next().map(|first| first.to_ascii_lowercase()).into_iter().chain(letters).collect()
+}
+
+fn playground_link(loaded: &Loaded) -> impl IntoView + use<> {
+    view! { <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster in the playground"</a> }
+}
+
+/// The panel of a recording: simulated and real figures, what the clients saw, the setting that matters, and the setup.
+fn recorded_panel(loaded: &Loaded, comparison: &Comparison, replay: Replay, loader: Loader) -> AnyView {
     let clients = move || {
         let (loaded, lane) = (replay.loaded.get_value(), replay.lane.get());
         let real = loaded.run(true);
@@ -28,10 +85,10 @@ pub(super) fn panel(replay: Replay, loader: Loader) -> impl IntoView {
     view! {
         <aside class="replay-panel" aria-label="About this recording">
             <div>
-                <section>{title(&loaded)} {figures(&loaded, replay)}</section>
+                <section>{title(loaded)} {figures(loaded, comparison, replay)}</section>
                 <section><h2>"What the real clients saw"</h2> {clients}</section>
-                {setting(&loaded, replay)}
-                <section>{setup(&loaded)}</section>
+                {setting(loaded, replay)}
+                <section>{setup(loaded)}</section>
             </div>
             <footer>
                 <div><h2>"Record it yourself"</h2> {loader.file_picker()}</div>
@@ -39,19 +96,20 @@ pub(super) fn panel(replay: Replay, loader: Loader) -> impl IntoView {
             </footer>
         </aside>
     }
+    .into_any()
 }
 
 /// The database's name, which is also the menu of the others.
 fn title(loaded: &Loaded) -> impl IntoView + use<> {
-    let offered = loaded.recorded.iter().filter(|(it, _)| is_listed(&it.id) || it.id == loaded.known.id);
+    let offered = loaded.databases.iter().filter(|(it, _)| is_listed(&it.id) || it.id == loaded.known.id);
     let options = offered.map(|(it, _)| {
         view! { <option value=it.id.clone() selected={it.id == loaded.known.id}>{it.name.clone()}</option> }
     });
-    let version = &loaded.run(true).setup.versions[0];
-    let evidence = match &loaded.file_name {
-        Some(name) => view! { <small>{format!("Your recording of {version}: {name}. A link doesn’t include it, so share the file.")}</small> }.into_any(),
-        None => view! { <small class="evidence"><Icon name="check" />{format!("Checked against {version}")}</small> }
-            .into_any(),
+    let version = loaded.comparison().map(|it| &it.real.setup.versions[0]);
+    let evidence = match (version, &loaded.file_name) {
+        (Some(version), Some(name)) => view! { <small>{format!("Your recording of {version}: {name}. A link doesn’t include it, so share the file.")}</small> }.into_any(),
+        (Some(version), None) => view! { <small class="evidence"><Icon name="check" />{format!("Checked against {version}")}</small> }.into_any(),
+        (None, _) => view! { <small class="evidence is-manual"><Icon name="manual" />"From the manual"</small> }.into_any(),
     };
     let open = |event| drop(window().location().set_href(&recording_url(&event_target_value(&event))));
     view! {
@@ -66,11 +124,11 @@ fn title(loaded: &Loaded) -> impl IntoView + use<> {
 }
 
 /// The table of simulated and real figures, with a note on where they differ.
-fn figures(loaded: &Loaded, replay: Replay) -> impl IntoView + use<> {
-    let rows = loaded.comparison.figures().map(|Figure { label, simulated, real, is_harmful }| {
+fn figures(loaded: &Loaded, comparison: &Comparison, replay: Replay) -> impl IntoView + use<> {
+    let rows = comparison.figures().map(|Figure { label, simulated, real, is_harmful }| {
         view! { <tr><th scope="row">{label}</th><td>{simulated}</td><td class:is-harmful=is_harmful>{real}</td></tr> }
     });
-    let verdict = match &loaded.comparison.disagreements()[..] {
+    let verdict = match &comparison.disagreements()[..] {
         [] if loaded.file_name.is_some() => "The two agree during the partition.".to_owned(),
         found => found.join(" "),
     };
@@ -99,8 +157,8 @@ pub(super) fn message_view(recording: &Recording, lane: &Lane, client: Client) -
     }
 }
 
-/// The section on the setting that matters most for this database, with a switch to the recording of its other value.
-/// `None` if there is no such pair of recordings.
+/// The section on the setting that matters most for this database, with a switch to its other value. `None` if it has
+/// no such setting.
 fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
     let remedy = loaded.known.remedy.clone()?;
     let other = recording_url(&remedy.system);
@@ -111,14 +169,15 @@ fn setting(loaded: &Loaded, replay: Replay) -> Option<impl IntoView + use<>> {
         view! { <button type="button" aria-pressed="false" on:click=open>{remedy.there.clone()}</button> }.into_any(),
     ];
     // The default comes first on both pages, so the buttons don't swap places under the pointer.
-    if loaded.recorded.iter().any(|(it, card)| it.id == remedy.system && card.position < loaded.card.position) {
+    if loaded.databases.iter().any(|(it, card)| it.id == remedy.system && card.position < loaded.card.position) {
         positions.reverse();
     }
-    let there = loaded.recorded.iter().find(|(it, _)| it.id == remedy.system)?.1.recorded.as_ref()?.lost;
-    let effect = match (loaded.card.recorded.as_ref()?.lost, there) {
-        (0, 0) => format!(": {} {}", remedy.saves, remedy.costs),
-        (_, 0) => format!(", no acknowledged write is lost. {}", remedy.costs),
-        (here, _) => format!(
+    let (_, there) = loaded.databases.iter().find(|(it, _)| it.id == remedy.system)?;
+    let exception = there.exception.as_ref().map(|it| format!(", {it}")).unwrap_or_default();
+    let effect = match [&loaded.card, there].map(|card| card.recorded.as_ref().map_or(0, |it| it.lost)) {
+        [0, 0] => format!(": {} {}", remedy.saves, remedy.costs),
+        [_, 0] => format!(", no acknowledged write is lost{exception}. {}", remedy.costs),
+        [here, there] => format!(
             ", {}{there} acknowledged writes are lost. {}",
             if there < here { "only " } else { "" },
             remedy.saves
@@ -146,7 +205,7 @@ fn setup(loaded: &Loaded) -> impl IntoView + use<> {
     let lines =
         lines.into_iter().chain(connections.iter().map(|it| format!("Connection “{}”: {}", it.name, it.settings)));
     view! {
-        <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster in the playground"</a>
+        {playground_link(loaded)}
         <details>
             <summary>"How it was recorded"</summary>
             <ul>{lines.map(|line| view! { <li>{line}</li> }).collect_view()}</ul>

@@ -164,7 +164,7 @@ pub(super) fn timeline(replay: Replay) -> impl IntoView {
                 <div class="replay-partition" style:left=percent(real.partition, real) style:width=percent(real.heal - real.partition, real)>
                     <span><b>"Partition "</b>{seconds(real.partition)}</span> <span><b>"Heal "</b>{seconds(real.heal)}</span>
                 </div>
-                {run_view(replay, false, width)} {run_view(replay, true, width)}
+                {run_view(replay, false, width)} {loaded.comparison().map(|_| run_view(replay, true, width))}
                 <div class="replay-axis" aria-hidden="true">{move || axis(replay, width.get())}</div>
                 <input type="range" aria-label="Time" max=format!("{:.1}", real.end) step="0.1" prop:value=move || position.tenths.get()
                     aria-valuetext=move || seconds(position.tenths.get()) on:input=seek />
