@@ -2,6 +2,7 @@
 
 use netsplit_guide::setup::{Change, Protocol};
 use netsplit_guide::story::statement::Statement;
+use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
 
@@ -151,4 +152,15 @@ fn an_old_primarys_writes_stay_at_risk_while_the_newer_history_is_on_crashed_nod
     let crashes = [ToggleCrash(2), ToggleCrash(3), ToggleCrash(4)];
     assert!(before > 0);
     assert_eq!(expect_no_contradiction(&[split, crashes].concat()).0.score().writes_at_risk, before);
+}
+
+#[test]
+fn an_add_is_lost_if_its_last_copies_answer_an_earlier_attempt_to_catch_up() {
+    use Action::{CutForMe, HealAll, PressButton, Reinstall, Step, Watch};
+    // Only n1 and n2 have Alice's add, and they are wiped again while they are sending it to each other.
+    let first_wipe = [database("etcd-serializable"), Watch(37), CutForMe, Step(14), Reinstall(0, 3), Watch(28)];
+    let second_wipe = [PressButton, Watch(24), PressButton, Watch(38), CutForMe, Watch(28), Reinstall(0, 2)];
+    let replay = [HealAll, Watch(14), Action::Change(Change::Conflicts(Conflicts::Siblings))];
+    let (visitor, _) = expect_no_contradiction(&[&first_wipe[..], &second_wipe, &replay].concat());
+    assert_eq!(visitor.score().lost_writes.count, 1);
 }

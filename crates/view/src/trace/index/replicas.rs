@@ -191,8 +191,12 @@ impl ReplicaTracker {
         }
     }
 
-    /// Records that `node` may now hold the versions that the delivered message carried.
+    /// Records that `node` may now hold the versions that the delivered message carried. One that it ignores is as good
+    /// as dropped, and may have had the last copy of a write.
     pub(super) fn on_delivered(&mut self, message: RecordId, node: NodeId, when: TracePoint, tables: &mut Tables) {
+        if self.states.is_outdated_part(message, node) {
+            return self.on_dropped(message, when, tables);
+        }
         let is_write = self.states.carries_write(message);
         self.holders.on_delivered(message, node, self.versions.disk_writes_before(node, when.at));
         for (key, stamp) in self.versions_in_flight.remove(&message).iter().flat_map(|carried| carried.iter()) {

@@ -116,6 +116,11 @@ impl ReplicaStates {
         }
     }
 
+    /// Whether a message answers an attempt to catch up that `node` made before it was last wiped, so that it ignores it.
+    pub(super) fn is_outdated_part(&self, message: RecordId, node: NodeId) -> bool {
+        self.parts_in_flight.get(&message).is_some_and(|since| self.catching_up.get(&node) != Some(since))
+    }
+
     /// Whether the message sent in this trace record is in flight and replicates a client's write.
     pub(super) fn carries_write(&self, message: RecordId) -> bool {
         self.writes_in_flight.contains_key(&message)
@@ -229,14 +234,7 @@ impl ReplicaTracker {
         tables: &mut Tables,
     ) {
         self.states.writes_in_flight.remove(&message);
-        if self
-            .states
-            .parts_in_flight
-            .remove(&message)
-            .is_some_and(|since| self.states.catching_up.get(&node) != Some(&since))
-        {
-            return self.states.on_dropped(message);
-        }
+        self.states.parts_in_flight.remove(&message);
         let span = tables.message_index(message).map(|at| &tables.messages[at]);
         let between = span.and_then(|it| Some([node, it.from.node()?]));
         // A coordinator doesn't store the replies to its read.
