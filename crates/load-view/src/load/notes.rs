@@ -45,7 +45,7 @@ impl Moment {
             (Setting::Zipf, _) => format!("Zipf {}", description.kind.plain(value)),
             (Setting::Shards, _) if added > 0 => format!("{value} + {added} added"),
             (Setting::HedgeAfter, 0) => "Never".to_owned(),
-            (Setting::Rate, _) => whole(value as f64) + " calls/s",
+            (Setting::Rate, _) => counted(value as f64, "call") + "/s",
             _ => description.kind.label(value),
         };
         (label, value)
@@ -168,9 +168,17 @@ impl Moment {
         let (it, storm) = (&self.settings, self.storm_rate());
         let before = match it.retry_budget {
             budget if budget > 0 && it.retries > 0 => {
-                format!("At worst, {} calls/s + {} retries = ", it.rate, percent(f64::from(budget) / 1e6))
+                format!(
+                    "If every attempt fails, expect {} calls/s + {} retries = ",
+                    it.rate,
+                    percent(f64::from(budget) / 1e6)
+                )
             }
-            _ => format!("At worst, {} calls/s × {} = ", it.rate, counted((it.retries + 1).into(), "attempt")),
+            _ => format!(
+                "If every attempt fails, expect {} calls/s × {} = ",
+                it.rate,
+                counted((it.retries + 1).into(), "attempt")
+            ),
         };
         let limit = whole(capacity);
         let (after, tone) = match () {

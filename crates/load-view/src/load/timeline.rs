@@ -171,10 +171,13 @@ impl LoadRun {
     /// at `moment`.
     fn draw_chart(&self, drawing: &mut Drawing, chart: &Chart, moment: &Moment, axis: Axis) {
         let (plot, capacity, now) = (axis.plot, moment.capacity(), chart.values(&moment.samples));
-        let highest = self.values.iter().chain([&now]).flatten().flatten().copied().chain(capacity).fold(1.0, f64::max);
+        let has_goodput = chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
+        // Until the first rate is measured, the load gives the chart its scale.
+        let least = if has_goodput && self.values.is_empty() { moment.settings.rate.max(1).into() } else { 1.0 };
+        let highest =
+            self.values.iter().chain([&now]).flatten().flatten().copied().chain(capacity).fold(least, f64::max);
         let top = highest.max(capacity.unwrap_or(0.0) * 2.6) * 1.08;
         let y = |value: f64| plot.bottom() - plot.height * value / top;
-        let has_goodput = chart.lines.iter().any(|(_, measure, _)| *measure == Measure::Goodput);
         let notes = self.chart_notes(moment, axis).filter(|_| has_goodput).unwrap_or_default();
         let hint = match plot.width {
             _ if !has_goodput || notes.iter().any(|(class, ..)| *class == "good centre") => "",
@@ -212,10 +215,12 @@ impl LoadRun {
         for (class, x, text) in notes {
             drawing.text(class, (x, plot.bottom() - 10.0), text);
         }
-        if has_goodput {
+        if has_goodput && moment.has_rates() {
+            // In a low chart, the labels reach up to the title.
+            let y = if plot.height < 80.0 { 13.0 } else { 22.0 };
             drawing.text(
                 "mute end",
-                (plot.right() + TimelineKind::Chart.margins()[1], 22.0),
+                (plot.right() + TimelineKind::Chart.margins()[1], y),
                 capitalize(moment.recent_name()),
             );
         }

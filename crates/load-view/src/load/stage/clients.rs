@@ -137,7 +137,6 @@ pub(super) fn draw_with_router(
         card(drawing, Area::new(0.5, top, 156.0, 272.0), subtitle);
         marks(drawing, Area::new(13.0, top + 57.0, 130.0, 130.0), 10, &kinds, (14.0, top + 212.0), labels);
         drawing.text("mute", (2.0, top + 291.0), "Measured over the last second");
-        drawing.text("mute", (2.0, top + 307.0), "≈ marks an expected value");
         let router = Area::new(182.0, middle - router_height / 2.0, router_width, router_height);
         drawing.arrow((158.0, middle), (179.0, middle));
         let left = router.right() + 28.0;
