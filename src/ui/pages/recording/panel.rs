@@ -28,7 +28,7 @@ fn simulated_panel(loaded: &Loaded, replay: Replay) -> AnyView {
     let rows = simulated_figures(loaded.run(false))
         .map(|(label, value)| view! { <tr><th scope="row">{label}</th><td>{value}</td></tr> });
     let (failover, detail) = Row::new(&loaded.known, &loaded.card).failover;
-    let comma = if detail.is_empty() { "" } else { ", " };
+    let detail = if detail.is_empty() { detail } else { format!(" ({detail})") };
     let conflicts = match loaded.known.cut.write {
         MinorityWrite::Yields => Some("the last write wins, and the other is lost."),
         MinorityWrite::Both => Some("both values are kept as siblings."),
@@ -47,7 +47,7 @@ fn simulated_panel(loaded: &Loaded, replay: Replay) -> AnyView {
                         <thead><tr><td></td><th scope="col">"Simulated"</th></tr></thead>
                         <tbody>{Vec::from(rows)}</tbody>
                     </table>
-                    <small>{format!("The real system: {}{comma}{detail}.", uncapitalized(&failover))}</small>
+                    <small>{format!("The real system: {}{detail}.", uncapitalized(&failover))}</small>
                 </section>
                 <section><h2>"The model"</h2> <p>{loaded.known.setup.clone()}</p> {conflicts}</section>
                 {setting(loaded, replay)}
