@@ -8,6 +8,7 @@ mod metastable;
 mod needs;
 mod placement;
 mod queueing;
+mod reports;
 mod safety;
 mod tails;
 
