@@ -84,7 +84,7 @@ pub(crate) fn main_action(player: Player) -> impl IntoView {
         Some(replay) => player.replay(replay),
         None => player.act(action.get_untracked().action),
     };
-    view! { <button type="button" class="go" on:click=press>{label}</button> }
+    view! { <button type="button" class="go" class:is-replay=move || replay().is_some() on:click=press>{label}</button> }
 }
 
 /// The headline and the line under it. `detail` replaces that line.
@@ -149,7 +149,7 @@ pub(crate) fn stage(player: Player) -> impl IntoView {
         <div class="load-stage" node_ref=element style:min-height=least>
             {picture(drawing, [width, height])}
             {move || targets.get().into_iter().enumerate().map(target).collect_view()}
-            {move || controls.get().into_iter().map(|it| stage_button(player, it)).collect_view()}
+            <For each=move || 0..controls.read().len() key=|at| *at children=move |at| stage_button(player, controls, at) />
         </div>
     }
 }
@@ -158,25 +158,28 @@ fn px(length: f64) -> String {
     format!("{}px", length.round())
 }
 
-/// The button over a control that the stage has drawn.
-fn stage_button(player: Player, StageButton { area, name, action, is_pressed }: StageButton) -> impl IntoView {
-    let is_allowed = Memo::new(move |_| player.allows(action));
-    let press = move |_| match action {
-        Action::Set(setting, value) => player.set(setting, value),
-        _ => player.act(action),
+/// The button over a control that the stage has drawn. It stays the same element when that changes, so it keeps the focus.
+fn stage_button(player: Player, controls: Memo<Vec<StageButton>>, at: usize) -> impl IntoView {
+    let control = Memo::new(move |_| controls.read().get(at).cloned());
+    let is_allowed = Memo::new(move |_| control.get().is_some_and(|it| player.allows(it.action)));
+    let length = move |of: fn(Area) -> f64| move || control.get().map(|it| px(of(it.area)));
+    let press = move |_| match control.get_untracked().map(|it| it.action) {
+        Some(Action::Set(setting, value)) => player.set(setting, value),
+        Some(action) => player.act(action),
+        None => {}
     };
     view! {
         <button
             type="button"
             class="stage-control"
-            aria-label=name
-            aria-pressed=is_pressed.map(|it| it.to_string())
+            aria-label=move || control.get().map(|it| it.name)
+            aria-pressed=move || control.get().and_then(|it| it.is_pressed).map(|it| it.to_string())
             title=move || (!is_allowed.get()).then_some("This step doesn’t let you change it")
             disabled=move || !is_allowed.get()
-            style:left=px(area.x)
-            style:top=px(area.y)
-            style:width=px(area.width)
-            style:height=px(area.height)
+            style:left=length(|area| area.x)
+            style:top=length(|area| area.y)
+            style:width=length(|area| area.width)
+            style:height=length(|area| area.height)
             on:click=press
         ></button>
     }

@@ -47,7 +47,15 @@ pub const WEEKS: [Week; 13] = [
     ),
     week("Quorums and Dynamo", &["r-plus-w", "hinted-handoff", "anti-entropy", "map"], ""),
     week("CRDTs and causal consistency", &["cart", "siblings", "crdts", "causal-chat"], ""),
-    week("Sharding and overload", &["leader-bottleneck", "hot-keys", "tail-latency", "retry-storms"], ""),
-    week("Transactions and Spanner", &["two-phase-commit", "truetime"], "isolation levels and concurrency control"),
+    week(
+        "Sharding and overload",
+        &["leader-bottleneck", "hot-keys", "tail-latency", "retry-storms", "cache-stampedes"],
+        "",
+    ),
+    week(
+        "Transactions and Spanner",
+        &["two-phase-commit", "read-skew", "truetime"],
+        "isolation levels and concurrency control, beyond read skew and read locks",
+    ),
     week("Byzantine faults", &[], "PBFT and blockchains"),
 ];

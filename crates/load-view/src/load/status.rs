@@ -14,6 +14,7 @@ const NOTICEABLE_PERCENT: usize = 5;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum Status {
     Metastable,
+    CoordinatorDown,
     /// This many of several shards are slow or failing.
     ShardsInTrouble(usize),
     CallsFail,
@@ -44,6 +45,7 @@ impl Moment {
         let exceeded = self.load_limit().filter(|limit| f64::from(self.settings.rate) > limit.round());
         match self.topic {
             Topic::Retries if self.is_metastable() => Status::Metastable,
+            _ if self.sample().gauges.is_coordinator_down => Status::CoordinatorDown,
             _ if in_trouble > 0 && self.shards.len() > 1 => Status::ShardsInTrouble(in_trouble),
             _ if failing >= NOTICEABLE_PERCENT || self.is_all_late() => Status::CallsFail,
             _ if self.last(1).count(|it| it.expired_jobs) > 0.0 => Status::JobsExpire,
@@ -70,6 +72,7 @@ impl Moment {
     pub(super) fn verdict_beside(&self, shows_harm: bool) -> (String, Tone) {
         let (text, tone) = match self.status() {
             Status::Metastable => ("Metastable failure", Tone::Bad),
+            Status::CoordinatorDown => ("Coordinator down", Tone::Bad),
             Status::ShardsInTrouble(count) => {
                 let all = counted(self.shards.len() as f64, self.topic.group());
                 return (format!("{count} of {all} in trouble"), Tone::Wait);

@@ -139,7 +139,7 @@ impl Moment {
             Topic::Transactions => vec![
                 Figure::number(so_far(Measure::Commits), "", "Committed", false),
                 Figure::number(so_far(Measure::Aborts), "", "Aborted", false),
-                Figure::harm(so_far(Measure::BlockedReads), "Blocked reads"),
+                Figure::harm(so_far(Measure::BlockedReads), "Lock timeouts"),
             ],
         }
     }

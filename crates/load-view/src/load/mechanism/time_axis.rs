@@ -4,7 +4,7 @@ use netsplit_load::Sample;
 use netsplit_sim::base::SimTime;
 
 use crate::load::Moment;
-use crate::load::drawing::{Area, Drawing, circle, line};
+use crate::load::drawing::{Area, Drawing, Shape, circle, line};
 use crate::load::moment::{seconds, time_of};
 use crate::load::units::{round_step, whole};
 
@@ -39,6 +39,8 @@ impl TimeAxis {
         drawing.path("event", moment.scenario.actions_until(moment.playhead).iter().map(tick).collect());
         let x = self.x(moment.playhead);
         drawing.path("playhead", line(&[(x, 7.0), (x, self.floor())]) + &circle((x, 7.0), 3.0));
+        // Texts stay readable where the playhead crosses them.
+        netsplit_sim::base::sort_by_key(&mut drawing.shapes, |shape| matches!(shape, Shape::Text { .. }));
     }
 
     /// Draws and labels the grid of a chart between `top` and the floor, and returns the y coordinate of a value.

@@ -261,7 +261,7 @@ impl Path<'_> {
         let note = if scale > 1.0 {
             format!("one square is {}", whole(scale))
         } else {
-            format!("it finishes ≈{} a second", whole(capacity))
+            format!("the store does ≈{} a second", whole(capacity))
         };
         let (class, lines) = match now.queued {
             0 if are_identical && now.busy_threads > 0 && !is_short => {

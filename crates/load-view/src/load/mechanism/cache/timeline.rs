@@ -28,15 +28,15 @@ pub(super) fn draw(it: &Cache, moment: &Moment, drawing: &mut Drawing, axis: Tim
     drawing.text("mute", (0.0, SAWTOOTH[1] - 6.0), name);
     let [_, area] = series(&held, |value| SAWTOOTH[1] - (SAWTOOTH[1] - SAWTOOTH[0]) * value / most);
     drawing.path("second hued", area);
-    drawing.text("strong", (0.0, 55.0), "Queries at the store");
+    drawing.text("strong halo", (0.0, 55.0), "Queries at the store");
     let all: Vec<_> = it.runs.iter().map(|run| peaks(run, &|at| at_store(run, at))).collect();
     let y = axis.grid(drawing, 70.0, all.iter().flatten().map(|it| it.1).fold(0.0, f64::max));
     let mut right = axis.plot.right();
     for (run, peaks) in it.runs.iter().zip(&all).rev() {
         let [outline, area] = series(peaks, &y);
         let (tint, stroke, class, name) = match run.is_coalescing {
-            true => ("tint tone-ok faint", "series good", "good end", "With"),
-            false => ("tint tone-bad faint", "series failing", "bad end", "Without"),
+            true => ("tint tone-ok faint", "series good", "good end halo", "With"),
+            false => ("tint tone-bad faint", "series failing", "bad end halo", "Without"),
         };
         drawing.path(tint, area);
         drawing.path(stroke, outline);

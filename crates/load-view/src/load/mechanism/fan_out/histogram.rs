@@ -88,5 +88,7 @@ fn draw_title(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: A
     let y = lane.y + (lane.height * 0.4).max(32.0);
     let window = if lane.width >= 480.0 || it.latencies.len() == 1 { format!(", {window}") } else { String::new() };
     drawing.text("mute body centre halo", (x, y), Phrase::new("", latencies.title, &window, Tone::Plain));
-    drawing.text("mute centre halo", (x, y + 16.0), text);
+    if lane.height >= 58.0 {
+        drawing.text("mute centre halo", (x, y + 16.0), text);
+    }
 }

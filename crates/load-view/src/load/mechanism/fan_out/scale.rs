@@ -19,7 +19,7 @@ pub(super) struct Scale {
     step: f64,
     /// Where the axis ends, or its break begins.
     end: f64,
-    /// Where it goes on after the break.
+    /// Where it goes on after the break, for as long again.
     resumes: Option<f64>,
 }
 
@@ -50,13 +50,8 @@ impl Scale {
         }
     }
 
-    /// The microseconds that the part after the break covers, at the same scale as the part before it.
-    fn second_span(self) -> f64 {
-        self.end * (1.0 - BREAK[1]) / BREAK[0]
-    }
-
     fn has(self, micros: f64) -> bool {
-        micros <= self.end || self.resumes.is_some_and(|start| (start..=start + self.second_span()).contains(&micros))
+        micros <= self.end || self.resumes.is_some_and(|start| (start..=start + self.end).contains(&micros))
     }
 
     /// A latency's share of the axis, from 0 to 1.
@@ -68,7 +63,7 @@ impl Scale {
             Some(start) if micros < start => {
                 BREAK[0] + (BREAK[1] - BREAK[0]) * (micros - self.end) / (start - self.end)
             }
-            Some(start) => BREAK[1] + BREAK[0] * (micros - start) / self.end,
+            Some(start) => BREAK[1] + (1.0 - BREAK[1]) * (micros - start) / self.end,
         }
         .min(1.0)
     }
@@ -79,10 +74,10 @@ impl Scale {
         let stride = self.step * (64.0 / (x(self.step) - plot.x)).ceil();
         let before = (0..).map(|at| f64::from(at) * stride).take_while(|micros| *micros <= self.end);
         let before = before.filter(|micros| self.resumes.is_none_or(|start| x(start) - x(*micros) >= 62.0));
-        let after =
-            self.resumes.into_iter().flat_map(|start| [start, start + stride * (72.0 / (x(stride) - plot.x)).ceil()]);
+        let after = self.resumes.into_iter().flat_map(|start| [start, start + self.end]);
+        let after = after.take(if plot.width >= 300.0 { 2 } else { 1 });
         let mut axis = line(&[(plot.x, y), (plot.right(), y)]);
-        for micros in before.chain(after.filter(|micros| self.has(*micros))) {
+        for micros in before.chain(after) {
             axis += &line(&[(x(micros), y - 4.0), (x(micros), y)]);
             drawing.text(
                 "mute centre",

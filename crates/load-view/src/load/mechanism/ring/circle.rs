@@ -91,8 +91,8 @@ fn draw_virtual_nodes(it: &Ring, drawing: &mut Drawing, centre: Point, radius: f
         for stretch in stretches.iter().filter(|stretch| it.is_new(stretch.owners[1]) == is_new) {
             let (shard, turn) = (stretch.owners[1], stretch.turns[1]);
             let on_ring = polar(centre, distance_of(shard), turn);
-            let is_crowded = placed.iter().any(|other| distance(on_ring, *other) < 1.4 * size);
-            let point = if is_crowded { polar(centre, distance_of(shard) + 1.6 * size, turn) } else { on_ring };
+            let is_crowded = placed.iter().any(|other| distance(on_ring, *other) < 1.7 * size);
+            let point = if is_crowded { polar(centre, distance_of(shard) + 1.8 * size, turn) } else { on_ring };
             placed.push(point);
             drawing.path("card-fill", circle(point, size + 1.0));
             drawing.path(it.hue(shard).fill, circle(point, size - 0.5));
@@ -128,7 +128,7 @@ fn label_arcs(it: &Ring, drawing: &mut Drawing, centre: Point, radius: f64, mut 
     for stretch in taken_over(it).filter(|_| it.ownership.has_discs()).take(LABELS_MAX) {
         let turn = stretch.turns[0].midpoint(stretch.turns[1]).rem_euclid(1.0);
         let (near, far) = (polar(centre, radius + 30.0, turn), polar(centre, radius + 42.0, turn));
-        let point = (far.0, near.1);
+        let point = (far.0, near.1.min(centre.1 + radius + 19.0));
         let is_free = taken.iter().all(|other| (other.0 - point.0).abs() > 52.0 || (other.1 - point.1).abs() > 30.0);
         if is_free && !(0.0..0.13).contains(&turn) && point.0 >= 28.0 {
             taken.push(point);

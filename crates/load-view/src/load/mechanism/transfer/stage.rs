@@ -106,7 +106,8 @@ fn draw_shard(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at: usize, 
         false => format!("{} waiting", counted(waiting, "read")),
     };
     drawing.text(if waiting > 0.0 { "strong warn" } else { "mute body" }, (trough.x, trough.y - 10.0), label);
-    let scale = draw_waiting(it, drawing, at, trough, account.x, 15.0);
+    let fits = ((trough.width - 8.0) / 15.0).floor() * 3.0 >= waiting;
+    let scale = draw_waiting(it, drawing, at, trough, account.x, if fits { 15.0 } else { 9.0 });
     if scale > 1.0 {
         drawing.text("mute", (trough.x, trough.bottom() + 15.0), format!("1 square: {}", whole(scale)));
     }
@@ -165,7 +166,10 @@ fn draw_account(it: &Transfer, drawing: &mut Drawing, at: usize, area: Area) {
     let note = match (state.lock, it.bank.transfer.zip(state.balance)) {
         (_, Some((transfer, balance))) if holds_lock(&it.bank, at) => match it.decision() {
             Some(false) => "to be unlocked".to_owned(),
-            _ => format!("{} on commit", dollars(balance + change(&transfer, at))),
+            _ => match dollars(balance + change(&transfer, at)) {
+                new if new.chars().count() > 5 && area.width < 140.0 => format!("commit: {new}"),
+                new => format!("{new} on commit"),
+            },
         },
         (Some(Lock::Transfer(_)), _) => "another transfer".to_owned(),
         (Some(Lock::Report), _) => "read lock".to_owned(),
@@ -186,7 +190,7 @@ fn draw_replicas(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at: usiz
         4 | 5 => (31.0, 14.0),
         _ => (35.0, 10.0),
     };
-    let place = |slot: usize| polar(centre, spread, slot as f64 / count as f64);
+    let place = |slot: usize| polar(centre, spread, -(slot as f64) / count as f64);
     let whole_links = (0..count).filter(|slot| nodes[*slot].cut_links >> ((slot + 1) % count + 1) & 1 == 0);
     drawing.path("wire", whole_links.map(|slot| line(&[place(slot), place((slot + 1) % count)])).collect());
     for (slot, node) in nodes.iter().enumerate() {
@@ -262,12 +266,8 @@ fn draw_report(it: &Transfer, drawing: &mut Drawing, strip: Area) {
     };
     drawing.path(tinted(tone)[0], rectangle(strip, 12.0));
     drawing.text(if is_wide { "title" } else { "label" }, (strip.x + 14.0, y), "Report");
-    let after = if tone == Tone::Bad && is_wide {
-        format!(", but the accounts hold {}", dollars(Report::RIGHT_TOTAL))
-    } else {
-        String::new()
-    };
-    let after = if it.is_saga { String::new() } else { after };
+    let right = dollars(Report::RIGHT_TOTAL);
+    let after = if tone == Tone::Bad && is_wide { format!(" instead of {right}") } else { String::new() };
     let sum = Phrase::new(&format!("{} + {} = ", term(0), term(1)), &amount(total), &after, tone);
     match is_wide {
         true => drawing.text("large-text centre", (strip.x + strip.width / 2.0, y), sum),

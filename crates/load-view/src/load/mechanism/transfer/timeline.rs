@@ -79,7 +79,7 @@ fn reports(banks: &[(SimTime, &Bank)]) -> Vec<Bar> {
 }
 
 fn draw_lane(drawing: &mut Drawing, axis: TimeAxis, name: &str, top: f64, bars: Vec<Bar>) {
-    drawing.text("strong", (0.0, top + 12.0), name);
+    drawing.text("strong halo", (0.0, top + 12.0), name);
     drawing.path("trough", rectangle(Area::new(axis.plot.x, top + 20.0, axis.plot.width, 20.0), 4.0));
     draw_bars(drawing, axis, top + 20.0, bars);
 }
@@ -107,7 +107,7 @@ fn draw_chart(it: &Transfer, moment: &Moment, drawing: &mut Drawing, axis: TimeA
     };
     let peaks = axis.peaks((1..).zip(&moment.samples).map(|(at, sample)| (time_of(at), value(sample))));
     drawing.text(
-        "strong",
+        "strong halo",
         (0.0, 47.0),
         if it.is_saga { "Dollars between accounts" } else { "Reads waiting for a lock" },
     );
