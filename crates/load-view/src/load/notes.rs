@@ -124,8 +124,10 @@ impl Moment {
             Topic::Shards | Topic::Resharding => {
                 let busiest = self.busiest_share();
                 let limit = shard_capacity(&self.scenario, it)? / busiest;
-                let before =
-                    format!("The fullest shard has {} of the keys, so the expected capacity is ", percent(busiest));
+                let before = format!(
+                    "On average, the busiest shard gets {} of the requests, so the expected capacity is ",
+                    percent(busiest)
+                );
                 Phrase::new(&before, &per_second(limit), ".", tone(rate > limit))
             }
             Topic::Capacity if it.reads == 0 => {

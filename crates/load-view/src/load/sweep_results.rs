@@ -199,8 +199,10 @@ impl SweepResults {
                 .map(|series| self.spread(point, series, measure).map_or("–".to_owned(), text))
                 .collect()
         };
-        let median =
-            |measure: Measure| (name_and_unit(measure).0.to_owned(), row(measure, &|it| with_unit(measure, it.median)));
+        let median = |measure: Measure| {
+            let window = if measure == Measure::Goodput { ", whole run" } else { "" };
+            (format!("{}{window}", name_and_unit(measure).0), row(measure, &|it| with_unit(measure, it.median)))
+        };
         let unit = if main == Measure::Goodput { "/s" } else { " ms" };
         let range = row(main, &|it| format!("{}–{}{unit}", whole(it.lowest), whole(it.highest)));
         SweepTable {

@@ -72,7 +72,9 @@ pub(super) fn arc(centre: Point, radius: f64, from: f64, to: f64) -> String {
 #[derive(Clone, Copy)]
 pub(super) struct Pile {
     pub(super) count: u32,
-    /// The distance between two marks.
+    /// The most that it has recently held or is about to. That sets its scale, so that it shrinks as it drains.
+    pub(super) most: u32,
+    /// The distance between two marks, unless they have to be smaller to fit.
     pub(super) pitch: f64,
     pub(super) class: &'static str,
     /// Readers are round, and requests are square.
@@ -83,13 +85,16 @@ impl Pile {
     /// Draws a trough that fills from the right, and returns how many things each mark stands for.
     pub(super) fn draw(self, drawing: &mut Drawing, trough: Area) -> f64 {
         drawing.path("trough", rectangle(trough, 8.0));
-        let fit = |length: f64| (((length - 8.0) / self.pitch) as usize).max(1);
-        let (columns, rows) = (fit(trough.width), fit(trough.height));
-        let scale = round_step(f64::from(self.count) / (rows * columns) as f64);
-        let (top, size) = (trough.middle() - self.pitch * rows as f64 / 2.0, self.pitch * 0.8);
+        let grid = |pitch: f64| [trough.width, trough.height].map(|length| (((length - 8.0) / pitch) as usize).max(1));
+        let (most, smallest) = (self.most.max(self.count), (self.pitch * 0.6).max(7.0));
+        let fits = |pitch: &f64| *pitch >= smallest && grid(*pitch).iter().product::<usize>() >= most as usize;
+        let pitch = [self.pitch, self.pitch * 0.8].into_iter().find(fits).unwrap_or(smallest);
+        let [columns, rows] = grid(pitch);
+        let scale = round_step(f64::from(most) / (rows * columns) as f64);
+        let (top, size) = (trough.middle() - pitch * rows as f64 / 2.0, pitch * 0.8);
         let mark = |at: usize| {
-            let x = trough.right() - 5.0 - self.pitch * ((at / rows) as f64 + 0.5);
-            let y = top + self.pitch * ((at % rows) as f64 + 0.5);
+            let x = trough.right() - 5.0 - pitch * ((at / rows) as f64 + 0.5);
+            let y = top + pitch * ((at % rows) as f64 + 0.5);
             match self.is_round {
                 true => circle((x, y), size / 2.0),
                 false => rectangle(Area::new(x - size / 2.0, y - size / 2.0, size, size), size / 5.0),

@@ -30,6 +30,8 @@ pub(super) struct Transfer {
     is_saga: bool,
     is_coordinator_down: bool,
     has_reports: bool,
+    /// The most reads that have waited for a drawn account during the last ten seconds.
+    most_waiting: u32,
 }
 
 /// A message between the coordinator and one account's shard.
@@ -74,7 +76,9 @@ fn change(transfer: &FollowedTransfer, at: usize) -> i64 {
 
 impl Transfer {
     pub(super) fn of(moment: &Moment) -> Option<Self> {
+        let accounts = moment.last(10).0.iter().filter_map(|it| it.details.bank.as_ref()).flat_map(|it| it.accounts);
         Some(Self {
+            most_waiting: accounts.map(|it| it.waiting_reads).max().unwrap_or(0),
             bank: *moment.sample().details.bank.clone()?,
             is_saga: moment.settings.writes == Writes::Saga,
             is_coordinator_down: moment.sample().gauges.is_coordinator_down,
@@ -133,8 +137,12 @@ impl Transfer {
             }
             (None, _) => None,
         };
-        let sent =
-            |text, is_pending| Some(Message { is_pending, ..Message::new(text, DECISION, "wire toned tone-plain") });
+        let sent = |text, is_pending| {
+            let is_commit = self.decision() == Some(true);
+            let (style, wire) =
+                if is_commit { (DECISION, "wire toned tone-plain") } else { (REFUSAL, "wire toned tone-bad") };
+            Some(Message { is_pending, ..Message::new(text, style, wire) })
+        };
         let decision = match (self.decision(), self.is_saga) {
             (Some(false), true) if is_sender => sent("3. refund", is_up && !transfer.is_finished),
             (_, true) => None,

@@ -113,18 +113,33 @@ impl Path<'_> {
     }
 
     /// The reads per second that the settings ask for.
-    fn read_rate(&self) -> String {
+    fn reads_per_second(&self) -> f64 {
         let it = &self.moment.settings;
-        format!("≈{}/s", whole(f64::from(it.rate) * f64::from(it.reads) / 1e6 * f64::from(it.fan_out)))
+        f64::from(it.rate) * f64::from(it.reads) / 1e6 * f64::from(it.fan_out)
+    }
+
+    fn read_rate(&self) -> String {
+        format!("≈{}/s", whole(self.reads_per_second()))
+    }
+
+    /// The largest pile in either run during the last ten seconds, or the one to expect when a single entry expires.
+    fn largest_pile(&self) -> u32 {
+        let piles = |run: &Run| {
+            let records = (run.records.saturating_sub(100 * RECORDS)..run.records).map(|at| run.record(at));
+            records.map(|it| it.queued.max(it.waiting)).max().unwrap_or(0)
+        };
+        let expected = 1.1 * self.reads_per_second() * seconds(self.moment.settings.service_time.0);
+        self.it.runs.iter().map(piles).fold(if self.it.has_one_key { expected as u32 } else { 0 }, u32::max)
     }
 
     /// Draws the readers that wait at the cache, or else those on their `way` to it, and the store's queue. Returns how many
     /// each mark of the two piles stands for.
     fn draw_piles(&self, drawing: &mut Drawing, [before, behind]: [Area; 2], way: [Point; 2]) -> [f64; 2] {
         let (now, pitch) = (self.run.now(), if before.height < 50.0 { 7.0 } else { 10.0 });
+        let most = self.largest_pile();
         let piles = [
-            (Pile { count: now.waiting, pitch, class: "mark-slow", is_round: true }, before),
-            (Pile { count: now.queued, pitch, class: "mark-failing", is_round: false }, behind),
+            (Pile { count: now.waiting, most, pitch, class: "mark-slow", is_round: true }, before),
+            (Pile { count: now.queued, most, pitch, class: "mark-failing", is_round: false }, behind),
         ];
         // With several keys, a queue comes and goes all the time, and its trough would flicker.
         let is_shown = [now.waiting > 0, now.queued > 0].map(|has_any| has_any || !self.it.has_one_key);
@@ -294,7 +309,7 @@ pub(super) fn draw_thumbnail(it: &Cache, moment: &Moment, drawing: &mut Drawing,
     drawing.arrow((10.0, y), (34.0, y));
     drawing.path("second arc dashed", circle((60.0, y), 20.0));
     drawing.arrow((86.0, y), (card.width - 42.0, y));
-    let pile = Pile { count: now.queued, pitch: 7.0, class: "mark-failing", is_round: false };
+    let pile = Pile { count: now.queued, most: 0, pitch: 7.0, class: "mark-failing", is_round: false };
     pile.draw(drawing, Area::new(94.0, y - 30.0, card.width - 146.0, 60.0));
     path.draw_store(drawing, Area::new(card.width - 40.0, y - 30.0, 34.0, 60.0), 2);
 }

@@ -69,12 +69,14 @@ impl<'a> Bars<'a> {
 
     fn draw(&self, drawing: &mut Drawing) {
         let mut paths: [String; 5] = Default::default();
+        // A straggler can't be told from the other requests until they are done.
+        let is_late = self.it.stragglers(self.call).1.is_none_or(|end| self.has_reached(end));
         for Row { request, top, height } in self.rows.iter().filter(|row| self.has_reached(row.request.start)) {
             let is_beaten = |read: &Vec<TracedRequest>| {
                 read.iter().any(|it| it.operation == request.operation && it.has_succeeded && it.end < request.end)
             };
             let kind = match () {
-                () if self.it.is_straggler(request) => 1,
+                () if self.it.is_straggler(request) && is_late => 1,
                 () if !request.has_succeeded => 4,
                 () if request.is_hedge && self.call.reads.iter().any(is_beaten) => 3,
                 () if request.is_hedge => 2,

@@ -106,9 +106,8 @@ fn draw_shard(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at: usize, 
         false => format!("{} waiting", counted(waiting, "read")),
     };
     drawing.text(if waiting > 0.0 { "strong warn" } else { "mute body" }, (trough.x, trough.y - 10.0), label);
-    let fits = ((trough.width - 8.0) / 15.0).floor() * 3.0 >= waiting;
-    let scale = draw_waiting(it, drawing, at, trough, account.x, if fits { 15.0 } else { 9.0 });
-    if scale > 1.0 {
+    let scale = draw_waiting(it, drawing, at, trough, account.x, 15.0);
+    if scale > 1.0 && waiting > 0.0 {
         drawing.text("mute", (trough.x, trough.bottom() + 15.0), format!("1 square: {}", whole(scale)));
     }
     draw_account(it, drawing, at, account);
@@ -136,7 +135,8 @@ fn draw_waiting(it: &Transfer, drawing: &mut Drawing, at: usize, trough: Area, a
         }
         _ => drawing.arrow(from, to),
     }
-    Pile { count: state.waiting_reads, pitch, class: "mark-slow", is_round: false }.draw(drawing, trough)
+    Pile { count: state.waiting_reads, most: it.most_waiting, pitch, class: "mark-slow", is_round: false }
+        .draw(drawing, trough)
 }
 
 /// SVG path data for a padlock whose body is centred on a point.
@@ -336,7 +336,8 @@ pub(super) fn draw_thumbnail(it: &Transfer, drawing: &mut Drawing, card: Area) {
         let x = if at == 0 { x - 24.0 } else { x };
         let class = if it.is_coordinator_down { "awaited" } else { "wire" };
         drawing.path(class, bent_line(&[(edge, coordinator.middle()), (x, coordinator.middle()), (x, 54.0)]));
-        let pile = Pile { count: it.account(at).waiting_reads, pitch: 8.0, class: "mark-slow", is_round: false };
+        let pile =
+            Pile { count: it.account(at).waiting_reads, most: 0, pitch: 8.0, class: "mark-slow", is_round: false };
         pile.draw(drawing, Area::new(left, 58.0, 52.0, 32.0));
         drawing.path("locked", rectangle(account, 8.0));
         if it.account(at).lock.is_some() {

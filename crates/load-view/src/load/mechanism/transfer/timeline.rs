@@ -85,7 +85,7 @@ fn draw_lane(drawing: &mut Drawing, axis: TimeAxis, name: &str, top: f64, bars: 
 }
 
 fn draw_bars(drawing: &mut Drawing, axis: TimeAxis, top: f64, bars: Vec<Bar>) {
-    let (mut paths, mut labels): (Vec<(&'static str, String)>, Vec<(f64, String)>) = Default::default();
+    let (mut paths, mut labels) = (Vec::<(&'static str, String)>::new(), Vec::new());
     for bar in bars {
         let [left, right] = bar.times.map(|time| axis.x(time));
         let data = rectangle(Area::new(left, top, (right - left).max(2.0), 20.0), 4.0);
