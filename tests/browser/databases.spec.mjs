@@ -87,7 +87,7 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   const classes = page.getByRole("group", { name: "PACELC class" });
   await classes.getByRole("button", { name: "PA/EC" }).click();
   await expect(rows.filter({ hasText: "MySQL" })).toContainText(/semi-synchronous.*PA\/EC not CP or AP/);
-  await expect(rows.filter({ hasText: "Kafka" })).toContainText("acks=1");
+  await expect(rows.filter({ hasText: "MongoDB" })).toContainText("w: 1");
   await expect(rows.filter({ hasText: "Redis" })).toHaveCount(0);
   await classes.getByRole("button", { name: "All" }).click();
   await page.getByRole("searchbox").fill("mongo");
