@@ -167,7 +167,7 @@ test("the menu's hidden title leads nowhere", { tag: "@rare" }, async ({ page })
 
 test("an incident's scenario has its control", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?page=load&scenario=cold-cache&start=8000");
-  await expect(headline(page)).toHaveText(/^Cache misses have left/, SLOW);
+  await expect(headline(page)).toHaveText(/^The store has [\d,]+ requests queued/, SLOW);
   await page.getByRole("switch", { name: /^Start with a warm cache/ }).check();
-  await expect(headline(page)).toHaveText(/^The cache answers \d+% of reads/, SLOW);
+  await expect(headline(page)).toHaveText(/^\d+% of reads hit/, SLOW);
 });
