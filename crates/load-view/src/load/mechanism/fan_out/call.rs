@@ -159,13 +159,16 @@ fn draw_whole_call(bars: &Bars<'_>, drawing: &mut Drawing) {
         }
     }
     drawing.path(class, rectangle(own, 5.0));
-    if bars.x(call.latency) > bars.plot.x + 0.7 * bars.plot.width && call.replayed > 0.7 {
+    let break_x = bars.it.scale.break_x(bars.plot).filter(|x| own.right() > x + 8.0);
+    if break_x.is_some() {
         bars.it.scale.draw_break(drawing, Area { y: own.y - 2.0, height: own.height + 4.0, ..bars.plot });
     }
     if bars.has_reached(call.latency) {
         drawing.path(guide, down_to(call.latency));
+        // The label goes before the break if it doesn't fit after it.
+        let end = break_x.filter(|x| own.right() - x < text_width(&took) + 26.0).map_or(own.right(), |x| x - 4.0);
         match is_inside {
-            true => drawing.text(letters, (own.right() - 8.0, own.y + 17.0), took),
+            true => drawing.text(letters, (end - 8.0, own.y + 17.0), took),
             false => drawing.text("strong", (own.right() + 6.0, own.y + 17.0), took),
         }
     }

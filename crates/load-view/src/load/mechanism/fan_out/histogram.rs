@@ -8,7 +8,7 @@ use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, circle, line, rectangle};
 use crate::load::mechanism::TimeAxis;
 use crate::load::mechanism::parts::text_width;
-use crate::load::units::{counted, duration};
+use crate::load::units::counted;
 
 /// The least width of a bin, in pixels.
 const BIN: f64 = 11.0;
@@ -23,39 +23,45 @@ pub(super) fn draw(it: &FanOut, moment: &Moment, drawing: &mut Drawing, axis: Ti
     let (height, window) = (all.height / it.latencies.len() as f64, latency_window(moment).map_or("", |it| it.1));
     for (at, latencies) in it.latencies.iter().enumerate() {
         let lane = Area { y: all.y + height * at as f64, height, ..all };
-        draw_bins(it, drawing, latencies, lane);
-        draw_percentiles(it, drawing, latencies, lane);
-        draw_title(it, drawing, latencies, lane, window);
+        let mut drawn = draw_bins(it, drawing, latencies, lane);
+        drawn.extend(draw_percentiles(it, drawing, latencies, lane));
+        draw_title(it, drawing, latencies, lane, window, &drawn);
     }
     it.scale.draw(drawing, all);
 }
 
-fn draw_bins(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area) {
+/// Draws the bins, and returns their areas.
+fn draw_bins(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area) -> Vec<Area> {
     let count = ((lane.width / BIN) as usize).max(1);
     let bin_of = |latency: SimDuration| ((it.scale.share(latency) * count as f64) as usize).min(count - 1);
     let mut bins = vec![0_u32; count];
     latencies.all.iter().for_each(|micros| bins[bin_of(SimDuration((*micros).into()))] += 1);
     let (fullest, width) = (bins.iter().copied().max().unwrap_or(0).max(5), lane.width / count as f64);
-    let mut paths: [String; 2] = Default::default();
+    let (mut paths, mut drawn): ([String; 2], Vec<Area>) = Default::default();
     for (at, calls) in bins.into_iter().enumerate().filter(|(_, calls)| *calls > 0) {
         let height = ((lane.height - 20.0) * f64::from(calls) / f64::from(fullest)).max(2.0);
         let is_slow = it.slow_after.is_some_and(|least| at >= bin_of(least));
-        paths[usize::from(is_slow)] +=
-            &rectangle(Area::new(lane.x + width * at as f64, lane.bottom() - height, width - 1.5, height), 1.5);
+        let bin = Area::new(lane.x + width * at as f64, lane.bottom() - height, width - 1.5, height);
+        paths[usize::from(is_slow)] += &rectangle(bin, 1.5);
+        drawn.push(bin);
     }
     for (class, data) in ["mark-calm", "mark-slow"].into_iter().zip(paths) {
         drawing.path(class, data);
     }
     drawing.path("grid", line(&[(lane.x, lane.bottom()), (lane.right(), lane.bottom())]));
+    drawn
 }
 
-/// Marks the median and p99. Their labels go on the outer sides, or together on one side if there is no room for that.
-fn draw_percentiles(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area) {
-    let [Some(median), Some(tail)] = latencies.percentiles else { return };
-    let [left, right] = [median, tail].map(|ms| lane.x + lane.width * it.scale.share(SimDuration((ms * 1e3) as u64)));
+/// Marks the median and p99, and returns the marks. Their labels go on the outer sides, or together on one side if there is
+/// no room for that.
+fn draw_percentiles(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area) -> Vec<Area> {
+    let [Some(median), Some(tail)] = latencies.percentiles.map(|ms| ms.map(|ms| SimDuration((ms * 1e3) as u64))) else {
+        return Vec::new();
+    };
+    let [left, right] = [median, tail].map(|latency| lane.x + lane.width * it.scale.share(latency));
     drawing.path("bracket", [left, right].map(|x| line(&[(x, lane.y + 4.0), (x, lane.bottom())])).concat());
-    let labels =
-        [("median ", median), ("p99 ", tail)].map(|(name, ms)| Phrase::new(name, &duration(ms / 1e3), "", Tone::Plain));
+    let labels = [("median ", median), ("p99 ", tail)]
+        .map(|(name, latency)| Phrase::new(name, &millis(latency), "", Tone::Plain));
     let [first, second] = [0, 1].map(|at| text_width(&labels[at].text()) + 8.0);
     let starts = match (left - first >= 0.0, right + second <= lane.right() + 20.0) {
         (true, true) => [left - first, right],
@@ -68,10 +74,12 @@ fn draw_percentiles(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, l
     for (phrase, x) in labels.into_iter().zip(starts) {
         drawing.text("mute halo", (x.max(0.0) + 5.0, lane.y + 14.0), phrase);
     }
+    [left, right].map(|x| Area { x, width: 1.0, ..lane }).to_vec()
 }
 
-fn draw_title(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area, window: &str) {
-    let (all, x) = (&latencies.all, lane.x + lane.width * 0.54);
+/// Names the lane, in the first of a few places where that covers the least of what is `drawn`.
+fn draw_title(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: Area, window: &str, drawn: &[Area]) {
+    let all = &latencies.all;
     let calls = counted(all.len() as f64, "call");
     let text = match it.slow_after.filter(|_| !all.is_empty()) {
         Some(least) => {
@@ -87,8 +95,16 @@ fn draw_title(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, lane: A
     };
     let y = lane.y + (lane.height * 0.4).max(32.0);
     let window = if lane.width >= 480.0 || it.latencies.len() == 1 { format!(", {window}") } else { String::new() };
-    drawing.text("mute body centre halo", (x, y), Phrase::new("", latencies.title, &window, Tone::Plain));
-    if lane.height >= 58.0 {
+    let (title, has_text) = (Phrase::new("", latencies.title, &window, Tone::Plain), lane.height >= 58.0);
+    let (half, bottom) = match has_text {
+        true => (text_width(&title.text()).max(text_width(&text)) / 2.0 + 4.0, y + 19.0),
+        false => (text_width(&title.text()) / 2.0 + 4.0, y + 3.0),
+    };
+    let covered = |x: &f64| drawn.iter().filter(|it| it.y < bottom && it.x < x + half && it.right() > x - half).count();
+    let places = [0.54, 0.3, 0.8].map(|share| (lane.x + lane.width * share).min(lane.right() - half).max(half));
+    let x = places.into_iter().min_by_key(covered).unwrap_or(places[0]);
+    drawing.text("mute body centre halo", (x, y), title);
+    if has_text {
         drawing.text("mute centre halo", (x, y + 16.0), text);
     }
 }

@@ -89,11 +89,15 @@ impl Scale {
         self.draw_break(drawing, Area::new(plot.x, y - 6.0, plot.width, 12.0));
     }
 
+    /// The middle of the break in a plot, if the axis has one.
+    pub(super) fn break_x(self, plot: Area) -> Option<f64> {
+        self.resumes.map(|_| plot.x + plot.width * BREAK[0].midpoint(BREAK[1]))
+    }
+
     /// Draws two slanted lines through an area where the axis has its break.
     pub(super) fn draw_break(self, drawing: &mut Drawing, area: Area) {
-        let x = area.x + area.width * BREAK[0].midpoint(BREAK[1]);
-        let slash = |shift: f64| line(&[(x + shift + 2.0, area.y), (x + shift - 2.0, area.bottom())]);
-        if self.resumes.is_some() {
+        if let Some(x) = self.break_x(area) {
+            let slash = |shift: f64| line(&[(x + shift + 2.0, area.y), (x + shift - 2.0, area.bottom())]);
             drawing.path("cut-out", slash(0.0));
             drawing.path("event", slash(-3.0) + &slash(3.0));
         }
