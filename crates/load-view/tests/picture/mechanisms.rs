@@ -39,6 +39,8 @@ fn check_transfer(page: &Page, checks: &mut Checks, texts: &[String]) {
     checks.texts(texts, "Aborted", |_| so_far(|it| it.aborts) > 0.0);
     checks.texts(texts, "The report counts $#, not", |it| it[0] != 1_000.0 && so_far(|it| it.wrong_totals) > 0.0);
     checks.texts(texts, "which is right", |_| so_far(|it| it.reports) > so_far(|it| it.wrong_totals));
+    checks.texts(texts, "# committed ●, # aborted", |it| it == [so_far(|it| it.commits), so_far(|it| it.aborts)]);
+    checks.texts(texts, "Reports: # of # wrong", |it| it == [so_far(|it| it.wrong_totals), so_far(|it| it.reports)]);
     let open = so_far(|it| it.calls) - so_far(|it| it.succeeded + it.rejected + it.timed_out);
     checks.texts(texts, "# reads are waiting", |it| it[0] <= open && !is_saga);
     let Some(bank) = &sample.details.bank else { return };

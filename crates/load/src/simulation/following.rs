@@ -42,16 +42,22 @@ impl Simulation {
     }
 
     /// Stays with a transfer until its outcome has been shown, and then takes the oldest unfinished one. While the
-    /// coordinator is down, one that is halfway comes first.
+    /// coordinator is down, one that is halfway comes first. It always does in a run with reports, whose totals only
+    /// make sense if no commit is left out.
     fn follow(&mut self) {
         let unfinished = || self.coordinator.transfers.iter().map(|(id, transfer)| (*id, *transfer));
         let Following { current, finished_at, latest_finished } = self.following;
         let open = current.and_then(|(id, _)| Some((id, *self.coordinator.transfers.get(&id)?)));
         // One without a decision was lost in a crash, before anything was logged.
         let finished = current.filter(|(_, transfer)| open.is_none() && transfer.progress.decision.is_some());
+        // A commit beside a read lock would look as if it had ignored that lock.
+        let has_read_lock = |transfer: &Transfer| transfer.keys.iter().any(|key| self.account(*key).lock == READ_LOCK);
+        let finished = finished.filter(|(_, it)| it.progress.decision == Some(false) || !has_read_lock(it));
+        let has_reports = !self.settings.report_every.is_zero();
         let is_lingering = finished_at.is_none_or(|time| self.now < time + LINGER);
         let stuck = || open.into_iter().chain(unfinished()).find(|(id, transfer)| self.is_halfway(*id, transfer));
-        let next = (self.coordinator.is_down.then(stuck).flatten())
+        let next = ((self.coordinator.is_down || has_reports).then(stuck).flatten())
+            .or(latest_finished.filter(|(_, it)| has_reports && it.progress.decision == Some(true)))
             .or(open)
             .or(finished.filter(|_| is_lingering))
             .or_else(|| unfinished().next())

@@ -56,7 +56,10 @@ fn about_crash(it: &Transfer, moment: &Moment) -> Narration {
         0 => "no read is waiting at the moment".to_owned(),
         _ => format!("{} {} waiting", counted(waiting.into(), "read"), verb(waiting, "is", "are")),
     };
-    say(headline, format!("The coordinator crashed before its decision got there. {locked}, and {reads}."))
+    let progress = it.bank.transfer.map(|it| it.progress);
+    let is_decided = progress.is_some_and(|it| it.is_commit_logged || it.decision.is_some());
+    let before = if is_decided { "its decision got there" } else { "it logged a decision" };
+    say(headline, format!("The coordinator crashed before {before}. {locked}, and {reads}."))
 }
 
 /// The point at which the latest crash was to happen, and whether the coordinator has been restarted since.

@@ -1,12 +1,14 @@
-//! The followed transfers as bars, and under them the reports, the reads that wait, or the money that sagas have in transit.
+//! The followed transfers as bars, over the reads that wait or the money that sagas have in transit. A run with reports has
+//! every commit and abort instead, over the reports.
 
-use netsplit_load::Sample;
 use netsplit_load::details::{Bank, FollowedTransfer, Report};
+use netsplit_load::{Counts, Sample};
 use netsplit_sim::base::SimTime;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::{Transfer, dollars};
 use crate::load::Moment;
-use crate::load::drawing::{Area, Drawing, rectangle};
+use crate::load::drawing::{Area, Drawing, Phrase, circle, cross, rectangle};
 use crate::load::mechanism::TimeAxis;
 use crate::load::mechanism::parts::text_width;
 use crate::load::mechanism::time_axis::series;
@@ -17,8 +19,14 @@ use crate::load::units::whole;
 struct Bar {
     times: [SimTime; 2],
     class: &'static str,
-    /// Its labels, the longest first.
+    /// Its labels, of which the first that fits is drawn.
     labels: [String; 2],
+}
+
+impl Bar {
+    fn fits(&self, axis: TimeAxis, label: &str) -> bool {
+        text_width(label) + 6.0 <= axis.x(self.times[1]) - axis.x(self.times[0])
+    }
 }
 
 pub(super) fn draw(it: &Transfer, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
@@ -27,8 +35,13 @@ pub(super) fn draw(it: &Transfer, moment: &Moment, drawing: &mut Drawing, axis: 
     let middle = if it.has_reports { axis.floor() / 2.0 } else { 0.0 };
     draw_outages(moment, drawing, axis, if it.has_reports { 8.0 } else { 56.0 });
     if it.has_reports {
-        draw_lane(drawing, axis, "Transfers shown", middle - 44.0, transfers(&banks));
-        draw_lane(drawing, axis, "Reports", middle + 8.0, reports(&banks));
+        let total = |count: fn(&Counts) -> u32| whole(moment.so_far().count(count));
+        let outcomes = format!("{} committed ●, {} aborted ✕", total(|it| it.commits), total(|it| it.aborts));
+        draw_lane(drawing, axis, Phrase::new("", "Transfers: ", &outcomes, Tone::Plain), middle - 44.0);
+        draw_outcomes(moment, drawing, axis, middle - 14.0);
+        let totals = format!("{} of {} wrong", total(|it| it.wrong_totals), total(|it| it.reports));
+        draw_lane(drawing, axis, Phrase::new("", "Reports: ", &totals, Tone::Plain), middle + 8.0);
+        draw_bars(drawing, axis, middle + 28.0, reports(&banks, axis));
     } else {
         draw_bars(drawing, axis, 8.0, transfers(&banks));
         draw_chart(it, moment, drawing, axis);
@@ -63,8 +76,8 @@ fn transfers(banks: &[(SimTime, &Bank)]) -> Vec<Bar> {
     followed.chunk_by(|one, other| one.1.id == other.1.id).map(bar).collect()
 }
 
-/// Each report that a sample has seen, with its total.
-fn reports(banks: &[(SimTime, &Bank)]) -> Vec<Bar> {
+/// Each report that a sample has seen, with its total. If one of the totals doesn't fit, all are only marked right or wrong.
+fn reports(banks: &[(SimTime, &Bank)], axis: TimeAxis) -> Vec<Bar> {
     let all: Vec<_> = banks.iter().filter_map(|(time, bank)| Some((*time, bank.report?))).collect();
     let bar = |same: &[(SimTime, Report)]| {
         let (end, last) = *same.iter().find(|(_, it)| it.total().is_some()).unwrap_or(&same[same.len() - 1]);
@@ -75,13 +88,27 @@ fn reports(banks: &[(SimTime, &Bank)]) -> Vec<Bar> {
         };
         Bar { times: [last.began_at, end], class, labels }
     };
-    all.chunk_by(|one, other| one.1.began_at == other.1.began_at).map(bar).collect()
+    let mut bars: Vec<Bar> = all.chunk_by(|one, other| one.1.began_at == other.1.began_at).map(bar).collect();
+    let finished = bars.len() - usize::from(all.last().is_some_and(|(_, it)| it.total().is_none()));
+    if !bars[..finished].iter().all(|bar| bar.fits(axis, &dollars(Report::RIGHT_TOTAL))) {
+        bars.iter_mut().for_each(|bar| bar.labels.swap(0, 1));
+    }
+    bars
 }
 
-fn draw_lane(drawing: &mut Drawing, axis: TimeAxis, name: &str, top: f64, bars: Vec<Bar>) {
-    drawing.text("strong halo", (0.0, top + 12.0), name);
+fn draw_lane(drawing: &mut Drawing, axis: TimeAxis, name: Phrase, top: f64) {
+    drawing.text("body halo", (0.0, top + 12.0), name);
     drawing.path("trough", rectangle(Area::new(axis.plot.x, top + 20.0, axis.plot.width, 20.0), 4.0));
-    draw_bars(drawing, axis, top + 20.0, bars);
+}
+
+/// Marks the times at which transfers committed or aborted, on a line at `y`.
+fn draw_outcomes(moment: &Moment, drawing: &mut Drawing, axis: TimeAxis, y: f64) {
+    let times = |count: fn(&Counts) -> u32| {
+        let samples = (1..).zip(&moment.samples).filter(move |(_, it)| count(&it.counts) > 0);
+        samples.map(|(at, _)| (axis.x(time_of(at)), y))
+    };
+    drawing.path("guide toned tone-bad", times(|it| it.aborts).map(|point| cross(point, 3.0)).collect());
+    drawing.path("solid tone-ok", times(|it| it.commits).map(|point| circle(point, 4.0)).collect());
 }
 
 fn draw_bars(drawing: &mut Drawing, axis: TimeAxis, top: f64, bars: Vec<Bar>) {
@@ -93,7 +120,7 @@ fn draw_bars(drawing: &mut Drawing, axis: TimeAxis, top: f64, bars: Vec<Bar>) {
             Some((_, all)) => *all += &data,
             None => paths.push((bar.class, data)),
         }
-        let label = bar.labels.into_iter().find(|text| text_width(text) + 6.0 <= right - left);
+        let label = bar.labels.iter().find(|text| bar.fits(axis, text)).cloned();
         labels.extend(label.map(|text| (left.midpoint(right), text)));
     }
     paths.into_iter().for_each(|(class, data)| drawing.path(class, data));
