@@ -1,5 +1,7 @@
 //! The pictures of a transfer, a hash ring, a fan-out and a cache, against their runs.
 
+use std::collections::BTreeSet;
+
 use netsplit_load::settings::{Placement, Writes};
 use netsplit_load::{Action, LoadScenario, Measure, Setting, Simulation};
 use netsplit_load_view::load::{LoadRun, Moment, TimelineKind, Topic};
@@ -77,6 +79,34 @@ fn a_crashed_saga_is_shown_with_its_debit_and_without_locks() {
     let moment = at(&mut run, 19_000);
     assert_eq!(moment.narration().headline, "$30 is stuck between accounts.");
     assert_eq!(["Debited", "Credited", "on commit", "0 reads waiting"].map(|part| count(&moment, part)), [1, 0, 0, 2]);
+}
+
+#[test]
+fn beside_a_report_every_commit_is_drawn_but_never_under_a_read_lock() {
+    for read_locks in [0, 1] {
+        let mut run = open("read-skew");
+        run.act(SimTime::ZERO, Action::Set(Setting::ReadLocks, read_locks)).expect("it is a switch");
+        let samples = at(&mut run, 30_000).samples;
+        let banks = samples.iter().filter_map(|it| it.details.bank.as_ref());
+        let followed = banks.filter_map(|bank| bank.transfer).filter(|it| it.progress.decision == Some(true));
+        let drawn: BTreeSet<u32> = followed.map(|it| it.id).collect();
+        let commits: u32 = samples.iter().map(|it| it.counts.commits).sum();
+        assert!(commits > 3 && drawn.len() >= commits as usize, "{} of {commits}", drawn.len());
+        for moment in (1..300).map(|tenths| at(&mut run, tenths * 100)) {
+            assert!(count(&moment, "read lock") == 0 || count(&moment, "Committed") < 2, "at {}", moment.time);
+        }
+    }
+}
+
+#[test]
+fn a_refill_from_before_the_switch_isnt_put_down_to_coalescing() {
+    let scenario = scenario("request-coalescing").with(&[(Setting::CacheCoalescing, 0)]);
+    let mut run = LoadRun::new(scenario, Topic::Cache).expect("it is valid");
+    let now = at(&mut run, 9_000).time;
+    run.act(now, Action::Set(Setting::CacheCoalescing, 1)).expect("it is a switch");
+    assert!(at(&mut run, 9_500).table().is_none());
+    let rows = at(&mut run, 11_000).table().expect("the entry has been refilled").rows;
+    assert_eq!(rows[0].1[1].0, "1");
 }
 
 #[test]

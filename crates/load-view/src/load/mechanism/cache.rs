@@ -7,7 +7,7 @@ mod timeline;
 use std::sync::Arc;
 
 use netsplit_load::details::{CACHE_INTERVAL, CacheState};
-use netsplit_load::{SAMPLE_INTERVAL, Sample, Window};
+use netsplit_load::{SAMPLE_INTERVAL, Sample, Setting, Window};
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::stage::mechanisms::Tone;
 
@@ -32,6 +32,8 @@ pub(super) struct Cache {
     /// With several keys, the picture shows how many are cached instead of one entry's time to live.
     has_one_key: bool,
     playhead: SimTime,
+    /// When coalescing was last switched. Earlier refills say nothing about it.
+    switched_at: SimTime,
 }
 
 /// One run's cache and store, up to the playhead.
@@ -129,7 +131,8 @@ impl Cache {
         let has_one_key = it.keys == 1;
         let without = baseline.filter(|_| it.cache_coalescing).map(|all| Run::of(all, playhead, false, has_one_key));
         let runs = without.into_iter().chain([Run::of(samples, playhead, it.cache_coalescing, has_one_key)]).collect();
-        Some(Self { runs, has_one_key, playhead })
+        let switch = moment.latest(|action| action.setting() == Some(Setting::CacheCoalescing));
+        Some(Self { runs, has_one_key, playhead, switched_at: switch.map_or(SimTime::ZERO, |(time, _)| time) })
     }
 
     fn own(&self) -> &Run {
@@ -171,12 +174,13 @@ impl Mechanism for Cache {
 
     fn table(&self, _: &Moment) -> Option<Table> {
         let [without, with] = &self.runs[..] else { return None };
-        let both = [without.finished_expiry()?, with.finished_expiry()?];
+        let both = [without.finished_expiry()?, with.finished_expiry().filter(|it| it.0.began_at >= self.switched_at)?];
+        let title = if with.current_expiry().is_some() { "Previous refill" } else { "Last refill" };
         let tones = if both[1].0.queries < both[0].0.queries { [Tone::Bad, Tone::Ok] } else { [Tone::Plain; 2] };
         let row =
             |name, text: fn(&Expiry, f64) -> String| (name, [0, 1].map(|at| (text(both[at].0, both[at].1), tones[at])));
         Some(Table {
-            headings: ["Last refill", "Without", "With"].map(str::to_owned),
+            headings: [title, "Without", "With"].map(str::to_owned),
             rows: vec![row("Queries", |it, _| whole(it.queries.into())), row("Longest wait", |_, wait| duration(wait))],
         })
     }

@@ -66,7 +66,7 @@ fn comparison(it: &Cache, moment: &Moment) -> Option<Narration> {
         }
         _ => "That is what it took to refill each of them.".to_owned(),
     };
-    let event = if many.has_run_out && few.has_run_out { "One entry expires" } else { "One entry is missing" };
+    let event = if many.has_run_out && few.has_run_out { "One entry expires" } else { "Filling one entry" };
     (few.queries < many.queries && few.queries > 0).then(|| {
         say(
             format!("{event}: {}, or just {}.", queries(many.queries), few.queries),

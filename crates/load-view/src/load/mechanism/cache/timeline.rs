@@ -33,7 +33,8 @@ pub(super) fn draw(it: &Cache, moment: &Moment, drawing: &mut Drawing, axis: Tim
     let y = axis.grid(drawing, 70.0, all.iter().flatten().map(|it| it.1).fold(0.0, f64::max));
     let mut right = axis.plot.right();
     for (run, peaks) in it.runs.iter().zip(&all).rev() {
-        let [outline, area] = series(peaks, &y);
+        let from = if run.is_coalescing && it.runs.len() > 1 { axis.x(it.switched_at) } else { f64::MIN };
+        let [outline, area] = series(&peaks[peaks.partition_point(|(x, _)| *x < from)..], &y);
         let (tint, stroke, class, name) = match run.is_coalescing {
             true => ("tint tone-ok faint", "series good", "good end halo", "With"),
             false => ("tint tone-bad faint", "series failing", "bad end halo", "Without"),
