@@ -51,6 +51,14 @@ test("a goal is reached only with a remedy that works", { tag: "@rare" }, async 
   await expect(headline(page)).toHaveText("4 shards keep up with 250 calls/s.", SLOW);
 });
 
+test("a goal that holds only for a moment is reached by skipping past it", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?lesson=cache-stampedes&step=prevent");
+  await idle(page);
+  await page.getByRole("switch", { name: "Coalesce misses" }).click();
+  await page.getByRole("slider", { name: "Time in seconds" }).fill("29");
+  await expect(page.locator(".reached")).toContainText("Done:", SLOW);
+});
+
 test("a change after a goal's run has ended replays it", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=repair-traffic&step=protect");
   await idle(page);

@@ -3,8 +3,8 @@
 
 use leptos::prelude::*;
 use netsplit_load::lesson::solution_of;
-use netsplit_load::{Action, Counts, SceneSetup, Window};
-use netsplit_load_view::load::LoadRun;
+use netsplit_load::{Action, Counts, SAMPLE_INTERVAL, SceneSetup, Window};
+use netsplit_load_view::load::{LoadRun, Moment};
 use netsplit_session::lesson::{FactContext, LessonStep, StepKind, Tool};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
@@ -28,6 +28,8 @@ pub(crate) struct LoadRuns {
     pub(super) is_watched: RwSignal<bool>,
     /// Whether the next run is being simulated up to its opening.
     pub(in crate::ui::pages::lessons) is_opening: RwSignal<bool>,
+    /// How many of the run's samples the step's goal has been checked against.
+    checked: StoredValue<usize>,
 }
 
 impl LoadRuns {
@@ -41,6 +43,7 @@ impl LoadRuns {
             is_free: RwSignal::new(false),
             is_watched: RwSignal::new(false),
             is_opening: RwSignal::new(true),
+            checked: StoredValue::new(0),
         })
     }
 
@@ -74,6 +77,7 @@ impl LoadRuns {
         let own_speed = step.view.speed.map_or(1.0, |per_second| per_second.0 as f64 / 1e6);
         self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(own_speed));
         self.player.open(run, start, (!is_free).then_some(stop));
+        self.checked.set_value(0);
         self.is_free.set(is_free);
         self.is_watched.set(step.kind.word().has_an_end());
     }
@@ -104,6 +108,17 @@ impl LoadRuns {
         self.player.seek(self.player.end());
     }
 
+    /// The first time since the last check at which a goal held. It may hold only for a moment, which skipping ahead passes.
+    fn first_time_that(self, moment: &Moment, holds: impl Fn(Window<'_>) -> bool) -> Option<SimTime> {
+        let (count, opens_at) = (moment.samples.len(), self.player.read(|run| run.setup().opens_at));
+        let first = (self.checked.get_value() + 1).min(count);
+        self.checked.set_value(count);
+        let times = (first..=count).map(|count| (count, SimTime(count as u64 * SAMPLE_INTERVAL.0)));
+        // Before the step's opening, the trouble may not have begun.
+        let mut opened = times.filter(|(_, time)| *time >= opens_at);
+        opened.find(|(count, _)| holds(Window(&moment.samples[..*count]))).map(|(_, time)| time)
+    }
+
     /// Completes the current step if its run has ended or its goal is reached, and otherwise keeps its phase up to date.
     pub(in crate::ui::pages::lessons) fn check_progress(self, lesson: LessonPlayer) {
         let (player, step, phase) = (self.player, lesson.current_step.get_untracked(), lesson.phase.get_untracked());
@@ -113,17 +128,14 @@ impl LoadRuns {
             return;
         }
         let (is_playing, is_over) = (player.playhead.is_playing.get_untracked(), moment.time >= player.end());
-        // Before the step's opening, the trouble may not have begun.
-        let has_opened = moment.time >= player.read(|run| run.setup().opens_at);
         let next = match &lesson.lesson().steps[step].kind {
-            StepKind::Goal { reach, .. }
-                if has_opened && reach.holds(&FactContext::under_load(Some(&Window(&moment.samples)))) =>
-            {
-                // The grader replays with the same code as the page, so these actions need no second run here.
-                lesson.record_goal_actions(|| Ok(player.read(|run| run.goal_actions(moment.time))));
-                return lesson.complete_step();
-            }
-            StepKind::Goal { .. } => {
+            StepKind::Goal { reach, .. } => {
+                let holds = |window: Window<'_>| reach.holds(&FactContext::under_load(Some(&window)));
+                if let Some(time) = self.first_time_that(&moment, holds) {
+                    // The grader replays with the same code as the page, so these actions need no second run here.
+                    lesson.record_goal_actions(|| Ok(player.read(|run| run.goal_actions(time))));
+                    return lesson.complete_step();
+                }
                 let feedback = is_over.then(|| "The run has ended. Change a setting to try again.".to_owned());
                 if *lesson.goal_feedback.read_untracked() != feedback {
                     lesson.goal_feedback.set(feedback);
