@@ -79,8 +79,9 @@ fn notes(all: &[Database]) -> impl IntoView + use<> {
     view! {
         <p class="database-notes">
             "In a partition, PC keeps one history of writes, even if reads are stale, and PA gives that up. Otherwise, EC favours consistency and EL low latency. "
-            <b>"CP for writes"</b>" means that reads can be stale. A database whose failover discards acknowledged writes is "
-            <b>"not CP or AP"</b>", and CAP doesn’t apply to a single node. Dynamo and Riak run on five nodes, two of them isolated."
+            <b>"CP for writes"</b>" means that reads can be stale. "
+            <b>"Not CP or AP"</b>" means that some requests fail, but the database still isn’t linearizable: its failover discards acknowledged writes, or its quorums merely overlap. "
+            "CAP doesn’t apply to a single node. A class is the published one if there is one, and the note says where our model measures differently. Dynamo and Riak run on five nodes, two of them isolated."
         </p>
         <p class="database-notes">
             "Rows marked “Checked against” come from real clusters, recorded with "<code>"netsplit record"</code>". "

@@ -112,7 +112,7 @@ fn subtitle(replay: Replay) -> String {
         false if loaded.comparison().is_some() => format!("The model, with {product}’s real timeouts."),
         false => "A simulation, not a recording.".to_owned(),
     };
-    let values = " Each node shows its latest write: A for Alice’s, B for Bob’s.";
+    let values = " Each node shows its latest applied write: A for Alice’s, B for Bob’s.";
     source + if replay.lane.read().is_main() { values } else { "" }
 }
 

@@ -14,6 +14,9 @@ use crate::ui::kit::catalogue::recording_url;
 use crate::ui::kit::copy_field::copy;
 use crate::ui::kit::icon::Icon;
 
+/// The figures count from the start of the partition, whereas the timeline begins before it.
+const SINCE: &str = "Since the partition";
+
 /// The replay's side panel.
 pub(super) fn panel(replay: Replay, loader: Loader) -> AnyView {
     let loaded = replay.loaded.get_value();
@@ -44,7 +47,7 @@ fn simulated_panel(loaded: &Loaded, replay: Replay) -> AnyView {
                 <section>
                     {title(loaded)}
                     <table>
-                        <thead><tr><td></td><th scope="col">"Simulated"</th></tr></thead>
+                        <thead><tr><td>{SINCE}</td><th scope="col">"Simulated"</th></tr></thead>
                         <tbody>{Vec::from(rows)}</tbody>
                     </table>
                     <small>{format!("The real system: {}{detail}.", uncapitalized(&failover))}</small>
@@ -135,7 +138,7 @@ fn figures(loaded: &Loaded, comparison: &Comparison, replay: Replay) -> impl Int
     let differs = loaded.card.recorded.as_ref().map(|it| it.differs.clone());
     view! {
         <table>
-            <thead><tr><td>{move || (!replay.lane.read().is_main()).then_some("Main connection")}</td><th scope="col">"Simulated"</th><th scope="col">"Real"</th></tr></thead>
+            <thead><tr><td>{move || if replay.lane.read().is_main() { SINCE } else { "Main connection" }}</td><th scope="col">"Simulated"</th><th scope="col">"Real"</th></tr></thead>
             <tbody>{Vec::from(rows)}</tbody>
         </table>
         <small><b>{verdict}</b> " " {differs}</small>
