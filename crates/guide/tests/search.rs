@@ -68,7 +68,7 @@ const PHRASES: &[(&str, &str)] = &[
     ("retry", "timeouts-and-retries"),
     ("resharding", "add-shard"),
     ("XA transaction in doubt", "two-phase-commit"),
-    ("request coalescing", "cache-stampede"),
+    ("request coalescing", "cache-stampedes request-coalescing"),
     ("visibility timeout", "work-queue"),
     ("cascading failure", "retry-storms"),
     ("load shedding", "leader-bottleneck"),
