@@ -1,6 +1,6 @@
 //! The pictures of a transfer, a hash ring, a fan-out and a cache, against their runs.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_load::settings::{Placement, Writes};
 use netsplit_load::{Action, LoadScenario, Measure, Setting, Simulation};
@@ -70,6 +70,19 @@ fn shards_in_doubt_keep_their_locks_through_a_failover_while_reads_pile_up() {
     assert!(waiting(&after) > waiting(&before) + 10);
     assert_eq!(["In doubt for", "2 of 3 nodes", "3 of 3 nodes"].map(|part| count(&after, part)), [2, 1, 1]);
     assert_eq!(at(&mut run, 20_200).narration().headline, "Recovery aborts the undecided transfer.");
+}
+
+#[test]
+fn a_letter_always_means_the_same_account() {
+    let (mut run, mut keys) = (open("one-transfer"), BTreeMap::new());
+    for moment in (1..300).map(|tenths| at(&mut run, tenths * 100)) {
+        let bank = moment.samples.last().and_then(|it| it.details.bank.clone()).expect("it has transfers");
+        let names = texts(&moment).into_iter().filter(|text| text.starts_with("Account "));
+        for (name, account) in names.zip(bank.accounts).filter(|_| bank.transfer.is_some()) {
+            assert_eq!(*keys.entry(name).or_insert(account.key), account.key, "at {}", moment.time);
+        }
+    }
+    assert!(keys.len() > 2, "{keys:?}");
 }
 
 #[test]

@@ -14,8 +14,8 @@ use crate::load::moment::SAMPLES_PER_SECOND;
 use crate::load::units::whole;
 use crate::load::{Area, Drawing, Moment, Narration};
 
-/// The names of the two accounts, from left to right.
-const NAMES: [&str; 2] = ["A", "B"];
+/// The most accounts that each get a letter of their own.
+const LETTERS: u32 = 26;
 
 const REQUEST: PillStyle = ["mark-calm", "on-disc label"];
 const AGREEMENT: PillStyle = ["solid tone-ok", "label centre on-solid"];
@@ -27,6 +27,8 @@ const AWAITED: PillStyle = ["awaited filled", "label centre warn"];
 #[derive(Debug)]
 pub(super) struct Transfer {
     bank: Bank,
+    /// The names of its two accounts, from left to right.
+    names: [char; 2],
     is_saga: bool,
     is_coordinator_down: bool,
     has_reports: bool,
@@ -74,12 +76,29 @@ fn change(transfer: &FollowedTransfer, at: usize) -> i64 {
     if at == transfer.sender { -transfer.amount } else { transfer.amount }
 }
 
+/// Names the accounts in the order in which transfers have shown them, so that a letter always means the same one. A bank
+/// with more accounts than letters has A on the left and B on the right.
+fn names_of(bank: &Bank, moment: &Moment) -> [char; 2] {
+    let mut shown = Vec::new();
+    if moment.settings.keys <= LETTERS {
+        let banks = moment.samples.iter().filter_map(|it| it.details.bank.as_ref()).filter(|it| it.transfer.is_some());
+        for key in banks.flat_map(|it| it.accounts).map(|account| account.key) {
+            if !shown.contains(&key) {
+                shown.push(key);
+            }
+        }
+    }
+    [0, 1].map(|at| char::from(b'A' + shown.iter().position(|key| *key == bank.accounts[at].key).unwrap_or(at) as u8))
+}
+
 impl Transfer {
     pub(super) fn of(moment: &Moment) -> Option<Self> {
         let accounts = moment.last(10).0.iter().filter_map(|it| it.details.bank.as_ref()).flat_map(|it| it.accounts);
+        let bank = *moment.sample().details.bank.clone()?;
         Some(Self {
             most_waiting: accounts.map(|it| it.waiting_reads).max().unwrap_or(0),
-            bank: *moment.sample().details.bank.clone()?,
+            names: names_of(&bank, moment),
+            bank,
             is_saga: moment.settings.writes == Writes::Saga,
             is_coordinator_down: moment.sample().gauges.is_coordinator_down,
             has_reports: !moment.settings.report_every.is_zero(),
@@ -91,8 +110,8 @@ impl Transfer {
     }
 
     /// The name of the account with this key.
-    fn name_of(&self, key: u32) -> &'static str {
-        NAMES[usize::from(self.account(1).key == key)]
+    fn name_of(&self, key: u32) -> char {
+        self.names[usize::from(self.account(1).key == key)]
     }
 
     /// Whether an account's shard was asked to prepare, debit or credit it, and its answer.
@@ -118,7 +137,12 @@ impl Transfer {
             (true, false) => "2. credit",
         };
         let request = Message {
-            text: format!("{short} {} {} {}", NAMES[at], if is_sender { "−" } else { "+" }, dollars(transfer.amount)),
+            text: format!(
+                "{short} {} {} {}",
+                self.names[at],
+                if is_sender { "−" } else { "+" },
+                dollars(transfer.amount)
+            ),
             is_pending: is_up && vote.is_none() && self.decision().is_none(),
             ..Message::new(short, REQUEST, "wire")
         };
@@ -189,7 +213,7 @@ impl Transfer {
     /// What the coordinator is working on.
     fn subject(&self) -> String {
         self.bank.transfer.map_or("No transfer in progress".to_owned(), |it| {
-            format!("Transfer {} from {} to {}", dollars(it.amount), NAMES[it.sender], NAMES[1 - it.sender])
+            format!("Transfer {} from {} to {}", dollars(it.amount), self.names[it.sender], self.names[1 - it.sender])
         })
     }
 

@@ -19,7 +19,7 @@ pub(super) fn of(it: &Transfer, moment: &Moment) -> Narration {
     if it.is_coordinator_down {
         return about_crash(it, moment);
     }
-    let report = || it.bank.report.map(|report| about_report(it, &report));
+    let report = || it.bank.report.map(|report| about_report(it, moment, &report));
     let phase = || about_phase(it).filter(|_| moment.settings.service_time >= READABLE_PHASE && !it.is_saga);
     let special = about_recovery(it, moment).or_else(report).or_else(phase).or_else(|| about_crash_to_come(moment));
     special.unwrap_or_else(|| match it.is_saga {
@@ -122,7 +122,7 @@ fn about_phase(it: &Transfer) -> Option<Narration> {
 }
 
 /// What the latest report has read.
-fn about_report(it: &Transfer, report: &Report) -> Narration {
+fn about_report(it: &Transfer, moment: &Moment, report: &Report) -> Narration {
     let ([first, second], right) = ([0, 1].map(|key| it.name_of(key)), dollars(Report::RIGHT_TOTAL));
     match (report.total(), report.takes_locks) {
         (Some(Report::RIGHT_TOTAL), takes_locks) => say(
@@ -132,15 +132,20 @@ fn about_report(it: &Transfer, report: &Report) -> Narration {
                 false => "That was luck. Nothing stops a transfer from committing between its two reads.",
             },
         ),
-        (Some(total), _) => say(
-            format!("The report counts {}, not {right}.", dollars(total)),
-            match it.is_saga {
-                true => "It saw a transfer’s effect on one account, but not on the other.".to_owned(),
-                false => {
-                    format!("It read {first} before a transfer and {second} after it. No money is missing or extra.")
-                }
-            },
-        ),
+        (Some(total), _) => {
+            let each = i64::from(moment.settings.amount) * 100;
+            let is_several = each > 0 && (total - Report::RIGHT_TOTAL).abs() > each;
+            let (transfers, them) = if is_several { ("several transfers", "them") } else { ("a transfer", "it") };
+            say(
+                format!("The report counts {}, not {right}.", dollars(total)),
+                match it.is_saga {
+                    true => format!("It saw the effect of {transfers} on one account, but not on the other."),
+                    false => format!(
+                        "It read {first} before {transfers} and {second} after {them}. No money is missing or extra."
+                    ),
+                },
+            )
+        }
         (None, _) if report.balances[0].is_none() => say(
             format!("A report is reading account {first}."),
             format!("It will read {second} next, and add them up. Every transfer leaves the total at {right}."),

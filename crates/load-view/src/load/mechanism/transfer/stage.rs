@@ -5,7 +5,7 @@ use netsplit_load::{Action, Target};
 use netsplit_sim::protocol::Role;
 use netsplit_view::stage::mechanisms::Tone;
 
-use super::{Message, NAMES, Transfer, change, dollars, holds_lock};
+use super::{Message, Transfer, change, dollars, holds_lock};
 use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, Px, arrowhead, bent_line, circle, line, rectangle};
 use crate::load::mechanism::parts::{NARROW, Pile, link, pill, pill_width, polar, sheet, tinted};
@@ -152,10 +152,10 @@ fn draw_account(it: &Transfer, drawing: &mut Drawing, at: usize, area: Area) {
     let balance = state.balance.map_or("?".to_owned(), dollars);
     let shift = if state.lock.is_some() { 8.0 } else { 0.0 };
     let lock_y = if area.height < 60.0 {
-        drawing.text("title centre", (centre + shift, area.y + 20.0), format!("{}: {balance}", NAMES[at]));
+        drawing.text("title centre", (centre + shift, area.y + 20.0), format!("{}: {balance}", it.names[at]));
         area.y + 16.0
     } else {
-        drawing.text("strong centre", (centre + shift, area.y + 24.0), format!("Account {}", NAMES[at]));
+        drawing.text("strong centre", (centre + shift, area.y + 24.0), format!("Account {}", it.names[at]));
         drawing.text(
             if balance.chars().count() > 7 { "title centre" } else { "big centre" },
             (centre, area.y + 54.0),
@@ -259,9 +259,9 @@ fn draw_report(it: &Transfer, drawing: &mut Drawing, strip: Area) {
         Some(_) => Tone::Bad,
     };
     let (y, is_wide) = (strip.middle() + 5.0, strip.width >= 500.0);
-    let amount = |cents: Option<i64>| cents.map_or("…".to_owned(), dollars);
+    let amount = |cents: Option<i64>| cents.map_or("?".to_owned(), dollars);
     let term = |at: usize| match (balances[it.account(at).key as usize], is_wide) {
-        (cents, true) => format!("{} in {}", amount(cents), NAMES[at]),
+        (cents, true) => format!("{} in {}", amount(cents), it.names[at]),
         (cents, false) => amount(cents),
     };
     drawing.path(tinted(tone)[0], rectangle(strip, 12.0));

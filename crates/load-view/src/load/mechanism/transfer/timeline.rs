@@ -35,18 +35,25 @@ pub(super) fn draw(it: &Transfer, moment: &Moment, drawing: &mut Drawing, axis: 
     let middle = if it.has_reports { axis.floor() / 2.0 } else { 0.0 };
     draw_outages(moment, drawing, axis, if it.has_reports { 8.0 } else { 56.0 });
     if it.has_reports {
-        let total = |count: fn(&Counts) -> u32| whole(moment.so_far().count(count));
-        let outcomes = format!("{} committed ●, {} aborted ✕", total(|it| it.commits), total(|it| it.aborts));
-        draw_lane(drawing, axis, Phrase::new("", "Transfers: ", &outcomes, Tone::Plain), middle - 44.0);
+        for top in [middle - 24.0, middle + 28.0] {
+            drawing.path("trough", rectangle(Area::new(axis.plot.x, top, axis.plot.width, 20.0), 4.0));
+        }
         draw_outcomes(moment, drawing, axis, middle - 14.0);
-        let totals = format!("{} of {} wrong", total(|it| it.wrong_totals), total(|it| it.reports));
-        draw_lane(drawing, axis, Phrase::new("", "Reports: ", &totals, Tone::Plain), middle + 8.0);
         draw_bars(drawing, axis, middle + 28.0, reports(&banks, axis));
     } else {
         draw_bars(drawing, axis, 8.0, transfers(&banks));
         draw_chart(it, moment, drawing, axis);
     }
     axis.finish(moment, drawing);
+    // These come last, so that the playhead passes behind them.
+    if it.has_reports {
+        let total = |count: fn(&Counts) -> u32| whole(moment.so_far().count(count));
+        let outcomes = format!("{} committed ●, {} aborted ✕", total(|it| it.commits), total(|it| it.aborts));
+        let totals = format!("{} of {} wrong", total(|it| it.wrong_totals), total(|it| it.reports));
+        for (name, counts, y) in [("Transfers: ", outcomes, middle - 32.0), ("Reports: ", totals, middle + 20.0)] {
+            drawing.text("body halo", (0.0, y), Phrase::new("", name, &counts, Tone::Plain));
+        }
+    }
 }
 
 /// Shades the times at which the coordinator was down.
@@ -82,7 +89,7 @@ fn reports(banks: &[(SimTime, &Bank)], axis: TimeAxis) -> Vec<Bar> {
     let bar = |same: &[(SimTime, Report)]| {
         let (end, last) = *same.iter().find(|(_, it)| it.total().is_some()).unwrap_or(&same[same.len() - 1]);
         let (class, labels) = match last.total() {
-            None => ("second unanswered", ["reading".to_owned(), "…".to_owned()]),
+            None => ("second unanswered", ["reading".to_owned(), "?".to_owned()]),
             Some(total @ Report::RIGHT_TOTAL) => ("tint outlined tone-ok", [dollars(total), "✓".to_owned()]),
             Some(total) => ("tint outlined tone-bad", [dollars(total), "✕".to_owned()]),
         };
@@ -96,19 +103,14 @@ fn reports(banks: &[(SimTime, &Bank)], axis: TimeAxis) -> Vec<Bar> {
     bars
 }
 
-fn draw_lane(drawing: &mut Drawing, axis: TimeAxis, name: Phrase, top: f64) {
-    drawing.text("body halo", (0.0, top + 12.0), name);
-    drawing.path("trough", rectangle(Area::new(axis.plot.x, top + 20.0, axis.plot.width, 20.0), 4.0));
-}
-
-/// Marks the times at which transfers committed or aborted, on a line at `y`.
+/// Marks the times at which transfers committed, just above `y`, or aborted, just below it.
 fn draw_outcomes(moment: &Moment, drawing: &mut Drawing, axis: TimeAxis, y: f64) {
-    let times = |count: fn(&Counts) -> u32| {
+    let times = |count: fn(&Counts) -> u32, y: f64| {
         let samples = (1..).zip(&moment.samples).filter(move |(_, it)| count(&it.counts) > 0);
-        samples.map(|(at, _)| (axis.x(time_of(at)), y))
+        samples.map(move |(at, _)| (axis.x(time_of(at)), y))
     };
-    drawing.path("guide toned tone-bad", times(|it| it.aborts).map(|point| cross(point, 3.0)).collect());
-    drawing.path("solid tone-ok", times(|it| it.commits).map(|point| circle(point, 4.0)).collect());
+    drawing.path("guide toned tone-bad", times(|it| it.aborts, y + 5.0).map(|point| cross(point, 3.0)).collect());
+    drawing.path("solid tone-ok", times(|it| it.commits, y - 4.0).map(|point| circle(point, 4.0)).collect());
 }
 
 fn draw_bars(drawing: &mut Drawing, axis: TimeAxis, top: f64, bars: Vec<Bar>) {
