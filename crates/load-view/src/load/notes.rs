@@ -138,7 +138,8 @@ impl Moment {
             Topic::TailLatency if it.stragglers > 0 => {
                 let chance = 1.0 - libm::pow(1.0 - f64::from(it.stragglers) / 1e6, it.fan_out.into());
                 let before = format!("A call waits for {}, so ", counted(it.fan_out.into(), "request"));
-                Phrase::new(&before, &percent(chance), " of calls are expected to meet a straggler.", Tone::Plain)
+                let share = if chance < 0.1 { format!("{}%", (chance * 1e4).round() / 100.0) } else { percent(chance) };
+                Phrase::new(&before, &share, " of calls are expected to meet a straggler.", Tone::Plain)
             }
             Topic::WorkQueue => {
                 let limit = f64::from(it.workers) / (seconds(it.work_time.0) + seconds(it.service_time.0));

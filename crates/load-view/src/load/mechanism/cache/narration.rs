@@ -57,7 +57,7 @@ fn comparison(it: &Cache, moment: &Moment) -> Option<Narration> {
     let (many, few) = (without.expiries.first()?, with.expiries.first()?);
     let is_same = many.start == few.start;
     let detail = match with.current_expiry() {
-        Some(expiry) if is_same => {
+        Some(expiry) if is_same && without.current_expiry().is_some() => {
             format!("{}, and a query takes {} to refill it.", how_it_went(expiry, moment), moment.settings.service_time)
         }
         _ if without.current_expiry().is_some() || with.current_expiry().is_some() => return None,

@@ -58,7 +58,9 @@ impl Path<'_> {
 
     fn draw_across(&self, drawing: &mut Drawing, panel: Area) {
         sheet(drawing, panel);
-        drawing.text("title", (panel.x + 20.0, panel.y + 29.0), self.title());
+        // The figures beside the stage are those of the run that coalesces.
+        let title = format!("{}{}", self.title(), if self.run.is_coalescing { " (this run)" } else { "" });
+        drawing.text("title", (panel.x + 20.0, panel.y + 29.0), title);
         let (y, half) = (panel.middle() + 3.0, (panel.height / 2.0 - 62.0).clamp(36.0, 80.0));
         let (entry, radius) = ((panel.width * 0.455, y), (half + 1.0).min(56.0));
         let store = Area::new(panel.right() - 146.0, y - 40.0, 128.0, 80.0);

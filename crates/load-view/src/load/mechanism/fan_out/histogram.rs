@@ -62,7 +62,7 @@ fn draw_percentiles(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, l
     drawing.path("bracket", [left, right].map(|x| line(&[(x, lane.y + 4.0), (x, lane.bottom())])).concat());
     let labels = [("median ", median), ("p99 ", tail)]
         .map(|(name, latency)| Phrase::new(name, &millis(latency), "", Tone::Plain));
-    let [first, second] = [0, 1].map(|at| text_width(&labels[at].text()) + 8.0);
+    let [first, second] = [0, 1].map(|at| text_width(&labels[at].text()) + 14.0);
     let starts = match (left - first >= 0.0, right + second <= lane.right() + 20.0) {
         (true, true) => [left - first, right],
         (true, false) if right - left >= second => [left - first, right - second],
