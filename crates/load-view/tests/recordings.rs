@@ -207,7 +207,7 @@ fn a_strip_shows_every_write_with_its_outcome_in_the_same_partition() {
         }
     }
     let axis = StripAxis::of(&strips()).expect("there are strips");
-    assert_eq!(axis.labels().map(|it| it.1), ["Partition starts", "20 s", "45 s: heal"]);
+    assert_eq!(axis.labels().map(|it| it.1), ["Partition starts", "20 s", "Heals after 45 s"]);
 }
 
 #[test]

@@ -173,7 +173,7 @@ impl StripAxis {
         [
             (0, "Partition starts".to_owned()),
             (between * 1_000, format!("{between} s")),
-            (self.heal, format!("{} s: heal", whole_seconds(self.heal))),
+            (self.heal, format!("Heals after {} s", whole_seconds(self.heal))),
         ]
     }
 }
