@@ -8,7 +8,8 @@ use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, circle, line, rectangle};
 use crate::load::mechanism::TimeAxis;
 use crate::load::mechanism::parts::text_width;
-use crate::load::units::counted;
+use crate::load::moment::seconds;
+use crate::load::units::{counted, duration};
 
 /// The least width of a bin, in pixels.
 const BIN: f64 = 11.0;
@@ -60,9 +61,10 @@ fn draw_percentiles(it: &FanOut, drawing: &mut Drawing, latencies: &Latencies, l
     };
     let [left, right] = [median, tail].map(|latency| lane.x + lane.width * it.scale.share(latency));
     drawing.path("bracket", [left, right].map(|x| line(&[(x, lane.y + 4.0), (x, lane.bottom())])).concat());
-    let labels = [("median ", median), ("p99 ", tail)]
-        .map(|(name, latency)| Phrase::new(name, &millis(latency), "", Tone::Plain));
-    let [first, second] = [0, 1].map(|at| text_width(&labels[at].text()) + 14.0);
+    // A phone has no room for two labels with four digits.
+    let text = |it: SimDuration| if lane.width >= 480.0 { millis(it) } else { duration(seconds(it.0)) };
+    let labels = [("median ", median), ("p99 ", tail)].map(|(name, it)| Phrase::new(name, &text(it), "", Tone::Plain));
+    let [first, second] = [0, 1].map(|at| text_width(&labels[at].text()) + 10.0);
     let starts = match (left - first >= 0.0, right + second <= lane.right() + 20.0) {
         (true, true) => [left - first, right],
         (true, false) if right - left >= second => [left - first, right - second],
