@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_load::settings::{Placement, Writes};
-use netsplit_load::{Action, LoadScenario, Measure, Setting, Simulation};
+use netsplit_load::{Action, LoadScenario, Measure, Setting, Simulation, link};
 use netsplit_load_view::load::{LoadRun, Moment, TimelineKind, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_test_assets::load_scenarios;
@@ -83,6 +83,16 @@ fn a_letter_always_means_the_same_account() {
         }
     }
     assert!(keys.len() > 2, "{keys:?}");
+}
+
+#[test]
+fn a_commit_that_only_a_crashed_leader_has_applied_leaves_no_lock_in_the_picture() {
+    let crash = "#load1.jgAsz97UDgEJcmVhZC1za2V3HUEgcmVwb3J0IHNlZXMgaGFsZiBhIHRyYW5zZmVyAP4EoIWFHQAOAvCTCeCnEtCGAwFAAQABAAAAkE4\
+                 AAAAOAAEBAgOgwh4EAgbAlrECEAISAhXwkwkWARcIKaCNBjAeMeDGWzKAiXoC4KcSADMBoPc2CAIAAQEAAAAAAzMyBMCEPQ";
+    let (scenario, _) = link::decode(crash).expect("it is a link").expect("it is valid");
+    let mut run = LoadRun::new(scenario, Topic::Transactions).expect("it is valid");
+    let counts = |moment: &Moment| ["Prepared", "on commit", "Committed"].map(|part| count(moment, part));
+    assert_eq!(counts(&at(&mut run, 1_000)), [0, 0, 1]);
 }
 
 #[test]

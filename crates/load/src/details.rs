@@ -82,7 +82,7 @@ pub enum Vote {
 pub struct AccountState {
     pub key: u32,
     pub shard: u8,
-    /// In cents. `None` while all nodes of its shard are down.
+    /// In cents. `None` while all nodes of its shard are down, or all that have applied the last transfer.
     pub balance: Option<i64>,
     pub lock: Option<Lock>,
     /// How many nodes are up and have applied that lock.

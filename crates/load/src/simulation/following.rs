@@ -95,16 +95,21 @@ impl Simulation {
         let shard = &self.shards[usize::from(location.shard)];
         let has_lock = |node: &_| Account::of(shard.group.value(*node, &location.name).as_ref()).lock == account.lock;
         let up = || shard.nodes.iter().filter(|node| shard.group.observe(*node).is_some());
+        let lock = match account.lock {
+            0 => None,
+            READ_LOCK => Some(Lock::Report),
+            id => Some(Lock::Transfer(id)),
+        };
+        // A leader can acknowledge a decision and crash before another node has applied it. The lock is then gone, although
+        // those nodes still show it.
+        let is_finished = matches!(lock, Some(Lock::Transfer(id)) if !self.coordinator.transfers.contains_key(&id));
+        let is_current = !is_finished || !self.scenario.breaks.is_empty();
         AccountState {
             key,
             shard: location.shard,
-            balance: up().next().map(|_| OPENING_BALANCE + account.balance),
-            lock: match account.lock {
-                0 => None,
-                READ_LOCK => Some(Lock::Report),
-                id => Some(Lock::Transfer(id)),
-            },
-            nodes_with_lock: if account.is_locked() { up().filter(has_lock).count() as u8 } else { 0 },
+            balance: up().next().filter(|_| is_current).map(|_| OPENING_BALANCE + account.balance),
+            lock: lock.filter(|_| is_current),
+            nodes_with_lock: if account.is_locked() && is_current { up().filter(has_lock).count() as u8 } else { 0 },
             waiting_reads: self.clients.blocked().filter(|blocked| *blocked == key).count() as u32,
         }
     }
