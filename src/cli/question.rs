@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use netsplit_interview::design::{DESIGN_FORMAT, DesignProof};
+use netsplit_interview::design::{DESIGN_FORMAT, DesignProof, FIRST_DESIGN_FORMAT};
 use netsplit_interview::{
     AnyQuestion, CountedRun, INTERVIEW_FORMAT, Interview, Interviews, Proof, QuestionList, QuestionV1, QuestionsV1,
     RunId, anki, file, prove,
@@ -115,7 +115,7 @@ pub(super) fn build(files: &[PathBuf], folder: &Path, proves: bool) -> Result<bo
 /// Loads a folder's existing questions, and checks that the new ones can be added.
 fn load_existing_index(folder: &Path, new: &[AnyQuestion]) -> Result<Vec<AnyQuestion>, Failure> {
     let list = match (folder::read_index::<QuestionList>(folder), folder::read_index::<QuestionsV1>(folder)) {
-        (Ok(Some(list)), _) if list.format >= DESIGN_FORMAT => Some(list),
+        (Ok(Some(list)), _) if list.format >= FIRST_DESIGN_FORMAT => Some(list),
         (_, Ok(Some(first))) if first.format == 1 => Some(Interviews::from(&first).into()),
         _ => folder::read_index::<Interviews>(folder)?.map(QuestionList::from),
     };

@@ -6,6 +6,7 @@ mod attempt;
 mod chart;
 mod choices;
 pub(crate) mod coverage;
+mod defaults;
 mod earlier;
 mod interviewer;
 mod matrix;
@@ -27,8 +28,8 @@ pub use interviewer::{Answered, FollowUp};
 pub use matrix::{MatrixCell, MatrixRow};
 pub use proof::DesignProof;
 pub use question::{
-    Changes, Choice, DESIGN_FORMAT, DesignOption, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing,
-    Requirement, Setup, Slot, Trial, Whiteboard,
+    Changes, Choice, DESIGN_FORMAT, DesignOption, DesignQuestion, EstimateMistake, Evidence, FIRST_DESIGN_FORMAT,
+    Group, HarmPrice, Level, Listing, Opening, Requirement, Setup, Slot, Trial, Whiteboard,
 };
 pub use review::{Review, ReviewRow};
 pub use run::{LOADS, Pending, Run, RunKey, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};

@@ -9,7 +9,7 @@ use netsplit_format::kinds::{Keywords, List, Text};
 use netsplit_format::schema_model::SchemaBuilder;
 use netsplit_format::{Problems, extension_tables, parse_table};
 
-use crate::design::DESIGN_FORMAT;
+use crate::design::FIRST_DESIGN_FORMAT;
 use crate::{AnyQuestion, LEVELS, QuestionV1, RubricPoint};
 use shared::SENTENCE;
 
@@ -17,7 +17,7 @@ pub use crate::legacy::file::{ParsedQuestion, parse, tables};
 #[doc(hidden)]
 pub use crate::legacy::renamed::file::*;
 
-/// Parses a question of any format, including 3; the arguments are as for `parse`. A format 1 question is also returned
+/// Parses a question of any format, including 3 and 4; the arguments are as for `parse`. A format 1 question is also returned
 /// unconverted, because it is checked in that form.
 ///
 /// # Errors
@@ -28,7 +28,7 @@ pub fn parse_any(source: &[u8], file: &str, stem: Option<&str>) -> Result<(AnyQu
     let has_design = |table: &toml::de::DeTable<'_>| {
         let format = table.get("format").and_then(|it| it.get_ref().as_integer()?.as_str().parse::<u32>().ok());
         table.contains_key("choice")
-            || format.is_some_and(|format| format >= DESIGN_FORMAT) && !table.contains_key("operation")
+            || format.is_some_and(|format| format >= FIRST_DESIGN_FORMAT) && !table.contains_key("operation")
     };
     if toml::de::DeTable::parse(text).is_ok_and(|table| has_design(table.get_ref())) {
         return parse_table(source, file, "question", stem, &design::QUESTION, |_, _| Vec::new()).map(|it| (it, None));
@@ -38,7 +38,7 @@ pub fn parse_any(source: &[u8], file: &str, stem: Option<&str>) -> Result<(AnyQu
     Ok((question, if let ParsedQuestion::First(first) = parsed { Some(first) } else { None }))
 }
 
-/// The reference tables of format 3 in `docs/interview-reference.md`, which describe the keys of a question file.
+/// The reference tables of the current format in `docs/interview-reference.md`, which describe the keys of a question file.
 #[doc(hidden)]
 #[must_use]
 pub fn design_tables() -> String {

@@ -4,20 +4,20 @@ use netsplit_guide::search::Document;
 use netsplit_session::lesson::packed::{PackedError, unpack};
 use serde::{Deserialize, Serialize};
 
-use crate::design::{DESIGN_FORMAT, DesignQuestion};
+use crate::design::{DESIGN_FORMAT, DesignQuestion, FIRST_DESIGN_FORMAT};
 use crate::{Interview, Interviews, search_document};
 
-/// An interview question of any file format: its texts and, in format 3, the part in which a design is built.
+/// An interview question of any file format: its texts and, from format 3 on, the part in which a design is built.
 #[derive(Clone, Debug, PartialEq)]
 pub struct AnyQuestion {
-    /// The whole question in formats 1 and 2. In format 3, only the texts: no decisions, tasks or scenarios.
+    /// The whole question in formats 1 and 2. From format 3 on, only the texts: no decisions, tasks or scenarios.
     pub text: Interview,
-    /// The choices, trials and requirements of a format 3 question. `None` in formats 1 and 2.
+    /// The choices, trials and requirements of a question. `None` in formats 1 and 2.
     pub design: Option<DesignQuestion>,
 }
 
 impl AnyQuestion {
-    /// The question's entry in the search index. In format 3, it includes the summary, the topics and the options'
+    /// The question's entry in the search index. From format 3 on, it includes the summary, the topics and the options'
     /// labels.
     #[must_use]
     pub fn search_document(&self) -> Document {
@@ -38,9 +38,9 @@ impl AnyQuestion {
 pub struct QuestionList {
     /// The format version in which the list was compiled. A format 1 list has 2 once it is unpacked.
     pub format: u32,
-    /// Every question; of those in format 3, only the texts.
+    /// Every question; of those that have a design part, only the texts.
     pub questions: Vec<Interview>,
-    /// The design parts of the format 3 questions, which are matched to `questions` by id.
+    /// The design parts of the questions that have one, which are matched to `questions` by id.
     pub designs: Vec<DesignQuestion>,
 }
 
@@ -48,7 +48,7 @@ impl QuestionList {
     /// Decodes a packed list of any format. One of format 1 or 2 comes back as format 2, without designs.
     pub fn unpack(bytes: &[u8]) -> Result<Self, PackedError> {
         match unpack::<Self>(bytes) {
-            Ok(list) if list.format >= DESIGN_FORMAT => Ok(list),
+            Ok(list) if list.format >= FIRST_DESIGN_FORMAT => Ok(list),
             _ => Interviews::unpack(bytes).map(Self::from),
         }
     }
@@ -59,7 +59,7 @@ impl QuestionList {
         let mut designs = self.designs;
         let join = |text: Interview| {
             let design = designs.iter().position(|it| it.id == text.id).map(|at| designs.swap_remove(at));
-            AnyQuestion { text, design }
+            AnyQuestion { design: design.map(|it| it.with_defaults(text.is_exercise)), text }
         };
         self.questions.into_iter().map(join).collect()
     }

@@ -1,4 +1,4 @@
-//! The part of a compiled question that format 3 adds. Fields are stored by position, so new ones go at the end.
+//! The part of a compiled question that formats 3 and 4 add. Fields are stored by position, so new ones go at the end.
 
 use netsplit_load::Setting;
 use netsplit_load::application::{AppSetting, Fault, Harm, Harms, Site};
@@ -9,9 +9,10 @@ use serde::{Deserialize, Serialize};
 
 use super::{Design, Words};
 
-/// The format version of question files in which the candidate builds a design, and of compiled lists that can hold
-/// such questions.
-pub const DESIGN_FORMAT: u32 = 3;
+/// The current format version of question files, and of compiled lists that can hold designs.
+pub const DESIGN_FORMAT: u32 = 4;
+/// The first format version in which the candidate builds a design.
+pub const FIRST_DESIGN_FORMAT: u32 = 3;
 
 words! {
     /// How senior a candidate is expected to be.
@@ -63,7 +64,16 @@ words! {
     }
 }
 
-/// The design part of a format 3 interview question: what the candidate can choose, the simulated tests, and the
+words! {
+    /// What is on the board when the candidate begins.
+    Opening {
+        Empty = "empty", "Only the clients. The candidate adds the parts and sets their choices.";
+        Start = "start", "The design with every choice's `start` option, which the candidate amends.";
+        Parts = "parts", "Every part, with its choices unset.";
+    }
+}
+
+/// The design part of an interview question: what the candidate can choose, the simulated tests, and the
 /// requirements that a design must meet. The prompt, rubric and model answer are in the `Interview` with the same id.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -86,6 +96,31 @@ pub struct DesignQuestion {
     pub evidence: Vec<Evidence>,
     /// The indexes of the estimates that are held back until the review, because they would give the design away.
     pub later_estimates: Vec<usize>,
+    /// `None` only in format 3, until `with_defaults` has chosen.
+    #[serde(default)]
+    pub opening: Option<Opening>,
+    /// The headline above the board. If it is empty, the page has a general one.
+    #[serde(default)]
+    pub task: String,
+    /// The most nodes that a design above mid-level may have.
+    #[serde(default)]
+    pub budget: Option<u32>,
+    /// Whether the review gives a level, which it may only if guessers can't earn one.
+    #[serde(default)]
+    pub is_rated: bool,
+    #[serde(default)]
+    pub mistakes: Vec<EstimateMistake>,
+}
+
+/// A wrong answer to an estimate that has a known cause, however near it is to the right one.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct EstimateMistake {
+    /// The index of the estimate.
+    pub estimate: usize,
+    pub value: u64,
+    /// What the candidate has overlooked.
+    pub say: String,
 }
 
 /// What the list of questions shows about a question, and where it puts it.
@@ -154,10 +189,13 @@ pub struct Choice {
     /// For a numeric choice, such as the number of shards, the setting that it sets. `None` if its options are named.
     pub counts: Option<Setting>,
     pub options: Vec<DesignOption>,
-    /// The index of the option that the candidate starts with.
+    /// The index of the option in the flawed design, which a review or migration opens with.
     pub start: u8,
     /// The index of the option that the model answer recommends.
     pub model: u8,
+    /// If the choice is whether to have a part, the index of the option without it. Its other options are in the palette.
+    #[serde(default)]
+    pub absent: Option<u8>,
 }
 
 /// One of the options that a candidate can select for a design decision, with the settings that it changes.
@@ -168,7 +206,7 @@ pub struct DesignOption {
     pub label: String,
     /// A neutral description that doesn't say whether the option is good. Empty for a number.
     pub means: String,
-    /// The option in words that complete the sentence "Asked because you chose …".
+    /// The option in words that follow "because of". In format 3, it may also be an infinitive: "to retry at once".
     pub phrase: String,
     pub changes: Changes,
 }
@@ -181,7 +219,7 @@ pub struct Trial {
     pub name: String,
     /// A description of what happens in it.
     pub about: String,
-    /// The label of the button that runs it in a follow-up question.
+    /// The label of the button that runs it after a prediction.
     pub button: String,
     /// When its runs end. `None` uses the time in the question's setup.
     pub until: Option<SimTime>,
@@ -191,10 +229,15 @@ pub struct Trial {
     pub faults: Vec<(SimTime, Fault)>,
     /// The nouns and sentences that describe its runs: the question's, with the trial's own overrides.
     pub words: Words,
+    /// Its sites. If there are none, it has those of the setup.
+    #[serde(default)]
+    pub sites: Vec<Site>,
+    /// The harms that a candidate can predict, besides those that its requirements limit.
+    #[serde(default)]
+    pub distractors: Option<Vec<Harm>>,
 }
 
-/// A goal that a design must meet: a limit on certain bad outcomes in one simulated test. It also has the text of the
-/// follow-up question that asks about it.
+/// A goal that a design must meet: a limit on certain bad outcomes in one simulated test.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Requirement {
@@ -215,11 +258,11 @@ pub struct Requirement {
     pub missed: String,
     /// The index of the design choice that it is mainly about.
     pub choice: usize,
-    /// The follow-up's title. Like `situation` and `ask`, it may be empty in an exercise, which has no follow-ups.
+    /// Only format 3 has it, and the page no longer shows it.
     pub title: String,
-    /// The situation that the interviewer describes in the follow-up.
+    /// What the interviewer says as a hint. Like `ask`, it may be empty in an exercise.
     pub situation: String,
-    /// The question that the interviewer then asks.
+    /// The question with which that hint ends.
     pub ask: String,
 }
 

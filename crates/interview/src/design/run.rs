@@ -77,7 +77,7 @@ impl DesignQuestion {
             old_system: setup.old_system.clone(),
             load: Settings::default(),
             settings: AppSettings::default(),
-            sites: setup.sites.clone(),
+            sites: if trial.sites.is_empty() { &setup.sites } else { &trial.sites }.clone(),
             faults: trial.faults.clone(),
         };
         let options = self.applying(&key.design, key.trial).map(|at| &self.option(&key.design, at).changes);

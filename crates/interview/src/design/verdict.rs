@@ -34,6 +34,18 @@ pub(super) enum Hazard {
     Cutover,
 }
 
+impl Hazard {
+    /// The harms that it can lead to.
+    pub(super) fn harms(self) -> &'static [Harm] {
+        match self {
+            Self::Race => &[Harm::Oversold, Harm::Duplicated],
+            Self::Failover | Self::Cutover => &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
+            Self::Queue => &[Harm::Lost],
+            Self::LostReply => &[Harm::Duplicated, Harm::Stuck],
+        }
+    }
+}
+
 impl Verdict {
     /// Whether the requirement counts as met, which a lucky result doesn't.
     #[must_use]
@@ -104,6 +116,11 @@ impl Run {
     /// The first design flaw that could have broken a requirement in this run's trial, whether or not it did. `None` if
     /// there is none, or if the workload isn't one in which users claim records.
     pub(super) fn hazard(&self, requirement: &Requirement) -> Option<Hazard> {
+        self.hazards(requirement).first().copied()
+    }
+
+    /// Every such flaw.
+    pub(super) fn hazards(&self, requirement: &Requirement) -> Vec<Hazard> {
         let (app, settings) = (self.app(), self.settings());
         let limits = |harm: Harm| requirement.harms.contains(&harm);
         let has_fault = |is_meant: fn(&Fault) -> bool| self.trial().faults.iter().any(|(_, fault)| is_meant(fault));
@@ -122,8 +139,8 @@ impl Run {
             (Hazard::Race, is_about_races && self.allows_race()),
             (Hazard::Cutover, is_about_races && cuts_over && settings.cutover != Cutover::Drain),
         ];
-        let mut present = hazards.into_iter().filter(|(_, is_present)| *is_present);
-        present.next().map(|(hazard, _)| hazard).filter(|_| settings.workload == Workload::Claim)
+        let present = hazards.into_iter().filter(|(_, is_present)| *is_present && settings.workload == Workload::Claim);
+        present.map(|(hazard, _)| hazard).collect()
     }
 
     /// Whether users take or reserve a record with a write that succeeds only if the record is still free.

@@ -31,6 +31,9 @@ pub struct Words {
     pub shard_names: Vec<String>,
     /// Templates that replace the default sentence for a kind of bad outcome. The last one for a kind wins.
     pub sentences: Vec<(Harm, String)>,
+    /// Texts that replace the default for predicting a harm. The last one for a harm wins.
+    #[serde(default)]
+    pub predictions: Vec<(Harm, String)>,
 }
 
 impl Default for Words {
@@ -47,6 +50,7 @@ impl Default for Words {
             shard: "shard".to_owned(),
             shard_names: Vec::new(),
             sentences: Vec::new(),
+            predictions: Vec::new(),
         }
     }
 }
@@ -74,6 +78,28 @@ impl Words {
     pub(super) fn sentence(&self, harm: Harm, count: u32, records: u32) -> String {
         let own = self.sentences.iter().rev().find(|(it, _)| *it == harm).map(|(_, template)| template.as_str());
         self.fill(own.unwrap_or(usual_sentence(harm)), count, records).unwrap_or_default()
+    }
+
+    /// A harm as a candidate predicts it, without a full stop: "A ticket is sold twice".
+    pub(super) fn prediction(&self, harm: Harm) -> String {
+        if let Some((_, text)) = self.predictions.iter().rev().find(|(it, _)| *it == harm) {
+            return text.clone();
+        }
+        let one = |noun: &str| format!("{} {noun}", if noun.starts_with(['a', 'e', 'i', 'o']) { "An" } else { "A" });
+        let (users, records) = (capital(&plural(&self.user, 2)), plural(&self.record, 2));
+        match harm {
+            Harm::Oversold => format!("{} is {} twice", one(&self.record), self.claimed),
+            Harm::Duplicated => format!("{} is charged twice", one(&self.user)),
+            Harm::Lost => format!("{} is lost", one(&self.claim)),
+            Harm::Stuck => format!("{} is taken, but nobody gets it", one(&self.record)),
+            Harm::Stale => "A read is stale".to_owned(),
+            Harm::Errors => format!("{users} get errors"),
+            Harm::Unavailable => format!("{} get errors", capital(&plural(&self.reader, 2))),
+            Harm::Slow => "Responses are too slow".to_owned(),
+            Harm::Waiting => format!("{users} are left waiting"),
+            Harm::Unsold => format!("{users} are turned away with {records} left"),
+            Harm::RejectedLate => format!("{} is rejected after paying", one(&self.user)),
+        }
     }
 
     /// Fills in a sentence template, with `count` for `{n}` and `records` for `{records}`. A noun such as `{user}`, or

@@ -1,4 +1,4 @@
-//! Question files of format 3: the texts of format 2, with choices, trials and requirements instead of operations.
+//! Question files of formats 3 and 4: the texts of format 2, with choices, trials and requirements instead of operations.
 
 mod choice;
 mod setup;
@@ -13,8 +13,11 @@ use netsplit_load::application::Harm;
 
 use super::shared::{CARD, NAME, reject_duplicate_cards};
 use super::{POINT, figures};
-use crate::design::{DESIGN_FORMAT, DesignQuestion, Evidence, Group, HarmPrice, Level, Listing, Whiteboard};
-use crate::file::shared::{ID, IDS};
+use crate::design::{
+    DESIGN_FORMAT, DesignQuestion, EstimateMistake, Evidence, FIRST_DESIGN_FORMAT, Group, HarmPrice, Level, Listing,
+    Opening, Whiteboard,
+};
+use crate::file::shared::{ID, IDS, SENTENCE};
 use crate::{AnyQuestion, Interview, Passage, Scenarios};
 
 /// The keywords for seniority levels in a question file, such as `senior`.
@@ -22,7 +25,7 @@ const LEVEL: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
 /// The keywords for the kinds of bad outcome in a question file, such as `oversold`.
 const HARM: Keywords<Harm> = Keywords { what: "a harm", words: &Harm::ALL };
 
-/// The top-level table of a format 3 question file.
+/// The top-level table of a question file.
 pub(super) const QUESTION: TableDef<AnyQuestion> =
     TableDef { name: "question", heading: "the question", doc: "The top level of the file.", form: question };
 
@@ -94,15 +97,41 @@ fn listing(form: &mut Form<'_, '_>) -> Option<Listing> {
     })
 }
 
-/// Checks that the file declares format 3, and reads and checks the question's `id`. `None` if the id can't be read.
-fn format_and_id(form: &mut Form<'_, '_>) -> Option<String> {
-    let _ = form.required("format", Integer { min: DESIGN_FORMAT, max: DESIGN_FORMAT }, "The version of the format.");
+/// Reads the file's format version, and reads and checks the question's `id`.
+fn format_and_id(form: &mut Form<'_, '_>) -> (Option<u32>, Option<String>) {
+    let versions = Integer { min: FIRST_DESIGN_FORMAT, max: DESIGN_FORMAT };
+    let format = form.required("format", versions, "The version of the format.");
     let doc = "Its name in links: lower-case words with hyphens. In `assets/interviews`, this is also the file name.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
         check_id(form, id, "toml");
     }
-    id
+    (format, id)
+}
+
+/// Whether a question, before it has its defaults, uses a key that format 3 lacks.
+fn needs_format_4(it: &DesignQuestion) -> bool {
+    let has_own_keys = it.opening.is_some() || !it.task.is_empty() || it.budget.is_some() || !it.mistakes.is_empty();
+    has_own_keys
+        || it.choices.iter().any(|it| it.absent.is_some())
+        || it
+            .trials
+            .iter()
+            .any(|it| !it.sites.is_empty() || it.distractors.is_some() || !it.words.predictions.is_empty())
+}
+
+/// Reads the keys that say how the candidate starts and is rated, and the mistakes in estimates.
+fn read_flow(form: &mut Form<'_, '_>) -> (Option<Opening>, String, Option<u32>, bool, Vec<(String, u64, String)>) {
+    let doc = "What is on the board at first. By default `parts` in an exercise, `start` in the group `reviews`, else `empty`.";
+    let opening = form.optional("board", Keywords { what: "a board", words: &Opening::ALL }, doc);
+    let task = form.optional("task", Text { min: 1, max: 48 }, "The headline above the board.").unwrap_or_default();
+    let budget =
+        form.optional("budget", Integer { min: 1, max: 40 }, "The most nodes that a design above mid-level has.");
+    let doc = "Whether the review gives a level. An exercise never does.";
+    let is_rated = form.with_default("rated", Flag, doc, true);
+    let doc = "Wrong answers to estimates that have a known cause.";
+    let mistakes = form.optional("mistake", List { of: MISTAKE, min: 1, max: 6 }, doc).unwrap_or_default();
+    (opening, task, budget, is_rated, mistakes)
 }
 
 /// Reports a problem if a question that isn't an exercise lacks its rubric (`[[point]]`) or its `[whiteboard]`.
@@ -114,13 +143,15 @@ fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     }
 }
 
-/// Reads a format 3 question file, and resolves the ids by which its parts refer to each other. Problems are reported
+/// Reads a question file, and resolves the ids by which its parts refer to each other. Problems are reported
 /// to `form`, and `None` means that they left nothing to return.
 fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
-    let id = format_and_id(form);
+    let (format, id) = format_and_id(form);
     let title = form.required("title", NAME, "Its display name.");
     let listing = listing(form);
-    let is_exercise = form.with_default("exercise", Flag, "Whether it has only a design and its review.", false);
+    let is_exercise =
+        form.with_default("exercise", Flag, "Whether it is a warm-up, without a rubric or a level.", false);
+    let (opening, task, budget, is_rated, mistakes) = read_flow(form);
     let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
     let (clarify, estimates) = figures::requirements(form);
     let later =
@@ -151,6 +182,10 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let later = later.iter().flatten().map(|id| index_of("estimate", id, estimates.iter().map(|it| it.id.as_str())));
     let later_estimates =
         later.collect::<Result<_, _>>().map_err(|problem| form.problem("later_estimates", problem)).ok()?;
+    let mistakes = resolve(form, "mistake", mistakes, |_, (id, value, say): (String, u64, String), _| {
+        let estimate = index_of("estimate", &id, estimates.iter().map(|it| it.id.as_str()));
+        Ok(EstimateMistake { estimate: estimate.map_err(|problem| ("estimate", problem))?, value, say })
+    })?;
     let (id, listing, setup, evidence) = (id?, listing?, setup?, Vec::new());
     let mut design = DesignQuestion {
         id: id.clone(),
@@ -163,7 +198,16 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         whiteboard,
         evidence,
         later_estimates,
+        opening,
+        task,
+        budget,
+        // A question of format 3 is rated only once its proof has shown that guessers can't beat it.
+        is_rated: is_rated && !is_exercise && format == Some(DESIGN_FORMAT),
+        mistakes,
     };
+    if format == Some(FIRST_DESIGN_FORMAT) && (needs_format_4(&design) || !is_rated) {
+        form.problem("format", "this file has keys of format 4, so it needs `format = 4`".to_owned());
+    }
     let answer = resolve(form, "answer", answer?, |at, (passage, claim): WrittenPassage, _| {
         design.evidence.extend(claim.map(|claim| evidence_of(&design, at, claim)).transpose()?);
         Ok(passage)
@@ -183,7 +227,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         cards,
         scenarios,
     };
-    Some(AnyQuestion { text, design: Some(design) })
+    Some(AnyQuestion { text, design: Some(design.with_defaults(is_exercise)) })
 }
 
 /// What a passage of the model answer claims, as written: a requirement's id, whether it is met, and the ids of each
@@ -230,6 +274,18 @@ const PASSAGE: TableDef<WrittenPassage> = TableDef {
         let claim = meets.map(|id| (id, true)).or(misses.map(|id| (id, false)));
         let passage = Passage { heading, say: say?, run: None, counts: Vec::new() };
         Some((passage, claim.map(|(id, is_met)| (id, is_met, with.unwrap_or_default()))))
+    },
+};
+
+const MISTAKE: TableDef<(String, u64, String)> = TableDef {
+    name: "mistake in an estimate",
+    heading: "[[mistake]]",
+    doc: "A guess within 5% of this figure is wrong, even if it is within a factor of two of the right one.",
+    form: |form| {
+        let estimate = form.required("estimate", ID, "The estimate's id.");
+        let value = form.required("is", Integer { min: 1, max: 1_000_000_000_000_u64 }, "The wrong figure.");
+        let say = form.required("say", SENTENCE, "What it overlooks.");
+        Some((estimate?, value?, say?))
     },
 };
 

@@ -34,7 +34,7 @@ const OPTION: TableDef<DesignOption> = TableDef {
         let label = form.required("label", Text { min: 1, max: 40 }, "Its name on the page.");
         let means =
             form.required("means", Text { min: 1, max: 140 }, "What it is. It must not say whether that is good.");
-        let phrase = form.required("phrase", NAME, "What follows \"Asked because you chose\".");
+        let phrase = form.required("phrase", NAME, "What follows \"because of\" or \"thanks to\".");
         let changes = setup::changes(form);
         Some(DesignOption { id: id?, label: label?, means: means?, phrase: phrase?, changes })
     },
@@ -81,8 +81,12 @@ pub(super) const CHOICE: TableDef<WrittenChoice> = TableDef {
             List { of: Integer { min: 1, max: 1_000_u64 }, min: 2, max: 6 },
             "Its numbers, in rising order.",
         );
-        let start = form.required("start", ID, "The option that the candidate starts with.");
+        let start =
+            form.required("start", ID, "The option of a flawed design. Addresses have it unless they name another.");
         let model = form.required("model", ID, "The option of the model design.");
+        let doc = "The option without this part. Its other options are then in the palette. For the first choice of a cache or \
+                   a queue, it is by default the option that changes nothing.";
+        let absent = form.optional("absent", ID, doc);
         let (label, table) = (label?, form.table()?);
         let options = match (options, counts, numbers) {
             (Some(options), None, None) => options,
@@ -108,7 +112,10 @@ pub(super) const CHOICE: TableDef<WrittenChoice> = TableDef {
                 .map_err(|problem| form.problem(key, problem))
                 .ok()
         };
-        let (start, model) = (option("start", start), option("model", model));
+        let (start, model, absent) = (option("start", start), option("model", model), option("absent", absent));
+        if absent.is_some() && (when.is_some() || counts.is_some()) {
+            form.problem("absent", "a part in the palette has neither `when` nor `numbers`".to_owned());
+        }
         let (when, trials, start, model) =
             (when.unwrap_or_default(), trials.unwrap_or_default(), start? as u8, model? as u8);
         let choice = Choice {
@@ -122,6 +129,7 @@ pub(super) const CHOICE: TableDef<WrittenChoice> = TableDef {
             options,
             start,
             model,
+            absent: absent.map(|at| at as u8),
         };
         Some(WrittenChoice { choice, when, trials })
     },

@@ -62,6 +62,7 @@ pub(super) struct WrittenWords {
     shard_names: Option<Vec<String>>,
     /// The sentence templates that the table sets, by kind of bad outcome.
     sentences: Vec<(Harm, String)>,
+    predictions: Vec<(Harm, String)>,
 }
 
 impl WrittenWords {
@@ -70,6 +71,7 @@ impl WrittenWords {
         self.nouns.iter().for_each(|(noun, text)| noun(&mut words).clone_from(text));
         words.shard_names = self.shard_names.clone().unwrap_or(words.shard_names);
         words.sentences.extend(self.sentences.iter().cloned());
+        words.predictions.extend(self.predictions.iter().cloned());
         words
     }
 }
@@ -110,6 +112,19 @@ pub(super) const WORDS: TableDef<WrittenWords> = TableDef {
                 Err(problem) => form.problem(key, problem),
             }
         }
-        Some(WrittenWords { nouns, shard_names, sentences })
+        let predictions = form.optional("predict", PREDICTIONS, "How a candidate predicts a harm.").unwrap_or_default();
+        Some(WrittenWords { nouns, shard_names, sentences, predictions })
+    },
+};
+
+const PREDICTIONS: TableDef<Vec<(Harm, String)>> = TableDef {
+    name: "predictions",
+    heading: "`predict`",
+    doc: "The answers to \"What happens?\", in the present tense and without a full stop, such as \"A ticket is sold twice\".",
+    form: |form| {
+        let text = Text { min: 1, max: 44 };
+        Some(
+            Harm::ALL.into_iter().filter_map(|(key, harm, doc)| Some((harm, form.optional(key, text, doc)?))).collect(),
+        )
     },
 };

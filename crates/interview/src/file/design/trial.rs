@@ -2,7 +2,7 @@
 
 use netsplit_format::keys::{Form, TableDef};
 use netsplit_format::kinds::{DurationKind, Integer, List, Text};
-use netsplit_format::load::application::FAULT;
+use netsplit_format::load::application::{FAULT, SITE};
 use netsplit_sim::base::{SimTime, sort_by_key};
 
 use super::setup::{self, WORDS, WrittenWords};
@@ -18,7 +18,7 @@ const SHORT: Text = Text { min: 1, max: 32 };
 pub(super) const TRIAL: TableDef<(Trial, WrittenWords)> = TableDef {
     name: "trial",
     heading: "[[trial]]",
-    doc: "A load with some faults. The candidate can inject it at any time.",
+    doc: "A load with some faults. The candidate predicts what each does, in their order.",
     form: |form| {
         let id = form.required("id", ID, "Its name in addresses.");
         let name = form.required("name", SHORT, "Its name on the page.");
@@ -26,7 +26,7 @@ pub(super) const TRIAL: TableDef<(Trial, WrittenWords)> = TableDef {
         let button = form.with_default(
             "button",
             Text { min: 1, max: 28 },
-            "The button that runs it in a follow-up.",
+            "The button that runs it after the prediction.",
             "Run it".to_owned(),
         );
         let until = form
@@ -36,8 +36,14 @@ pub(super) const TRIAL: TableDef<(Trial, WrittenWords)> = TableDef {
         let mut faults = form.optional("at", List { of: FAULT, min: 0, max: 12 }, "Its faults.").unwrap_or_default();
         sort_by_key(&mut faults, |(time, _)| *time);
         let words = form.optional("words", WORDS, "The words that differ from the question's.").unwrap_or_default();
+        let doc = "Its sites, if not those of the setup.";
+        let sites = form.optional("sites", List { of: SITE, min: 1, max: 3 }, doc).unwrap_or_default();
+        let doc = "The harms that a candidate can predict besides those that its requirements limit. By default, those of \
+                   `oversold`, `duplicated`, `lost` and `stuck` that other requirements limit, up to four harms in all.";
+        let distractors = form.optional("distractors", List { of: HARM, min: 0, max: 4 }, doc);
+        let (id, name, about) = (id?, name?, about?);
         Some((
-            Trial { id: id?, name: name?, about: about?, button, until, changes, faults, words: Words::default() },
+            Trial { id, name, about, button, until, changes, faults, words: Words::default(), sites, distractors },
             words,
         ))
     },
@@ -58,12 +64,12 @@ pub(super) fn resolve_trials(
 /// A requirement as parsed, with the ids of its trial and its design choice, which aren't resolved to indexes yet.
 type WrittenRequirement = (Requirement, String, String);
 
-/// A `[[requirement]]` table: a limit on bad outcomes in one trial, and the text of its follow-up question.
+/// A `[[requirement]]` table: a limit on bad outcomes in one trial, and the text of its hint.
 pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
     name: "requirement",
     heading: "[[requirement]]",
-    doc: "A limit on the harm in one trial, and the follow-up that asks about it. Any design may get that follow-up, so its \
-          text must not assume an option or an outcome.",
+    doc: "A limit on the harm in one trial, and a hint about it. Any design may get that hint, so its text must not assume \
+          an option or an outcome.",
     form: |form| {
         let id = form.required("id", ID, "Its name in the file and in saved answers.");
         let level = form.required("level", LEVEL, "The level that needs it. It must not be lower than the one before.");
@@ -78,10 +84,13 @@ pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
         let met = form.required("met", SHORT, "The verdict on such a run.");
         let missed = form.required("missed", SHORT, "The verdict on one that misses it.");
         let choice = form.required("choice", ID, "The choice that it is mainly about.");
-        let title = form.optional("title", Text { min: 1, max: 26 }, "The follow-up's title.").unwrap_or_default();
-        let situation = form.optional("situation", SENTENCE, "What the interviewer says.").unwrap_or_default();
+        let title = form
+            .optional("title", Text { min: 1, max: 26 }, "Allowed for the sake of format 3, and not shown.")
+            .unwrap_or_default();
+        let situation =
+            form.optional("situation", SENTENCE, "What the interviewer says as a hint.").unwrap_or_default();
         let ask = form
-            .optional("ask", SENTENCE, "The question. Only an exercise can do without these three.")
+            .optional("ask", SENTENCE, "The question that ends the hint. Only an exercise can do without these two.")
             .unwrap_or_default();
         let it = Requirement {
             id: id?,
@@ -102,7 +111,7 @@ pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
 };
 
 /// Turns each requirement's trial and choice ids into indexes, and checks that the choice applies to the trial, that
-/// levels don't decrease, that follow-ups have their texts, and that every trial is used. Problems are reported to
+/// levels don't decrease, that hints have their texts, and that every trial is used. Problems are reported to
 /// `form`, and a problem in a requirement other than its own id gives `None`.
 pub(super) fn resolve_requirements(
     form: &mut Form<'_, '_>,
@@ -129,9 +138,9 @@ pub(super) fn resolve_requirements(
                     "this level is lower than the one before",
                 ),
                 (
-                    is_exercise || [&it.title, &it.situation, &it.ask].iter().all(|it| !it.is_empty()),
+                    is_exercise || [&it.situation, &it.ask].iter().all(|it| !it.is_empty()),
                     "id",
-                    "its follow-up needs `title`, `situation` and `ask`",
+                    "its hint needs `situation` and `ask`",
                 ),
             ];
             match rules.into_iter().find(|(holds, ..)| !holds) {
