@@ -4,7 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use netsplit_interview::design::{DESIGN_FORMAT, DesignProof, FIRST_DESIGN_FORMAT};
+use netsplit_interview::design::{DESIGN_FORMAT, DesignProof, FIRST_DESIGN_FORMAT, Guessing};
 use netsplit_interview::{
     AnyQuestion, CountedRun, INTERVIEW_FORMAT, Interview, Interviews, Proof, QuestionList, QuestionV1, QuestionsV1,
     RunId, anki, file, prove,
@@ -31,16 +31,25 @@ pub(super) fn load_and_prove(
     out: &mut dyn Write,
 ) -> Result<Option<Vec<AnyQuestion>>, Failure> {
     let mut is_good = true;
-    let questions = load_all(files)?;
+    let mut questions = load_all(files)?;
     let mut progress = ProgressReporter::new(questions.len() as u64, "checking questions");
-    for (done, (source, first, question)) in (0..).zip(&questions) {
+    for (done, (source, first, question)) in (0..).zip(&mut questions) {
         interrupt::check()?;
         progress.set(done);
         let mut lines = Vec::new();
-        let (proof, extent) = prove_one(question, first.as_ref(), each.then_some(&mut lines));
+        let (proof, extent, guessing) = prove_one(question, first.as_ref(), each.then_some(&mut lines));
         lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         if proof.is_good() {
             writeln!(out, "{}: good ({extent}, {} runs)", question.text.id, proof.runs)?;
+            if let Some((guessing, design)) = guessing.zip(question.design.as_mut()) {
+                design.is_rated = !guessing.is_beaten();
+                match design.is_rated {
+                    true => writeln!(out, "  guessers: {}", guessing.finding())?,
+                    false => {
+                        writeln!(out, "  warning: it gives no level, because guessers get {}", guessing.finding())?
+                    }
+                }
+            }
             continue;
         }
         is_good = false;
@@ -51,21 +60,21 @@ pub(super) fn load_and_prove(
     Ok(is_good.then(|| questions.into_iter().map(|(.., question)| question).collect()))
 }
 
-/// Proves a question of any format, and says what that covered. `lines` gets a line for each run.
+/// Proves a question of any format, and says what that covered and how guessers fared. `lines` gets a line for each run.
 fn prove_one(
     question: &AnyQuestion,
     first: Option<&QuestionV1>,
     mut lines: Option<&mut Vec<String>>,
-) -> (Proof, String) {
+) -> (Proof, String, Option<Guessing>) {
     let text = &question.text;
     if let Some(design) = &question.design {
-        let DesignProof { proof, designs, designs_run } =
+        let DesignProof { proof, designs, designs_run, guessing } =
             Arc::new(design.clone()).prove(|_, line| lines.iter_mut().for_each(|lines| lines.push(line.clone())));
         let extent = match designs_run == designs {
             true => format!("all {designs} designs"),
             false => format!("{designs} designs are too many, so {designs_run} that have every pair of options"),
         };
-        return (proof, extent);
+        return (proof, extent, guessing);
     }
     let proof = match (first, lines) {
         (Some(first), lines) => {
@@ -77,7 +86,7 @@ fn prove_one(
         (None, Some(lines)) => text.prove(|id, played| lines.push(run_summary_line(text, id, played))),
         (None, None) => text.prove(|_, _| {}),
     };
-    (proof, format!("{} operations", text.tasks.iter().filter(|task| task.follows.is_none()).count()))
+    (proof, format!("{} operations", text.tasks.iter().filter(|task| task.follows.is_none()).count()), None)
 }
 
 /// A line of output for one simulated run of an interview question: its name, its outcome's headline and its counts.

@@ -1,19 +1,23 @@
-//! A candidate's design and follow-ups in one question. Like an `Attempt`, which has the rest of their work, it is
+//! A candidate's design and answers in one question. Like an `Attempt`, which has the rest of their work, it is
 //! saved as lines of `kind|id|value` that refer to things by id.
 
-use std::collections::BTreeMap;
+mod saved;
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_load::application::Harm;
 use netsplit_sim::words;
 
-use super::{Answered, Design, DesignQuestion, Level};
+use super::rounds::design_after;
+use super::words::counted;
+use super::{Design, DesignQuestion, Draft, HarmPrice, Help, Level, Round};
 
 words! {
     /// A part of a question, with its word in addresses.
     Part {
         Requirements = "requirements", "Requirements";
         Design = "design", "Design";
-        FollowUps = "follow-ups", "Follow-ups";
+        Faults = "faults", "Faults";
         Review = "review", "Review";
         Answer = "answer", "Model answer";
         TakeAway = "take-away", "Take away";
@@ -21,10 +25,10 @@ words! {
 }
 
 impl Part {
-    /// The part of the interview that `word` stands for in URLs and saved progress, such as `follow-ups`. `None` if
-    /// there is no such part.
+    /// The part that a word stands for in addresses and saved progress. Earlier releases wrote `follow-ups` for `faults`.
     #[must_use]
     pub fn named(word: &str) -> Option<Self> {
+        let word = if word == "follow-ups" { Self::Faults.word() } else { word };
         Self::ALL.into_iter().find(|it| it.0 == word).map(|it| it.1)
     }
 
@@ -36,93 +40,122 @@ impl Part {
     }
 }
 
-/// A candidate's saved progress in a format 3 question: their design, the follow-ups so far, and the review's result.
+/// What a candidate saved before the question had predictions.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct EarlierWork {
+    /// From format 2, display texts for each alternative that they picked, and each price that couldn't be carried over.
+    pub choices: Vec<String>,
+    /// The requirement of each follow-up that they were asked, and whether they skipped it.
+    pub follow_ups: Vec<(usize, bool)>,
+    /// Whether they saw a review, which judged only the final design.
+    pub is_reviewed: bool,
+    pub level: Option<Level>,
+}
+
+/// A candidate's saved progress in a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DesignAttempt {
     /// The part that was open last; `None` until the candidate has begun.
     pub part: Option<Part>,
-    /// The options that the candidate currently has selected.
-    pub design: Design,
-    /// The follow-up questions that the candidate has answered or skipped, oldest first.
-    pub history: Vec<Answered>,
-    /// Whether the candidate has seen the review of their own design.
-    pub is_reviewed: bool,
-    /// The seniority level that the latest review awarded. `None` before a review, or if the design reached no level.
-    pub rating: Option<Level>,
-    /// The candidate's own figures for what one occurrence of a bad outcome costs, in cents.
-    pub prices: BTreeMap<Harm, u64>,
-    /// Display texts for what the candidate saved in the format 2 version of this question: each alternative that they
-    /// picked, and each price that couldn't be carried over.
-    pub earlier_choices: Vec<String>,
+    /// It decides the order of the options, and what a colleague changes.
+    pub seed: u32,
+    /// How many attempts were committed before this one.
+    pub repeats: u32,
+    pub draft: Draft,
+    /// The help that the candidate had before committing.
+    pub help: Help,
+    /// The trials that they have watched before being asked about them.
+    pub previewed: BTreeSet<usize>,
+    pub submitted: Option<Design>,
+    /// Only the last may be open.
+    pub rounds: Vec<Round>,
+    /// Whether the last round is behind them.
+    pub is_finished: bool,
+    /// The level of the review, for the list of questions.
+    pub level: Option<Level>,
+    /// The candidate's own figures for the prices, in cents, by harm and trial.
+    pub prices: BTreeMap<(Harm, Option<usize>), u64>,
+    pub earlier: EarlierWork,
 }
 
 impl DesignAttempt {
-    /// An attempt that hasn't begun, with the question's starting design.
+    /// An attempt that hasn't begun.
     #[must_use]
     pub fn new(question: &DesignQuestion) -> Self {
         Self {
             part: None,
-            design: question.start(),
-            history: Vec::new(),
-            is_reviewed: false,
-            rating: None,
+            seed: 0,
+            repeats: 0,
+            draft: question.opening_draft(),
+            help: Help::default(),
+            previewed: BTreeSet::new(),
+            submitted: None,
+            rounds: Vec::new(),
+            is_finished: false,
+            level: None,
             prices: BTreeMap::new(),
-            earlier_choices: Vec::new(),
+            earlier: EarlierWork::default(),
         }
     }
 
-    /// What one occurrence of a bad outcome costs, in cents: the candidate's figure, or else the question's. `None` if
-    /// the question puts no price on it.
+    /// The next attempt. It counts as a repeat if this one was committed, and otherwise keeps the help that this one had.
     #[must_use]
-    pub fn price(&self, question: &DesignQuestion, harm: Harm) -> Option<u64> {
-        let given = question.prices.iter().find(|it| it.harm == harm)?;
-        Some(self.prices.get(&harm).copied().unwrap_or(given.cents))
-    }
-
-    /// Serializes the candidate's progress as lines of `kind|id|value`, for saving.
-    #[must_use]
-    pub fn to_text(&self, question: &DesignQuestion) -> String {
-        let mut lines = vec![format!("design||{}", question.encode(&self.design))];
-        lines.extend(self.part.map(|part| format!("part|{}|", part.word())));
-        let answered =
-            |it: &Answered| format!("follow_up|{}|{}", question.requirements[it.requirement].id, it.was_skipped);
-        lines.extend(self.history.iter().map(answered));
-        lines.extend(self.is_reviewed.then(|| format!("reviewed|{}|", self.rating.map_or("", Level::word))));
-        lines.extend(self.prices.iter().map(|(harm, cents)| format!("price|{}|{cents}", harm.word())));
-        lines.extend(self.earlier_choices.iter().map(|label| format!("earlier||{label}")));
-        lines.join("\n")
-    }
-
-    /// Parses the output of `to_text`, ignoring whatever no longer fits the question.
-    #[must_use]
-    pub fn from_text(question: &DesignQuestion, text: &str) -> Self {
-        let mut attempt = Self::new(question);
-        for line in text.lines() {
-            attempt.restore_saved_line(question, line);
+    pub fn again(&self, question: &DesignQuestion) -> Self {
+        let fresh = Self { prices: self.prices.clone(), earlier: self.earlier.clone(), ..Self::new(question) };
+        match self.submitted {
+            Some(_) => Self { repeats: self.repeats.saturating_add(1), ..fresh },
+            None => Self { repeats: self.repeats, help: self.help, previewed: self.previewed.clone(), ..fresh },
         }
-        attempt
     }
 
-    /// Restores the piece of progress in one `kind|id|value` line that `to_text` wrote. Returns `None` if the line is
-    /// malformed or names an unknown part, requirement or harm; a line of an unknown kind is ignored.
-    fn restore_saved_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
-        let mut parts = line.splitn(3, '|');
-        let (what, which, rest) = (parts.next()?, parts.next()?, parts.next()?);
-        match what {
-            "design" => _ = question.decode(&mut self.design, rest),
-            "part" => self.part = Some(Part::named(which)?),
-            "follow_up" => {
-                let requirement = question.requirements.iter().position(|it| it.id == which)?;
-                self.history.push(Answered { requirement, was_skipped: rest == "true" });
-            }
-            "reviewed" => {
-                (self.is_reviewed, self.rating) =
-                    (true, Level::ALL.into_iter().find(|it| it.0 == which).map(|it| it.1));
-            }
-            "price" => _ = self.prices.insert(Harm::ALL.into_iter().find(|it| it.0 == which)?.1, rest.parse().ok()?),
-            "earlier" => self.earlier_choices.push(rest.to_owned()),
-            _ => {}
+    /// What one case of a harm costs, in cents: the candidate's figure, or else the question's.
+    #[must_use]
+    pub fn price(&self, given: &HarmPrice) -> u64 {
+        self.prices.get(&(given.harm, given.trial)).copied().unwrap_or(given.cents)
+    }
+
+    /// The submitted design with its working repairs.
+    #[must_use]
+    pub fn design(&self) -> Option<&Design> {
+        Some(design_after(self.submitted.as_ref()?, &self.rounds))
+    }
+
+    #[must_use]
+    pub fn open_round(&self) -> Option<&Round> {
+        self.rounds.last().filter(|it| !it.is_closed)
+    }
+
+    /// Begins a round, which has had a preview if its trial has.
+    pub fn begin(&mut self, mut round: Round) {
+        round.help.previews += u32::from(!round.is_colleagues() && self.previewed.remove(&round.trial));
+        self.rounds.push(round);
+    }
+
+    /// Records that the candidate has watched a trial outside its round. That is help until they have answered it.
+    pub fn record_preview(&mut self, trial: usize) {
+        let is_asked = self.rounds.iter().any(|it| it.trial == trial);
+        match self.rounds.last_mut().filter(|it| it.trial == trial && it.answer.is_none()) {
+            Some(round) => round.help.previews = 1,
+            None if !is_asked => _ = self.previewed.insert(trial),
+            None => {}
         }
-        Some(())
+    }
+
+    /// "1 hint, no preview".
+    #[must_use]
+    pub fn help_summary(&self) -> String {
+        let all = self.rounds.iter().fold(self.help, |sum, it| sum.plus(it.help).plus(it.later_help));
+        let count = |count: u32, noun: &str| if count == 0 { format!("no {noun}") } else { counted(count, noun) };
+        if all.is_any() {
+            format!("{}, {}", count(all.hints, "hint"), count(all.previews, "preview"))
+        } else {
+            "None".to_owned()
+        }
+    }
+
+    /// "Attempt 2", unless it is the first.
+    #[must_use]
+    pub fn repeat_label(&self) -> Option<String> {
+        (self.repeats > 0).then(|| format!("Attempt {}", self.repeats.saturating_add(1)))
     }
 }

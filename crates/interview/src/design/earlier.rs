@@ -3,13 +3,13 @@
 
 use netsplit_load::application::Harm;
 
-use super::{DesignAttempt, DesignQuestion, Part};
+use super::{Design, DesignAttempt, DesignQuestion, Part};
 
 /// A tab-separated table for migrating saved progress from format 2. Each row has a question's id, a decision's index,
-/// an alternative's id and display text, and the equivalent format 3 options, if any.
+/// an alternative's id and display text, and the equivalent options, if any.
 const ALTERNATIVES: &str = include_str!("earlier.tsv");
 
-/// The key of each priced format 2 metric, with the bad outcomes that correspond to it in format 3.
+/// The key of each priced format 2 metric, with the bad outcomes that correspond to it now.
 const METRICS: [(&str, &[Harm]); 7] = [
     ("twice", &[Harm::Oversold, Harm::Duplicated]),
     ("away", &[Harm::Unsold]),
@@ -25,16 +25,17 @@ impl DesignAttempt {
     /// part, the design and the prices.
     #[must_use]
     pub fn from_earlier(question: &DesignQuestion, text: &str) -> Self {
-        let mut attempt = Self::new(question);
+        let (mut attempt, mut design) = (Self::new(question), question.start());
         for line in text.lines() {
-            attempt.apply_earlier_line(question, line);
+            attempt.apply_earlier_line(question, &mut design, line);
         }
+        attempt.carry_over(question, &design);
         attempt
     }
 
     /// Carries over one line of progress saved in format 2, if it holds the current part, a picked alternative or a
     /// price. Returns `None` if the line is malformed or names something unknown.
-    fn apply_earlier_line(&mut self, question: &DesignQuestion, line: &str) -> Option<()> {
+    fn apply_earlier_line(&mut self, question: &DesignQuestion, design: &mut Design, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         match (parts.next()?, parts.next()?, parts.next()?) {
             ("part", index, _) => self.part = Some(Part::ALL.get(index.parse::<usize>().ok()?)?.1),
@@ -42,19 +43,19 @@ impl DesignAttempt {
                 let start = format!("{}\t{decision}\t{id}\t", question.id);
                 let row = ALTERNATIVES.lines().find_map(|row| row.strip_prefix(&start))?;
                 let (label, options) = row.split_once('\t').unwrap_or((row, ""));
-                self.earlier_choices.push(label.to_owned());
-                question.decode(&mut self.design, options);
+                self.earlier.choices.push(label.to_owned());
+                question.decode(design, options);
             }
             ("price", _, price) => {
                 let (metric, cents) = price.split_once('=')?;
                 let harms = METRICS.iter().find(|(word, _)| *word == metric)?.1;
-                match harms
-                    .iter()
-                    .find(|harm| self.price(question, **harm).is_some() && !self.prices.contains_key(harm))
-                {
-                    Some(harm) => _ = self.prices.insert(*harm, cents.parse().ok()?),
+                match harms.iter().find(|harm| {
+                    question.prices.iter().any(|it| it.harm == **harm) && !self.prices.contains_key(&(**harm, None))
+                }) {
+                    Some(harm) => _ = self.prices.insert((*harm, None), cents.parse().ok()?),
                     None => self
-                        .earlier_choices
+                        .earlier
+                        .choices
                         .push(format!("Your price for “{metric}”: {} cents", cents.parse::<u64>().ok()?)),
                 }
             }

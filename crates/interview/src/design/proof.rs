@@ -5,10 +5,13 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::outcome::Comparison;
-use super::{Answered, Design, DesignQuestion, LOADS, Pending, Run, RunKey, Runs, USUAL_LOAD, Verdict};
+use super::{Design, DesignQuestion, Guessing, LOADS, Opening, Pending, Run, RunKey, Runs, USUAL_LOAD, Verdict};
 use crate::Proof;
 
-/// The result of checking a format 3 question against simulations of its designs.
+/// Where there are too many designs to run them all, random play starts from at most this many. Each costs dozens of runs.
+const GUESSED_DESIGNS: usize = 12;
+
+/// The result of checking a question against simulations of its designs.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignProof {
     /// The number of simulations, and the problems that they revealed.
@@ -17,16 +20,18 @@ pub struct DesignProof {
     pub designs: usize,
     /// How many of the designs were selected to be simulated in every trial.
     pub designs_run: usize,
+    /// `None` if the question wants no level, or has other problems.
+    pub guessing: Option<Guessing>,
 }
 
 impl DesignQuestion {
     /// Simulates the question's designs, or a sample if there are many, and checks its requirements, model answer,
-    /// follow-ups and outcome texts against the results. Calls `each` with every run and a line that describes it.
+    /// level and outcome texts against the results. Calls `each` with every run and a line that describes it.
     pub fn prove(self: &Arc<Self>, mut each: impl FnMut(&Run, String)) -> DesignProof {
         let (all, mut proof) = (self.all_designs(), Proof::default());
         if let Some((place, problem)) = self.first_that_cannot_run(&all) {
             proof.refute(place, problem);
-            return DesignProof { proof, designs: all.len(), designs_run: 0 };
+            return DesignProof { proof, designs: all.len(), designs_run: 0, guessing: None };
         }
         let known = RefCell::new(BTreeMap::<RunKey, Arc<Run>>::new());
         let runs = |key: &RunKey| {
@@ -39,8 +44,13 @@ impl DesignQuestion {
         }
         LOADS.into_iter().for_each(|load| _ = runs(&self.key(&self.start(), 0, load)));
         self.check_claims(&runs, &mut proof)
-            .and_then(|()| self.check_follow_ups(&runs, &mut proof))
+            .and_then(|()| self.check_designs(&runs, &mut proof))
             .expect("no run is pending");
+        // Repairs lead to the model design in the end, so an interview can only be played if that is sound.
+        let step = if designs.len() == all.len() { 1 } else { designs.len().div_ceil(GUESSED_DESIGNS) };
+        let sample: Vec<Design> = designs.iter().step_by(step).cloned().collect();
+        let guessing = if proof.is_good() { self.check_rating(&sample, &runs, &mut proof) } else { Ok(None) };
+        let guessing = guessing.expect("no run is pending");
         let known = known.into_inner();
         for (at, it) in self.requirements.iter().enumerate() {
             if known.values().filter(|run| run.key.trial == it.trial).all(|run| it.is_met_by(run.harms())) {
@@ -60,7 +70,7 @@ impl DesignQuestion {
             each(run, format!("{}: {} {}", self.name_of(&run.key), headlines.join(" "), counts(run)));
         }
         proof.runs = known.len();
-        DesignProof { proof, designs: all.len(), designs_run: designs.len() }
+        DesignProof { proof, designs: all.len(), designs_run: designs.len(), guessing }
     }
 
     /// A run's name, made of the ids in its file: "reply: queue.kafka, workers.4".
@@ -106,39 +116,46 @@ impl DesignQuestion {
         Ok(())
     }
 
-    /// Plays through the follow-ups for a design as a candidate who answers each with the model answer's option.
-    /// Returns the indexes of the requirements that were raised, in order, and the final design.
-    fn interview(&self, mut design: Design, runs: Runs<'_>) -> Result<(Vec<usize>, Design), Pending> {
-        let mut history = Vec::new();
-        while let Some(it) = self.next_follow_up(&design, &history, runs)? {
-            let changed = design.with(it.choice, self.choices[it.choice].model);
-            let is_met = self.meets(&changed, it.requirement, runs)?;
-            if is_met || changed == design {
-                history.push(Answered { requirement: it.requirement, was_skipped: !is_met });
-            }
-            design = changed;
+    /// Checks that the flawed design is flawed, and that the model design is within the budget.
+    fn check_designs(&self, runs: Runs<'_>, proof: &mut Proof) -> Result<(), Pending> {
+        if self.review(&self.start(), runs)?.iter().all(|it| it.verdict.is_met()) {
+            proof.refute("the starting design".to_owned(), "it meets every requirement already");
         }
-        Ok((history.into_iter().map(|it| it.requirement).collect(), design))
-    }
-
-    /// Records a problem in `proof` if the starting design already meets every requirement. If the question has
-    /// follow-ups, also if answering them doesn't fix that design, or if the model design gets the same ones.
-    fn check_follow_ups(&self, runs: Runs<'_>, proof: &mut Proof) -> Result<(), Pending> {
-        let mut refute = |what: &str| proof.refute("the starting design".to_owned(), what);
-        if self.review(&self.start(), runs)?.next.is_none() {
-            refute("it meets every requirement already");
-        }
-        if self.requirements.iter().any(|it| it.ask.is_empty()) {
-            return Ok(());
-        }
-        let (naive, reached) = self.interview(self.start(), runs)?;
-        if self.review(&reached, runs)?.next.is_some() {
-            refute("answering its follow-ups doesn't lead to a design that meets every requirement");
-        }
-        if naive == self.interview(self.model(), runs)?.0 {
-            refute("it gets the same follow-ups as the model design");
+        if let Some(budget) = self.budget.filter(|budget| self.nodes(&self.model()) > *budget) {
+            proof.refute(
+                "`budget`".to_owned(),
+                format!("the model design has {} nodes, not {budget}", self.nodes(&self.model())),
+            );
         }
         Ok(())
+    }
+
+    /// Plays the guessers, unless the question wants no level. What they find is an error, except in format 3.
+    fn check_rating(&self, sample: &[Design], runs: Runs<'_>, proof: &mut Proof) -> Result<Option<Guessing>, Pending> {
+        if !(self.is_rated || self.is_format_3 && self.opening != Some(Opening::Parts)) {
+            return Ok(None);
+        }
+        let guessing = self.play_guessers(sample, runs)?;
+        if self.is_format_3 {
+            return Ok(Some(guessing));
+        }
+        if guessing.is_beaten() {
+            proof.refute(
+                "the level".to_owned(),
+                format!("{}. Add real decisions, or set `rated = false`", guessing.finding()),
+            );
+        }
+        if !self.can_reach_staff(runs)? {
+            proof.refute("the level".to_owned(), "the model design with right answers doesn't reach staff level");
+        }
+        for (trial, harm) in &guessing.tolerated {
+            let what = format!(
+                "`{}` is offered as a wrong prediction, but it happens. Limit it in a requirement, or set `distractors`",
+                harm.word()
+            );
+            proof.refute(format!("trial `{}`", self.trials[*trial].id), what);
+        }
+        Ok(Some(guessing))
     }
 }
 

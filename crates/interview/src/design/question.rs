@@ -108,6 +108,9 @@ pub struct DesignQuestion {
     /// Whether the review gives a level, which it may only if guessers can't earn one.
     #[serde(default)]
     pub is_rated: bool,
+    /// Whether it was written in format 3, where `is_rated` is the proof's finding and not the author's claim.
+    #[serde(skip)]
+    pub is_format_3: bool,
     #[serde(default)]
     pub mistakes: Vec<EstimateMistake>,
 }
@@ -296,6 +299,9 @@ pub struct HarmPrice {
     /// One occurrence in the question's own words, shown beside its price.
     pub label: String,
     pub cents: u64,
+    /// The index of the only trial that it is for. There, it replaces the harm's general price.
+    #[serde(default)]
+    pub trial: Option<usize>,
 }
 
 /// The model design, as a candidate would sketch it.

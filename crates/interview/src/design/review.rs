@@ -1,11 +1,12 @@
-//! What the runs prove about a design, and the level that follows from that alone.
+//! What the runs prove about a design, requirement by requirement, and what its harms would cost.
 
 use netsplit_load::application::Harm;
+use netsplit_view::text::numbers::format_number;
 
-use super::words::{counted, dollars, whole};
-use super::{Design, DesignQuestion, Level, Pending, Runs, USUAL_LOAD, Verdict};
+use super::words::{counted, whole};
+use super::{Design, DesignQuestion, HarmPrice, Pending, Runs, USUAL_LOAD, Verdict};
 
-/// A line of a design's review: how the design fared against one requirement.
+/// How a design fared against one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReviewRow {
     /// The index of the requirement.
@@ -13,31 +14,31 @@ pub struct ReviewRow {
     pub verdict: Verdict,
     /// What the simulation showed, as a sentence without a full stop.
     pub result: String,
-    /// The worst bad outcome and its count, if the requirement's limit is exceeded. Only this one is priced, because
-    /// the requirement's other outcomes may count the same cases again.
+    /// The harm to price, and its count. It is only the worst one, because the others may count the same cases again, and
+    /// none if an earlier row has it from the same run.
     pub harm: Option<(Harm, u32)>,
-    /// Whether that outcome also exceeds the limit in the question's first trial, so that the faults of this
+    /// Whether that harm also exceeds the limit in the question's first trial, so that the faults of this
     /// requirement's trial aren't its only cause.
     pub is_also_in_first_trial: bool,
 }
 
-/// The assessment of a design: its result for every requirement, and the seniority level that it earns.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Review {
-    /// One row for each requirement, in the question's order.
-    pub rows: Vec<ReviewRow>,
-    /// The highest level whose requirements are all met, along with those of all lower levels. `None` if even the
-    /// lowest has one that isn't.
-    pub level: Option<Level>,
-    /// The lowest level that isn't reached, with the indexes of its unmet requirements. `None` if all are met.
-    pub next: Option<(Level, Vec<usize>)>,
+/// An amount with two significant digits, since prices are guesses: "$840", "$8,000", "$4 million".
+fn rough_dollars(cents: u64) -> String {
+    let dollars = cents.div_ceil(100);
+    let unit = 10_u64.pow(dollars.max(10).ilog10() - 1);
+    let rounded = ((dollars + unit / 2) / unit * unit) as f64;
+    match [(1e12, "trillion"), (1e9, "billion"), (1e6, "million")].into_iter().find(|(size, _)| rounded >= *size) {
+        Some((size, name)) => format!("${} {name}", format_number(rounded / size)),
+        None => format!("${}", format_number(rounded)),
+    }
 }
 
 impl DesignQuestion {
-    /// Judges a design against every requirement at the usual load, and works out the seniority level that it earns.
-    pub fn review(&self, design: &Design, runs: Runs<'_>) -> Result<Review, Pending> {
-        let row = |requirement: usize| {
-            let (it, run) = (&self.requirements[requirement], self.run_for(design, requirement, runs)?);
+    /// Judges a design against every requirement, at the usual load.
+    pub fn review(&self, design: &Design, runs: Runs<'_>) -> Result<Vec<ReviewRow>, Pending> {
+        let (mut rows, mut priced) = (Vec::new(), Vec::new());
+        for (requirement, it) in self.requirements.iter().enumerate() {
+            let run = self.run_for(design, requirement, runs)?;
             let ((verdict, summary), frame) = (run.result(it, run.last_index()), run.report.last());
             let harm = it.worst_in(run.harms()).map(|harm| (harm, frame.harms[harm]));
             let result = match harm {
@@ -54,55 +55,43 @@ impl DesignQuestion {
             let is_comparable = it.trial > 0 && first.settings().workload == run.settings().workload;
             let is_also_in_first_trial =
                 is_comparable && harm.is_some_and(|(harm, _)| first.harms()[harm] > it.at_most);
-            Ok(ReviewRow { requirement, verdict, result, harm, is_also_in_first_trial })
-        };
-        let rows: Vec<_> = (0..self.requirements.len()).map(row).collect();
-        let rows: Vec<ReviewRow> = rows.into_iter().collect::<Result<_, _>>()?;
-        let level_of = |row: &ReviewRow| self.requirements[row.requirement].level;
-        let missed = || rows.iter().filter(|row| !row.verdict.is_met());
-        let next = missed().map(level_of).min();
-        let level = rows.iter().map(level_of).filter(|level| next.is_none_or(|next| *level < next)).max();
-        let needs = |next: Level| missed().filter(|row| level_of(row) == next).map(|row| row.requirement).collect();
-        Ok(Review { next: next.map(|next| (next, needs(next))), level, rows })
+            let harm = harm.filter(|(harm, _)| !priced.contains(&(it.trial, *harm)));
+            priced.extend(harm.map(|(harm, _)| (it.trial, harm)));
+            rows.push(ReviewRow { requirement, verdict, result, harm, is_also_in_first_trial });
+        }
+        Ok(rows)
     }
 
-    /// What a review row's bad outcome would cost at the real number of users, formatted in dollars; `cents` gives the
-    /// price of one occurrence. `None` if the row has no such outcome, or it has no price.
+    /// What a row's harm would cost at the real request rate, as a phrase. `cents` gives the candidate's figure for a
+    /// price. `None` if the row has no harm, or that has no price.
     #[must_use]
-    pub fn cost(&self, row: &ReviewRow, cents: impl Fn(Harm) -> Option<u64>) -> Option<String> {
-        let (harm, count) = row.harm?;
-        let sum = cents(harm)?.saturating_mul(u64::from(count) * u64::from(self.setup.scale));
-        Some(dollars(sum.min(i64::MAX as u64) as i64))
+    pub fn cost(&self, row: &ReviewRow, cents: impl Fn(&HarmPrice) -> u64) -> Option<String> {
+        let ((harm, count), trial) = (row.harm?, self.requirements[row.requirement].trial);
+        let price_in = |trial| self.prices.iter().find(|it| (it.harm, it.trial) == (harm, trial));
+        let each = cents(price_in(Some(trial)).or(price_in(None))?);
+        let sum = rough_dollars(each.saturating_mul(u64::from(count) * u64::from(self.setup.scale)));
+        let seconds = self.trials[trial].until.unwrap_or(self.setup.until).0.div_ceil(1_000_000);
+        let rate = if self.setup.scale > 1 { " at the full request rate" } else { "" };
+        Some(format!("about {sum} in these {seconds} s{rate}"))
     }
 }
 
-impl Review {
-    /// The review's result in one sentence, such as "Your design holds up at senior level."
-    #[must_use]
-    pub fn headline(&self) -> String {
-        match (self.level, &self.next) {
-            (Some(Level::Entry), None) => "Your design meets every requirement.".to_owned(),
-            (Some(level), _) => format!("Your design holds up at {}.", level.phrase()),
-            (None, Some((Level::Entry, _)) | None) => {
-                match self.rows.iter().filter(|row| !row.verdict.is_met()).count() {
-                    1 => "Your design misses a requirement.".to_owned(),
-                    count => format!("Your design misses {count} requirements."),
-                }
-            }
-            (None, Some((next, _))) => format!("Your design isn’t at {} yet.", next.phrase()),
-        }
+/// "This design meets 4 of 6 requirements."
+#[must_use]
+pub fn review_headline(rows: &[ReviewRow]) -> String {
+    match rows.iter().filter(|it| it.verdict.is_met()).count() {
+        met if met == rows.len() => "This design meets every requirement.".to_owned(),
+        met => format!("This design meets {met} of {}.", counted(rows.len() as u32, "requirement")),
     }
 }
 
-impl Level {
-    /// The level's name as it reads within a sentence, such as "senior level".
-    #[must_use]
-    pub fn phrase(self) -> &'static str {
-        match self {
-            Self::Entry => "entry level",
-            Self::Mid => "mid-level",
-            Self::Senior => "senior level",
-            Self::Staff => "staff level",
-        }
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_cost_has_two_significant_digits() {
+        let written = [0, 950, 84_000, 402_000, 399_260_000, 125_000_000, 99_990_000].map(rough_dollars);
+        assert_eq!(written, ["$0", "$10", "$840", "$4,000", "$4 million", "$1.3 million", "$1 million"]);
     }
 }

@@ -19,7 +19,7 @@ pub(super) use cells::cells;
 pub use store::{ShardTile, Store};
 
 /// Below this width in pixels, the request path is laid out from top to bottom instead of from left to right.
-const NARROW: f64 = 760.0;
+pub(super) const NARROW: f64 = 760.0;
 /// The total horizontal padding of the request path diagram, in pixels.
 const PADDING: f64 = 24.0;
 /// The shortest length of the connector between two cards of the request path, in pixels.

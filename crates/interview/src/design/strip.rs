@@ -6,7 +6,7 @@ use netsplit_view::stage::mechanisms::Tone;
 use super::Run;
 
 /// The most records that the row of records shows. The rest are only counted.
-const TICKETS_MAX: u32 = 30;
+pub(super) const TICKETS_MAX: u32 = 30;
 
 /// The state of one record, such as a seat, as the page shows it in the row of records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -80,14 +80,16 @@ impl Words {
         self.fill(own.unwrap_or(usual_sentence(harm)), count, records).unwrap_or_default()
     }
 
-    /// A harm as a candidate predicts it, without a full stop: "A ticket is sold twice".
-    pub(super) fn prediction(&self, harm: Harm) -> String {
+    /// A harm as a candidate predicts it, without a full stop: "A ticket is sold twice". Where records are the units
+    /// of a count (`is_fungible`), only their total can be oversold.
+    pub(super) fn prediction(&self, harm: Harm, is_fungible: bool) -> String {
         if let Some((_, text)) = self.predictions.iter().rev().find(|(it, _)| *it == harm) {
             return text.clone();
         }
         let one = |noun: &str| format!("{} {noun}", if noun.starts_with(['a', 'e', 'i', 'o']) { "An" } else { "A" });
         let (users, records) = (capital(&plural(&self.user, 2)), plural(&self.record, 2));
         match harm {
+            Harm::Oversold if is_fungible => format!("More {records} are {} than exist", self.claimed),
             Harm::Oversold => format!("{} is {} twice", one(&self.record), self.claimed),
             Harm::Duplicated => format!("{} is charged twice", one(&self.user)),
             Harm::Lost => format!("{} is lost", one(&self.claim)),

@@ -113,6 +113,7 @@ fn format_and_id(form: &mut Form<'_, '_>) -> (Option<u32>, Option<String>) {
 fn needs_format_4(it: &DesignQuestion) -> bool {
     let has_own_keys = it.opening.is_some() || !it.task.is_empty() || it.budget.is_some() || !it.mistakes.is_empty();
     has_own_keys
+        || it.prices.iter().any(|it| it.trial.is_some())
         || it.choices.iter().any(|it| it.absent.is_some())
         || it
             .trials
@@ -164,9 +165,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let trials = form.required("trial", List { of: trial::TRIAL, min: 1, max: 10 }, doc);
     let doc = "What a design must achieve, in the order in which the interviewer raises it.";
     let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
-    let prices = form
-        .optional("price", List { of: PRICE, min: 0, max: Harm::ALL.len() }, "What harms cost.")
-        .unwrap_or_default();
+    let prices = form.optional("price", List { of: PRICE, min: 0, max: 16 }, "What harms cost.").unwrap_or_default();
     let points = form
         .optional("point", List { of: POINT, min: 1, max: 14 }, "What candidates grade themselves on.")
         .unwrap_or_default();
@@ -182,6 +181,10 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let later = later.iter().flatten().map(|id| index_of("estimate", id, estimates.iter().map(|it| it.id.as_str())));
     let later_estimates =
         later.collect::<Result<_, _>>().map_err(|problem| form.problem("later_estimates", problem)).ok()?;
+    let prices = resolve(form, "price", prices, |_, (price, trial): (HarmPrice, Option<String>), _| {
+        let trial = trial.map(|id| index_of("trial", &id, trials.iter().map(|it| it.id.as_str()))).transpose();
+        Ok(HarmPrice { trial: trial.map_err(|problem| ("trial", problem))?, ..price })
+    })?;
     let mistakes = resolve(form, "mistake", mistakes, |_, (id, value, say): (String, u64, String), _| {
         let estimate = index_of("estimate", &id, estimates.iter().map(|it| it.id.as_str()));
         Ok(EstimateMistake { estimate: estimate.map_err(|problem| ("estimate", problem))?, value, say })
@@ -203,9 +206,10 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         budget,
         // A question of format 3 is rated only once its proof has shown that guessers can't beat it.
         is_rated: is_rated && !is_exercise && format == Some(DESIGN_FORMAT),
+        is_format_3: format == Some(FIRST_DESIGN_FORMAT),
         mistakes,
     };
-    if format == Some(FIRST_DESIGN_FORMAT) && (needs_format_4(&design) || !is_rated) {
+    if design.is_format_3 && (needs_format_4(&design) || !is_rated) {
         form.problem("format", "this file has keys of format 4, so it needs `format = 4`".to_owned());
     }
     let answer = resolve(form, "answer", answer?, |at, (passage, claim): WrittenPassage, _| {
@@ -290,7 +294,7 @@ const MISTAKE: TableDef<(String, u64, String)> = TableDef {
 };
 
 /// A `[[price]]` table: what one occurrence of a bad outcome costs.
-const PRICE: TableDef<HarmPrice> = TableDef {
+const PRICE: TableDef<(HarmPrice, Option<String>)> = TableDef {
     name: "price of a harm",
     heading: "[[price]]",
     doc: "What one case of a harm costs. The review multiplies it by the scale, and the candidate can change it.",
@@ -298,7 +302,8 @@ const PRICE: TableDef<HarmPrice> = TableDef {
         let harm = form.required("harm", HARM, "The harm.");
         let label = form.required("label", NAME, "One case of it, in the question's words.");
         let cents = form.required("cents", Integer { min: 0, max: 1_000_000_000_u64 }, "Its cost.");
-        Some(HarmPrice { harm: harm?, label: label?, cents: cents? })
+        let trial = form.optional("trial", ID, "The only trial that it is for, where it replaces the general price.");
+        Some((HarmPrice { harm: harm?, label: label?, cents: cents?, trial: None }, trial))
     },
 };
 

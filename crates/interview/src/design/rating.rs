@@ -1,0 +1,138 @@
+//! The level: the lowest of three results, for the design as submitted, the predictions and the repairs.
+
+use super::rounds::first;
+use super::words::{capital, counted};
+use super::{Design, DesignQuestion, Help, Level, Pending, Round, Runs};
+
+/// One of the three results.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Score {
+    pub name: &'static str,
+    /// Whether each requirement was met, or each answer right.
+    pub marks: Vec<bool>,
+    /// The highest level that this result allows.
+    pub level: Option<Level>,
+    /// Why that is its level.
+    pub note: String,
+}
+
+/// The result of a finished attempt.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Rating {
+    pub scores: [Score; 3],
+    /// `None` below mid-level, and in a question that isn't rated.
+    pub level: Option<Level>,
+    pub headline: String,
+}
+
+impl Score {
+    /// "4 of 6".
+    #[must_use]
+    pub fn count(&self) -> String {
+        format!("{} of {}", self.marks.iter().filter(|it| **it).count(), self.marks.len())
+    }
+
+    fn of_answers(name: &'static str, marks: Vec<bool>) -> Self {
+        let (level, note) = match marks.iter().filter(|it| !**it).count() {
+            0 => (Some(Level::Staff), "none missed"),
+            1 => (Some(Level::Senior), "one miss is allowed"),
+            2 => (Some(Level::Mid), "two misses are allowed"),
+            _ => (None, "more than two missed"),
+        };
+        Self { name, marks, level, note: note.to_owned() }
+    }
+}
+
+impl Level {
+    /// The level's name as it reads within a sentence, such as "senior level".
+    #[must_use]
+    pub fn phrase(self) -> &'static str {
+        match self {
+            Self::Entry => "entry level",
+            Self::Mid => "mid-level",
+            Self::Senior => "senior level",
+            Self::Staff => "staff level",
+        }
+    }
+}
+
+impl DesignQuestion {
+    pub(super) fn is_within_budget(&self, design: &Design) -> bool {
+        self.budget.is_none_or(|budget| self.nodes(design) <= budget)
+    }
+
+    /// The first requirement of a level, or of a lower one, that a design misses.
+    fn first_missed(&self, design: &Design, level: Level, runs: Runs<'_>) -> Result<Option<usize>, Pending> {
+        let needed = (0..self.requirements.len()).filter(|at| self.requirements[*at].level <= level);
+        first(needed, |at| Ok(!self.meets(design, *at, runs)?))
+    }
+
+    /// Whether a design is within the budget, and at most one change from meeting the requirements up to senior level.
+    pub(super) fn is_senior(&self, design: &Design, runs: Runs<'_>) -> Result<bool, Pending> {
+        if !self.is_within_budget(design) {
+            return Ok(false);
+        }
+        let Some(missed) = self.first_missed(design, Level::Senior, runs)? else { return Ok(true) };
+        let others = self.single_changes(design, missed).into_iter().map(|change| self.changed(design, &[change]));
+        let found = first(others.filter(|it| self.is_within_budget(it)), |other| {
+            Ok(self.meets(other, missed, runs)? && self.first_missed(other, Level::Senior, runs)?.is_none())
+        })?;
+        Ok(found.is_some())
+    }
+
+    fn design_score(&self, design: &Design, help: Help, runs: Runs<'_>) -> Result<Score, Pending> {
+        let marks: Vec<bool> =
+            (0..self.requirements.len()).map(|at| self.meets(design, at, runs)).collect::<Result<_, _>>()?;
+        let (is_flawless, fits) = (marks.iter().all(|it| *it), self.is_within_budget(design));
+        let level = match () {
+            () if is_flawless && fits && !help.is_any() => Some(Level::Staff),
+            () if self.is_senior(design, runs)? => Some(Level::Senior),
+            () => self.first_missed(design, Level::Mid, runs)?.is_none().then_some(Level::Mid),
+        };
+        let nodes = counted(self.nodes(design), "node");
+        let note = match self.budget {
+            Some(budget) if !fits => format!("{nodes}, over the budget of {budget}"),
+            _ if is_flawless && help.is_any() => "help rules out staff".to_owned(),
+            Some(_) => format!("{nodes}, within the budget"),
+            None => nodes,
+        };
+        Ok(Score { name: "Design as submitted", marks, level, note })
+    }
+
+    /// Whether a round's first repair earns its point. `None` if the design held.
+    pub(super) fn is_repair_right(&self, round: &Round, runs: Runs<'_>) -> Result<Option<bool>, Pending> {
+        let targets = self.targets(round, runs)?;
+        let repair = round.answer.as_ref().and_then(|it| it.repair.as_ref()).filter(|_| !round.help.is_any());
+        Ok(match repair {
+            _ if targets.is_empty() => None,
+            Some(repair) => Some(self.judge_repair(round, &targets, repair, runs)?.works()),
+            None => Some(false),
+        })
+    }
+
+    /// Rates a finished attempt. `help` is what the candidate had before committing the design.
+    pub fn rate(&self, submitted: &Design, help: Help, rounds: &[Round], runs: Runs<'_>) -> Result<Rating, Pending> {
+        let predictions: Vec<bool> =
+            rounds.iter().map(|it| self.is_prediction_right(it, runs)).collect::<Result<_, _>>()?;
+        let repairs: Vec<Option<bool>> =
+            rounds.iter().map(|it| self.is_repair_right(it, runs)).collect::<Result<_, _>>()?;
+        let to_study = predictions.iter().zip(&repairs).filter(|(one, other)| !**one || **other == Some(false)).count();
+        let scores = [
+            self.design_score(submitted, help, runs)?,
+            Score::of_answers("Predictions right at first attempt", predictions),
+            Score::of_answers("Repairs right at first attempt", repairs.into_iter().flatten().collect()),
+        ];
+        let level = scores.iter().map(|it| it.level).min().flatten().filter(|_| self.is_rated);
+        let lead = match level {
+            Some(level) => capital(level.phrase()),
+            None if self.is_rated => "Not yet mid-level".to_owned(),
+            None => "Finished".to_owned(),
+        };
+        let headline = match to_study {
+            0 => format!("{lead}, with every answer right."),
+            1 => format!("{lead}, with one fault to study."),
+            count => format!("{lead}, with {count} faults to study."),
+        };
+        Ok(Rating { scores, level, headline })
+    }
+}

@@ -1,0 +1,105 @@
+//! A colleague's version of the candidate's design. Without these rounds, choosing the strongest option everywhere and
+//! saying "it holds" would always be right.
+
+use netsplit_load::application::Harm;
+
+use super::Round;
+use super::judge::first;
+use crate::design::shuffle::shuffled;
+use crate::design::{Design, DesignQuestion, Opening, Pending, Runs, USUAL_LOAD};
+
+/// Rounds are added until this many have broken something.
+const BREAKS: usize = 3;
+/// The most changes that leave the trial intact, beside the one that breaks it.
+const DECOYS_MAX: usize = 2;
+/// How many changes are tried as decoys. Each takes two runs.
+const DECOY_TRIES: usize = 6;
+
+impl DesignQuestion {
+    /// The worst harm that breaks a requirement of a trial. Luck doesn't count, since there would be nothing to see.
+    fn worst_harm(&self, design: &Design, trial: usize, runs: Runs<'_>) -> Result<Option<Harm>, Pending> {
+        let run = runs(&self.key(design, trial, USUAL_LOAD))?;
+        Ok(run.requirements().find(|(_, it)| !it.is_met_by(run.harms())).and_then(|(_, it)| it.worst_in(run.harms())))
+    }
+
+    /// The next round on a changed copy of `design`, which meets every requirement. It prefers a trial and a harm that no
+    /// round has broken yet.
+    pub(super) fn colleagues_round(
+        &self,
+        design: &Design,
+        rounds: &[Round],
+        seed: u32,
+        runs: Runs<'_>,
+    ) -> Result<Option<Round>, Pending> {
+        let breaks: Vec<&Round> = rounds.iter().filter(|it| it.repaired.is_some()).collect();
+        if breaks.len() >= BREAKS || self.opening == Some(Opening::Parts) {
+            return Ok(None);
+        }
+        let seen: Vec<Option<Harm>> =
+            breaks.iter().map(|it| self.worst_harm(&it.design, it.trial, runs)).collect::<Result<_, _>>()?;
+        let mut requirements = shuffled(0..self.requirements.len(), seed, rounds.len());
+        netsplit_sim::base::sort_by_key(&mut requirements, |at| {
+            breaks.iter().filter(|it| it.trial == self.requirements[*at].trial).count()
+        });
+        let is_repeat = |trial: usize, choice: usize| {
+            breaks
+                .iter()
+                .any(|it| it.trial == trial && it.repaired.is_some_and(|at| self.requirements[at].choice == choice))
+        };
+        let culprits = |is_main: bool| {
+            requirements.iter().map(|at| (*at, &self.requirements[*at])).flat_map(move |(at, it)| {
+                let changes = self
+                    .single_changes(design, at)
+                    .into_iter()
+                    .filter(move |(choice, _)| (*choice == it.choice) == is_main && !is_repeat(it.trial, *choice));
+                shuffled(changes, seed, at).into_iter().map(|change| (it.trial, change))
+            })
+        };
+        for (is_main, must_be_new) in [(true, true), (true, false), (false, false)] {
+            let found = first(culprits(is_main), |(trial, change)| {
+                let harm = self.worst_harm(&self.changed(design, &[*change]), *trial, runs)?;
+                Ok(harm.is_some() && !(must_be_new && seen.contains(&harm)))
+            })?;
+            if let Some((trial, culprit)) = found {
+                let version = self.with_decoys(design, trial, culprit, seed ^ rounds.len() as u32, runs)?;
+                let marked = self.changes_between(design, &version);
+                return Ok(Some(self.new_round(trial, version, marked, rounds)));
+            }
+        }
+        Ok(None)
+    }
+
+    /// A design with the change that breaks a trial, and with others that make no difference to it.
+    fn with_decoys(
+        &self,
+        design: &Design,
+        trial: usize,
+        culprit: (usize, u8),
+        seed: u32,
+        runs: Runs<'_>,
+    ) -> Result<Design, Pending> {
+        let alone = self.changed(design, &[culprit]);
+        let broken = self.broken(&alone, trial, runs)?;
+        let others = self.single_changes(design, broken[0]).into_iter();
+        let others = others.filter(|(at, _)| *at != culprit.0 && self.is_open(&alone, *at));
+        let (mut decoys, mut version) = (Vec::new(), alone.clone());
+        for change in shuffled(others, seed, trial).into_iter().take(DECOY_TRIES) {
+            let more = [&decoys[..], &[change]].concat();
+            let with_all = self.changed(design, &[&more[..], &[culprit]].concat());
+            let is_separate = self.changes_between(design, &with_all).len() == more.len() + 1;
+            let fits = self.budget.is_none_or(|budget| self.nodes(&self.changed(design, &more)) <= budget);
+            if is_separate
+                && fits
+                && self.broken(&self.changed(design, &more), trial, runs)?.is_empty()
+                && self.broken(&with_all, trial, runs)? == broken
+                && self.worst_harm(&with_all, trial, runs)?.is_some()
+            {
+                (decoys, version) = (more, with_all);
+            }
+            if decoys.len() == DECOYS_MAX {
+                break;
+            }
+        }
+        Ok(version)
+    }
+}
