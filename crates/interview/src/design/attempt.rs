@@ -52,6 +52,23 @@ pub struct EarlierWork {
     pub level: Option<Level>,
 }
 
+impl EarlierWork {
+    /// What they achieved then, as a sentence or two.
+    #[must_use]
+    pub fn summary(&self) -> Option<String> {
+        let asked = counted(self.follow_ups.len() as u32, "follow-up");
+        let result = match self.level {
+            Some(level) => format!(
+                ", and were rated at {}. That rating judged only your final design, after any corrections",
+                level.phrase()
+            ),
+            None => String::new(),
+        };
+        (self.is_reviewed || !self.follow_ups.is_empty())
+            .then(|| format!("Before this question had predictions, you went through {asked}{result}."))
+    }
+}
+
 /// A candidate's saved progress in a question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DesignAttempt {
@@ -135,10 +152,37 @@ impl DesignAttempt {
     pub fn record_preview(&mut self, trial: usize) {
         let is_asked = self.rounds.iter().any(|it| it.trial == trial);
         match self.rounds.last_mut().filter(|it| it.trial == trial && it.answer.is_none()) {
-            Some(round) => round.help.previews = 1,
+            Some(round) => round.help.previews = round.help.previews.max(1),
             None if !is_asked => _ = self.previewed.insert(trial),
             None => {}
         }
+    }
+
+    /// Whether the model answer and the rubric can be read without that counting as help.
+    #[must_use]
+    pub fn may_read_answer(&self) -> bool {
+        self.is_finished || self.earlier.is_reviewed && self.submitted.is_none()
+    }
+
+    /// Records that they were opened, as a hint for the design and for a round that awaits its answer.
+    pub fn record_reading(&mut self) {
+        if !self.may_read_answer() {
+            let round = self.rounds.last_mut().filter(|it| it.answer.is_none()).map(|it| &mut it.help);
+            [&mut self.help].into_iter().chain(round).for_each(|help| help.hints = help.hints.max(1));
+        }
+    }
+
+    /// The level for the list of questions, which says if it is from a repeat or from before there were predictions.
+    #[must_use]
+    pub fn level_label(&self) -> Option<String> {
+        let (level, note) = match self.is_finished {
+            true => (
+                self.level?,
+                self.repeat_label().map(|it| format!(", {}", it.to_ascii_lowercase())).unwrap_or_default(),
+            ),
+            false => (self.earlier.level?, " (old scoring)".to_owned()),
+        };
+        Some(format!("Rated {}{note}", level.meaning().to_ascii_lowercase()))
     }
 
     /// "1 hint, no preview".

@@ -49,6 +49,8 @@ pub struct PaletteItem {
     /// Its price, such as "2 nodes per shard".
     pub nodes: String,
     pub action: Action,
+    /// Whether it adds brokers or replicas, which decides its icon.
+    pub is_replicated: bool,
 }
 
 impl DesignQuestion {
@@ -144,7 +146,7 @@ impl DesignQuestion {
         for slot in self.needed_slots().into_iter().filter(|_| with_needed && self.opening == Some(Opening::Empty)) {
             let action = if draft.slots.contains(&slot) { Action::Remove } else { Action::Add };
             let (piece, name) = (Piece::Slot(slot), slot.meaning().to_owned());
-            items.push(PaletteItem { piece, slot, name, nodes: self.price_of(piece), action });
+            items.push(PaletteItem { piece, slot, name, nodes: self.price_of(piece).0, action, is_replicated: false });
         }
         for (at, choice) in self.choices.iter().enumerate().filter(|(_, it)| it.absent.is_some()) {
             for (option, it) in (0..).zip(&choice.options).filter(|(option, _)| Some(*option) != choice.absent) {
@@ -154,12 +156,14 @@ impl DesignQuestion {
                     _ => Action::Swap,
                 };
                 let piece = Piece::Option(at, option);
+                let (nodes, is_replicated) = self.price_of(piece);
                 items.push(PaletteItem {
                     piece,
                     slot: choice.slot,
                     name: it.label.clone(),
-                    nodes: self.price_of(piece),
+                    nodes,
                     action,
+                    is_replicated,
                 });
             }
         }

@@ -41,8 +41,6 @@ pub struct Card {
     pub slot: Slot,
     /// Its width in pixels, in the left-to-right layout.
     pub width: f64,
-    /// Whether it is only a placeholder for a component that the design doesn't have, but could add.
-    pub is_empty: bool,
     /// Whether the component has failed at this moment.
     pub is_down: bool,
     /// The text beside its title, such as the selected option or the cache's TTL.
@@ -59,12 +57,7 @@ pub struct Card {
 impl Card {
     fn new(slot: Slot, width: f64, subtitle: String) -> Self {
         let (corner, figure, notes) = Default::default();
-        Self { slot, width, is_empty: false, is_down: false, subtitle, corner, picture: None, figure, notes }
-    }
-
-    /// A placeholder card for a component that the design doesn't have, but could add.
-    fn empty(slot: Slot) -> Self {
-        Self { is_empty: true, ..Self::new(slot, 84.0, String::new()) }
+        Self { slot, width, is_down: false, subtitle, corner, picture: None, figure, notes }
     }
 }
 
@@ -147,12 +140,11 @@ impl Moment<'_> {
         self.is_offered(Slot::Router).then_some(card)
     }
 
-    /// The diagram's card for the cache, with its TTL and its hit rate so far. Without a cache, it is a placeholder if
-    /// the candidate can add one, and otherwise `None`.
+    /// The diagram's card for the cache, with its TTL and its hit rate so far. `None` without a cache.
     fn cache(&self) -> Option<Card> {
         let ttl = self.run.app().load.cache_ttl;
         if ttl.is_zero() {
-            return self.is_offered(Slot::Cache).then(|| Card::empty(Slot::Cache));
+            return None;
         }
         let (hits, misses) = (self.so_far(|it| it.cache_hits), self.so_far(|it| it.cache_misses));
         let mut card = Card::new(Slot::Cache, 96.0, format!("TTL {}", duration(ttl.0 as f64 / 1e6)));

@@ -14,22 +14,26 @@ use crate::ui::pages::search::{Search, SearchField, SearchResults};
 use crate::ui::playground::side_panel::settings::classes::ToggleButton;
 
 /// How far the candidate has got with a question.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, PartialEq, Eq)]
 enum Status {
     New,
     /// With the index of the tab that was open last.
     Begun(usize),
-    Done(Option<Level>),
+    /// With its level, in words.
+    Done(Option<String>),
     DueAgain,
 }
 
 /// The candidate's status in a question, from local storage: new, begun, done or due for review.
 fn status(question: &AnyQuestion) -> Status {
     let saved: Option<DesignAttempt> = question.design.as_ref().map(storage::load_design);
-    let rating = saved.as_ref().and_then(|it| it.rating).filter(|_| !question.text.is_exercise);
+    let rating = saved.as_ref().and_then(DesignAttempt::level_label).filter(|_| !question.text.is_exercise);
     match (storage::is_due(&question.text.id), saved) {
         (Some(true), _) => Status::DueAgain,
-        (Some(false), _) | (_, Some(DesignAttempt { is_reviewed: true, .. })) => Status::Done(rating),
+        (Some(false), _) => Status::Done(rating),
+        (_, Some(saved)) if saved.is_finished || saved.earlier.is_reviewed && saved.submitted.is_none() => {
+            Status::Done(rating)
+        }
         (_, Some(saved)) => saved.part.map_or(Status::New, |part| Status::Begun(part.tab() as usize)),
         (_, None) if storage::load_attempt(&question.text).picks.is_empty() => Status::New,
         (_, None) => Status::Begun(Part::Design as usize),
@@ -99,7 +103,8 @@ fn groups(all: &[AnyQuestion], statuses: &[Status], level: Option<Level>) -> Vec
     let passes = |at: &usize| level.is_none() || all[*at].design.as_ref().map(|it| it.listing.level) == level;
     let section = |group: Group| {
         let members = (0..all.len()).filter(|at| group_of(&all[*at]) == group).filter(passes);
-        let cards: Vec<AnyView> = members.map(|at| card(&all[at], at + 1, statuses[at], next == Some(at))).collect();
+        let cards: Vec<AnyView> =
+            members.map(|at| card(&all[at], at + 1, statuses[at].clone(), next == Some(at))).collect();
         let is_half = cards.len() <= 2;
         (!cards.is_empty()).then(|| {
             view! { <section class:is-half=is_half><h2>{group.meaning()} <small>{group.remark()}</small></h2> <ol class="lessons">{cards}</ol></section> }.into_any()
@@ -121,14 +126,13 @@ fn card(question: &AnyQuestion, number: usize, status: Status, is_next: bool) ->
             .into_any()
     };
     let done = |text: String| view! { <span class="promised">{text}</span> }.into_any();
+    let is_done = matches!(status, Status::Done(_));
     let (state, action) = match status {
         Status::New => (pips(None), "Start"),
         Status::Begun(tab) => (pips(Some(tab)), "Continue"),
-        Status::Done(None) => (done("Done".to_owned()), ""),
-        Status::Done(Some(level)) => (done(format!("Rated {}", level.meaning().to_ascii_lowercase())), ""),
+        Status::Done(level) => (done(level.unwrap_or("Done".to_owned())), ""),
         Status::DueAgain => (view! { <b>"Due again"</b> }.into_any(), "Start"),
     };
-    let is_done = matches!(status, Status::Done(_));
     view! {
         <li class="card" class:next=is_next class:is-done=is_done>
             <h3><span class="number">{number}</span> <a href=address.clone()>{text.title.clone()}</a> {is_done.then(|| view! { <Icon name="check" /> })}</h3>

@@ -15,7 +15,7 @@ use crate::ui::kit::storage::{self, StoredText};
 const SCHEDULE_KEY: &str = "interviews";
 /// The local storage key, before the question's id, of the user's progress in an interview question.
 const ATTEMPT_KEY_PREFIX: &str = "attempt.interview.";
-/// The local storage key, before the question's id, of the user's design and follow-ups.
+/// The local storage key, before the question's id, of the user's design and answers.
 const DESIGN_KEY_PREFIX: &str = "design.interview.";
 /// The local storage key, before the question's id, of the user's written answer to an interview question.
 const ANSWER_KEY_PREFIX: &str = "words.interview.";
@@ -70,7 +70,16 @@ pub(super) fn answer(id: &str) -> StoredText {
     StoredText::new(format!("{ANSWER_KEY_PREFIX}{id}"))
 }
 
-/// What the candidate has written in the follow-up about a requirement.
+/// The candidate's API. No requirement's id begins with an underscore, so this can't be an `explanation`.
+pub(super) fn api(id: &str) -> StoredText {
+    explanation(id, "_api")
+}
+
+pub(super) fn data_model(id: &str) -> StoredText {
+    explanation(id, "_data")
+}
+
+/// What the candidate wrote in an earlier release's follow-up about a requirement.
 pub(super) fn explanation(id: &str, requirement: &str) -> StoredText {
     StoredText::new(format!("{ANSWER_KEY_PREFIX}{id}.{requirement}"))
 }
@@ -105,7 +114,7 @@ fn design_key(id: &str) -> String {
     format!("{DESIGN_KEY_PREFIX}{id}")
 }
 
-/// The design and follow-ups as they are stored now, or else what follows from an attempt at the question's earlier version.
+/// The design and answers as they are stored now, or else what follows from an attempt at the question's earlier version.
 pub(super) fn load_design(question: &DesignQuestion) -> DesignAttempt {
     let earlier = || storage::read(&format!("{ATTEMPT_KEY_PREFIX}{}", question.id)).unwrap_or_default();
     match storage::read(&design_key(&question.id)) {
@@ -129,10 +138,17 @@ pub(super) fn follow_design(id: &str, reload: impl Fn() + Clone + 'static) {
 pub(super) fn prepare_design(text: &Interview, question: &DesignQuestion) {
     let attempt = load_design(question);
     if attempt.part == Some(Part::TakeAway) && is_due(&text.id) == Some(true) {
-        clear_attempt(text);
+        start_again(text, question);
     } else if attempt != DesignAttempt::new(question) {
         save_design(question, &attempt);
     }
+}
+
+/// Replaces the attempt at a question with the next one.
+pub(super) fn start_again(text: &Interview, question: &DesignQuestion) {
+    let next = load_design(question).again(question);
+    clear_attempt(text);
+    save_design(question, &next);
 }
 
 /// Deletes the progress in a question, but not its written answer.

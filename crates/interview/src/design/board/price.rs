@@ -58,8 +58,8 @@ impl DesignQuestion {
         Price { groups, total: counted(total, "node"), note, is_over: self.budget.is_some_and(|it| total > it) }
     }
 
-    /// What a part in the palette adds to the price.
-    pub(super) fn price_of(&self, piece: Piece) -> String {
+    /// What a part in the palette adds to the price, and whether that includes brokers or replicas.
+    pub(super) fn price_of(&self, piece: Piece) -> (String, bool) {
         let (slot, design, without) = match piece {
             Piece::Slot(slot) => (slot, self.cheapest(&self.opening_draft()), None),
             Piece::Option(at, option) => {
@@ -71,15 +71,16 @@ impl DesignQuestion {
                 )
             }
         };
-        let Some(app) = self.first_application(&design) else { return String::new() };
+        let Some(app) = self.first_application(&design) else { return Default::default() };
         let [(_, caches, _), (_, brokers, _), ..] = nodes_of(&app);
-        match (slot, app.load.nodes.saturating_sub(without.map_or(0, |it| it.load.nodes))) {
+        let text = match (slot, app.load.nodes.saturating_sub(without.map_or(0, |it| it.load.nodes))) {
             (Slot::Cache, _) if caches > 1 => "1 node per region".to_owned(),
             (Slot::Cache, _) if caches == 1 => "1 node".to_owned(),
             (Slot::Queue, _) if brokers > 0 => format!("{brokers} nodes + workers"),
             (Slot::Queue, _) if app.load.work_queue => "1 node per worker".to_owned(),
             (Slot::Store, count @ 1..) => format!("{} per {}", counted(count, "node"), self.trials[0].words.shard),
             _ => "No extra node".to_owned(),
-        }
+        };
+        (text, slot == Slot::Store || brokers > 0)
     }
 }

@@ -43,6 +43,19 @@ pub struct RoundReport {
 }
 
 impl DesignQuestion {
+    /// The headline and the line under it, above the board of a round.
+    #[must_use]
+    pub fn round_texts(&self, round: &Round) -> (String, String) {
+        let trial = &self.trials[round.trial];
+        let is_again = round.kept.iter().any(|at| self.requirements[*at].trial == round.trial);
+        let headline = match () {
+            () if round.is_colleagues() => format!("{}, in a colleague’s version.", trial.name),
+            () if is_again => format!("{}, after your repair.", trial.name),
+            () => format!("{}.", trial.name),
+        };
+        (headline, format!("{}{}", trial.about, if round.answer.is_none() { " Nothing has run yet." } else { "" }))
+    }
+
     /// An answer to "What happens?" in a trial.
     #[must_use]
     pub fn outcome_label(&self, trial: usize, harm: Option<Harm>) -> String {

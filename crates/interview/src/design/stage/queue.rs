@@ -44,11 +44,11 @@ impl Moment<'_> {
     }
 
     /// The diagram's card for the work queue, with its backlog and its workers; `room` is the width available, in
-    /// pixels. Without a queue, it is a placeholder if the candidate can add one, and otherwise `None`.
+    /// pixels. `None` without a queue.
     pub(super) fn queue(&self, room: f64) -> Option<Card> {
         let (load, words, gauges) = (&self.run.app().load, self.run.words(), self.sample.gauges);
         if !load.work_queue {
-            return self.is_offered(Slot::Queue).then(|| Card::empty(Slot::Queue));
+            return None;
         }
         let labels: Vec<&str> = self.labels(Slot::Queue).take(if self.is_narrow { 1 } else { 2 }).collect();
         let mut card = Card::new(Slot::Queue, room.clamp(250.0, 316.0), labels.join(", "));

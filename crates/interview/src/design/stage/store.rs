@@ -1,7 +1,7 @@
 //! The card of the store: a tile for each shard, with its nodes and its state.
 
+use netsplit_load::ShardSample;
 use netsplit_load::application::{MigrationPhase, Pick, Regions, Workload};
-use netsplit_load::{Setting, ShardSample};
 use netsplit_load_view::load::drawing::Phrase;
 use netsplit_load_view::load::units::duration;
 use netsplit_view::stage::mechanisms::Tone;
@@ -46,9 +46,6 @@ pub struct Store {
     pub columns: usize,
     /// In a migration, the line shown between the old and the new database.
     pub migration: Option<Phrase>,
-    /// The index of the design choice that the "Add a shard" button increases. `None` hides the button: there is no
-    /// such choice, it is at its maximum, or the screen is narrow.
-    pub more_shards: Option<usize>,
 }
 
 /// Formats a number compactly, abbreviating thousands: "950", "1.2k", "12k".
@@ -67,9 +64,6 @@ impl Moment<'_> {
         let (count, width) = (self.sample.shards.len(), room.clamp(NARROWEST, WIDEST));
         let inner = if self.is_narrow { self.inner_width + 8.0 } else { width - 22.0 };
         let choices: Vec<usize> = question.in_slot(&key.design, key.trial, Slot::Store).collect();
-        let can_grow = |at: &usize| usize::from(key.design.0[*at]) + 1 < question.choices[*at].options.len();
-        let more_shards = choices.iter().copied().find(|at| question.choices[*at].counts == Some(Setting::Shards));
-        let more_shards = more_shards.filter(can_grow).filter(|_| !self.is_narrow);
         let is_named =
             app.is_migration() || app.settings.regions == Regions::PerSite || !self.run.words().shard_names.is_empty();
         let size = match (count, self.is_narrow) {
@@ -77,7 +71,7 @@ impl Moment<'_> {
             (_, true) if is_named => Size::Row,
             (_, true) => Size::Small,
             (..=2, _) if !app.is_migration() => Size::Medium,
-            (..=3, _) if more_shards.is_none() && inner >= 250.0 => Size::Small,
+            (..=3, _) if inner >= 250.0 => Size::Small,
             _ => Size::Row,
         };
         let tiles = match count {
@@ -115,7 +109,6 @@ impl Moment<'_> {
             columns: if size == Size::Small && self.is_narrow && tiles.len() > 1 && inner >= 320.0 { 2 } else { 1 },
             tiles,
             migration: app.is_migration().then(|| self.migration()),
-            more_shards,
         }
     }
 

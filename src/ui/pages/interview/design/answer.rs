@@ -1,12 +1,12 @@
 //! The model answer with its whiteboard, and the summary to take away.
 
 use leptos::prelude::*;
-use netsplit_interview::design::{ReviewRow, Whiteboard};
+use netsplit_interview::design::Whiteboard;
 
-use super::panel::explanations;
+use super::notes;
 use super::pieces::{button, text_column};
-use super::review::use_review;
-use super::state::State;
+use super::review::rating;
+use super::state::{Shown, State, View};
 use crate::ui::pages::interview::rubric::model_answer;
 use crate::ui::pages::interview::summary;
 
@@ -30,7 +30,9 @@ pub(super) fn section(state: State) -> AnyView {
 
 /// The button that puts the model answer's design on the stage, without saving it.
 fn load_button(state: State) -> AnyView {
-    button("Load this design", "go", move || state.try_out(state.question().model(), None))
+    button("Run this design", "go", move || {
+        state.watch(Shown::new(state.question().model(), 0), View::Stage { goes_on: false })
+    })
 }
 
 /// The text of the model answer, in which a passage with evidence offers to play the run that supports it.
@@ -38,7 +40,8 @@ fn passages(state: State) -> AnyView {
     let question = state.question();
     model_answer(&state.progress.question(), |at| {
         let it = question.evidence.iter().find(|it| it.passage == at)?.clone();
-        Some(Callback::new(move |()| state.try_out(it.design.clone(), Some(it.requirement))))
+        let shown = Shown::test(&question, it.design, it.requirement);
+        Some(Callback::new(move |()| state.watch(shown.clone(), View::Stage { goes_on: true })))
     })
 }
 
@@ -53,27 +56,25 @@ fn whiteboard(state: State) -> Option<AnyView> {
     Some(view! { <div class="whiteboard">{paths.into_iter().map(path).collect_view()} <h3>"API"</h3> <p>{lines(api)}</p> <h3>"Data model"</h3> <p>{lines(data)}</p></div> }.into_any())
 }
 
-/// The main column with the printable summary of the candidate's work. It first switches back to the candidate's own
-/// design.
+/// The main column with the printable summary of the candidate's work.
 pub(super) fn take_away(state: State) -> AnyView {
-    // The summary is of the candidate's own work.
-    state.return_to_own_design();
-    let (question, review, saved) = (state.question(), use_review(state), state.saved.get_untracked());
-    let open = (0..question.choices.len()).filter(|at| question.is_open(&saved.design, *at));
-    let choices = open.map(|at| view! { <li>{format!("{}: {}", question.choices[at].label, question.option(&saved.design, at).label)}</li> });
-    let row = move |it: ReviewRow| {
-        view! { <li>{format!("{} {} {}.", if it.verdict.is_met() { "✓" } else { "✕" }, state.question().requirements[it.requirement].goal, it.result)}</li> }
+    let (question, saved) = (state.question(), state.saved.get_untracked());
+    let design = saved.submitted.clone().or(question.complete(&saved.draft).ok());
+    let items =
+        |lines: Vec<String>| view! { <ul>{lines.into_iter().map(|it| view! { <li>{it}</li> }).collect_view()}</ul> };
+    let result = move || {
+        let rating = rating(state)?;
+        let scores = rating.scores.iter().map(|it| format!("{}: {}", it.name, it.count())).collect();
+        Some(view! { <h3>"My result"</h3> <p>{rating.headline}</p> {items(scores)} })
     };
     let work = view! {
-        <h3>"My design"</h3> <ul>{choices.collect_view()}</ul>
-        {move || review.get().map(|it| view! { <h3>"What its runs proved"</h3> <p>{it.headline()}</p> <ul>{it.rows.into_iter().map(row).collect_view()}</ul> })}
-        {explanations(state).map(|all| view! { <h3>"My answers to the follow-ups"</h3> {all} })}
+        {design.map(|design| view! { <h3>"My design"</h3> {items(question.describe(&design))} })}
+        {result}
+        {notes::list(notes::written(state).into_iter().skip(1))}
         {whiteboard(state).map(|it| view! { <h3>"The model design"</h3> {it} })}
     };
-    let is_good = saved
-        .is_reviewed
-        .then_some(saved.rating >= Some(question.listing.level))
-        .ok_or("a look at the review of your design");
+    let is_good = !question.is_rated || saved.level >= Some(question.listing.level);
+    let is_good = saved.is_finished.then_some(is_good).ok_or("an answer to every fault");
     let body = summary::take_away(is_good, work.into_any(), move || state.start_again());
     let detail = Signal::stored("A summary to print, and cards to practise with.".to_owned());
     text_column(Signal::stored("Take it with you.".to_owned()), detail, ().into_any(), body)

@@ -2,8 +2,8 @@
 
 use leptos::html::Div;
 use leptos::prelude::*;
+use netsplit_interview::design::left_margin;
 use netsplit_interview::design::outcome::{Bar, Body, Claimant, Comparison, OutcomeCard, Step};
-use netsplit_interview::design::{Part, left_margin};
 
 use super::pieces::{button, head, phrase, picture, strip, verdict};
 use super::player::timeline;
@@ -21,18 +21,17 @@ pub(super) fn column(state: State) -> AnyView {
     let (sheet, plot, chart_box) = (NodeRef::<Div>::new(), NodeRef::<Div>::new(), NodeRef::<Div>::new());
     let ([width, _], chart_size @ [chart_width, chart_height]) = (use_size(sheet), use_size(chart_box));
     let comparison = Memo::new(move |_| {
-        let run = |design| state.runner.get_first(&state.key(&design));
-        let (before, after) = (state.before.get().map(run).transpose(), run(state.design()));
-        let (View::Outcome { requirement } | View::Stage { then: requirement }) = state.view.get();
-        let requirement = requirement.filter(|at| state.question().requirements[*at].trial == state.trial.get());
-        Some(Comparison::new(before.ok()?, after.ok()?, requirement))
+        let (question, shown) = (state.question(), state.shown()?);
+        let run = |design| state.runner.get_first(&question.key(&design, shown.trial, shown.load));
+        let (before, after) = (shown.before.map(run).transpose(), run(shown.design));
+        Some(Comparison::new(before.ok()?, after.ok()?, shown.requirement))
     });
     let progress = state.player.progress;
     let text = move |of: fn(&Comparison) -> String| {
         Signal::derive(move || comparison.read().as_ref().map(of).unwrap_or_default())
     };
     let headline = Signal::derive(move || {
-        comparison.read().as_ref().map_or("Simulating your design …".to_owned(), Comparison::headline)
+        comparison.read().as_ref().map_or("Simulating the design …".to_owned(), Comparison::headline)
     });
     let cards = Memo::new(move |_| {
         let cards =
@@ -50,10 +49,7 @@ pub(super) fn column(state: State) -> AnyView {
             None => Default::default(),
         }
     });
-    let back = button("Back to the design", "go quiet", move || {
-        state.go_to(Part::Design);
-        state.play(None);
-    });
+    let back = button("Watch the run", "go quiet", move || state.show(View::Stage { goes_on: false }));
     let margins = Signal::derive(move || {
         if lanes.read().is_empty() { [left_margin(chart_width.get()).max(52.0), 56.0] } else { [56.0, 16.0] }
     });

@@ -45,6 +45,43 @@ pub(super) fn button(label: impl Into<Signal<String>>, class: &'static str, act:
     view! { <button type="button" class=class on:click=move |_| act()>{label.into()}</button> }.into_any()
 }
 
+/// The panel's main button. It keeps the focus while it isn't ready, and its label then says why.
+pub(super) fn main_button(label: Signal<String>, is_ready: Signal<bool>, act: impl Fn() + 'static) -> AnyView {
+    view! {
+        <button type="button" class="go" aria-disabled=move || (!is_ready.get()).then_some("true") on:click=move |_| if is_ready.get_untracked() { act() }>{label}</button>
+    }
+    .into_any()
+}
+
+/// One option of the radio group `group`. `means` is left out if it is empty.
+pub(super) fn radio(
+    group: String,
+    id: String,
+    label: String,
+    means: String,
+    is_on: Signal<bool>,
+    pick: impl Fn() + 'static,
+) -> AnyView {
+    view! {
+        <label class="radio">
+            <input type="radio" name=group value=id prop:checked=is_on on:change=move |_| pick() />
+            <span>{label}</span> " " <small>{means}</small>
+        </label>
+    }
+    .into_any()
+}
+
+/// A tick or a cross.
+pub(super) fn tick(is_right: bool) -> AnyView {
+    let (icon, word) = if is_right { ("check", "Right") } else { ("cross", "Missed") };
+    view! { <i class="right-or-wrong" class:is-missed=!is_right role="img" aria-label=word><Icon name=icon /></i> }.into_any()
+}
+
+/// An answer with its tick or cross, and a line under it.
+pub(super) fn marked(is_right: bool, text: String, detail: String, is_detail_wrong: bool) -> AnyView {
+    view! { <p class="judged">{tick(is_right)} <span>{text}</span> " " <small class:is-wrong=is_detail_wrong>{detail}</small></p> }.into_any()
+}
+
 /// Renders a phrase, with its emphasized part in bold and in the colour of its tone.
 pub(super) fn phrase(Phrase { before, strong, after, tone }: Phrase) -> AnyView {
     view! { {before}<b class=tone.class()>{strong}</b>{after} }.into_any()

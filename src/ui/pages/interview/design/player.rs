@@ -64,10 +64,11 @@ pub(super) fn timeline(
 ) -> AnyView {
     let player @ Player { progress, .. } = state.player;
     player.advance_while_shown(seconds);
-    let (is_enabled, press) = (Signal::derive(move || state.can_undo()), Callback::new(move |()| state.undo()));
-    let buttons = player
-        .playhead
-        .buttons(BackButton { label: "Undo", is_enabled, press }, Callback::new(move |()| player.toggle()));
+    let (is_enabled, press) = (Signal::derive(move || progress.get() > 0.0), Callback::new(move |()| player.seek(0.0)));
+    let buttons = player.playhead.buttons(
+        BackButton { label: "Back to the start", is_enabled, press },
+        Callback::new(move |()| player.toggle()),
+    );
     view! {
         <div class="load-timeline">
             {buttons}

@@ -1,145 +1,139 @@
-//! The review: what the runs prove about the design, apart from what the candidate grades by themselves.
+//! The review: the level with its three results, every round, and the pages that the panel leads to.
+
+mod panel;
+mod requirements;
+mod rounds;
 
 use leptos::prelude::*;
-use netsplit_interview::design::{HarmPrice, MatrixCell, MatrixRow, Pending, Review, ReviewRow};
-use netsplit_view::text::numbers::format_number;
+use netsplit_interview::design::{Rating, Round, RoundReport, review_headline};
 
 use super::answer;
-use super::pieces::{button, text_column, verdict};
-use super::state::State;
-use crate::ui::pages::interview::prices::price_field;
+use super::pieces::{button, head, text_column};
+use super::state::{Section, State, begin_at};
 use crate::ui::pages::interview::requirements::estimates;
 use crate::ui::pages::interview::rubric::Rubric;
+pub(super) use panel::panel;
+pub(super) use rounds::contrast;
 
-/// The review of the design that is shown, once all its runs are there.
-pub(super) fn use_review(state: State) -> Memo<Option<Review>> {
-    Memo::new(move |_| state.question().review(&state.design(), &|key| state.runner.get(key)).ok())
+const WAITING: &str = "Running your answers …";
+
+/// The rating of a finished attempt, once its runs are there. Tracked.
+pub(super) fn rating(state: State) -> Option<Rating> {
+    let saved = state.saved.get();
+    let submitted = saved.submitted.as_ref().filter(|_| saved.is_finished)?;
+    state.with_runs(|question, runs| question.rate(submitted, saved.help, &saved.rounds, runs))
 }
 
-/// The main column of the review: the requirements that the design meets, and the rubric or an exercise's answer. It
-/// also saves the rating of the candidate's own design.
 pub(super) fn column(state: State) -> AnyView {
-    let (review, question) = (use_review(state), state.question());
-    Effect::new(move |_| {
-        if let Some(level) = review.get().filter(|_| state.borrowed.read().is_none()).map(|it| it.level) {
-            state.save(|attempt| (attempt.is_reviewed, attempt.rating) = (true, level));
-        }
-    });
-    let headline = Signal::derive(move || {
-        review.read().as_ref().map_or("Running your design through every test …".to_owned(), Review::headline)
-    });
-    let detail = Signal::derive(move || match review.read().as_ref().map(|it| &it.next) {
-        None => String::new(),
-        Some(None) => "The runs found nothing that it misses.".to_owned(),
-        Some(Some((level, needs))) => {
-            let goals: Vec<String> = needs.iter().map(|at| state.question().requirements[*at].goal.clone()).collect();
-            let lead = if state.is_exercise() {
-                "Still needed".to_owned()
-            } else {
-                format!("For {}, it still needs this", level.phrase())
-            };
-            format!("{lead}: {}", goals.join(" "))
-        }
-    });
-    let proved = move || {
-        match state.question().is_matrix() {
-        true => matrix(state),
-        false => Some(view! { <ul class="proved">{review.get()?.rows.into_iter().map(|row| row_view(state, row)).collect_view()}</ul> }.into_any()),
-    }
-    };
-    let has_costs = Memo::new(move |_| {
-        !state.question().prices.is_empty() && review.read().as_ref().is_some_and(|it| it.next.is_some())
-    });
-    let rest = match state.is_exercise() {
-        true => answer::section(state),
-        false => view! {
-            {(!question.later_estimates.is_empty()).then(|| view! { <h2>"Estimate, now that you have a design"</h2> {estimates(question.later_estimates.clone())} })}
-            <h2>"What you said" <small>"Graded by you. It doesn’t count towards the level."</small></h2>
-            <Rubric />
-        }
-        .into_any(),
-    };
-    let earlier = state
-        .saved
-        .read_untracked()
-        .earlier_choices
-        .iter()
-        .map(|it| view! { <li>{it.clone()}</li> })
-        .collect::<Vec<_>>();
-    let body = view! {
-        <h2>"What the runs proved" <small>"Each is one simulation of this design, at the usual load."</small></h2>
-        {proved}
-        {move || has_costs.get().then(|| prices(state))}
-        {(!earlier.is_empty()).then(|| view! { <details><summary>"What you chose in the earlier version of this question"</summary> <ul>{earlier}</ul></details> })}
-        {rest}
-    };
-    text_column(headline, detail, ().into_any(), body.into_any())
-}
-
-/// One requirement in the review: its goal, verdict and estimated cost, with a button that plays its run.
-fn row_view(state: State, row: ReviewRow) -> AnyView {
-    let question = state.question();
-    let (requirement, it) = (row.requirement, &question.requirements[row.requirement]);
-    let result = verdict(row.verdict, row.result.clone());
-    let also = if row.is_also_in_first_trial {
-        format!(" · also happens in “{}”", question.trials[0].name)
-    } else {
-        String::new()
-    };
-    let cost = move || {
-        let (question, saved) = (state.question(), state.saved.read());
-        question
-            .cost(&row, |harm| saved.price(&question, harm))
-            .map(|cost| format!(" · about {cost} for this run at full scale"))
-    };
-    view! {
-        <li>
-            <p>{it.goal.clone()} <small>{format!("{} · {}{also}", it.level.meaning(), question.trials[it.trial].name)} {cost}</small></p>
-            {result}
-            {button("See the run", "link", move || state.try_out(untrack(|| state.design()), Some(requirement)))}
-        </li>
-    }
-    .into_any()
-}
-
-/// The collapsible form in which the candidate edits the prices behind the review's cost estimates.
-fn prices(state: State) -> AnyView {
-    let question = state.question();
-    let field = |HarmPrice { harm, label, .. }: HarmPrice| {
-        let cents = Memo::new(move |_| state.saved.read().price(&state.question(), harm).unwrap_or_default());
-        price_field(label, Signal::stored(String::new()), cents, move |cents| {
-            state.save(|attempt| _ = attempt.prices.insert(harm, cents))
+    let shown = Memo::new(move |_| (state.section.get(), state.saved.read().is_finished));
+    let column = move || {
+        let shown = shown.get();
+        untrack(|| match shown {
+            (Section::Rounds, true) => result(state),
+            (Section::Rounds, false) => unfinished(state),
+            (section, _) => further(state, section),
         })
     };
+    column.into_any()
+}
+
+/// The level, and what it follows from. It also saves the level, for the list of questions.
+fn result(state: State) -> AnyView {
+    let (rating, is_rated) = (Memo::new(move |_| rating(state)), state.question().is_rated);
+    Effect::new(move |_| {
+        if let Some(level) = rating.get().map(|it| it.level).filter(|it| *it != state.saved.read_untracked().level) {
+            state.save(|attempt| attempt.level = level.filter(|_| attempt.is_finished));
+        }
+    });
+    let reports = Memo::new(move |_| {
+        let report =
+            |round: &Round| Some((round.clone(), state.with_runs(|question, runs| question.report(round, runs))??));
+        state.saved.read().rounds.iter().map_while(report).collect::<Vec<(Round, RoundReport)>>()
+    });
+    let headline = Signal::derive(move || rating.get().map_or(WAITING.to_owned(), |it| it.headline));
+    let lead = match (is_rated, state.is_exercise()) {
+        (true, _) => "Your level is the lowest of these three results.",
+        (_, true) => "A warm-up gives no level.",
+        _ => "This question gives no level, because it isn’t known to be safe from guessing.",
+    };
+    let warm_up = state.saved.get_untracked().submitted.filter(|_| state.is_exercise()).map(|design| {
+        view! { <div class="text-sheet interview"><h2>"What the runs proved"</h2> {requirements::list(state, design)} {answer::section(state)}</div> }
+    });
     view! {
-        <details class="prices">
-            <summary>"The prices behind the costs"</summary>
-            <p class="quiet">{format!("These are our assumptions, and you can change them. A cost is the count in the run, times its price, times the scale of {}.", format_number(question.setup.scale.into()))}</p>
-            {question.prices.iter().cloned().map(field).collect_view()}
-        </details>
+        <div class="replay-main has-text">
+            {head(headline, format!("{lead} Select a fault to watch its run.").into(), ().into_any())}
+            <div class="round-review" tabindex="0" role="group" aria-labelledby="headline">
+                {move || rating.get().map(|it| rounds::results(it.scores, is_rated))}
+                {move || rounds::table(state, reports.get())}
+                {warm_up}
+                {earlier_work(state).map(|it| view! { <div class="text-sheet interview">{it}</div> })}
+            </div>
+        </div>
     }
     .into_any()
 }
 
-/// The decision matrix: a table of each option's result in each trial. `None` while runs are pending.
-fn matrix(state: State) -> Option<AnyView> {
-    let question = state.question();
-    let rows: Result<Vec<MatrixRow>, Pending> = question.decision_matrix(&state.design(), &|key| state.runner.get(key));
-    let cell = |it: MatrixCell| {
-        let marks = [(it.is_recommended, "Recommended"), (it.is_chosen, "Your choice")]
-            .into_iter()
-            .filter(|mark| mark.0)
-            .map(|mark| mark.1);
-        let marks = marks.collect::<Vec<_>>().join(" · ");
-        view! { <td class=if it.is_met { "tone-ok" } else { "tone-bad" } class:is-recommended=it.is_recommended><b>{marks}</b> {if it.is_met { "✓ " } else { "✕ " }} {it.result}</td> }
+/// What the candidate did before the question had predictions, if anything.
+fn earlier_work(state: State) -> Option<AnyView> {
+    let earlier = state.saved.read_untracked().earlier.clone();
+    let (summary, choices) =
+        (earlier.summary(), earlier.choices.into_iter().map(|it| view! { <li>{it}</li> }).collect::<Vec<_>>());
+    let choices = (!choices.is_empty())
+        .then(|| view! { <details><summary>"What you chose in the earlier version of this question"</summary> <ul>{choices}</ul></details> });
+    (summary.is_some() || choices.is_some())
+        .then(|| view! { {summary.map(|it| view! { <p>{it}</p> })} {choices} }.into_any())
+}
+
+fn unfinished(state: State) -> AnyView {
+    let body = view! {
+        <p>"It rates three things: your design as you committed it, your predictions, and your repairs. Only first answers count."</p>
+        {earlier_work(state)}
     };
-    let rows = rows
-        .ok()?
-        .into_iter()
-        .map(|row| view! { <tr><th scope="row">{row.name}</th> {row.cells.into_iter().map(cell).collect_view()}</tr> });
-    let columns = question.choices[0]
-        .options
-        .iter()
-        .map(|it| view! { <th scope="col">{it.label.clone()} <small>{it.phrase.clone()}</small></th> });
-    Some(view! { <table class="matrix"><thead><tr><td></td> {columns.collect_view()}</tr></thead> <tbody>{rows.collect_view()}</tbody></table> }.into_any())
+    text_column(
+        "The review comes after the last fault.".to_owned().into(),
+        String::new().into(),
+        ().into_any(),
+        body.into_any(),
+    )
+}
+
+/// One of the pages that the panel leads to.
+fn further(state: State, section: Section) -> AnyView {
+    let (text, submitted) = (state.progress.question(), state.saved.read_untracked().submitted.clone());
+    let (headline, detail, body) = match section {
+        Section::Estimates => {
+            let all = estimates((0..text.estimates.len()).collect(), &state.question().mistakes);
+            ("Your estimates.", "They don’t count towards the level.", all)
+        }
+        Section::Costs => {
+            let list = submitted.map(|design| requirements::list(state, design)).into_any();
+            ("What the harms would cost.", "Each is one run of the design that you committed, at the usual load.", list)
+        }
+        Section::Rubric | Section::Rounds => (
+            "Check your notes against the rubric.",
+            "Netsplit doesn’t judge prose, so you grade this. It doesn’t count towards the level.",
+            view! { <Rubric /> }.into_any(),
+        ),
+    };
+    let back = button("Back to the review", "go quiet", move || {
+        state.section.set(Section::Rounds);
+        begin_at("headline");
+    });
+    text_column(headline.to_owned().into(), detail.to_owned().into(), back, body)
+}
+
+/// The requirements of a design from a link. It has no level, since nobody has answered for it.
+pub(super) fn of_linked_design(state: State) -> AnyView {
+    let design = Memo::new(move |_| state.replay.get().map(|it| it.design));
+    let headline = Signal::derive(move || {
+        let rows = design.get().and_then(|design| state.with_runs(|question, runs| question.review(&design, runs)));
+        rows.map_or("Running this design through every fault …".to_owned(), |rows| review_headline(&rows))
+    });
+    let list = move || design.get().map(|design| untrack(|| requirements::list(state, design)));
+    text_column(
+        headline,
+        "Each is one run of this design, at the usual load.".to_owned().into(),
+        ().into_any(),
+        list.into_any(),
+    )
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_interview::design::stage::{Card, ShardTile, Stage, Store};
-use netsplit_interview::design::{Part, Run, Slot, left_margin};
+use netsplit_interview::design::{Run, Slot, left_margin};
 
 use super::pieces::{button, head, phrase, picture, strip, verdict};
 use super::player::timeline;
@@ -18,7 +18,10 @@ use crate::ui::pages::load::drawing;
 pub(super) fn column(state: State) -> AnyView {
     let (sheet, plot) = (NodeRef::<Div>::new(), NodeRef::<Div>::new());
     let ([width, _], [plot_width, plot_height]) = (use_size(sheet), use_size(plot));
-    let wanted = Memo::new(move |_| state.runner.get_first(&state.key(&state.design())).ok());
+    let wanted = Memo::new(move |_| {
+        let shown = state.shown()?;
+        state.runner.get_first(&state.question().key(&shown.design, shown.trial, shown.load)).ok()
+    });
     // The last run stays in place while the next one is simulated.
     let run = Memo::new(move |last: Option<&Option<Arc<Run>>>| wanted.get().or_else(|| last?.clone()));
     let progress = move || if wanted.read().is_some() { state.player.progress.get() } else { 0.0 };
@@ -31,21 +34,21 @@ pub(super) fn column(state: State) -> AnyView {
         None => Default::default(),
     });
     Effect::new(move |_| {
-        if let (View::Stage { then: then @ Some(_) }, 1.0..) = (state.view.get(), progress()) {
-            state.show_outcome(then);
+        if let (View::Stage { goes_on: true }, 1.0..) = (state.view.get(), progress()) {
+            state.show(View::Outcome);
         }
     });
     let headline = Memo::new(move |_| match stage.read().as_ref().filter(|_| wanted.read().is_some()) {
         Some(stage) => stage.headline.clone(),
-        None => "Simulating your design …".to_owned(),
+        None => "Simulating the design …".to_owned(),
     });
     let detail = Signal::derive(move || run.get().map(|run| run.detail()).unwrap_or_default());
     let seconds = move || wanted.get().map(|run| run.screen_seconds());
     let margins = Signal::derive(move || [left_margin(plot_width.get()), 0.0]);
     view! {
         <div class="replay-main">
-            {head(headline.into(), detail, fault_menu(state))}
-            <div class="request-path" node_ref=sheet class:is-waiting=move || wanted.read().is_none()>{move || stage.get().map(|stage| sheet_view(state, stage))}</div>
+            {head(headline.into(), detail, button("See the outcome", "go quiet", move || state.show(View::Outcome)))}
+            <div class="request-path" node_ref=sheet class:is-waiting=move || wanted.read().is_none()>{move || stage.get().map(sheet_view)}</div>
             {timeline(state, seconds, plot, drawing::picture(chart, [plot_width, plot_height]).into_any(), margins)}
             <p class="unseen" role="status">{move || (progress() >= 1.0).then(|| headline.get())}</p>
         </div>
@@ -53,32 +56,17 @@ pub(super) fn column(state: State) -> AnyView {
     .into_any()
 }
 
-/// A button that looks like any other, over the browser's own menu of the question's trials.
-fn fault_menu(state: State) -> AnyView {
-    let question = state.question();
-    let label = if question.is_matrix() { "Other data" } else { "Inject a fault" };
-    view! { <label class="go quiet fault-menu" hidden={question.trials.len() < 2}>{label} {trial_select(state)}</label> }.into_any()
-}
-
-/// The drop-down that selects which of the question's trials is played.
-pub(super) fn trial_select(state: State) -> AnyView {
-    let option = |(at, name): (usize, String)| view! { <option value=at prop:selected=move || state.trial.get() == at>{name}</option> };
-    let names: Vec<String> = state.question().trials.iter().map(|trial| trial.name.clone()).collect();
-    let choose = move |event| state.set_trial(event_target_value(&event).parse().unwrap_or(0));
-    view! { <select on:change=choose>{names.into_iter().enumerate().map(option).collect_view()}</select> }.into_any()
-}
-
 /// One frame of the stage: the connected cards of the request path and the data store, with the records below.
-fn sheet_view(state: State, stage: Stage) -> AnyView {
+fn sheet_view(stage: Stage) -> AnyView {
     let is_narrow = stage.is_narrow;
     let wire = |flow: String| view! { <div class="link-to"><b>{flow}</b></div> };
     let count = stage.cards.len();
     let cards = stage.cards.into_iter().enumerate().map(|(at, card)| {
-        view! { {card_view(state, card, is_narrow)} {wire(if at + 1 == count { stage.flow.clone() } else { String::new() })} }
+        view! { {card_view(card)} {wire(if at + 1 == count { stage.flow.clone() } else { String::new() })} }
     });
     let verdicts = stage.verdicts.into_iter().map(|(it, text)| verdict(it, text));
     view! {
-        <div class="slots" class:is-narrow=is_narrow>{cards.collect_view()} {store_view(state, stage.store)}</div>
+        <div class="slots" class:is-narrow=is_narrow>{cards.collect_view()} {store_view(stage.store)}</div>
         <div class="records">
             <div><p>{phrase(stage.caption)}</p> {verdicts.collect_view()}</div>
             {strip(stage.strip)}
@@ -87,60 +75,40 @@ fn sheet_view(state: State, stage: Stage) -> AnyView {
     .into_any()
 }
 
-/// The button that covers a card, if its slot has something to change.
-fn selector(state: State, slot: Slot) -> Option<AnyView> {
-    let has_choices =
-        slot == Slot::Clients || state.question().in_slot(&state.design(), state.trial.get(), slot).next().is_some();
-    let is_selected = state.part.get() == Part::Design && state.slot() == slot;
-    has_choices.then(|| {
-        view! { <button type="button" class="select" aria-label=slot.meaning() aria-pressed=is_selected.to_string() on:click=move |_| state.select(slot)></button> }.into_any()
-    })
-}
-
 /// The header of a slot's card: the slot's name, a subtitle, and two texts for its corner.
 fn card_head(slot: Slot, subtitle: String, [first, second]: [String; 2]) -> AnyView {
     view! { <header><h2>{slot.meaning()}</h2> <span>{subtitle}</span> <b>{first}</b> <small>{second}</small></header> }
         .into_any()
 }
 
-/// The selectable card of one slot in the request path, or a placeholder if the slot is empty.
-fn card_view(state: State, card: Card, is_narrow: bool) -> AnyView {
-    let class = format!(
-        "slot {}{}{}",
-        card.slot.word(),
-        if card.is_empty { " is-empty" } else { "" },
-        if card.is_down { " is-down" } else { "" }
-    );
-    let content = match (card.is_empty, is_narrow) {
-        (true, true) => view! { <Icon name="plus" /> <b>{format!("Add a {}", card.slot.word())}</b> }.into_any(),
-        (true, false) => view! { <b>{card.slot.meaning()}</b> <Icon name="plus" /> "empty" }.into_any(),
-        (false, _) => view! {
+/// The card of one part in the request path.
+fn card_view(card: Card) -> AnyView {
+    view! {
+        <div class=format!("slot {}{}", card.slot.word(), if card.is_down { " is-down" } else { "" }) style=("--width", format!("{}px", card.width as u32))>
             {card_head(card.slot, card.subtitle, card.corner)}
             {card.picture.map(picture)}
             <footer><strong>{card.figure}</strong> {card.notes.into_iter().map(|note| view! { <p>{phrase(note)}</p> }).collect_view()}</footer>
-        }
-        .into_any(),
-    };
-    view! { <div class=class style=("--width", format!("{}px", card.width as u32))>{selector(state, card.slot)} {content}</div> }.into_any()
+        </div>
+    }
+    .into_any()
 }
 
-/// The data store's card: a tile for each shard, any migration, and a button to add a shard where that is allowed.
-fn store_view(state: State, store: Store) -> AnyView {
+/// The data store's card: a tile for each shard, and any migration.
+fn store_view(store: Store) -> AnyView {
     let tile = |ShardTile { picture: nodes, name, state, is_row }| {
         view! { <div class="tile" class:is-row=is_row>{picture(nodes)} <p><b>{name}</b><span>{phrase(state)}</span></p></div> }.into_any()
     };
     let mut tiles: Vec<AnyView> = store.tiles.into_iter().map(tile).collect();
     if let Some(migration) = store.migration {
-        tiles.insert(1, view! { <div class="slot migration">{selector(state, Slot::Migration)} <Icon name="down" /> <p>{phrase(migration)}</p></div> }.into_any());
+        tiles.insert(
+            1,
+            view! { <div class="slot migration"><Icon name="down" /> <p>{phrase(migration)}</p></div> }.into_any(),
+        );
     }
-    let add_shard = |choice: usize| {
-        button("+ Add a shard", "add-shard", move || state.choose(choice, untrack(|| state.design()).0[choice] + 1))
-    };
     view! {
         <div class="slot store" style=("--width", format!("{}px", store.width as u32))>
-            {selector(state, Slot::Store)}
             {card_head(Slot::Store, store.subtitle, [String::new(), store.corner])}
-            <div class="tiles" style=("--columns", store.columns.to_string())>{tiles} {store.more_shards.map(add_shard)}</div>
+            <div class="tiles" style=("--columns", store.columns.to_string())>{tiles}</div>
         </div>
     }
     .into_any()

@@ -1,9 +1,9 @@
-//! The state of an open question, and every change to it.
+//! The state of an open question, and the ways to move through it.
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_interview::design::{Answered, Design, DesignAttempt, DesignQuestion, Part, RunKey, Slot, USUAL_LOAD};
+use netsplit_interview::design::{Design, DesignAttempt, DesignQuestion, Part, Pending, Round, Runs, USUAL_LOAD};
 
 use super::address::Address;
 use super::player::Player;
@@ -12,16 +12,49 @@ use crate::ui::kit::focus::focus;
 use crate::ui::pages::interview::progress::Progress;
 use crate::ui::pages::interview::storage;
 
-/// What the main column shows of the run. Without a `requirement`, the outcome is about the first that is missed.
+/// What the main column shows of a round or a replay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum View {
-    /// With `then`, the outcome of that requirement follows when the run has played.
+    Board,
+    /// The run as it plays. If it `goes_on`, the outcome follows.
     Stage {
-        then: Option<usize>,
+        goes_on: bool,
     },
-    Outcome {
-        requirement: Option<usize>,
-    },
+    Outcome,
+    /// Every requirement, with its verdict.
+    Requirements,
+}
+
+/// What the main column shows of the review.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Section {
+    Rounds,
+    Estimates,
+    Costs,
+    Rubric,
+}
+
+/// A run to show.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Shown {
+    pub(super) design: Design,
+    /// The design that its outcome is compared with.
+    pub(super) before: Option<Design>,
+    pub(super) trial: usize,
+    pub(super) load: u32,
+    /// What its outcome is about. Without one, the first requirement that is missed.
+    pub(super) requirement: Option<usize>,
+}
+
+impl Shown {
+    pub(super) fn new(design: Design, trial: usize) -> Self {
+        Self { design, before: None, trial, load: USUAL_LOAD, requirement: None }
+    }
+
+    /// The run by which a requirement is judged.
+    pub(super) fn test(question: &DesignQuestion, design: Design, requirement: usize) -> Self {
+        Self { requirement: Some(requirement), ..Self::new(design, question.requirements[requirement].trial) }
+    }
 }
 
 /// It holds only handles, so it is `Copy`.
@@ -31,19 +64,13 @@ pub(super) struct State {
     pub(super) runner: Runner,
     pub(super) player: Player,
     pub(super) saved: RwSignal<DesignAttempt>,
-    /// A design from a link or from the model answer, which is shown instead of the saved one until it is changed.
-    pub(super) borrowed: RwSignal<Option<Design>>,
-    /// The follow-ups answered on a borrowed design, which are saved only if that design is.
-    borrowed_history: RwSignal<Vec<Answered>>,
-    /// The designs that Undo returns to, the latest last.
-    earlier: RwSignal<Vec<Design>>,
-    /// The design that an outcome is compared with.
-    pub(super) before: RwSignal<Option<Design>>,
+    pub(super) round: Memo<Option<Round>>,
+    /// During a replay, the part that the candidate returns to.
     pub(super) part: RwSignal<Part>,
-    pub(super) trial: RwSignal<usize>,
-    pub(super) load: RwSignal<u32>,
+    /// A run from a link, the review, the model answer or a preview, which is shown in place of the part.
+    pub(super) replay: RwSignal<Option<Shown>>,
     pub(super) view: RwSignal<View>,
-    chosen_slot: RwSignal<Option<Slot>>,
+    pub(super) section: RwSignal<Section>,
     /// Where the panel is a bottom sheet, whether all of it is in view.
     pub(super) is_raised: RwSignal<bool>,
 }
@@ -63,31 +90,36 @@ pub(super) fn begin_at(heading: &'static str) {
     });
 }
 
+/// The attempt with a seed of its own, so that neither its options' order nor a colleague's changes can be learnt by heart.
+fn seeded(attempt: DesignAttempt) -> DesignAttempt {
+    let seed = if attempt.seed == 0 { (js_sys::Date::now() as u64 as u32).max(1) } else { attempt.seed };
+    DesignAttempt { seed, ..attempt }
+}
+
 impl State {
     /// Opens what the address says, or else where the candidate left off.
     pub(super) fn new(progress: Progress, question: Arc<DesignQuestion>) -> Self {
+        let saved = RwSignal::new(seeded(storage::load_design(&question)));
         let state = Self {
             progress,
-            saved: RwSignal::new(storage::load_design(&question)),
+            saved,
+            round: Memo::new(move |_| saved.read().open_round().cloned()),
             runner: Runner::new(question),
             player: Player::new(),
-            borrowed: RwSignal::new(None),
-            borrowed_history: RwSignal::default(),
-            earlier: RwSignal::default(),
-            before: RwSignal::new(None),
             part: RwSignal::new(Part::Design),
-            trial: RwSignal::new(0),
-            load: RwSignal::new(USUAL_LOAD),
-            view: RwSignal::new(View::Stage { then: None }),
-            chosen_slot: RwSignal::new(None),
+            replay: RwSignal::new(None),
+            view: RwSignal::new(View::Board),
+            section: RwSignal::new(Section::Rounds),
             is_raised: RwSignal::new(false),
         };
         state.follow_address();
         let listener = window_event_listener(leptos::ev::popstate, move |_| state.follow_address());
         on_cleanup(move || listener.remove());
         storage::follow_design(&state.question().id, move || {
-            state.saved.set(storage::load_design(&state.question()));
-            state.write_address(false);
+            state.saved.set(state.stored());
+            if state.replay.read_untracked().is_none() {
+                state.show_part(state.part.get_untracked());
+            }
         });
         state
     }
@@ -96,222 +128,182 @@ impl State {
         self.runner.question.get_value()
     }
 
-    /// Whether the question is a short exercise, which has only a design and a review, rather than a full interview.
+    /// What follows from some runs, or `None` while one of them is being simulated. Tracked.
+    pub(super) fn with_runs<T>(
+        self,
+        derive: impl FnOnce(&DesignQuestion, Runs<'_>) -> Result<T, Pending>,
+    ) -> Option<T> {
+        derive(&self.question(), &|key| self.runner.get(key)).ok()
+    }
+
+    /// Whether the question is a warm-up, which has no requirements to ask about, and ends with its review.
     pub(super) fn is_exercise(self) -> bool {
         self.progress.question().is_exercise
     }
 
-    /// The parts that this question has, in order. An exercise has only Design and Review.
+    /// The parts that this question has, in order.
     pub(super) fn parts(self) -> Vec<Part> {
-        let has = |part: &Part| !self.is_exercise() || matches!(part, Part::Design | Part::Review);
+        let has = |part: &Part| !self.is_exercise() || matches!(part, Part::Design | Part::Faults | Part::Review);
         Part::ALL.into_iter().map(|it| it.1).filter(has).collect()
     }
 
-    /// Tracked.
-    pub(super) fn design(self) -> Design {
-        self.borrowed.get().unwrap_or_else(|| self.saved.read().design.clone())
-    }
-
-    /// The follow-ups that are behind the candidate. Tracked.
-    pub(super) fn history(self) -> Vec<Answered> {
-        [self.saved.read().history.as_slice(), &self.borrowed_history.read()].concat()
-    }
-
-    /// Adds an answered or skipped follow-up to the history, which is saved only if the design is the candidate's own.
-    pub(super) fn record(self, answered: Answered) {
-        if self.borrowed.read_untracked().is_some() {
-            self.borrowed_history.write().push(answered);
-        } else {
-            self.save(|attempt| attempt.history.push(answered));
+    /// The run of the replay or of the open round. `None` while it isn't known yet which that is. Tracked.
+    pub(super) fn shown(self) -> Option<Shown> {
+        if let Some(replay) = self.replay.get() {
+            return Some(replay);
         }
-    }
-
-    /// Shows a design in place of the saved one, or with `None`, the saved one again.
-    fn borrow(self, design: Option<Design>) {
-        let design = design.filter(|design| *design != self.saved.read_untracked().design);
-        if design != self.borrowed.get_untracked() {
-            self.borrowed_history.set(Vec::new());
+        let round = self.round.get()?;
+        if self.view.get() != View::Outcome {
+            let retried = round.shown_repair.as_ref().or(round.retries.last());
+            return Some(Shown::new(retried.unwrap_or(&round.design).clone(), round.trial));
         }
-        self.borrowed.set(design);
+        self.with_runs(|question, runs| {
+            Ok(match question.last_repair_verdict(&round, runs)?.zip(round.last_repair()) {
+                Some((verdict, repair)) => {
+                    let shown = Shown::test(question, repair.clone(), verdict.requirement());
+                    Shown { before: Some(round.design.clone()), ..shown }
+                }
+                None => {
+                    let requirement = question.report(&round, runs)?.map(|it| it.requirement);
+                    Shown { requirement, ..Shown::new(round.design.clone(), round.trial) }
+                }
+            })
+        })
     }
 
-    /// The run of a design in the trial and at the load that are on the stage. Tracked.
-    pub(super) fn key(self, design: &Design) -> RunKey {
-        self.question().key(design, self.trial.get(), self.load.get())
+    /// The attempt as it is stored now, which another tab may have changed.
+    fn stored(self) -> DesignAttempt {
+        let stored = storage::load_design(&self.question());
+        if stored.seed == 0 { DesignAttempt { seed: self.saved.read_untracked().seed, ..stored } } else { stored }
     }
 
-    /// The selected slot, if the trial has it, or else the first that has a choice. Tracked.
-    pub(super) fn slot(self) -> Slot {
-        let (question, design, trial) = (self.question(), self.design(), self.trial.get());
-        let slots: Vec<Slot> = question.applying(&design, trial).map(|at| question.choices[at].slot).collect();
-        let chosen = self.chosen_slot.get().filter(|slot| *slot == Slot::Clients || slots.contains(slot));
-        chosen.or(slots.first().copied()).unwrap_or(Slot::Clients)
-    }
-
-    /// Selects a slot of the request path, and opens the Design part if another is open.
-    pub(super) fn select(self, slot: Slot) {
-        self.chosen_slot.set(Some(slot));
-        if self.part.get_untracked() != Part::Design {
-            self.go_to(Part::Design);
-        }
-    }
-
-    /// Changes what is saved, starting from what is stored now, since another tab may have changed it.
     pub(super) fn save(self, change: impl FnOnce(&mut DesignAttempt)) {
-        let question = self.question();
-        let mut attempt = storage::load_design(&question);
+        let mut attempt = self.stored();
         change(&mut attempt);
-        storage::save_design(&question, &attempt);
+        attempt.part.get_or_insert(self.part.get_untracked());
+        storage::save_design(&self.question(), &attempt);
         self.saved.set(attempt);
     }
 
-    /// Sets the part, design, trial and load from the URL, and reports anything in it that the question doesn't have.
+    /// Changes the open round, unless another tab has gone on to the next one.
+    pub(super) fn save_round(self, change: impl FnOnce(&mut Round)) {
+        let count = self.saved.read_untracked().rounds.len();
+        self.save(|attempt| {
+            let is_same = attempt.rounds.len() == count;
+            if let Some(round) = attempt.rounds.last_mut().filter(|it| is_same && !it.is_closed) {
+                change(round);
+            }
+        });
+    }
+
+    /// Opens what the URL says, and reports anything in it that the question doesn't have.
     fn follow_address(self) {
-        let (Address { part, design, trial, load }, unknown) = Address::read(&self.question());
-        let (saved, parts) = (self.saved.get_untracked(), self.parts());
+        let question = self.question();
+        let (Address { part, design, trial, load }, unknown) = Address::read(&question);
         if !unknown.is_empty() {
             self.runner.error.set(Some(format!(
                 "this question has no “{}”, so that part of the link is ignored",
                 unknown.join("”, “")
             )));
         }
-        self.borrow(design);
-        self.part.set(part.or(saved.part).filter(|part| parts.contains(part)).unwrap_or(parts[0]));
-        self.before.set(None);
-        self.trial.set(trial);
-        self.load.set(load);
-        self.play(None);
-        if self.part.get_untracked() == Part::FollowUps {
-            self.show_outcome(None);
+        let view = match part {
+            None | Some(Part::Design) if design.is_some() || trial.is_some() || load.is_some() => {
+                Some(View::Stage { goes_on: false })
+            }
+            Some(Part::Faults) if design.is_some() => Some(View::Outcome),
+            Some(Part::Review) if design.is_some() => Some(View::Requirements),
+            _ => None,
+        };
+        let (saved, parts) = (self.saved.get_untracked(), self.parts());
+        self.show_part(
+            part.filter(|_| view.is_none()).or(saved.part).filter(|it| parts.contains(it)).unwrap_or(parts[0]),
+        );
+        if let Some(view) = view {
+            let design = design.or(saved.design().cloned()).or(question.complete(&saved.draft).ok());
+            let shown = Shown::new(design.unwrap_or_else(|| question.start()), trial.unwrap_or(0));
+            self.show_replay(Shown { load: load.unwrap_or(USUAL_LOAD), ..shown }, view);
         }
-    }
-
-    /// Writes the part, design, trial and load to the URL, in a new browser history entry if `is_new`.
-    fn write_address(self, is_new: bool) {
-        untrack(|| {
-            let address = Address {
-                part: Some(self.part.get()),
-                design: Some(self.design()),
-                trial: self.trial.get(),
-                load: self.load.get(),
-            };
-            address.write(&self.question(), self.borrowed.read().is_none(), is_new);
-        });
-    }
-
-    /// Opens a part, in a new entry of the browser's history.
-    fn enter(self, part: Part) {
-        if self.part.get_untracked() != part {
-            self.part.set(part);
-            self.write_address(true);
-            begin_at("headline");
-        }
-        self.is_raised.set(false);
-        if self.borrowed.read_untracked().is_none() {
-            self.save(|attempt| attempt.part = Some(part));
-        }
-    }
-
-    /// Opens a part. Entering Design plays the run, and Follow-ups shows its outcome.
-    pub(super) fn go_to(self, part: Part) {
-        let is_on_stage = self.part.get_untracked() == Part::Design;
-        self.enter(part);
-        match part {
-            Part::Design if !is_on_stage => self.play(None),
-            Part::FollowUps => self.show_outcome(None),
-            _ => {}
-        }
-    }
-
-    /// Plays the design on the stage, from the start.
-    pub(super) fn play(self, then: Option<usize>) {
-        self.view.set(View::Stage { then });
-        self.player.restart();
         self.write_address(false);
     }
 
-    /// Skips to the end of the run and shows its outcome, judged by `requirement` if one is given.
-    pub(super) fn show_outcome(self, requirement: Option<usize>) {
-        self.view.set(View::Outcome { requirement });
-        self.player.seek(1.0);
+    /// Writes the part or the replay to the URL, in a new browser history entry if `is_new`.
+    fn write_address(self, is_new: bool) {
+        let address = match self.replay.get_untracked() {
+            Some(Shown { design, trial, load, .. }) => {
+                let part = if self.view.get_untracked() == View::Requirements { Part::Review } else { Part::Design };
+                Address { part: Some(part), design: Some(design), trial: Some(trial), load: Some(load) }
+            }
+            None => Address { part: Some(self.part.get_untracked()), ..Address::default() },
+        };
+        address.write(&self.question(), is_new);
+    }
+
+    /// Shows a part in place of any replay. The faults need a committed design, and are over once the review is there.
+    fn show_part(self, part: Part) {
+        let saved = self.saved.get_untracked();
+        self.part.set(match part {
+            Part::Faults if saved.submitted.is_none() => Part::Design,
+            Part::Faults if saved.is_finished => Part::Review,
+            part => part,
+        });
+        self.replay.set(None);
+        self.show(if saved.open_round().is_some_and(|it| it.answer.is_some()) { View::Outcome } else { View::Board });
+    }
+
+    /// Opens a part, in a new entry of the browser's history.
+    pub(super) fn go_to(self, part: Part) {
+        let is_new = self.part.get_untracked() != part || self.replay.read_untracked().is_some();
+        self.show_part(part);
+        self.is_raised.set(false);
+        self.save(|attempt| {
+            attempt.part = Some(self.part.get_untracked());
+            if matches!(part, Part::Answer | Part::TakeAway) {
+                attempt.record_reading();
+            }
+        });
+        self.write_address(is_new);
+        begin_at("headline");
+    }
+
+    /// Plays the run from its start, or skips to its end for any other view.
+    pub(super) fn show(self, view: View) {
+        self.view.set(view);
+        if matches!(view, View::Stage { .. }) {
+            self.player.restart()
+        } else {
+            self.player.seek(1.0)
+        }
         request_animation_frame(scroll_to_top);
     }
 
-    /// Selects a trial, and plays the design in it from the start.
-    pub(super) fn set_trial(self, trial: usize) {
-        self.trial.set(trial);
-        self.play(None);
+    /// Whoever follows a link without having begun the question gets nothing saved.
+    fn show_replay(self, shown: Shown, view: View) {
+        let all = 0..self.question().trials.len();
+        let seen = all.filter(|trial| view == View::Requirements || *trial == shown.trial);
+        if self.saved.read_untracked().part.is_some() {
+            self.save(|attempt| seen.for_each(|trial| attempt.record_preview(trial)));
+        }
+        self.replay.set(Some(shown));
+        self.show(view);
     }
 
-    /// Plays the run by which a requirement is judged, and then its outcome.
-    pub(super) fn test(self, requirement: usize) {
-        self.trial.set(self.question().requirements[requirement].trial);
-        self.load.set(USUAL_LOAD);
-        self.play(Some(requirement));
-    }
-
-    /// Puts a design on the stage without saving it, and tests it for a `requirement` if one is given.
-    pub(super) fn try_out(self, design: Design, requirement: Option<usize>) {
-        self.enter(Part::Design);
-        self.borrow(Some(design));
-        self.before.set(None);
-        match requirement {
-            Some(requirement) => self.test(requirement),
-            None => self.set_trial(0),
+    /// Replays a run. The first replay is a new entry in the browser's history.
+    pub(super) fn watch(self, shown: Shown, view: View) {
+        let is_new = self.replay.read_untracked().is_none() || self.view.get_untracked() == View::Requirements;
+        self.show_replay(shown, view);
+        self.is_raised.set(false);
+        self.write_address(is_new);
+        if is_new {
+            begin_at("headline");
         }
     }
 
-    /// Replaces a design from a link or the model answer with the candidate's saved one, and plays it.
-    pub(super) fn return_to_own_design(self) {
-        self.borrow(None);
-        self.before.set(None);
-        self.play(None);
-    }
-
-    /// Saves a design as the candidate's own, to be compared with the one that was shown.
-    pub(super) fn adopt(self, design: Design) {
-        let (shown, own, part) =
-            (untrack(|| self.design()), self.saved.get_untracked().design, self.part.get_untracked());
-        self.before.set(Some(shown));
-        self.earlier.write().extend((own != design).then_some(own));
-        let answered = self.borrowed_history.get_untracked();
-        self.borrow(None);
-        self.save(|attempt| {
-            (attempt.design, attempt.part) = (design, Some(part));
-            attempt.history.extend(answered);
-        });
-    }
-
-    /// Sets one choice of the shown design, saves the result as the candidate's own, and plays it.
-    pub(super) fn choose(self, choice: usize, option: u8) {
-        self.adopt(untrack(|| self.design()).with(choice, option));
-        self.play(None);
-    }
-
-    /// Tracked.
-    pub(super) fn can_undo(self) -> bool {
-        !self.earlier.read().is_empty() && self.borrowed.read().is_none()
-    }
-
-    /// Restores and plays the candidate's previous design, if a change can be undone.
-    pub(super) fn undo(self) {
-        if untrack(|| self.can_undo())
-            && let Some(design) = self.earlier.try_update(Vec::pop).flatten()
-        {
-            self.before.set(Some(untrack(|| self.design())));
-            self.save(|attempt| attempt.design = design);
-            self.play(None);
-        }
-    }
-
-    /// Deletes the design, the follow-ups and the grades, but nothing that the candidate has written.
+    /// Deletes the design, the answers and the grades, but nothing that the candidate has written.
     pub(super) fn start_again(self) {
-        storage::clear_attempt(&self.progress.question());
+        storage::start_again(&self.progress.question(), &self.question());
         self.progress.reload();
-        self.saved.set(DesignAttempt::new(&self.question()));
-        self.earlier.set(Vec::new());
-        self.trial.set(0);
-        self.return_to_own_design();
+        self.saved.set(seeded(storage::load_design(&self.question())));
+        self.section.set(Section::Rounds);
         self.go_to(self.parts()[0]);
     }
 }
