@@ -21,11 +21,25 @@ pub struct Step {
     pub has_happened: bool,
     /// When it happened in the simulation.
     pub(super) at: SimTime,
+    kind: Kind,
+}
+
+/// What a step is about, which decides whether a long timeline can do without it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    /// A read that found the record free.
+    Read,
+    /// A request for the featured record that was turned down.
+    Rejection,
+    /// An error for someone other than the featured record's owner.
+    BystanderError,
+    /// Anything else, such as a claim or a fault.
+    Essential,
 }
 
 impl Step {
-    fn new(at: SimTime, (text, tone): (String, Tone)) -> Self {
-        Self { text, tone, has_happened: true, at }
+    fn new(at: SimTime, kind: Kind, (text, tone): (String, Tone)) -> Self {
+        Self { text, tone, has_happened: true, at, kind }
     }
 }
 
@@ -60,6 +74,17 @@ impl Side {
         }
     }
 
+    /// The kind of an event's step.
+    fn kind_of(&self, event: &RecordEvent) -> Kind {
+        let has_other_owner = |record: u32| self.run.report.owners[record as usize].is_some_and(|it| it != event.user);
+        match (event.kind, self.subject) {
+            (RecordEventKind::SawFree, _) => Kind::Read,
+            (RecordEventKind::Rejected, Subject::Record(_)) => Kind::Rejection,
+            (RecordEventKind::Failed, Subject::Record(record)) if has_other_owner(record) => Kind::BystanderError,
+            _ => Kind::Essential,
+        }
+    }
+
     /// What happened to the featured record or user, with the relevant faults, in order and shortened to at most
     /// `STEPS_MAX` steps. Empty if the card is about all users together.
     pub(super) fn steps(&self) -> Vec<Step> {
@@ -82,14 +107,10 @@ impl Side {
                 (_, None) => self.describe(event, &format!("{} more", whole(count)), false),
             };
             claimed.extend(event.is_claim().then_some(event.user));
-            steps.push(Step::new(event.at, description));
+            steps.push(Step::new(event.at, self.kind_of(event), description));
         }
         self.add_faults(&mut steps);
-        let owner = match self.subject {
-            Subject::Record(record) => run.report.owners[record as usize],
-            _ => None,
-        };
-        shorten(&mut steps, cast.iter().position(|user| Some(*user) == owner).map(|at| NAMES[at]));
+        shorten(&mut steps);
         steps
     }
 
@@ -105,7 +126,7 @@ impl Side {
                 _ => false,
             };
             if matters {
-                let step = Step::new(at, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
+                let step = Step::new(at, Kind::Essential, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
                 // A leader that dies right after an acknowledgement does so at the same instant.
                 let is_earlier = |it: &Step| it.at < at || it.at == at && fault == Fault::KillLeader;
                 steps.insert(steps.partition_point(is_earlier), step);
@@ -114,19 +135,16 @@ impl Side {
     }
 }
 
-/// Cuts a timeline down to `STEPS_MAX` steps. It drops reads, rejections and the errors of users other than the
-/// record's `owner` (if it has one), latest first, and then replaces any excess with "and more".
-fn shorten(steps: &mut Vec<Step>, owner: Option<&str>) {
-    let is_bystanders = |text: &str| text.ends_with(": error") && owner.is_some_and(|it| !text.starts_with(it));
-    let is_minor =
-        |step: &Step| step.text.contains(": “") || step.text.ends_with(" rejected") || is_bystanders(&step.text);
+/// Cuts a timeline down to `STEPS_MAX` steps. It drops those that aren't essential, latest first, and then replaces
+/// any excess with "and more".
+fn shorten(steps: &mut Vec<Step>) {
     while steps.len() > STEPS_MAX
-        && let Some(at) = steps.iter().rposition(is_minor).filter(|at| *at > 0)
+        && let Some(at) = steps.iter().rposition(|step| step.kind != Kind::Essential).filter(|at| *at > 0)
     {
         steps.remove(at);
     }
     if let Some(last) = steps.last().map(|it| it.at).filter(|_| steps.len() > STEPS_MAX) {
         steps.truncate(STEPS_MAX - 1);
-        steps.push(Step::new(last, ("and more".to_owned(), Tone::Plain)));
+        steps.push(Step::new(last, Kind::Essential, ("and more".to_owned(), Tone::Plain)));
     }
 }
