@@ -172,6 +172,37 @@ fn a_queue_loses_what_it_has_acknowledged_but_not_replicated() {
 }
 
 #[test]
+fn a_crash_after_a_payment_needs_both_redelivery_and_a_key() {
+    let harms = |work_queue, redelivery, payment_keys| {
+        let load = Settings { work_time: ms(500), work_queue, visibility_timeout: ms(200), ..Settings::default() };
+        let settings = AppSettings { redelivery, payment_keys, users: 15, ..AppSettings::default() };
+        let report =
+            run(Application { faults: vec![(SimTime::ZERO, Fault::CrashWorker)], ..application(load, settings) });
+        assert!(matches!(report.application.faults[..], [(at, Fault::CrashWorker)] if at > SimTime::ZERO));
+        [Harm::Lost, Harm::Duplicated, Harm::Waiting].map(|harm| report.last().harms[harm])
+    };
+    assert_eq!(harms(false, true, true), [1, 0, 0], "without a queue, nothing remembers the request");
+    assert_eq!(harms(true, false, true), [1, 0, 0], "at most once");
+    assert_eq!(harms(true, true, false), [0, 1, 0], "at least once");
+    assert_eq!(harms(true, true, true), [0, 0, 0]);
+}
+
+#[test]
+fn a_standby_coordinator_ends_the_outage_and_keeps_the_books_balanced() {
+    let errors = |coordinator_failover| {
+        let load = Settings { writes: Writes::TwoPhaseCommit, shards: 2, ..Settings::default() };
+        let settings =
+            AppSettings { workload: Workload::Transfer, users: 300, coordinator_failover, ..AppSettings::default() };
+        let faults = vec![(second(1), Fault::CrashCoordinator), (second(3), Fault::RestartCoordinator)];
+        let report = run(Application { faults, ..application(load, settings) });
+        assert_eq!(report.last().total, 0);
+        (report.last().harms[Harm::Errors], report.application.faults[1].1)
+    };
+    assert!(matches!(errors(ms(0)), (195..=210, Fault::RestartCoordinator)), "100 a second, for two seconds");
+    assert!(matches!(errors(ms(500)), (45..=60, Fault::PromoteCoordinator)));
+}
+
+#[test]
 fn the_same_application_gives_the_same_report() {
     let it = with_faults(
         &application(Settings::default(), AppSettings { regions: Regions::Spread, ..AppSettings::default() }),

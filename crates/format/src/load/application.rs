@@ -101,6 +101,11 @@ pub const FAULT: TableDef<(SimTime, Fault)> = TableDef {
             ("restart_coordinator", Fault::RestartCoordinator, "Restarts it."),
             ("outage", Fault::Outage, "Cuts the application off from the new database."),
             ("cutover", Fault::Cutover, "Switches requests to the new database."),
+            (
+                "crash_worker",
+                Fault::CrashWorker,
+                "The worker or web server that next completes a payment crashes before it writes the claim.",
+            ),
         ] {
             choice.case(key, TrueOnly, doc, |()| fault);
         }

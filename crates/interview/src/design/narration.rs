@@ -39,6 +39,9 @@ impl Run {
             Fault::Backfill(_) => ("Backfill", "The backfill reads the old database."),
             Fault::Outage => ("Outage", "The new store can’t be reached."),
             Fault::Cutover => ("Cutover", "The cutover begins."),
+            Fault::CrashWorker if app.load.work_queue => ("Worker crashes", "A worker crashes just after a payment."),
+            Fault::CrashWorker => ("Server crashes", "A web server crashes just after a payment."),
+            Fault::PromoteCoordinator => ("Failover", "A standby takes over as coordinator."),
         };
         (name, headline.to_owned())
     }

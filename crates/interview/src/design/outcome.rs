@@ -2,6 +2,7 @@
 
 mod card;
 mod causes;
+mod payments;
 mod remarks;
 mod repeats;
 mod steps;

@@ -1,6 +1,6 @@
 //! Whether a run shows that a design meets a requirement.
 
-use netsplit_load::application::{ClaimMethod, Cutover, Fault, Harm, Pick, QueueKind, Workload};
+use netsplit_load::application::{ClaimMethod, Cutover, Fault, Harm, Pick, QueueKind, Regions, Workload};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Role;
 use netsplit_view::stage::mechanisms::Tone;
@@ -32,6 +32,12 @@ pub(super) enum Hazard {
     LostReply,
     /// The new store takes over before it has caught up.
     Cutover,
+    /// A partition cuts the leader off from its replicas, and it acknowledges writes without them.
+    SplitBrain,
+    /// A worker crashes after a payment, and nothing delivers its job again.
+    Unfinished,
+    /// A worker crashes after a payment, and the next one pays without the same idempotency key.
+    Repayment,
 }
 
 impl Hazard {
@@ -40,7 +46,9 @@ impl Hazard {
         match self {
             Self::Race => &[Harm::Oversold, Harm::Duplicated],
             Self::Failover | Self::Cutover => &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
-            Self::Queue => &[Harm::Lost],
+            Self::SplitBrain => &[Harm::Oversold, Harm::Lost],
+            Self::Queue | Self::Unfinished => &[Harm::Lost],
+            Self::Repayment => &[Harm::Duplicated],
             Self::LostReply => &[Harm::Duplicated, Harm::Stuck],
         }
     }
@@ -128,8 +136,13 @@ impl Run {
         let kills_queue = has_fault(|it| *it == Fault::KillQueue) && app.load.work_queue;
         let loses_reply = has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let cuts_over = app.faults.iter().any(|(at, fault)| *fault == Fault::Cutover && *at > SimTime::ZERO);
-        // A trial with a lost reply is about retries, not races.
-        let is_about_races = (limits(Harm::Oversold) || limits(Harm::Duplicated)) && !loses_reply;
+        let crashes_worker = has_fault(|it| *it == Fault::CrashWorker);
+        let redelivers = app.load.work_queue && settings.redelivery;
+        let splits_shard = has_fault(|it| matches!(it, Fault::Partition(_)))
+            && settings.regions == Regions::Spread
+            && app.has_leaders();
+        // A trial with a lost reply or a crashed worker is about retries, not races.
+        let is_about_races = (limits(Harm::Oversold) || limits(Harm::Duplicated)) && !loses_reply && !crashes_worker;
         // An unconditional write can simply be repeated.
         let can_retry = app.load.retries > 0 && (settings.request_ids || !self.has_conditional_writes());
         let hazards = [
@@ -138,6 +151,9 @@ impl Run {
             (Hazard::LostReply, limits(Harm::Stuck) && loses_reply && !can_retry),
             (Hazard::Race, is_about_races && self.allows_race()),
             (Hazard::Cutover, is_about_races && cuts_over && settings.cutover != Cutover::Drain),
+            (Hazard::SplitBrain, limits(Harm::Lost) && splits_shard && app.acknowledges_early()),
+            (Hazard::Unfinished, limits(Harm::Lost) && crashes_worker && !redelivers),
+            (Hazard::Repayment, limits(Harm::Duplicated) && crashes_worker && redelivers && !settings.payment_keys),
         ];
         let present = hazards.into_iter().filter(|(_, is_present)| *is_present && settings.workload == Workload::Claim);
         present.map(|(hazard, _)| hazard).collect()

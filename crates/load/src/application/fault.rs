@@ -41,4 +41,10 @@ pub enum Fault {
     Outage,
     /// Starts switching requests to the new database, in the way that the `cutover` setting says.
     Cutover,
+    /// The worker, or without a queue the web server, that next completes a payment crashes before it writes the claim.
+    /// A report has this at that moment.
+    CrashWorker,
+    /// A standby takes over from the crashed coordinator. It follows from `coordinator_failover`, and a report has it
+    /// in place of the restart.
+    PromoteCoordinator,
 }

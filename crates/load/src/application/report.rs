@@ -14,7 +14,7 @@ words! {
     Harm {
         Oversold = "oversold", "Claims that were acknowledged although another user had the record, or none was left. With `pick = \"next\"`, the claims beyond the number of records.";
         Duplicated = "duplicated", "Extra charges to a user, extra counts, or dollars that transfers have created.";
-        Lost = "lost", "Acknowledged queue entries, claims, counts or dollars that are gone.";
+        Lost = "lost", "Acknowledged queue entries, claims, counts or dollars that are gone, and payments that bought nothing.";
         Stuck = "stuck", "Records that are taken, although no user knows that they have them.";
         Stale = "stale", "Readers who missed their own claim, or one that is older than `freshness`.";
         Errors = "errors", "Users whose write ended in an error or a timeout.";
@@ -189,6 +189,10 @@ pub enum RecordEventKind {
     CopyFailed,
     /// The backfill replaced a claim in the new database.
     Overwritten,
+    /// The user was charged, but the worker crashed before it wrote the claim.
+    WorkerCrashed,
+    /// The user's job was delivered again, and made its payment again. An idempotency key keeps that from being charged.
+    PaidAgain { is_charged: bool },
 }
 
 /// One entry in a record's history: what happened to it, when, and for which user.

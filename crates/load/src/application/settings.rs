@@ -129,4 +129,10 @@ settings! {
     BackfillOverwrites backfill_overwrites: bool = false, Switch, "Backfill overwrites",
         "Whether the backfill replaces rows that the new database already has.";
     Cutover cutover: Cutover = Cutover::Drain, Cutover::KIND, "Cutover", "How requests switch to the new database.";
+    Redelivery redelivery: bool = true, Switch, "Redelivery",
+        "Whether a crashed worker's job is delivered again, after `visibility_timeout` in `load`. Otherwise a worker acknowledges a job on receipt.";
+    PaymentKeys payment_keys: bool = false, Switch, "Payment keys",
+        "Whether every delivery of a job pays with the same idempotency key, so that the provider charges only once.";
+    CoordinatorFailover coordinator_failover: SimDuration = ms(0), Duration(0, MINUTE), "Coordinator failover",
+        "When a standby that has the coordinator's log takes over after a crash. 0 means that there is no standby.";
 }

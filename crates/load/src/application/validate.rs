@@ -28,6 +28,7 @@ impl Application {
                     Fault::Lag(length) | Fault::BatchJob(length) => length <= LoadScenario::FAULT_MAX,
                     Fault::Backfill(length) => self.is_migration() && length <= LoadScenario::FAULT_MAX,
                     Fault::Outage | Fault::Cutover => self.is_migration(),
+                    Fault::CrashWorker => is_claim,
                     _ => true,
                 }
         };
@@ -39,7 +40,7 @@ impl Application {
             (it.rush.0 <= self.until.0, "the `rush` must end before the run does"),
             (
                 self.faults.iter().all(is_possible),
-                "a fault comes after the end, or needs a site or a migration that isn't there",
+                "a fault comes after the end, or needs a site, a workload or a migration that isn't there",
             ),
             (
                 it.pick != Pick::Own || (1..=1_000).contains(&it.users),

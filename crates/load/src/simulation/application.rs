@@ -3,6 +3,7 @@
 mod arrivals;
 mod claims;
 mod counting;
+mod crashes;
 mod faults;
 mod frames;
 mod holds;
@@ -52,6 +53,8 @@ pub(super) enum Event {
     OverlapEnds,
     /// The standby takes over from the first shard's dead primary.
     PromoteStandby,
+    /// The queue gives up on a crashed worker, and offers its job to the others.
+    Redeliver { visit: u32 },
 }
 
 /// A user's final answer.
@@ -88,6 +91,7 @@ pub(super) struct State {
     counters: Vec<counting::Counter>,
     migration: migration::Progress,
     faults: faults::Active,
+    crashes: crashes::Crashes,
     /// How long after the primary's death the standby is promoted. `None` leaves any failover to the protocol.
     standby_promoted_after: Option<SimDuration>,
     /// How many users were rejected after they had paid.
@@ -168,6 +172,7 @@ impl Simulation {
             Event::BackfillWrite { record, entry } => self.write_backfill(record, entry),
             Event::OverlapEnds => self.finish_cutover(),
             Event::PromoteStandby => self.promote_standby(),
+            Event::Redeliver { visit } => self.on_job_visible(visit),
         }
     }
 
@@ -236,7 +241,7 @@ impl Simulation {
         }
         let it = self.app.visit(visit);
         debug_assert!(!it.is_done, "a user gets one final answer");
-        it.is_done = true;
+        (it.is_done, it.is_served) = (true, ending == Ending::Served);
         let Visit { site, is_reader, is_repeat, .. } = *it;
         let counts = &mut self.app.sites[usize::from(site)];
         match ending {

@@ -27,7 +27,26 @@ impl Side {
     /// The explanation on the outcome card: what caused the bad outcome if the run exceeded the requirement's limit,
     /// and otherwise what kept it within that limit.
     pub(super) fn cause(&self) -> String {
-        if self.is_harmless() { self.success() + &self.stuck_meanwhile() } else { self.cause_of_harm() }
+        if self.is_harmless() {
+            self.success() + &self.stuck_meanwhile() + &self.refused_meanwhile()
+        } else {
+            self.cause_of_harm()
+        }
+    }
+
+    /// A sentence to append to the explanation of a success, if transfers failed while the coordinator was down and the
+    /// card isn't about those errors. Otherwise empty.
+    fn refused_meanwhile(&self) -> String {
+        let errors = self.run.harms()[Harm::Errors];
+        if errors == 0 || self.harm == Harm::Errors || !self.has_fault(|it| *it == Fault::CrashCoordinator) {
+            return String::new();
+        }
+        let until = if self.has_fault(|it| *it == Fault::PromoteCoordinator) {
+            "the standby took over"
+        } else {
+            "it restarted"
+        };
+        format!(" Every transfer needs the coordinator, so {} got an error until {until}.", whole(errors))
     }
 
     /// A sentence to append to the explanation of a success, if reservations that were never completed left records
@@ -62,6 +81,7 @@ impl Side {
     /// Explains why the featured bad outcome, such as overselling or lost writes, happened in this run.
     pub(super) fn cause_of_harm(&self) -> String {
         match (self.harm, self.subject) {
+            _ if let Some(cause) = self.after_the_crash() => cause,
             (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
             (Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
             (Harm::Oversold, _) => self.beyond_the_limit(),
@@ -269,6 +289,9 @@ impl Side {
                 "Two sites wrote the same record, and last write wins kept only one version."
             }
             Workload::Claim if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
+            Workload::Claim if app.acknowledges_early() && self.partitioned_site().is_some() => {
+                "The old leader acknowledged the write alone during the partition. The other side elected a new leader, whose history replaced it."
+            }
             Workload::Claim if app.acknowledges_early() => {
                 "The write was acknowledged while only one node had it, and that node was replaced."
             }
@@ -360,8 +383,8 @@ impl Side {
             return format!("During the partition around {site}, these requests couldn’t reach {need}.");
         }
         let text = match app.load.writes {
-            Writes::TwoPhaseCommit if self.total(|it| it.blocked_reads) > 0 => {
-                "A participant that has voted yes can’t decide alone, so its account stayed locked until the coordinator was back."
+            Writes::TwoPhaseCommit if self.harm == Harm::Unavailable && self.total(|it| it.blocked_reads) > 0 => {
+                return self.blocking();
             }
             _ if self.has_fault(|it| *it == Fault::SplitShard) => {
                 let share = percent(1.0 / f64::from(app.shards()));
@@ -395,6 +418,21 @@ impl Side {
             _ => "These requests timed out before the store had answered.",
         };
         text.to_owned()
+    }
+
+    /// Explains why reads timed out on the locks of two-phase commit.
+    fn blocking(&self) -> String {
+        let samples = self.run.report.samples.iter().filter(|it| it.gauges.is_coordinator_down);
+        let words = self.run.words();
+        match samples.map(|it| it.shards.iter().map(|shard| shard.locks).sum::<u32>()).next_back() {
+            Some(locks @ 1..) => format!(
+                "A participant that has voted yes can’t decide alone, so {} stayed locked until the coordinator was back. Every {} on {} had to wait.",
+                counted(locks, &words.record),
+                words.reader,
+                if locks == 1 { "it" } else { "one of them" }
+            ),
+            _ => format!("Transfers kept locking the same {}, so others waited until they timed out.", self.records()),
+        }
     }
 
     /// Explains why requests missed the latency target: the store was overloaded, or else what they waited for and how

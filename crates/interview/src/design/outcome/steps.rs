@@ -21,12 +21,12 @@ pub struct Step {
     pub has_happened: bool,
     /// When it happened in the simulation.
     pub(super) at: SimTime,
-    kind: Kind,
+    pub(super) kind: Kind,
 }
 
 /// What a step is about, which decides whether a long timeline can do without it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Kind {
+pub(super) enum Kind {
     /// A read that found the record free.
     Read,
     /// A request for the featured record that was turned down.
@@ -71,6 +71,9 @@ impl Side {
             RecordEventKind::Copied => ("Copied".to_owned(), Tone::Plain),
             RecordEventKind::CopyFailed => ("Copy fails".to_owned(), Tone::Bad),
             RecordEventKind::Overwritten => ("Backfill overwrites".to_owned(), Tone::Bad),
+            RecordEventKind::WorkerCrashed => (format!("{name} pays"), Tone::Plain),
+            RecordEventKind::PaidAgain { is_charged: true } => ("Charged again".to_owned(), Tone::Bad),
+            RecordEventKind::PaidAgain { is_charged: false } => ("Same key, no charge".to_owned(), Tone::Ok),
         }
     }
 
@@ -115,7 +118,7 @@ impl Side {
     }
 
     /// Inserts a step, in time order, for each fault that bears on these steps: a partition, stopped background jobs, a
-    /// leader's death or a cutover.
+    /// crash or a cutover.
     fn add_faults(&self, steps: &mut Vec<Step>) {
         let (Some(first), Some(last)) = (steps.first().map(|it| it.at), steps.last().map(|it| it.at)) else { return };
         for &(at, fault) in &self.run.app().faults {
@@ -123,12 +126,14 @@ impl Side {
             let matters = match fault {
                 Fault::Partition(_) | Fault::KillSweeper => at <= last,
                 Fault::KillLeader | Fault::Cutover => is_within,
+                Fault::CrashWorker => self.has_event(RecordEventKind::WorkerCrashed),
                 _ => false,
             };
             if matters {
                 let step = Step::new(at, Kind::Essential, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
-                // A leader that dies right after an acknowledgement does so at the same instant.
-                let is_earlier = |it: &Step| it.at < at || it.at == at && fault == Fault::KillLeader;
+                // A crash right after an acknowledgement or a payment happens at the same instant.
+                let is_crash = matches!(fault, Fault::KillLeader | Fault::CrashWorker);
+                let is_earlier = |it: &Step| it.at < at || it.at == at && is_crash;
                 steps.insert(steps.partition_point(is_earlier), step);
             }
         }

@@ -21,8 +21,14 @@ fn first_event(run: &Run, kind: RecordEventKind) -> Option<&RecordEvent> {
     run.report.events.iter().find(|event| event.kind == kind)
 }
 
+/// The run's earliest event that can make a user pay twice: a lost reply, or a worker's crash.
+fn first_mishap(run: &Run) -> Option<&RecordEvent> {
+    first_event(run, RecordEventKind::WorkerCrashed).or(first_event(run, RecordEventKind::ReplyLost))
+}
+
 /// The indexes of the records that a user has been charged for by `time`: those acknowledged to them, and those that
 /// are theirs in the store although the reply was lost. At the end of the run, it includes all that they own.
+/// A payment that a crashed worker made comes first, even if it was for the same record, unless a later claim used it.
 pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
     let own = run.report.events.iter().filter(|it| it.user == user && it.at <= time);
     let is_stored = |record: u32| run.report.owners[record as usize] == Some(user);
@@ -33,6 +39,10 @@ pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
         if !records.contains(&record) {
             records.push(record);
         }
+    }
+    if records.is_empty() || !run.settings().payment_keys {
+        let crashes = run.report.events.iter().filter(|it| it.kind == RecordEventKind::WorkerCrashed);
+        records.splice(..0, crashes.filter(|it| it.user == user && it.at <= time).map(|it| it.record));
     }
     records
 }
@@ -55,10 +65,8 @@ impl Subject {
             // A question with a sentence of its own may charge someone other than the user.
             Harm::Duplicated if run.words().sentences.iter().any(|(it, _)| *it == harm) => None,
             Harm::Duplicated => {
-                let mut owners = first_event(run, RecordEventKind::ReplyLost)
-                    .map(|it| it.user)
-                    .into_iter()
-                    .chain(report.owners.iter().flatten().copied());
+                let mut owners =
+                    first_mishap(run).map(|it| it.user).into_iter().chain(report.owners.iter().flatten().copied());
                 return owners
                     .find(|user| records_of(run, *user, report.end()).len() > 1)
                     .map_or(Self::Everyone, Self::User);
@@ -79,7 +87,7 @@ impl Subject {
         if run.settings().workload != Workload::Claim || !is_about_records {
             return Self::Everyone;
         }
-        if let Some(lost) = first_event(run, RecordEventKind::ReplyLost).filter(|_| harm == Harm::Duplicated) {
+        if let Some(lost) = first_mishap(run).filter(|_| harm == Harm::Duplicated) {
             let has_own_sentence = run.words().sentences.iter().any(|(it, _)| *it == harm);
             return if has_own_sentence { Self::Record(lost.record) } else { Self::User(lost.user) };
         }
@@ -96,8 +104,7 @@ impl Subject {
     pub(super) fn counterpart(self, run: &Run, harm: Harm) -> Self {
         match self {
             Self::User(_) => {
-                let event =
-                    first_event(run, RecordEventKind::ReplyLost).or(run.report.events.iter().find(|it| it.is_claim()));
+                let event = first_mishap(run).or(run.report.events.iter().find(|it| it.is_claim()));
                 event.map_or(Self::Everyone, |it| Self::User(it.user))
             }
             Self::Record(record) if run.report.last().claims[record as usize] == 0 => Self::of_success(run, harm),

@@ -1,6 +1,6 @@
 //! Why a harm didn't happen.
 
-use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Workload};
+use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Regions, Workload};
 use netsplit_load::settings::Writes;
 
 use super::Side;
@@ -16,6 +16,7 @@ impl Side {
         let text = match (self.harm, settings.workload) {
             _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.luck(hazard),
             (harm, _) if self.run.harms()[harm] > 0 => return self.within_the_limit(),
+            _ if let Some(reason) = self.after_the_crash().or_else(|| self.why_partition_is_safe()) => return reason,
             _ if let Some(reason) = self.why_failover_is_safe().or_else(|| self.why_claimed_once()) => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
                 "The abandoned hold expired, and the record could be claimed again."
@@ -31,7 +32,7 @@ impl Side {
                 "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) if self.run.harms()[Harm::Errors] > 0 => {
-                "Some clients got an error, but every transfer that had begun was completed or undone in the end."
+                "Every transfer that had begun was completed or undone in the end."
             }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) if app.load.writes == Writes::TwoPhaseCommit => {
                 "Every transfer either committed or aborted, so all changes sum to zero. Here, one that finds an account locked aborts."
@@ -72,7 +73,16 @@ impl Side {
     /// cause.
     fn within_the_limit(&self) -> String {
         let harm = self.run.sentence(self.harm, self.run.report.last());
-        format!("{harm}, within the limit of {}. {}", whole(self.requirement().at_most), self.cause_of_harm())
+        let cause = match self.harm {
+            Harm::RejectedLate if self.run.app().load.work_queue => {
+                format!(
+                    "The queue let only {} at a time reach the payment.",
+                    counted(self.run.app().load.workers, &self.run.words().user)
+                )
+            }
+            _ => self.cause_of_harm(),
+        };
+        format!("{harm}, within the limit of {}. {cause}", whole(self.requirement().at_most))
     }
 
     /// Explains that the run only met the limit by luck, and names the design flaw that could have broken it.
@@ -86,12 +96,35 @@ impl Side {
             Hazard::Race => (twice.as_str(), "nothing in the design stops two concurrent writes from both succeeding"),
             Hazard::Cutover => (twice.as_str(), "the new store takes over without waiting until it has caught up"),
             Hazard::Failover => ("No acknowledged write was lost", "the store acknowledges before it replicates"),
+            Hazard::SplitBrain => (
+                "No acknowledged write was lost",
+                "a leader that is cut off keeps acknowledging writes that no replica has",
+            ),
+            Hazard::Unfinished => ("No payment was stranded", "nothing finishes a request whose worker has crashed"),
+            Hazard::Repayment => ("No one was charged twice", "a job that is delivered again pays again"),
             Hazard::Queue => ("No acknowledged entry was lost", "the queue acknowledges before it replicates"),
             Hazard::LostReply => {
                 ("The lost reply stranded nothing", "its user can’t find out that the write committed")
             }
         };
         format!("{result} in this run. That was luck: {flaw}.")
+    }
+
+    /// Explains why a partition through a shard, behind a queue, repeated and lost no claim. `None` for any other run
+    /// or harm, and for a store that acknowledges before it replicates.
+    fn why_partition_is_safe(&self) -> Option<String> {
+        let (app, site) = (self.run.app(), self.partitioned_site()?);
+        let is_split = app.settings.regions == Regions::Spread && app.has_leaders() && app.load.work_queue;
+        if !is_split || app.acknowledges_early() || !matches!(self.harm, Harm::Oversold | Harm::Lost) {
+            return None;
+        }
+        let price = match self.run.harms()[Harm::Errors] {
+            0 => String::new(),
+            errors => format!(" The price is availability: {} got an error.", counted(errors, &self.run.words().user)),
+        };
+        Some(format!(
+            "A write needs a second node, so at most one side of the partition around {site} could acknowledge any.{price}"
+        ))
     }
 
     /// Explains why the leader's death lost no acknowledged write. `None` unless the trial kills the leader, the card
@@ -203,6 +236,11 @@ impl Side {
             }
             None if self.has_fault(|it| *it == Fault::KillLeader) => {
                 "Requests waited until a new leader had taken over.".to_owned()
+            }
+            None if app.load.writes == Writes::TwoPhaseCommit
+                && self.has_fault(|it| *it == Fault::PromoteCoordinator) =>
+            {
+                "The standby had the coordinator’s log, and released the locks before any request timed out.".to_owned()
             }
             None if self.has_fault(|it| *it == Fault::CrashCoordinator) => {
                 "No account stayed locked while the coordinator was down.".to_owned()

@@ -46,6 +46,8 @@ pub(super) struct Visit {
     pub(super) has_response: bool,
     /// Whether it has had its final answer, or was lost from the work queue.
     pub(super) is_done: bool,
+    /// Whether that answer was a success.
+    pub(super) is_served: bool,
 }
 
 /// Whether the item with this index is among a share, in parts per million, that is spread evenly over all items. With

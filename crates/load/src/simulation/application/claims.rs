@@ -106,10 +106,11 @@ impl Simulation {
         if self.app.visit(visit).abandons {
             self.note(visit, RecordEventKind::Abandoned);
             self.end_visit(visit, Ending::Rejected);
-        } else if is_held {
-            self.confirm(visit);
+        } else if self.is_worker_doomed() {
+            self.crash_worker(visit);
         } else {
-            self.take(visit);
+            self.note_repeated_payment(visit);
+            if is_held { self.confirm(visit) } else { self.take(visit) }
         }
     }
 

@@ -25,8 +25,8 @@ pub(super) struct Active {
     replies_to_lose: u32,
     /// Whether the first shard's leader will be killed right after it acknowledges its next claim.
     is_leader_doomed: bool,
-    /// When the leader was killed after a claim, if it was.
-    leader_died_at: Option<SimTime>,
+    /// The faults whose time the run decided, with that time.
+    pub(super) struck: Vec<(SimTime, Fault)>,
     /// The site that a partition has cut off from the others, if any.
     pub(super) partitioned_site: Option<u8>,
     /// Whether the background job that frees expired reservations has been killed.
@@ -95,7 +95,17 @@ impl Simulation {
             Fault::KillQueue => self.kill_queue(),
             Fault::KillSweeper => self.app.faults.is_sweeper_dead = true,
             Fault::BatchJob(length) => self.app.faults.batch_work = length,
-            Fault::CrashCoordinator => self.crash_coordinator(),
+            Fault::CrashWorker => self.app.crashes.planned += 1,
+            Fault::CrashCoordinator => {
+                self.crash_coordinator();
+                if !self.app.settings.coordinator_failover.is_zero() {
+                    self.after(self.app.settings.coordinator_failover, Event::Fault(Fault::PromoteCoordinator));
+                }
+            }
+            Fault::PromoteCoordinator => {
+                self.app.faults.struck.extend(self.coordinator.is_down.then_some((self.now, fault)));
+                self.restart_coordinator();
+            }
             Fault::RestartCoordinator => self.restart_coordinator(),
             Fault::Backfill(delay) => self.start_backfill(delay),
             Fault::Outage => self.command_shards(|at, _| {
@@ -130,16 +140,21 @@ impl Simulation {
     pub(super) fn kill_leader_if_doomed(&mut self, shard: u8, node: NodeId) {
         let is_first = self.shards[0].has_leaders || node == NodeId(1);
         if shard == 0 && is_first && std::mem::take(&mut self.app.faults.is_leader_doomed) {
-            self.app.faults.leader_died_at = Some(self.now);
+            self.app.faults.struck.push((self.now, Fault::KillLeader));
             self.inject(Fault::KillLeader);
         }
     }
 
-    /// The planned faults in time order, with `KillLeaderAfterClaim` replaced by a `KillLeader` at the time at which it
-    /// struck, or left out if it never did.
+    /// The planned faults in time order, with those that wait for an event at the time at which they struck, or left
+    /// out if they never did. So is a coordinator's restart after its standby has taken over.
     pub(super) fn faults_as_they_happened(&self, planned: &[(SimTime, Fault)]) -> Vec<(SimTime, Fault)> {
-        let timed = planned.iter().copied().filter(|(_, fault)| *fault != Fault::KillLeaderAfterClaim);
-        let mut all: Vec<_> = timed.chain(self.app.faults.leader_died_at.map(|at| (at, Fault::KillLeader))).collect();
+        let struck = &self.app.faults.struck;
+        let is_timed = |(time, fault): &&(SimTime, Fault)| match fault {
+            Fault::KillLeaderAfterClaim | Fault::CrashWorker => false,
+            Fault::RestartCoordinator => !struck.iter().any(|it| it.1 == Fault::PromoteCoordinator && it.0 <= *time),
+            _ => true,
+        };
+        let mut all: Vec<_> = planned.iter().filter(is_timed).chain(struck).copied().collect();
         sort_by_key(&mut all, |(time, _)| *time);
         all
     }

@@ -84,7 +84,10 @@ impl Simulation {
         frame.harms[Harm::Slow] = frame.sum(|it| it.slow);
         frame.harms[Harm::RejectedLate] = app.rejected_late;
         match app.settings.workload {
-            Workload::Claim => self.observe_records(&mut frame),
+            Workload::Claim => {
+                self.observe_records(&mut frame);
+                self.observe_payments(&mut frame);
+            }
             Workload::Count if app.settings.counting == Counting::Row => frame.total = frame.sum(|it| it.served).into(),
             Workload::Count => {
                 let last = app.frames.last().map_or(0, |it| it.total);

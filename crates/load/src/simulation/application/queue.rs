@@ -81,11 +81,26 @@ impl Simulation {
     /// Completes the queued job of a user's request, and gives its worker the next one. Does nothing if no worker has
     /// that request.
     pub(super) fn free_worker(&mut self, visit: u32) {
-        let Some(job) = self.app.queue.workers.iter_mut().find(|job| **job == Some(visit)) else { return };
+        if self.take_from_worker(visit) {
+            self.counts.jobs_done += u32::from(self.work_queue.remove(visit));
+            self.deliver_jobs();
+        }
+    }
+
+    /// Makes the worker that has a user's request idle, and leaves the job in the queue. Returns false if none has it.
+    pub(super) fn take_from_worker(&mut self, visit: u32) -> bool {
+        let Some(job) = self.app.queue.workers.iter_mut().find(|job| **job == Some(visit)) else { return false };
         *job = None;
         self.work_queue.busy_workers -= 1;
-        self.counts.jobs_done += u32::from(self.work_queue.remove(visit));
-        self.deliver_jobs();
+        true
+    }
+
+    /// Counts a user whose job is gone from the queue, and who will therefore never get a final answer.
+    pub(super) fn drop_visit(&mut self, visit: u32) {
+        let it = self.app.visit(visit);
+        it.is_done = true;
+        let (site, is_repeat) = (usize::from(it.site), it.is_repeat);
+        self.app.sites[site].dropped += u32::from(!is_repeat);
     }
 
     /// Crashes a server of the work queue, if there is a queue, and counts the users whose jobs are lost. An in-memory
@@ -102,12 +117,7 @@ impl Simulation {
                 queue.unreplicated.extract_if(.., |visit| visits[*visit as usize].has_response).collect()
             }
         };
-        for visit in lost {
-            let it = self.app.visit(visit);
-            it.is_done = true;
-            let (site, is_repeat) = (usize::from(it.site), it.is_repeat);
-            self.app.sites[site].dropped += u32::from(!is_repeat);
-        }
+        lost.into_iter().for_each(|visit| self.drop_visit(visit));
     }
 
     /// Ends the failover of the queue's log, and resubmits the jobs that hadn't been acknowledged.
