@@ -33,7 +33,7 @@ fn questions() -> Vec<Interview> {
 /// The questions that are not exercises.
 fn full_questions() -> Vec<Interview> {
     let all: Vec<Interview> = questions().into_iter().filter(|it| !it.is_exercise).collect();
-    assert_eq!(all.len(), 12);
+    assert_eq!(all.len(), 14);
     all
 }
 

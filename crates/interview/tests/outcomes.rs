@@ -125,3 +125,52 @@ fn seats_that_are_red_without_a_sale_are_explained() {
     let card = Comparison::new(None, run, None).cards(1.0, 428.0).remove(0);
     assert!(card.cause.contains("20 seats went to fans who were never told"), "{}", card.cause);
 }
+
+#[test]
+fn a_crashed_workers_payment_is_followed_to_its_end() {
+    let it = named("flash-sale");
+    let outcome = |text: &str| card(&it, &it.changed(it.question.model(), text), "worker");
+    let (twice, stranded, once) = (outcome("jobs.fresh"), outcome("jobs.early"), outcome("jobs.key"));
+    assert_eq!((twice.caption.as_str(), twice.aside.as_str()), ("charged twice", "1 refund"));
+    assert_eq!(stranded.caption, "buyer paid, but got no ticket");
+    assert!(stranded.cause.contains("on receipt"), "{}", stranded.cause);
+    assert_eq!((once.verdict, once.caption.as_str()), (Verdict::Met, "charged once"));
+}
+
+#[test]
+fn the_newer_trials_name_the_mechanism_behind_each_verdict() {
+    for (id, design, requirement, verdict, expected) in [
+        ("flash-sale", "store.async", "partition", Verdict::Missed, "Split brain"),
+        ("flash-sale", "store.async_replicas.two", "partition", Verdict::Lucky, "cut off"),
+        ("bank-migration", "transfer.commit", "blocked", Verdict::Missed, "stayed locked"),
+        ("bank-migration", "transfer.commit_coordinator.replicated", "blocked", Verdict::Met, "The standby"),
+        ("bank-migration", "transfer.saga", "crash", Verdict::Met, "got an error until it restarted"),
+        ("news-feed", "fan-out.write", "fresh", Verdict::Missed, "1,000 timelines"),
+        ("news-feed", "expiry.write", "fresh", Verdict::Missed, "refilled it from a replica"),
+        ("news-feed", "cache.none", "hot", Verdict::Missed, "hot key"),
+        ("news-feed", "miss.add", "viral", Verdict::Missed, "stampede"),
+        ("chat", "reconnect.wait", "herd", Verdict::Missed, "thundering herd"),
+        ("chat", "replicas.two", "offline", Verdict::Missed, "from a replica"),
+        ("chat", "delivery.poll", "offline", Verdict::Met, "next poll"),
+    ] {
+        let it = named(id);
+        let card = card(&it, &it.changed(it.question.model(), design), requirement);
+        assert!(card.verdict == verdict && card.cause.contains(expected), "{id} with {design}: {}", card.cause);
+    }
+}
+
+#[test]
+fn feeds_and_chats_are_not_described_as_sales() {
+    for id in ["news-feed", "chat"] {
+        let it = named(id);
+        for design in [it.question.start(), it.question.model()] {
+            for requirement in &it.question.requirements {
+                let card = card(&it, &design, &requirement.id);
+                let text =
+                    format!("{} {} {:?} {:?} {}", card.caption, card.cause, card.remark, card.totals, card.aside);
+                let foreign = ["charge", "refund", "sold", "sale", "ticket", "buyer", "paid"];
+                assert!(!foreign.iter().any(|word| text.contains(word)), "{id}: {text}");
+            }
+        }
+    }
+}

@@ -1,6 +1,6 @@
-//! An application on top of the shards: users who claim records, add to a count or transfer money, from up to three
-//! sites. It uses the same routers, node queues, cache, work queue and coordinator as a load scenario, and its run
-//! reports what happened in the terms of the business.
+//! An application on top of the shards: users who claim records, add to a count, transfer money, post to a feed or chat,
+//! from up to three sites. It uses the same routers, node queues, cache, work queue and coordinator as a load scenario,
+//! and its run reports what happened in the terms of the business.
 
 mod fault;
 mod report;
@@ -16,10 +16,10 @@ use netsplit_sim::protocol::Role;
 use serde::{Deserialize, Serialize};
 
 pub use fault::Fault;
-pub use report::{Frame, Harm, Harms, MigrationPhase, RecordEvent, RecordEventKind, Report, SiteCounts};
+pub use report::{Frame, Harm, Harms, MigrationPhase, RecordEvent, RecordEventKind, Report, SiteCounts, StaleSources};
 pub use settings::{
-    AppSetting, AppSettings, ClaimMethod, Counting, Cutover, HoldExpiry, Migration, Pick, QueueKind, ReadFrom, Regions,
-    WhenEmpty, Workload,
+    AppSetting, AppSettings, ClaimMethod, Counting, Cutover, Delivery, FanOut, HoldExpiry, MessageOrder, Migration,
+    OwnReads, Pick, QueueKind, ReadFrom, Regions, WhenEmpty, Workload,
 };
 
 use crate::group::router;

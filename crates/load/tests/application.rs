@@ -14,11 +14,11 @@ use super::{ms, second};
 
 /// How many seeds each safe design gets.
 #[expect(clippy::disallowed_methods, reason = "a longer run is asked for from outside")]
-fn seeds() -> u32 {
+pub(super) fn seeds() -> u32 {
     std::env::var("NETSPLIT_APPLICATION_SEEDS").map_or(40, |it| it.parse().expect("it is a number of seeds"))
 }
 
-fn application(load: Settings, settings: AppSettings) -> Application {
+pub(super) fn application(load: Settings, settings: AppSettings) -> Application {
     let site = |name: &str| Site { name: name.to_owned(), ..Site::default() };
     Application {
         seed: 1,
@@ -32,7 +32,7 @@ fn application(load: Settings, settings: AppSettings) -> Application {
     }
 }
 
-fn run(application: Application) -> Report {
+pub(super) fn run(application: Application) -> Report {
     application.validate().expect("it is valid");
     let report = ApplicationRun::new(application).finish();
     assert_eq!(report.halted, None);

@@ -4,6 +4,7 @@ mod application;
 mod audit;
 mod components;
 mod determinism;
+mod messaging;
 mod metastable;
 mod needs;
 mod placement;

@@ -82,12 +82,16 @@ pub const FAULT: TableDef<(SimTime, Fault)> = TableDef {
         choice.case("batch_job", LENGTH, doc, Fault::BatchJob);
         let doc = "Reads the old database, and writes that snapshot to the new one this much later.";
         choice.case("backfill", LENGTH, doc, Fault::Backfill);
+        let doc = "The clocks of a chat's second gateway and of every third phone fall behind by this much.";
+        choice.case("skew_clocks", LENGTH, doc, Fault::SkewClocks);
+        let doc = "One of a chat's two gateways dies. Its phones notice this much later.";
+        choice.case("kill_gateway", LENGTH, doc, Fault::KillGateway);
         for (key, fault, doc) in [
             ("kill_leader", Fault::KillLeader, "The first shard's leader, or its first node, is gone for good."),
             (
                 "kill_leader_after_claim",
                 Fault::KillLeaderAfterClaim,
-                "The same, right after it has acknowledged its next claim.",
+                "The same, right after it has acknowledged its next claim, post or message.",
             ),
             (
                 "split_shard",
@@ -106,6 +110,7 @@ pub const FAULT: TableDef<(SimTime, Fault)> = TableDef {
                 Fault::CrashWorker,
                 "The worker or web server that next completes a payment crashes before it writes the claim.",
             ),
+            ("celebrity_posts", Fault::CelebrityPosts, "The next post of a feed is the celebrity's."),
         ] {
             choice.case(key, TrueOnly, doc, |()| fault);
         }

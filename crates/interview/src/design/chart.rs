@@ -12,6 +12,8 @@ use super::words::{capital, plural, whole};
 const NARROW: f64 = 400.0;
 /// The number of requests queued at one node from which the chart plots the length of node queues.
 const BACKED_UP: u32 = 20;
+/// The number of outstanding writes to timelines from which the chart plots them.
+const LONG_FAN_OUT: u32 = 100;
 
 /// The x coordinate at which the time axis begins in a chart of this width, both in pixels.
 #[must_use]
@@ -55,10 +57,20 @@ impl Run {
         let (report, settings, queues) = (&self.report, self.settings(), self.node_queues());
         let (name, values): (&str, Vec<u32>) = match settings.workload {
             _ if self.app().load.work_queue => ("Backlog", report.samples.iter().map(|it| it.gauges.backlog).collect()),
+            Workload::Feed if report.frames.iter().any(|it| it.fan_out_backlog >= LONG_FAN_OUT) => {
+                ("Timeline writes to do", report.frames.iter().map(|it| it.fan_out_backlog).collect())
+            }
             _ if queues.iter().any(|queued| *queued >= BACKED_UP) => ("Longest node queue", queues),
             Workload::Transfer => {
                 ("Unfinished transfers", report.samples.iter().map(|it| it.gauges.transfers.iter().sum()).collect())
             }
+            Workload::Chat if report.frames.iter().any(|it| it.offline > 0) => {
+                ("Phones offline", report.frames.iter().map(|it| it.offline).collect())
+            }
+            Workload::Feed | Workload::Chat => (
+                "Store requests per 100 ms",
+                report.samples.iter().map(|it| it.shards.iter().map(|shard| shard.counts.requests).sum()).collect(),
+            ),
             _ if settings.read_replicas > 0 => {
                 ("Replication lag in ms", report.frames.iter().map(|it| (it.lag.0 / 1_000) as u32).collect())
             }

@@ -42,6 +42,9 @@ impl Run {
             Fault::CrashWorker if app.load.work_queue => ("Worker crashes", "A worker crashes just after a payment."),
             Fault::CrashWorker => ("Server crashes", "A web server crashes just after a payment."),
             Fault::PromoteCoordinator => ("Failover", "A standby takes over as coordinator."),
+            Fault::CelebrityPosts => ("Celebrity posts", "The celebrity publishes a post."),
+            Fault::SkewClocks(_) => ("Clock skew", "Some clocks fall behind."),
+            Fault::KillGateway(_) => ("Gateway dies", "A gateway dies, and half the phones lose their connection."),
         };
         (name, headline.to_owned())
     }
@@ -83,6 +86,15 @@ impl Run {
                     }
                     Workload::Count => format!("{} accepted so far.", capital(&counted(served, &words.record))),
                     Workload::Transfer => format!("{} completed so far.", counted(served, "transfer")),
+                    Workload::Feed => format!(
+                        "{} and {} so far.",
+                        counted(served, &words.user),
+                        counted(frame.sum(|it| it.readers), &words.reader)
+                    ),
+                    Workload::Chat if frame.offline > 0 => {
+                        format!("{} still offline.", counted(frame.offline, "phone"))
+                    }
+                    Workload::Chat => format!("{} sent so far.", counted(served, &words.user)),
                 }
             }
         }
@@ -101,7 +113,9 @@ impl Run {
             workload if settings.readers > settings.users || workload == Workload::Transfer && settings.readers > 0 => {
                 format!(" and {}", counted(settings.readers, &words.reader))
             }
-            Workload::Claim | Workload::Transfer => format!(" and {}", counted(self.app().records(), &words.record)),
+            Workload::Claim | Workload::Transfer | Workload::Feed | Workload::Chat => {
+                format!(" and {}", counted(self.app().records(), &words.record))
+            }
             Workload::Count => String::new(),
         };
         let hint =

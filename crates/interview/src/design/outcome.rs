@@ -2,6 +2,8 @@
 
 mod card;
 mod causes;
+mod chat;
+mod feed;
 mod payments;
 mod remarks;
 mod repeats;

@@ -142,8 +142,11 @@ impl Moment<'_> {
     /// named options for it.
     fn router(&self) -> Option<Card> {
         let mut card = Card::new(Slot::Router, 132.0, self.first_label(Slot::Router));
-        card.notes
-            .push(format!("Sends each {} to their own {}.", self.run.words().user, self.run.words().shard).into());
+        card.notes.push(match (self.run.settings().workload, self.frame.offline) {
+            (Workload::Chat, 0) => "Gateways hold the phones’ connections.".into(),
+            (Workload::Chat, offline) => Phrase::new("", &counted(offline, "phone"), " offline", Tone::Bad),
+            _ => format!("Sends each {} to their own {}.", self.run.words().user, self.run.words().shard).into(),
+        });
         self.is_offered(Slot::Router).then_some(card)
     }
 
@@ -209,6 +212,7 @@ impl Moment<'_> {
                 format!("{} accepted, {} failed", whole(served), whole(frame.sum(|it| it.errors)))
             }
             Workload::Count => format!("{} accepted, {} in the store", whole(served), whole(frame.total as u32)),
+            Workload::Feed | Workload::Chat => format!("{} acknowledged", counted(served, &words.user)),
             Workload::Transfer => match self.sample.gauges.transfers.iter().sum::<u32>() {
                 0 => format!("{}, net change {}", counted(served, "transfer"), dollars(frame.total)),
                 open => format!("net change {}, with {} under way", dollars(frame.total), counted(open, "transfer")),

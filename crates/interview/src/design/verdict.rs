@@ -1,6 +1,8 @@
 //! Whether a run shows that a design meets a requirement.
 
-use netsplit_load::application::{ClaimMethod, Cutover, Fault, Harm, Pick, QueueKind, Regions, Workload};
+use netsplit_load::application::{
+    ClaimMethod, Cutover, Delivery, Fault, Harm, MessageOrder, Pick, QueueKind, ReadFrom, Regions, Workload,
+};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::Role;
 use netsplit_view::stage::mechanisms::Tone;
@@ -38,6 +40,12 @@ pub(super) enum Hazard {
     Unfinished,
     /// A worker crashes after a payment, and the next one pays without the same idempotency key.
     Repayment,
+    /// The cache can keep a list without a new post for longer than feeds may be stale.
+    OldEntry,
+    /// Messages are sorted by clocks that disagree.
+    Clocks,
+    /// A phone that reconnects doesn't catch up, or does so from a copy that may be behind.
+    Gap,
 }
 
 impl Hazard {
@@ -49,6 +57,9 @@ impl Hazard {
             Self::SplitBrain => &[Harm::Oversold, Harm::Lost],
             Self::Queue | Self::Unfinished => &[Harm::Lost],
             Self::Repayment => &[Harm::Duplicated],
+            Self::OldEntry => &[Harm::Stale],
+            Self::Clocks => &[Harm::Reordered],
+            Self::Gap => &[Harm::Undelivered],
             Self::LostReply => &[Harm::Duplicated, Harm::Stuck],
         }
     }
@@ -122,23 +133,61 @@ impl Run {
     }
 
     /// The first design flaw that could have broken a requirement in this run's trial, whether or not it did. `None` if
-    /// there is none, or if the workload isn't one in which users claim records.
+    /// there is none.
     pub(super) fn hazard(&self, requirement: &Requirement) -> Option<Hazard> {
         self.hazards(requirement).first().copied()
     }
 
     /// Every such flaw.
     pub(super) fn hazards(&self, requirement: &Requirement) -> Vec<Hazard> {
+        match self.settings().workload {
+            Workload::Claim => self.hazards_to_claims(requirement),
+            Workload::Feed | Workload::Chat => self.hazards_to_lists(requirement),
+            Workload::Count | Workload::Transfer => Vec::new(),
+        }
+    }
+
+    /// Whether the trial plans a fault that satisfies the predicate, whether or not it struck.
+    fn plans(&self, is_meant: fn(&Fault) -> bool) -> bool {
+        self.trial().faults.iter().any(|(_, fault)| is_meant(fault))
+    }
+
+    /// The flaws of a feed or a chat.
+    fn hazards_to_lists(&self, requirement: &Requirement) -> Vec<Hazard> {
         let (app, settings) = (self.app(), self.settings());
         let limits = |harm: Harm| requirement.harms.contains(&harm);
-        let has_fault = |is_meant: fn(&Fault) -> bool| self.trial().faults.iter().any(|(_, fault)| is_meant(fault));
-        let kills_leader = has_fault(|it| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
-        let kills_queue = has_fault(|it| *it == Fault::KillQueue) && app.load.work_queue;
-        let loses_reply = has_fault(|it| matches!(it, Fault::LoseReplies(_)));
+        let kills_leader = self.plans(|it| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
+        let kills_gateway = self.plans(|it| matches!(it, Fault::KillGateway(_)));
+        let has_skew = self.plans(|it| matches!(it, Fault::SkewClocks(_)));
+        let reads_replica = settings.read_from != ReadFrom::Leader;
+        // An invalidated entry can be filled again from a replica that doesn't have the write yet.
+        let caches_old = !app.load.cache_ttl.is_zero() && (!app.load.cache_invalidation || reads_replica);
+        let outlives_target = settings.readers > 0 && app.load.cache_ttl > settings.freshness;
+        let leaves_gap = match settings.delivery {
+            Delivery::Push => true,
+            Delivery::CatchUp => caches_old || reads_replica,
+            Delivery::Poll => false,
+        };
+        let hazards = [
+            (Hazard::Failover, limits(Harm::Lost) && kills_leader && app.acknowledges_early()),
+            (Hazard::OldEntry, limits(Harm::Stale) && caches_old && outlives_target),
+            (Hazard::Clocks, limits(Harm::Reordered) && has_skew && settings.message_order != MessageOrder::Sequence),
+            (Hazard::Gap, limits(Harm::Undelivered) && kills_gateway && leaves_gap),
+        ];
+        hazards.into_iter().filter_map(|(hazard, is_present)| is_present.then_some(hazard)).collect()
+    }
+
+    /// The flaws of a design in which users claim records.
+    fn hazards_to_claims(&self, requirement: &Requirement) -> Vec<Hazard> {
+        let (app, settings) = (self.app(), self.settings());
+        let limits = |harm: Harm| requirement.harms.contains(&harm);
+        let kills_leader = self.plans(|it| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
+        let kills_queue = self.plans(|it| *it == Fault::KillQueue) && app.load.work_queue;
+        let loses_reply = self.plans(|it| matches!(it, Fault::LoseReplies(_)));
         let cuts_over = app.faults.iter().any(|(at, fault)| *fault == Fault::Cutover && *at > SimTime::ZERO);
-        let crashes_worker = has_fault(|it| *it == Fault::CrashWorker);
+        let crashes_worker = self.plans(|it| *it == Fault::CrashWorker);
         let redelivers = app.load.work_queue && settings.redelivery;
-        let splits_shard = has_fault(|it| matches!(it, Fault::Partition(_)))
+        let splits_shard = self.plans(|it| matches!(it, Fault::Partition(_)))
             && settings.regions == Regions::Spread
             && app.has_leaders();
         // A trial with a lost reply or a crashed worker is about retries, not races.
@@ -155,8 +204,7 @@ impl Run {
             (Hazard::Unfinished, limits(Harm::Lost) && crashes_worker && !redelivers),
             (Hazard::Repayment, limits(Harm::Duplicated) && crashes_worker && redelivers && !settings.payment_keys),
         ];
-        let present = hazards.into_iter().filter(|(_, is_present)| *is_present && settings.workload == Workload::Claim);
-        present.map(|(hazard, _)| hazard).collect()
+        hazards.into_iter().filter_map(|(hazard, is_present)| is_present.then_some(hazard)).collect()
     }
 
     /// Whether users take or reserve a record with a write that succeeds only if the record is still free.

@@ -69,6 +69,8 @@ fn usual_sentence(harm: Harm) -> &'static str {
         Harm::Waiting => "{n} {user} {is|are} still waiting",
         Harm::Unsold => "{n} possible {sale was|sales were} missed",
         Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
+        Harm::Reordered => "{n} {message is|messages are} out of order",
+        Harm::Undelivered => "{n} {message|messages} didn’t reach everyone in time",
     }
 }
 
@@ -101,6 +103,8 @@ impl Words {
             Harm::Waiting => format!("{users} are left waiting"),
             Harm::Unsold => format!("{users} are turned away with {records} left"),
             Harm::RejectedLate => format!("{} is rejected after paying", one(&self.user)),
+            Harm::Reordered => "Messages are shown out of order".to_owned(),
+            Harm::Undelivered => "Messages arrive late, or never".to_owned(),
         }
     }
 

@@ -47,4 +47,11 @@ pub enum Fault {
     /// A standby takes over from the crashed coordinator. It follows from `coordinator_failover`, and a report has it
     /// in place of the restart.
     PromoteCoordinator,
+    /// The next post of a feed is the celebrity's. A report has this at that moment.
+    CelebrityPosts,
+    /// The clocks of a chat's second gateway and of every third phone fall behind by this much.
+    SkewClocks(SimDuration),
+    /// A chat's second gateway dies. The phones that were connected to it, which is every other one, notice this much
+    /// later.
+    KillGateway(SimDuration),
 }

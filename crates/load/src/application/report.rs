@@ -13,16 +13,18 @@ words! {
     /// Something that costs the business.
     Harm {
         Oversold = "oversold", "Claims that were acknowledged although another user had the record, or none was left. With `pick = \"next\"`, the claims beyond the number of records.";
-        Duplicated = "duplicated", "Extra charges to a user, extra counts, or dollars that transfers have created.";
-        Lost = "lost", "Acknowledged queue entries, claims, counts or dollars that are gone, and payments that bought nothing.";
+        Duplicated = "duplicated", "Extra charges to a user, extra counts or messages, or dollars that transfers have created.";
+        Lost = "lost", "Acknowledged queue entries, claims, counts, posts, messages or dollars that are gone, and payments that bought nothing.";
         Stuck = "stuck", "Records that are taken, although no user knows that they have them.";
-        Stale = "stale", "Readers who missed their own claim, or one that is older than `freshness`.";
+        Stale = "stale", "Readers who missed their own claim or post, or one that is older than `freshness`.";
         Errors = "errors", "Users whose write ended in an error or a timeout.";
         Unavailable = "unavailable", "Readers who got an error or a timeout.";
         Slow = "slow", "Users and readers whose first response missed the latency target.";
         Waiting = "waiting", "Users who have no final answer when the run ends.";
         Unsold = "unsold", "Users who were turned away although a record stayed free.";
         RejectedLate = "rejected_late", "Users who were rejected after they had paid.";
+        Reordered = "reordered", "Messages that are shown above one that was acknowledged before they were sent.";
+        Undelivered = "undelivered", "Acknowledged messages that didn't reach every member within `freshness`.";
     }
 }
 
@@ -85,6 +87,17 @@ impl SiteCounts {
     }
 }
 
+/// The stale reads of a feed, by where the missing post was held up.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct StaleSources {
+    /// It hadn't been copied to the reader's timeline yet.
+    pub fan_out: u32,
+    /// The cache had a list without it.
+    pub cache: u32,
+    /// The node that served the read didn't have it.
+    pub node: u32,
+}
+
 /// Which database takes the requests during a migration.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum MigrationPhase {
@@ -134,6 +147,11 @@ pub struct Frame {
     pub phase: MigrationPhase,
     /// How many changes are still on their way to the new database.
     pub relay_backlog: u32,
+    pub stale_sources: StaleSources,
+    /// How many copies of posts have yet to be written to timelines.
+    pub fan_out_backlog: u32,
+    /// How many phones of a chat have no connection.
+    pub offline: u32,
 }
 
 impl Frame {

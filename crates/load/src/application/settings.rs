@@ -13,6 +13,8 @@ choices! {
         Claim "claim" "Claim" "Each user claims a record that only one user may have.";
         Count "count" "Count" "Each user adds one to a count.";
         Transfer "transfer" "Transfer" "Each user transfers money between two shards, as `writes` in `load` says.";
+        Feed "feed" "Feed" "Each user publishes a post, and each reader loads a feed. The records are accounts.";
+        Chat "chat" "Chat" "Each user sends a message to a channel's members. The records are channels.";
     }
     Pick {
         Lowest "lowest" "Lowest" "The lowest record that seems free, so concurrent users compete for it.";
@@ -68,6 +70,26 @@ choices! {
         Both "both" "Both" "For three seconds, each request goes to either database.";
         Drain "drain" "Drain" "Requests wait until the new database has caught up.";
     }
+    FanOut {
+        OnRead "on_read" "On read" "A reader fetches the posts of every account that they follow.";
+        OnWrite "on_write" "On write" "A post is copied to each follower's timeline, four at a time. A reader fetches only that.";
+        Hybrid "hybrid" "Hybrid" "On write, except that readers fetch the celebrity's posts.";
+    }
+    OwnReads {
+        Usual "usual" "Usual" "Like any other read.";
+        Uncached "uncached" "Uncached" "Past the cache, from the node that `read_from` says.";
+        Leader "leader" "Leader" "Past the cache, from the leader.";
+    }
+    MessageOrder {
+        Phone "phone" "Phone" "By a timestamp from the sender's phone.";
+        Gateway "gateway" "Gateway" "By a timestamp from the sender's gateway, of which there are two.";
+        Sequence "sequence" "Sequence" "By their position in the channel's log in the store.";
+    }
+    Delivery {
+        Push "push" "Push" "An acknowledged message is pushed to the members who are connected.";
+        CatchUp "catch_up" "Catch up" "The same, and a phone that reconnects reads its channel.";
+        Poll "poll" "Poll" "Each phone reads its channel every two seconds.";
+    }
 }
 
 settings! {
@@ -88,7 +110,7 @@ settings! {
         "The share of users who want a record that `per_site` would keep at their own site. The rest want any.";
     Claim claim: ClaimMethod = ClaimMethod::Conditional, ClaimMethod::KIND, "Claim", "How a record is claimed.";
     RequestIds request_ids: bool = false, Switch, "Request IDs",
-        "Whether a retry recognizes a claim or a saga's step that it has made before.";
+        "Whether a retry recognizes a claim, a message or a saga's step that it has made before.";
     Duplicates duplicates: u32 = 0, Share, "Duplicates", "The share of claims that arrive again, at the next site.";
     DuplicateAfter duplicate_after: SimDuration = ms(200), Duration(0, MINUTE), "Duplicate after", "When they do.";
     HoldTime hold_time: SimDuration = ms(2_000), Duration(100_000, MINUTE), "Hold time", "How long a hold lasts.";
@@ -113,7 +135,7 @@ settings! {
     ReadReplicas read_replicas: u32 = 0, Count(0, 8, ""), "Read replicas", "How many of the last nodes lag. If the primary also has a standby, only the standby takes over.";
     ReplicaLag replica_lag: SimDuration = ms(300), Duration(0, 10 * SECOND), "Replica lag", "Their usual lag.";
     Freshness freshness: SimDuration = ms(0), Duration(0, MINUTE), "Freshness target",
-        "A reader counts as `stale` only after missing a claim that is older than this.";
+        "A reader counts as `stale` only after missing a claim or a post that is older than this. In a chat, the time for a delivery.";
     LagLimit lag_limit: SimDuration = ms(0), Duration(0, MINUTE), "Lag limit",
         "The lag at which a batch job pauses. 0 means that it never does.";
     Fallback fallback: bool = false, Switch, "Fall back to the leader",
@@ -135,4 +157,17 @@ settings! {
         "Whether every delivery of a job pays with the same idempotency key, so that the provider charges only once.";
     CoordinatorFailover coordinator_failover: SimDuration = ms(0), Duration(0, MINUTE), "Coordinator failover",
         "When a standby that has the coordinator's log takes over after a crash. 0 means that there is no standby.";
+    FanOut fan_out: FanOut = FanOut::OnWrite, FanOut::KIND, "Fan-out", "How posts get into feeds.";
+    Follows follows: u32 = 8, Count(0, 50, ""), "Follows", "How many ordinary accounts each account follows.";
+    Celebrity celebrity: bool = false, Switch, "Celebrity", "Whether everyone also follows the first account.";
+    OwnReads own_reads: OwnReads = OwnReads::Usual, OwnReads::KIND, "Own reads",
+        "How an author reads their own posts, `reload_after` publishing one.";
+    Members members: u32 = 6, Count(2, 60, ""), "Members", "How many members each channel has. They take turns to send.";
+    MessageOrder message_order: MessageOrder = MessageOrder::Sequence, MessageOrder::KIND, "Message order",
+        "How a channel's messages are sorted.";
+    Delivery delivery: Delivery = Delivery::CatchUp, Delivery::KIND, "Delivery", "How messages reach the members' phones.";
+    ReconnectAfter reconnect_after: SimDuration = ms(0), Duration(0, MINUTE), "Reconnect after",
+        "How long a phone waits once it has noticed that its gateway is gone.";
+    ReconnectJitter reconnect_jitter: SimDuration = ms(0), Duration(0, MINUTE), "Reconnect jitter",
+        "The longest random wait on top of that.";
 }

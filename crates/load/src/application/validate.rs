@@ -19,6 +19,7 @@ impl Application {
     pub fn validate(&self) -> Result<(), String> {
         let (it, sites) = (&self.settings, self.sites.len());
         let (is_claim, is_transfer) = (it.workload == Workload::Claim, it.workload == Workload::Transfer);
+        let (is_feed, is_chat) = (it.workload == Workload::Feed, it.workload == Workload::Chat);
         let is_known = |id: &Option<String>| id.as_ref().is_none_or(|id| region(id).is_some());
         let is_possible = |(time, fault): &(SimTime, Fault)| {
             *time < self.until
@@ -29,6 +30,10 @@ impl Application {
                     Fault::Backfill(length) => self.is_migration() && length <= LoadScenario::FAULT_MAX,
                     Fault::Outage | Fault::Cutover => self.is_migration(),
                     Fault::CrashWorker => is_claim,
+                    Fault::CelebrityPosts => is_feed && it.celebrity,
+                    Fault::SkewClocks(length) | Fault::KillGateway(length) => {
+                        is_chat && length <= LoadScenario::FAULT_MAX
+                    }
                     _ => true,
                 }
         };
@@ -54,6 +59,17 @@ impl Application {
             (
                 !is_transfer || self.load.writes.are_transfers(),
                 "transfers need `writes` to be `two_phase_commit` or `saga`",
+            ),
+            (
+                !(is_feed || is_chat) || sites == 1 && self.has_leaders() && it.pick != Pick::Own && it.duplicates == 0,
+                "a feed or a chat needs one site and a store with leaders, and has no `duplicates` or own records",
+            ),
+            (!(is_feed || is_chat) || it.users <= 2_000, "a feed or a chat has at most 2,000 users who write"),
+            (!is_feed || it.follows + 2 <= it.records, "a feed needs at least two more `records` than `follows`"),
+            (!is_feed || it.follows > 0 || it.celebrity, "a feed needs someone to follow"),
+            (
+                !is_chat || it.readers == 0 && it.records * it.members <= 2_000,
+                "a chat has no `readers`, and at most 2,000 members in all",
             ),
             (it.read_replicas < self.load.nodes, "there must be more nodes than read replicas"),
             (it.read_from != ReadFrom::ReadReplica || it.read_replicas > 0, "there is no read replica to read from"),

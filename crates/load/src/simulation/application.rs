@@ -1,12 +1,15 @@
 //! The running application: its state, its events, and the life of a user's request from arrival to final answer.
 
 mod arrivals;
+mod chat;
 mod claims;
 mod counting;
 mod crashes;
 mod faults;
+mod feed;
 mod frames;
 mod holds;
+mod lists;
 mod migration;
 mod queue;
 mod reads;
@@ -55,6 +58,12 @@ pub(super) enum Event {
     PromoteStandby,
     /// The queue gives up on a crashed worker, and offers its job to the others.
     Redeliver { visit: u32 },
+    /// An author reads their own posts, after publishing one.
+    ReloadPosts { visit: u32 },
+    /// A phone is due to read its channel.
+    Poll(chat::Phone),
+    /// A phone whose gateway died connects to the other one.
+    Reconnect(chat::Phone),
 }
 
 /// A user's final answer.
@@ -92,6 +101,9 @@ pub(super) struct State {
     migration: migration::Progress,
     faults: faults::Active,
     crashes: crashes::Crashes,
+    lists: lists::SharedMisses,
+    feed: feed::Feed,
+    chat: chat::Chat,
     /// How long after the primary's death the standby is promoted. `None` leaves any failover to the protocol.
     standby_promoted_after: Option<SimDuration>,
     /// How many users were rejected after they had paid.
@@ -147,6 +159,7 @@ impl Simulation {
         run.set_replica_lag(application.settings.replica_lag);
         run.schedule_arrival_of(0);
         run.schedule_flush();
+        run.open_channels();
         run
     }
 
@@ -173,6 +186,9 @@ impl Simulation {
             Event::OverlapEnds => self.finish_cutover(),
             Event::PromoteStandby => self.promote_standby(),
             Event::Redeliver { visit } => self.on_job_visible(visit),
+            Event::ReloadPosts { visit } => self.reload_posts(visit),
+            Event::Poll(phone) => self.poll(phone),
+            Event::Reconnect(phone) => self.reconnect(phone),
         }
     }
 
@@ -183,7 +199,7 @@ impl Simulation {
         }
     }
 
-    /// Counts a user's request and starts it as a read, a claim, an increment or a transfer. Also schedules the next
+    /// Counts a user's request and starts it as its workload says. Also schedules the next
     /// arrival.
     fn on_user_arrives(&mut self, visit: u32) {
         self.schedule_arrival_of(visit + 1);
@@ -193,6 +209,9 @@ impl Simulation {
         counts.arrived += u32::from(!is_reader && !is_repeat);
         match self.app.settings.workload {
             Workload::Transfer => self.make_call(is_reader),
+            Workload::Feed if is_reader => self.load_feed(visit),
+            Workload::Feed => self.write_post(visit),
+            Workload::Chat => self.send_message(visit),
             _ if is_reader => self.browse(visit),
             Workload::Claim => self.admit(visit),
             Workload::Count => self.count(visit),

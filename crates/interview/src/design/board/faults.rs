@@ -31,6 +31,12 @@ pub(super) fn announce(fault: Fault, app: &Application, words: &Words) -> (Strin
         Fault::Backfill(_) => ("The backfill starts".to_owned(), Slot::Migration),
         Fault::Outage => ("The new store is cut off".to_owned(), Slot::Migration),
         Fault::Cutover => ("Cutover".to_owned(), Slot::Migration),
+        Fault::CrashWorker if app.load.work_queue => ("Crashes after a payment".to_owned(), Slot::Queue),
+        Fault::CrashWorker => ("A web server crashes".to_owned(), Slot::Clients),
+        Fault::PromoteCoordinator => return ("Failover".to_owned(), None),
+        Fault::CelebrityPosts => ("The celebrity posts".to_owned(), Slot::Clients),
+        Fault::SkewClocks(_) => ("Clocks fall behind".to_owned(), Slot::Router),
+        Fault::KillGateway(_) => ("A gateway dies".to_owned(), Slot::Router),
     };
     (text, Some(slot))
 }

@@ -1,7 +1,7 @@
 //! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
-    ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, RecordEventKind, Regions, Workload,
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, ReadFrom, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
 use netsplit_load_view::load::units::{duration, percent};
@@ -12,7 +12,7 @@ use super::subject::Subject;
 use crate::design::words::{counted, plural, whole};
 
 /// Formats a duration for display: "26 ms", "3.6 s".
-fn length(it: SimDuration) -> String {
+pub(super) fn length(it: SimDuration) -> String {
     duration(it.0 as f64 / 1e6)
 }
 
@@ -81,7 +81,13 @@ impl Side {
     /// Explains why the featured bad outcome, such as overselling or lost writes, happened in this run.
     pub(super) fn cause_of_harm(&self) -> String {
         match (self.harm, self.subject) {
-            _ if let Some(cause) = self.after_the_crash() => cause,
+            _ if let Some(cause) =
+                self.after_the_crash().or_else(|| self.why_feed_fails()).or_else(|| self.why_chat_fails()) =>
+            {
+                cause
+            }
+            (Harm::Reordered, _) => self.reordering(),
+            (Harm::Undelivered, _) => self.missed_deliveries(),
             (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
             (Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
             (Harm::Oversold, _) => self.beyond_the_limit(),
@@ -176,9 +182,16 @@ impl Side {
             && self.run.settings().workload == Workload::Claim;
         let hot =
             if is_hot { format!(" Everyone wants the same {} first.", self.run.words().record) } else { String::new() };
+        let settings = self.run.settings();
+        let sharing = match settings.read_from {
+            ReadFrom::ReadReplica if settings.read_replicas > 1 && !settings.fallback => {
+                format!(" and {} replicas share the reads,", spelled(settings.read_replicas as usize))
+            }
+            _ => String::new(),
+        };
         (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {
             format!(
-                "A node serves about {} requests a second, but {store} got up to {}, so {result}.{hot}{retries}",
+                "A node serves about {} requests a second,{sharing} but {store} got up to {}, so {result}.{hot}{retries}",
                 whole(capacity),
                 whole(self.peak())
             )
@@ -210,7 +223,7 @@ impl Side {
         let count = match self.run.settings().workload {
             Workload::Claim => frame.stuck.iter().filter(|it| owners[**it as usize].is_some()).count() as u32,
             Workload::Count => (frame.total - i64::from(frame.sum(|it| it.served))).max(0) as u32,
-            Workload::Transfer => 0,
+            Workload::Transfer | Workload::Feed | Workload::Chat => 0,
         };
         let excess = if self.run.settings().workload == Workload::Count { frame.harms[Harm::Duplicated] } else { 0 };
         match count {
@@ -260,6 +273,10 @@ impl Side {
             Workload::Transfer => {
                 "A credit committed, but its reply didn’t arrive. The retry was posted as a new credit.".to_owned()
             }
+            Workload::Feed | Workload::Chat => format!(
+                "A {} was stored, but its acknowledgement didn’t arrive. The retry had no ID in common with it, so both are shown.",
+                self.run.words().user
+            ),
         }
     }
 
@@ -288,12 +305,17 @@ impl Side {
             Workload::Claim if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
                 "Two sites wrote the same record, and last write wins kept only one version."
             }
-            Workload::Claim if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
+            Workload::Claim | Workload::Feed | Workload::Chat if app.load.nodes == 1 => {
+                "Only one node had the data, and that node is gone."
+            }
             Workload::Claim if app.acknowledges_early() && self.partitioned_site().is_some() => {
                 "The old leader acknowledged the write alone during the partition. The other side elected a new leader, whose history replaced it."
             }
             Workload::Claim if app.acknowledges_early() => {
                 "The write was acknowledged while only one node had it, and that node was replaced."
+            }
+            Workload::Feed | Workload::Chat => {
+                "The leader acknowledged writes before it had replicated them, and the node that took over never got the last ones."
             }
             Workload::Claim => "Another user’s write replaced it, without checking what the record held.",
             Workload::Count if settings.counting == Counting::ReadThenWrite => {
@@ -442,7 +464,9 @@ impl Side {
         let reason = match self.explain_overload(target) {
             Some(overload) => return overload,
             None if self.has_fault(|it| *it == Fault::KillLeader) => "They waited for the failover.",
-            None if app.settings.read_replicas > 0 => "They waited for a replica that lags.",
+            None if app.settings.read_replicas > 0 && app.settings.workload == Workload::Claim => {
+                "They waited for a replica that lags."
+            }
             None if self.has_crossed_regions() => "They had to reach another region, or wait for one.",
             None if app.sites.len() > 1 => "They stayed within their region, but waited for its store.",
             None => "They waited for the store.",

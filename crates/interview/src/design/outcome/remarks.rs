@@ -73,6 +73,7 @@ impl Side {
         let (frame, words) = (self.run.report.last(), self.run.words());
         if matches!(self.harm, Harm::Unavailable | Harm::Stale) && self.subject == Subject::Everyone
             || self.run.settings().users == 0
+            || self.harm == Harm::Slow && self.run.settings().workload == Workload::Feed
         {
             let (readers, failed) = (frame.sum(|it| it.readers), frame.sum(|it| it.failed_reads));
             return format!(
@@ -82,6 +83,13 @@ impl Side {
             );
         }
         let answered = frame.sum(|it| it.served + it.rejected);
+        if matches!(self.run.settings().workload, Workload::Feed | Workload::Chat) {
+            return format!(
+                "The store acknowledged {} of {}.",
+                whole(answered),
+                counted(frame.sum(|it| it.arrived), &words.user)
+            );
+        }
         let which = if self.run.settings().duplicates > 0 { " to their first request" } else { "" };
         format!("{} of {} got a yes or a no{which}.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
     }
@@ -129,8 +137,12 @@ impl Side {
                     aside,
                 )
             }
-            Workload::Count | Workload::Transfer => {
-                let noun = if app.settings.workload == Workload::Count { &words.record } else { "transfer" };
+            workload => {
+                let noun = match workload {
+                    Workload::Count => &words.record,
+                    Workload::Transfer => "transfer",
+                    _ => &words.user,
+                };
                 let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
                 let aside = match (errors, frame.sum(|it| it.rejected)) {
                     (0, 0) => "No errors".to_owned(),

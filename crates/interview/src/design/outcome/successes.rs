@@ -16,6 +16,8 @@ impl Side {
         let text = match (self.harm, settings.workload) {
             _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.luck(hazard),
             (harm, _) if self.run.harms()[harm] > 0 => return self.within_the_limit(),
+            (_, Workload::Feed) if let Some(reason) = self.why_feed_works() => return reason,
+            (_, Workload::Chat) if let Some(reason) = self.why_chat_works() => return reason,
             _ if let Some(reason) = self.after_the_crash().or_else(|| self.why_partition_is_safe()) => return reason,
             _ if let Some(reason) = self.why_failover_is_safe().or_else(|| self.why_claimed_once()) => return reason,
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
@@ -64,6 +66,7 @@ impl Side {
                 "Everyone who reached the payment had a hold."
             }
             (Harm::RejectedLate, _) => "No one was turned down after paying.",
+            (Harm::Reordered | Harm::Undelivered, _) => "No messages were sent.",
             (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => return self.why_served(),
         };
         text.to_owned()
@@ -102,6 +105,9 @@ impl Side {
             ),
             Hazard::Unfinished => ("No payment was stranded", "nothing finishes a request whose worker has crashed"),
             Hazard::Repayment => ("No one was charged twice", "a job that is delivered again pays again"),
+            Hazard::OldEntry => ("No feed was too stale", "the cache can keep an old list for longer than the target"),
+            Hazard::Clocks => ("No message was out of order", "the order depends on clocks that disagree"),
+            Hazard::Gap => ("Every message arrived", "a phone that reconnects can miss the latest ones"),
             Hazard::Queue => ("No acknowledged entry was lost", "the queue acknowledges before it replicates"),
             Hazard::LostReply => {
                 ("The lost reply stranded nothing", "its user can’t find out that the write committed")
@@ -128,13 +134,13 @@ impl Side {
     }
 
     /// Explains why the leader's death lost no acknowledged write. `None` unless the trial kills the leader, the card
-    /// is about oversold or lost records, and the store replicates before it acknowledges.
+    /// is about oversold or lost records, posts or messages, and the store replicates before it acknowledges.
     fn why_failover_is_safe(&self) -> Option<String> {
         let app = self.run.app();
         let is_planned =
             self.run.trial().faults.iter().any(|(_, it)| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim));
-        let is_about_claims =
-            app.settings.workload == Workload::Claim && matches!(self.harm, Harm::Oversold | Harm::Lost);
+        let is_about_claims = !matches!(app.settings.workload, Workload::Count | Workload::Transfer)
+            && matches!(self.harm, Harm::Oversold | Harm::Lost);
         if !is_planned || !is_about_claims || app.acknowledges_early() {
             return None;
         }

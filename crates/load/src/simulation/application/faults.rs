@@ -112,6 +112,9 @@ impl Simulation {
                 (0..sites).filter(|_| at == NEW).map(|site| Command::Isolate(router(site))).collect()
             }),
             Fault::Cutover => self.start_cutover(),
+            Fault::CelebrityPosts => self.app.feed.is_celebrity_next = true,
+            Fault::SkewClocks(skew) => self.app.chat.skew = skew,
+            Fault::KillGateway(unnoticed) => self.kill_gateway(unnoticed),
         }
     }
 
@@ -150,7 +153,7 @@ impl Simulation {
     pub(super) fn faults_as_they_happened(&self, planned: &[(SimTime, Fault)]) -> Vec<(SimTime, Fault)> {
         let struck = &self.app.faults.struck;
         let is_timed = |(time, fault): &&(SimTime, Fault)| match fault {
-            Fault::KillLeaderAfterClaim | Fault::CrashWorker => false,
+            Fault::KillLeaderAfterClaim | Fault::CrashWorker | Fault::CelebrityPosts => false,
             Fault::RestartCoordinator => !struck.iter().any(|it| it.1 == Fault::PromoteCoordinator && it.0 <= *time),
             _ => true,
         };
@@ -175,7 +178,9 @@ impl Simulation {
             Owner::Coordinator { step: Step::Credit | Step::Commit, .. } => None,
             Owner::Application { task, .. } => match self.app.store.purpose(task) {
                 Some(Purpose::Claim { visit } | Purpose::Confirm { visit }) => Some(visit),
-                Some(Purpose::Count { .. } | Purpose::Flush { .. }) => None,
+                Some(
+                    Purpose::Count { .. } | Purpose::Flush { .. } | Purpose::Publish { .. } | Purpose::Send { .. },
+                ) => None,
                 _ => return false,
             },
             _ => return false,

@@ -16,7 +16,7 @@ use crate::simulation::shard::Shard;
 
 /// The node whose data is taken as a shard's true state: the latest leader or, in a leaderless shard, the first node
 /// that is up. `None` if there is no such node.
-fn authority(shard: &Shard) -> Option<NodeId> {
+pub(super) fn authority(shard: &Shard) -> Option<NodeId> {
     match shard.has_leaders {
         true => shard.leaders(shard.nodes).max().map(|(_, node)| node),
         false => shard.nodes.iter().find(|node| shard.group.observe(*node).is_some()),
@@ -94,6 +94,8 @@ impl Simulation {
                 frame.total = authority(&self.shards[0]).map_or(last, |node| self.count_at(node));
             }
             Workload::Transfer => frame.total = (0..app.stock.len()).map(|key| self.account(key).balance).sum(),
+            Workload::Feed => self.observe_feed(&mut frame),
+            Workload::Chat => self.observe_chat(&mut frame),
         }
         self.app.frames.push(frame);
         self.advance_batch_job();
@@ -191,6 +193,8 @@ impl Simulation {
                 let dollars = frame.total.unsigned_abs().div_ceil(100) as u32;
                 frame.harms[if frame.total < 0 { Harm::Lost } else { Harm::Duplicated }] = dollars;
             }
+            Workload::Feed => frame.harms[Harm::Lost] = self.lost_posts(),
+            Workload::Chat => frame.harms[Harm::Lost] = self.lost_messages(),
         }
         self.app.frames.push(frame);
         let (frames, mut events) = (self.app.frames, self.app.events);

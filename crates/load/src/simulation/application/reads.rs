@@ -25,7 +25,11 @@ impl Simulation {
 
     /// Looks up a key in the cache and counts the hit or miss, where a value that `is_useful` refuses is a miss. `None`
     /// means a miss or no cache, and `Some(None)` a cached absence.
-    fn look_up(&mut self, key: u32, is_useful: impl Fn(&Self, Option<&Value>) -> bool) -> Option<Option<Value>> {
+    pub(super) fn look_up(
+        &mut self,
+        key: u32,
+        is_useful: impl Fn(&Self, Option<&Value>) -> bool,
+    ) -> Option<Option<Value>> {
         if self.settings.cache_ttl.is_zero() {
             return None;
         }

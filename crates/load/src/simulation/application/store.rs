@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::protocol::{Element, Key, Update, Value};
 
+use super::lists::{List, ListReader};
 use crate::application::ReadFrom;
 use crate::simulation::Simulation;
 use crate::simulation::operations::{Answer, Failure, Operation, Owner, Policy};
@@ -100,6 +101,16 @@ pub(super) enum Purpose {
     BackfillRead { record: u32 },
     /// Writes a backfilled record to the new database.
     BackfillWrite,
+    /// Reads the list with this key, and caches it. Other readers may be waiting for the same result.
+    FetchList { key: u32, reader: ListReader },
+    /// Reads an author's posts for the author, past the cache.
+    OwnPosts { visit: u32, is_at_leader: bool },
+    /// Adds a user's post to its author's list.
+    Publish { visit: u32 },
+    /// Copies a post to a follower's timeline.
+    FanOut { post: u32, follower: u32 },
+    /// Adds a user's message to its channel.
+    Send { visit: u32 },
 }
 
 /// One of the application's requests to the store, while it is in progress.
@@ -164,6 +175,7 @@ impl Simulation {
             Purpose::Look { .. } | Purpose::Browse { .. } | Purpose::Reload { is_at_leader: false, .. } => {
                 self.read_route()
             }
+            Purpose::FetchList { .. } | Purpose::OwnPosts { is_at_leader: false, .. } => self.read_route(),
             _ => Route::Leader,
         };
         let operation = Operation::new(Owner::Application { task: id, policy }, 0, update);
@@ -178,6 +190,7 @@ impl Simulation {
             Purpose::Sweep { .. } | Purpose::Move { .. } | Purpose::BackfillRead { .. } | Purpose::BackfillWrite => {
                 Policy::UntilAnswered
             }
+            Purpose::FanOut { .. } | Purpose::FetchList { reader: ListReader::CatchUp(_), .. } => Policy::UntilAnswered,
             _ => Policy::ClientSettings,
         }
     }
@@ -238,6 +251,11 @@ impl Simulation {
             Purpose::Copy { record, user } => self.on_copied(record, user, answer.is_some()),
             Purpose::BackfillRead { record } => self.on_backfill_read(record, answer),
             Purpose::BackfillWrite => {}
+            Purpose::FetchList { key, reader } => self.on_list_fetched(key, reader, answer),
+            Purpose::OwnPosts { visit, .. } => self.on_own_posts(visit, answer.as_ref().map(List::fetched).as_ref()),
+            Purpose::Publish { visit } => self.on_published(visit, answer),
+            Purpose::FanOut { post, follower } => self.on_fanned_out(post, follower),
+            Purpose::Send { visit } => self.on_sent(visit, answer),
         }
     }
 }
