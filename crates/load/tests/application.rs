@@ -14,11 +14,11 @@ use super::{ms, second};
 
 /// How many seeds each safe design gets.
 #[expect(clippy::disallowed_methods, reason = "a longer run is asked for from outside")]
-fn seeds() -> u32 {
+pub(super) fn seeds() -> u32 {
     std::env::var("NETSPLIT_APPLICATION_SEEDS").map_or(40, |it| it.parse().expect("it is a number of seeds"))
 }
 
-fn application(load: Settings, settings: AppSettings) -> Application {
+pub(super) fn application(load: Settings, settings: AppSettings) -> Application {
     let site = |name: &str| Site { name: name.to_owned(), ..Site::default() };
     Application {
         seed: 1,
@@ -32,7 +32,7 @@ fn application(load: Settings, settings: AppSettings) -> Application {
     }
 }
 
-fn run(application: Application) -> Report {
+pub(super) fn run(application: Application) -> Report {
     application.validate().expect("it is valid");
     let report = ApplicationRun::new(application).finish();
     assert_eq!(report.halted, None);
@@ -169,6 +169,37 @@ fn a_queue_loses_what_it_has_acknowledged_but_not_replicated() {
     assert_eq!(lost(QueueKind::AllAck), 0);
     assert!(lost(QueueKind::LeaderAck).abs_diff(20) <= 1, "1,000 a second, for the 20 ms of replication");
     assert!(lost(QueueKind::Memory).abs_diff(500) <= 2, "a quarter of the 2,000 who wait");
+}
+
+#[test]
+fn a_crash_after_a_payment_needs_both_redelivery_and_a_key() {
+    let harms = |work_queue, redelivery, payment_keys| {
+        let load = Settings { work_time: ms(500), work_queue, visibility_timeout: ms(200), ..Settings::default() };
+        let settings = AppSettings { redelivery, payment_keys, users: 15, ..AppSettings::default() };
+        let report =
+            run(Application { faults: vec![(SimTime::ZERO, Fault::CrashWorker)], ..application(load, settings) });
+        assert!(matches!(report.application.faults[..], [(at, Fault::CrashWorker)] if at > SimTime::ZERO));
+        [Harm::Lost, Harm::Duplicated, Harm::Waiting].map(|harm| report.last().harms[harm])
+    };
+    assert_eq!(harms(false, true, true), [1, 0, 0], "without a queue, nothing remembers the request");
+    assert_eq!(harms(true, false, true), [1, 0, 0], "at most once");
+    assert_eq!(harms(true, true, false), [0, 1, 0], "at least once");
+    assert_eq!(harms(true, true, true), [0, 0, 0]);
+}
+
+#[test]
+fn a_standby_coordinator_ends_the_outage_and_keeps_the_books_balanced() {
+    let errors = |coordinator_failover| {
+        let load = Settings { writes: Writes::TwoPhaseCommit, shards: 2, ..Settings::default() };
+        let settings =
+            AppSettings { workload: Workload::Transfer, users: 300, coordinator_failover, ..AppSettings::default() };
+        let faults = vec![(second(1), Fault::CrashCoordinator), (second(3), Fault::RestartCoordinator)];
+        let report = run(Application { faults, ..application(load, settings) });
+        assert_eq!(report.last().total, 0);
+        (report.last().harms[Harm::Errors], report.application.faults[1].1)
+    };
+    assert!(matches!(errors(ms(0)), (195..=210, Fault::RestartCoordinator)), "100 a second, for two seconds");
+    assert!(matches!(errors(ms(500)), (45..=60, Fault::PromoteCoordinator)));
 }
 
 #[test]

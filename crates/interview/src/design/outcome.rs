@@ -2,6 +2,9 @@
 
 mod card;
 mod causes;
+mod chat;
+mod feed;
+mod payments;
 mod remarks;
 mod repeats;
 mod steps;

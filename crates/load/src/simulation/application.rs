@@ -1,11 +1,15 @@
 //! The running application: its state, its events, and the life of a user's request from arrival to final answer.
 
 mod arrivals;
+mod chat;
 mod claims;
 mod counting;
+mod crashes;
 mod faults;
+mod feed;
 mod frames;
 mod holds;
+mod lists;
 mod migration;
 mod queue;
 mod reads;
@@ -52,6 +56,14 @@ pub(super) enum Event {
     OverlapEnds,
     /// The standby takes over from the first shard's dead primary.
     PromoteStandby,
+    /// The queue gives up on a crashed worker, and offers its job to the others.
+    Redeliver { visit: u32 },
+    /// An author reads their own posts, after publishing one.
+    ReloadPosts { visit: u32 },
+    /// A phone is due to read its channel.
+    Poll(chat::Phone),
+    /// A phone whose gateway died connects to the other one.
+    Reconnect(chat::Phone),
 }
 
 /// A user's final answer.
@@ -88,6 +100,10 @@ pub(super) struct State {
     counters: Vec<counting::Counter>,
     migration: migration::Progress,
     faults: faults::Active,
+    crashes: crashes::Crashes,
+    lists: lists::SharedMisses,
+    feed: feed::Feed,
+    chat: chat::Chat,
     /// How long after the primary's death the standby is promoted. `None` leaves any failover to the protocol.
     standby_promoted_after: Option<SimDuration>,
     /// How many users were rejected after they had paid.
@@ -143,6 +159,7 @@ impl Simulation {
         run.set_replica_lag(application.settings.replica_lag);
         run.schedule_arrival_of(0);
         run.schedule_flush();
+        run.open_channels();
         run
     }
 
@@ -168,6 +185,10 @@ impl Simulation {
             Event::BackfillWrite { record, entry } => self.write_backfill(record, entry),
             Event::OverlapEnds => self.finish_cutover(),
             Event::PromoteStandby => self.promote_standby(),
+            Event::Redeliver { visit } => self.on_job_visible(visit),
+            Event::ReloadPosts { visit } => self.reload_posts(visit),
+            Event::Poll(phone) => self.poll(phone),
+            Event::Reconnect(phone) => self.reconnect(phone),
         }
     }
 
@@ -178,7 +199,7 @@ impl Simulation {
         }
     }
 
-    /// Counts a user's request and starts it as a read, a claim, an increment or a transfer. Also schedules the next
+    /// Counts a user's request and starts it as its workload says. Also schedules the next
     /// arrival.
     fn on_user_arrives(&mut self, visit: u32) {
         self.schedule_arrival_of(visit + 1);
@@ -188,6 +209,9 @@ impl Simulation {
         counts.arrived += u32::from(!is_reader && !is_repeat);
         match self.app.settings.workload {
             Workload::Transfer => self.make_call(is_reader),
+            Workload::Feed if is_reader => self.load_feed(visit),
+            Workload::Feed => self.write_post(visit),
+            Workload::Chat => self.send_message(visit),
             _ if is_reader => self.browse(visit),
             Workload::Claim => self.admit(visit),
             Workload::Count => self.count(visit),
@@ -236,7 +260,7 @@ impl Simulation {
         }
         let it = self.app.visit(visit);
         debug_assert!(!it.is_done, "a user gets one final answer");
-        it.is_done = true;
+        (it.is_done, it.is_served) = (true, ending == Ending::Served);
         let Visit { site, is_reader, is_repeat, .. } = *it;
         let counts = &mut self.app.sites[usize::from(site)];
         match ending {

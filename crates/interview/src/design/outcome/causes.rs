@@ -1,7 +1,7 @@
 //! Why a harm happened. Each explanation is chosen by what the run recorded, not by what the design is called.
 
 use netsplit_load::application::{
-    ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, RecordEventKind, Regions, Workload,
+    ClaimMethod, Counting, Fault, Harm, HoldExpiry, Pick, QueueKind, ReadFrom, RecordEventKind, Regions, Workload,
 };
 use netsplit_load::settings::Writes;
 use netsplit_load_view::load::units::{duration, percent};
@@ -12,7 +12,7 @@ use super::subject::Subject;
 use crate::design::words::{counted, plural, whole};
 
 /// Formats a duration for display: "26 ms", "3.6 s".
-fn length(it: SimDuration) -> String {
+pub(super) fn length(it: SimDuration) -> String {
     duration(it.0 as f64 / 1e6)
 }
 
@@ -27,7 +27,26 @@ impl Side {
     /// The explanation on the outcome card: what caused the bad outcome if the run exceeded the requirement's limit,
     /// and otherwise what kept it within that limit.
     pub(super) fn cause(&self) -> String {
-        if self.is_harmless() { self.success() + &self.stuck_meanwhile() } else { self.cause_of_harm() }
+        if self.is_harmless() {
+            self.success() + &self.stuck_meanwhile() + &self.refused_meanwhile()
+        } else {
+            self.cause_of_harm()
+        }
+    }
+
+    /// A sentence to append to the explanation of a success, if transfers failed while the coordinator was down and the
+    /// card isn't about those errors. Otherwise empty.
+    fn refused_meanwhile(&self) -> String {
+        let errors = self.run.harms()[Harm::Errors];
+        if errors == 0 || self.harm == Harm::Errors || !self.has_fault(|it| *it == Fault::CrashCoordinator) {
+            return String::new();
+        }
+        let until = if self.has_fault(|it| *it == Fault::PromoteCoordinator) {
+            "the standby took over"
+        } else {
+            "it restarted"
+        };
+        format!(" Every transfer needs the coordinator, so {} got an error until {until}.", whole(errors))
     }
 
     /// A sentence to append to the explanation of a success, if reservations that were never completed left records
@@ -62,6 +81,13 @@ impl Side {
     /// Explains why the featured bad outcome, such as overselling or lost writes, happened in this run.
     pub(super) fn cause_of_harm(&self) -> String {
         match (self.harm, self.subject) {
+            _ if let Some(cause) =
+                self.after_the_crash().or_else(|| self.why_feed_fails()).or_else(|| self.why_chat_fails()) =>
+            {
+                cause
+            }
+            (Harm::Reordered, _) => self.reordering(),
+            (Harm::Undelivered, _) => self.missed_deliveries(),
             (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
             (Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
             (Harm::Oversold, _) => self.beyond_the_limit(),
@@ -156,9 +182,16 @@ impl Side {
             && self.run.settings().workload == Workload::Claim;
         let hot =
             if is_hot { format!(" Everyone wants the same {} first.", self.run.words().record) } else { String::new() };
+        let settings = self.run.settings();
+        let sharing = match settings.read_from {
+            ReadFrom::ReadReplica if settings.read_replicas > 1 && !settings.fallback => {
+                format!(" and {} replicas share the reads,", spelled(settings.read_replicas as usize))
+            }
+            _ => String::new(),
+        };
         (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {
             format!(
-                "A node serves about {} requests a second, but {store} got up to {}, so {result}.{hot}{retries}",
+                "A node serves about {} requests a second,{sharing} but {store} got up to {}, so {result}.{hot}{retries}",
                 whole(capacity),
                 whole(self.peak())
             )
@@ -190,7 +223,7 @@ impl Side {
         let count = match self.run.settings().workload {
             Workload::Claim => frame.stuck.iter().filter(|it| owners[**it as usize].is_some()).count() as u32,
             Workload::Count => (frame.total - i64::from(frame.sum(|it| it.served))).max(0) as u32,
-            Workload::Transfer => 0,
+            Workload::Transfer | Workload::Feed | Workload::Chat => 0,
         };
         let excess = if self.run.settings().workload == Workload::Count { frame.harms[Harm::Duplicated] } else { 0 };
         match count {
@@ -240,6 +273,10 @@ impl Side {
             Workload::Transfer => {
                 "A credit committed, but its reply didn’t arrive. The retry was posted as a new credit.".to_owned()
             }
+            Workload::Feed | Workload::Chat => format!(
+                "A {} was stored, but its acknowledgement didn’t arrive. The retry had no ID in common with it, so both are shown.",
+                self.run.words().user
+            ),
         }
     }
 
@@ -268,9 +305,17 @@ impl Side {
             Workload::Claim if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
                 "Two sites wrote the same record, and last write wins kept only one version."
             }
-            Workload::Claim if app.load.nodes == 1 => "Only one node had the data, and that node is gone.",
+            Workload::Claim | Workload::Feed | Workload::Chat if app.load.nodes == 1 => {
+                "Only one node had the data, and that node is gone."
+            }
+            Workload::Claim if app.acknowledges_early() && self.partitioned_site().is_some() => {
+                "The old leader acknowledged the write alone during the partition. The other side elected a new leader, whose history replaced it."
+            }
             Workload::Claim if app.acknowledges_early() => {
                 "The write was acknowledged while only one node had it, and that node was replaced."
+            }
+            Workload::Feed | Workload::Chat => {
+                "The leader acknowledged writes before it had replicated them, and the node that took over never got the last ones."
             }
             Workload::Claim => "Another user’s write replaced it, without checking what the record held.",
             Workload::Count if settings.counting == Counting::ReadThenWrite => {
@@ -360,8 +405,8 @@ impl Side {
             return format!("During the partition around {site}, these requests couldn’t reach {need}.");
         }
         let text = match app.load.writes {
-            Writes::TwoPhaseCommit if self.total(|it| it.blocked_reads) > 0 => {
-                "A participant that has voted yes can’t decide alone, so its account stayed locked until the coordinator was back."
+            Writes::TwoPhaseCommit if self.harm == Harm::Unavailable && self.total(|it| it.blocked_reads) > 0 => {
+                return self.blocking();
             }
             _ if self.has_fault(|it| *it == Fault::SplitShard) => {
                 let share = percent(1.0 / f64::from(app.shards()));
@@ -397,6 +442,21 @@ impl Side {
         text.to_owned()
     }
 
+    /// Explains why reads timed out on the locks of two-phase commit.
+    fn blocking(&self) -> String {
+        let samples = self.run.report.samples.iter().filter(|it| it.gauges.is_coordinator_down);
+        let words = self.run.words();
+        match samples.map(|it| it.shards.iter().map(|shard| shard.locks).sum::<u32>()).next_back() {
+            Some(locks @ 1..) => format!(
+                "A participant that has voted yes can’t decide alone, so {} stayed locked until the coordinator was back. Every {} on {} had to wait.",
+                counted(locks, &words.record),
+                words.reader,
+                if locks == 1 { "it" } else { "one of them" }
+            ),
+            _ => format!("Transfers kept locking the same {}, so others waited until they timed out.", self.records()),
+        }
+    }
+
     /// Explains why requests missed the latency target: the store was overloaded, or else what they waited for and how
     /// long the slowest took.
     fn slowness(&self) -> String {
@@ -404,7 +464,9 @@ impl Side {
         let reason = match self.explain_overload(target) {
             Some(overload) => return overload,
             None if self.has_fault(|it| *it == Fault::KillLeader) => "They waited for the failover.",
-            None if app.settings.read_replicas > 0 => "They waited for a replica that lags.",
+            None if app.settings.read_replicas > 0 && app.settings.workload == Workload::Claim => {
+                "They waited for a replica that lags."
+            }
             None if self.has_crossed_regions() => "They had to reach another region, or wait for one.",
             None if app.sites.len() > 1 => "They stayed within their region, but waited for its store.",
             None => "They waited for the store.",

@@ -21,11 +21,25 @@ pub struct Step {
     pub has_happened: bool,
     /// When it happened in the simulation.
     pub(super) at: SimTime,
+    pub(super) kind: Kind,
+}
+
+/// What a step is about, which decides whether a long timeline can do without it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    /// A read that found the record free.
+    Read,
+    /// A request for the featured record that was turned down.
+    Rejection,
+    /// An error for someone other than the featured record's owner.
+    BystanderError,
+    /// Anything else, such as a claim or a fault.
+    Essential,
 }
 
 impl Step {
-    fn new(at: SimTime, (text, tone): (String, Tone)) -> Self {
-        Self { text, tone, has_happened: true, at }
+    fn new(at: SimTime, kind: Kind, (text, tone): (String, Tone)) -> Self {
+        Self { text, tone, has_happened: true, at, kind }
     }
 }
 
@@ -57,6 +71,20 @@ impl Side {
             RecordEventKind::Copied => ("Copied".to_owned(), Tone::Plain),
             RecordEventKind::CopyFailed => ("Copy fails".to_owned(), Tone::Bad),
             RecordEventKind::Overwritten => ("Backfill overwrites".to_owned(), Tone::Bad),
+            RecordEventKind::WorkerCrashed => (format!("{name} pays"), Tone::Plain),
+            RecordEventKind::PaidAgain { is_charged: true } => ("Charged again".to_owned(), Tone::Bad),
+            RecordEventKind::PaidAgain { is_charged: false } => ("Same key, no charge".to_owned(), Tone::Ok),
+        }
+    }
+
+    /// The kind of an event's step.
+    fn kind_of(&self, event: &RecordEvent) -> Kind {
+        let has_other_owner = |record: u32| self.run.report.owners[record as usize].is_some_and(|it| it != event.user);
+        match (event.kind, self.subject) {
+            (RecordEventKind::SawFree, _) => Kind::Read,
+            (RecordEventKind::Rejected, Subject::Record(_)) => Kind::Rejection,
+            (RecordEventKind::Failed, Subject::Record(record)) if has_other_owner(record) => Kind::BystanderError,
+            _ => Kind::Essential,
         }
     }
 
@@ -82,19 +110,15 @@ impl Side {
                 (_, None) => self.describe(event, &format!("{} more", whole(count)), false),
             };
             claimed.extend(event.is_claim().then_some(event.user));
-            steps.push(Step::new(event.at, description));
+            steps.push(Step::new(event.at, self.kind_of(event), description));
         }
         self.add_faults(&mut steps);
-        let owner = match self.subject {
-            Subject::Record(record) => run.report.owners[record as usize],
-            _ => None,
-        };
-        shorten(&mut steps, cast.iter().position(|user| Some(*user) == owner).map(|at| NAMES[at]));
+        shorten(&mut steps);
         steps
     }
 
     /// Inserts a step, in time order, for each fault that bears on these steps: a partition, stopped background jobs, a
-    /// leader's death or a cutover.
+    /// crash or a cutover.
     fn add_faults(&self, steps: &mut Vec<Step>) {
         let (Some(first), Some(last)) = (steps.first().map(|it| it.at), steps.last().map(|it| it.at)) else { return };
         for &(at, fault) in &self.run.app().faults {
@@ -102,31 +126,30 @@ impl Side {
             let matters = match fault {
                 Fault::Partition(_) | Fault::KillSweeper => at <= last,
                 Fault::KillLeader | Fault::Cutover => is_within,
+                Fault::CrashWorker => self.has_event(RecordEventKind::WorkerCrashed),
                 _ => false,
             };
             if matters {
-                let step = Step::new(at, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
-                // A leader that dies right after an acknowledgement does so at the same instant.
-                let is_earlier = |it: &Step| it.at < at || it.at == at && fault == Fault::KillLeader;
+                let step = Step::new(at, Kind::Essential, (self.run.describe_fault(fault).0.to_owned(), Tone::Plain));
+                // A crash right after an acknowledgement or a payment happens at the same instant.
+                let is_crash = matches!(fault, Fault::KillLeader | Fault::CrashWorker);
+                let is_earlier = |it: &Step| it.at < at || it.at == at && is_crash;
                 steps.insert(steps.partition_point(is_earlier), step);
             }
         }
     }
 }
 
-/// Cuts a timeline down to `STEPS_MAX` steps. It drops reads, rejections and the errors of users other than the
-/// record's `owner` (if it has one), latest first, and then replaces any excess with "and more".
-fn shorten(steps: &mut Vec<Step>, owner: Option<&str>) {
-    let is_bystanders = |text: &str| text.ends_with(": error") && owner.is_some_and(|it| !text.starts_with(it));
-    let is_minor =
-        |step: &Step| step.text.contains(": “") || step.text.ends_with(" rejected") || is_bystanders(&step.text);
+/// Cuts a timeline down to `STEPS_MAX` steps. It drops those that aren't essential, latest first, and then replaces
+/// any excess with "and more".
+fn shorten(steps: &mut Vec<Step>) {
     while steps.len() > STEPS_MAX
-        && let Some(at) = steps.iter().rposition(is_minor).filter(|at| *at > 0)
+        && let Some(at) = steps.iter().rposition(|step| step.kind != Kind::Essential).filter(|at| *at > 0)
     {
         steps.remove(at);
     }
     if let Some(last) = steps.last().map(|it| it.at).filter(|_| steps.len() > STEPS_MAX) {
         steps.truncate(STEPS_MAX - 1);
-        steps.push(Step::new(last, ("and more".to_owned(), Tone::Plain)));
+        steps.push(Step::new(last, Kind::Essential, ("and more".to_owned(), Tone::Plain)));
     }
 }
