@@ -8,12 +8,15 @@ const list = JSON.parse(readFileSync(join(dist, "interviews", "index.json"), "ut
 export const all = list.questions.map((text) => ({ ...text, ...list.designs.find(({ id }) => id === text.id) }));
 export const next = (page) => page.locator("#next .go");
 export const headline = (page) => page.locator("#headline");
-export const slot = (page, name) => page.locator(".request-path").getByRole("button", { name, exact: true });
 export const choose = (page, id) => page.locator(`.radio input[value="${id}"]`).check();
+export const press = (page, name) => page.getByRole("button", { name, exact: true }).click();
+export const setting = (page, question, id) => page.locator(`.setting-chip[data-choice="${question.choices.findIndex((it) => it.id === id)}"]`);
+export const addPart = (page, name) => page.locator(".palette").getByRole("button", { name: new RegExp(`^(Add|Swap in) ${name}`) }).click();
 
 /** Waits until every run that the page needs has been simulated. */
 export async function simulated(page) {
-  await expect(page.locator("#headline, #panel-title").filter({ hasText: /^(Simulating|Running|One moment)/ })).toHaveCount(0, { timeout: 90_000 });
+  await expect(page.locator("#headline, #panel-title").filter({ hasText: /^(Simulating|Running|Preparing|One moment)/ })).toHaveCount(0, { timeout: 90_000 });
+  await expect(next(page)).not.toHaveText(/^One moment/, { timeout: 90_000 });
   await expect(page.locator("main")).toHaveAttribute("aria-busy", "false", { timeout: 90_000 });
 }
 
@@ -33,55 +36,85 @@ export async function goOn(page) {
   await simulated(page);
 }
 
-/** Answers each follow-up with the model's option, and returns their titles. Motion must be reduced. */
-export async function answerFollowUps(page, question, look) {
+/** Builds the model design on the board, except for `changes`, which has the ids of choices and options. */
+export async function build(page, question, changes = {}) {
+  const wanted = (choice) => choice.options.find(({ id }) => id === changes[choice.id]) ?? choice.options[choice.model];
+  const isPart = (choice) => choice.absent != null;
+  const needed = page.locator(".palette").getByRole("button", { name: /^Add (Store|Router|Coordinator|Migration) / });
+  await expect(page.locator(".part-card").first()).toBeVisible();
+  while (await needed.count()) await needed.first().click();
+  for (const choice of question.choices) {
+    const chip = setting(page, question, choice.id);
+    if (await chip.count()) {
+      await chip.click();
+      await choose(page, wanted(choice).id);
+    } else if (isPart(choice) && wanted(choice) !== choice.options[choice.absent]) await addPart(page, wanted(choice).label);
+  }
+}
+
+/** Answers the three questions of a round, and runs it. `repair` has the ids of options. Motion must be reduced. */
+export async function predict(page, question, outcome, cause, ...repair) {
+  await choose(page, outcome);
+  await setting(page, question, cause).click();
+  for (const id of repair) await choose(page, id);
+  await goOn(page);
+}
+
+/** Leaves a round that has run, and asks to be shown a repair if it needs one. */
+export async function closeRound(page) {
+  await expect(next(page)).toHaveText(/^(Next|Try a repair)$/, { timeout: 90_000 });
+  if ((await next(page).textContent()) !== "Next") {
+    await press(page, "Show a repair");
+    await expect(next(page)).toHaveText("Next", { timeout: 90_000 });
+  }
+  await goOn(page);
+}
+
+/** Says in every round that the design holds, thanks to the last setting. Returns the rounds' headlines. */
+export async function guessThrough(page, look) {
   const titles = [];
-  while ((await next(page).textContent()) !== "Next: Review") {
-    titles.push(await page.locator("#panel-title").textContent());
-    expect(titles.length, titles.join()).toBeLessThan(12);
-    const label = await page.locator("#change small").textContent();
-    const choice = question.choices.find((it) => it.label === label);
-    await choose(page, choice.options[choice.model].id);
+  while (await page.locator(".design-panel.at-faults").count()) {
+    titles.push(await headline(page).textContent());
+    expect(titles.length, titles.join()).toBeLessThan(20);
+    await choose(page, "holds");
+    await page.locator(".setting-chip").last().click();
+    await look?.(`fault ${titles.length}`);
     await goOn(page);
-    await expect(page.locator(".result").first()).toBeVisible();
+    await expect(page.locator(".round-verdict .judged").first()).toBeVisible({ timeout: 90_000 });
     await simulated(page);
-    await look?.(`follow-up ${titles.length}`);
+    await look?.(`outcome ${titles.length}`);
+    await closeRound(page);
   }
   return titles;
 }
 
-/** Goes from the starting design to the summary, without a network. `look` is called in each part, with its name. */
+/** Goes from the board to the summary as a guesser with the model design, without a network. `look` is called in each part. */
 export async function finishQuestion(page, question, look) {
   await page.goto("./?page=interview");
   await page.getByRole("link", { name: question.title, exact: true }).click();
   await expect(next(page)).toBeVisible({ timeout: 20_000 });
   await page.waitForLoadState("networkidle");
   await page.context().setOffline(true);
-  if (question.is_exercise) {
-    while ((await next(page).textContent()) !== "All questions") {
-      await simulated(page);
-      await look?.(await next(page).textContent());
-      await goOn(page);
-    }
-    await look?.("review");
-  } else {
+  if (!question.is_exercise) {
     await page.locator(".questions .answer").first().click();
     await page.locator("#estimate-0").fill(String(Math.ceil(1.2 * question.estimates[0].is)));
     await page.keyboard.press("Enter");
     await expect(page.locator(".came")).toContainText([/\w/, "Near enough"]);
     await look?.("requirements");
     await goOn(page);
-    await look?.("design");
-    await goOn(page);
-    await look?.("outcome");
-    expect((await answerFollowUps(page, question, look)).length).toBeGreaterThanOrEqual(3);
-    await goOn(page);
-    await expect(headline(page)).toHaveText("Your design holds up at staff level.");
-    await look?.("review");
-    await goOn(page);
+  }
+  await look?.("board");
+  await build(page, question);
+  await look?.("design");
+  await goOn(page);
+  expect(await guessThrough(page, look)).toHaveLength(question.trials.length + (question.is_exercise ? 0 : 3));
+  await expect(headline(page)).toHaveText(question.is_exercise ? /^Finished/ : /^Not yet mid-level/);
+  await look?.("review");
+  if (!question.is_exercise) {
+    await part(page, "The model answer");
     await expect(page.getByRole("button", { name: "See the run" })).toHaveCount(question.evidence.length);
     await look?.("model answer");
-    await page.getByRole("button", { name: "Load this design" }).click();
+    await page.getByRole("button", { name: "Run this design" }).click();
     await simulated(page);
     await look?.("model design");
     await page.goBack();
@@ -95,5 +128,5 @@ export async function finishQuestion(page, question, look) {
   }
   await page.context().setOffline(false);
   await next(page).click();
-  await expect(page.locator(".card", { hasText: question.listing.summary })).toContainText(question.is_exercise ? "Done" : "Rated staff");
+  await expect(page.locator(".card", { hasText: question.listing.summary })).toContainText("Done");
 }

@@ -1,5 +1,5 @@
 // What people type and do survives a reload and a second tab, or else the page says that it isn't saved.
-import { choose, open as openQuestion, part } from "./interview.mjs";
+import { addPart, choose, open as openQuestion, part } from "./interview.mjs";
 import { next, open as openLesson } from "./lesson.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -104,12 +104,14 @@ test("questions, estimates, choices and prices of an interview appear in the oth
   await expect(other.locator("#estimate-0")).toHaveValue("12 thousand");
   await expect(other.locator(".estimate .came"), "it hasn't been compared yet").toHaveCount(0);
   await part(other, "Design");
+  await addPart(other, "Store");
   await choose(other, "batch");
   await expect(page.locator("#estimate-0"), "each tab stays in its own part").toBeVisible();
   await part(page, "Design");
+  await page.locator(".setting-chip").first().click();
   await expect(page.locator(".radio :checked")).toHaveValue("batch");
   for (const tab of [page, other]) {
-    await part(tab, "Review");
+    await openQuestion(tab, "view-counter", "&part=review&design=count.batch");
     await tab.getByText("The prices behind the costs").click();
   }
   await page.locator(".price input").first().fill("7.5");
@@ -131,6 +133,7 @@ test("an interview tab that has missed a change doesn't undo it", { tag: "@rare"
   await other.locator(".questions .answer").nth(1).click();
   expect(await stored(other, "attempt.interview.view-counter")).toMatch(/asked\|0\|.*asked\|1\|/s);
   await part(page, "Design");
+  await addPart(page, "Store");
   await choose(page, "batch");
   await expect.poll(() => stored(other, "design.interview.view-counter")).toContain("count.batch");
   await part(other, "Design");

@@ -215,7 +215,7 @@ fn scenarios_and_questions_are_added_too() {
     let mixed: QuestionList = packed(&questions, "index.bin");
     assert!(
         mixed.questions.len() == after.questions.len() + 1 && mixed.designs == after.designs,
-        "format 2 joins format 3"
+        "format 2 joins format 4"
     );
 }
 

@@ -41,6 +41,6 @@ pub use rating::{Rating, Score};
 pub use review::{ReviewRow, review_headline};
 pub use rounds::{Answer, Contrast, Help, Mark, Repair, Round, RoundReport};
 pub use run::{LOADS, Pending, Run, RunKey, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
-pub use strip::{Strip, Ticket};
+pub use strip::{DOTS_MAX, Strip, Ticket};
 pub use verdict::Verdict;
 pub use words::Words;

@@ -1,19 +1,17 @@
-//! Questions in which the candidate builds a design: the interviewer, the review, the pictures, and what is saved.
-//! Compiling the built-in questions proves them, which `tests/compiled.rs` at the top level does.
+//! Questions in which the candidate builds a design: the verdicts, their costs, and the pictures.
 
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use netsplit_interview::NEEDS;
 use netsplit_interview::design::outcome::Comparison;
 use netsplit_interview::design::{
-    Answered, Design, DesignAttempt, DesignQuestion, Level, Part, Pending, Run, RunKey, SCREEN_SECONDS_MAX, USUAL_LOAD,
-    Verdict,
+    Design, DesignQuestion, Pending, Run, RunKey, SCREEN_SECONDS_MAX, USUAL_LOAD, Verdict, review_headline,
 };
-use netsplit_interview::{Attempt, InterviewPhase, NEEDS};
 use netsplit_load::application::Harm;
 
-use super::{built_in, second_format};
+use super::built_in;
 
 /// A question, and the runs of it so far.
 pub(super) struct Tried {
@@ -21,9 +19,8 @@ pub(super) struct Tried {
     known: RefCell<BTreeMap<RunKey, Arc<Run>>>,
 }
 
-fn all() -> Vec<Tried> {
-    let tried = |question| Tried { question: Arc::new(question), known: RefCell::default() };
-    built_in().into_iter().map(|it| tried(it.design.expect("every built-in question has format 3"))).collect()
+pub(super) fn all() -> Vec<Tried> {
+    built_in().into_iter().map(|it| Tried::new(it.design.expect("every built-in question has a design"))).collect()
 }
 
 pub(super) fn named(id: &str) -> Tried {
@@ -31,12 +28,16 @@ pub(super) fn named(id: &str) -> Tried {
 }
 
 impl Tried {
+    pub(super) fn new(question: DesignQuestion) -> Self {
+        Self { question: Arc::new(question), known: RefCell::default() }
+    }
+
     pub(super) fn run(&self, key: &RunKey) -> Arc<Run> {
         let simulate = || Arc::new(Run::new(&self.question, key.clone()).expect("it can run"));
         self.known.borrow_mut().entry(key.clone()).or_insert_with(simulate).clone()
     }
 
-    fn runs(&self) -> impl Fn(&RunKey) -> Result<Arc<Run>, Pending> {
+    pub(super) fn runs(&self) -> impl Fn(&RunKey) -> Result<Arc<Run>, Pending> {
         |key| Ok(self.run(key))
     }
 
@@ -44,89 +45,28 @@ impl Tried {
         assert_eq!(self.question.decode(&mut design, text), [""; 0]);
         design
     }
-
-    /// The id of the next follow-up's requirement, and why it is asked.
-    fn follow_up(&self, design: &Design, history: &[Answered]) -> Option<(&str, String)> {
-        let it = self.question.next_follow_up(design, history, &self.runs()).expect("no run is pending")?;
-        Some((&self.question.requirements[it.requirement].id, self.question.reason(design, it)))
-    }
 }
 
 #[test]
-fn the_interviewer_attacks_the_weakest_point_and_names_the_choice() {
-    let it = named("flash-sale");
-    let asked = |text: &str| it.follow_up(&it.changed(it.question.start(), text), &[]).expect("there is one");
-    let because = |id, phrase: &str| (id, format!("Asked because {phrase}."));
-    assert_eq!(asked("queue.kafka"), because("once", "your design is still set to read, then write"));
-    assert_eq!(asked("claim.conditional"), because("up", "your design is still set to have no queue"));
-    assert_eq!(
-        asked("queue.kafka_claim.conditional"),
-        because("reply", "your design is still set to retry at once after a timeout")
-    );
-    let in_memory = it.changed(it.question.model(), "queue.memory");
-    assert_eq!(
-        it.follow_up(&in_memory, &[]),
-        Some(because("broker", "you chose a queue in memory")),
-        "not the acknowledgement that it doesn't have"
-    );
-}
-
-#[test]
-fn a_skipped_follow_up_stays_away_and_a_flawless_design_gets_three() {
-    let it = named("console-launch");
-    let skipped = [Answered { requirement: 0, was_skipped: true }];
-    assert_eq!(it.follow_up(&it.question.start(), &[]).map(|it| it.0), Some("once"));
-    assert_ne!(it.follow_up(&it.question.start(), &skipped).map(|it| it.0), Some("once"));
-    let mut history = Vec::new();
-    while let Some(next) =
-        it.question.next_follow_up(&it.question.model(), &history, &it.runs()).expect("no run is pending")
-    {
-        history.push(Answered { requirement: next.requirement, was_skipped: false });
-    }
-    assert_eq!(history.iter().map(|it| it.requirement).collect::<Vec<_>>(), [5, 4, 3], "the hardest first");
-}
-
-#[test]
-fn the_level_follows_from_the_runs_alone() {
-    let it = named("concert-seats");
-    let review = |text: &str| {
-        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
-        let needs = review.next.map(|(level, needs)| {
-            (level, needs.into_iter().map(|at| it.question.requirements[at].id.clone()).collect::<Vec<_>>().join(" "))
-        });
-        (review.level, needs)
-    };
-    assert_eq!(review(""), (Some(Level::Staff), None));
-    assert_eq!(review("confirm.trust"), (Some(Level::Senior), Some((Level::Staff, "late".to_owned()))));
-    assert_eq!(
-        review("store.async_expiry.never"),
-        (Some(Level::Mid), Some((Level::Senior, "abandon failover".to_owned())))
-    );
-    assert_eq!(
-        review("store.async_queue.none").0,
-        Some(Level::Mid),
-        "a sale is lost even if someone else gets the seat"
-    );
-    assert_eq!(review("claim.read").0, None);
-}
-
-#[test]
-fn a_race_that_a_run_merely_missed_earns_no_level() {
+fn a_race_that_a_run_merely_missed_is_not_met() {
     let first_row = |id: &str, text: &str| {
         let it = named(id);
         let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
-        (review.level, review.rows[0].result.clone())
+        (review[0].verdict, review[0].result.clone())
     };
-    assert_eq!(first_row("console-launch", "store.multi"), (None, "Not oversold, but only by luck".to_owned()));
+    assert_eq!(
+        first_row("console-launch", "store.multi"),
+        (Verdict::Lucky, "Not oversold, but only by luck".to_owned())
+    );
     assert_eq!(
         first_row("billing-migration", "store.multi"),
-        (Some(Level::Mid), "Charged once".to_owned()),
+        (Verdict::Met, "Charged once".to_owned()),
         "the old database decides"
     );
 }
 
 #[test]
-fn a_lucky_run_is_called_lucky_and_followed_up() {
+fn a_lucky_run_is_called_lucky() {
     let it = named("console-launch");
     let design = it.changed(it.question.model(), "store.multi");
     let run = it.run(&it.question.key(&design, it.question.requirements[0].trial, USUAL_LOAD));
@@ -135,8 +75,6 @@ fn a_lucky_run_is_called_lucky_and_followed_up() {
     let outcome = Comparison::new(None, run, Some(0));
     assert_eq!(outcome.headline(), "Not oversold, but only by luck.");
     assert_eq!(outcome.cards(1.0, 428.0)[0].verdict, Verdict::Lucky);
-    let follow_up = it.question.next_follow_up(&design, &[], &it.runs()).expect("no run is pending").expect("it asks");
-    assert_eq!((follow_up.requirement, it.question.choices[follow_up.choice].id.as_str()), (0, "store"));
 }
 
 #[test]
@@ -144,7 +82,7 @@ fn an_asynchronous_store_never_passes_a_failover() {
     for (id, text) in [("global-stock", "place.primary_replication.async"), ("ad-bidding", "replication.async")] {
         let it = named(id);
         let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
-        let row = review.rows.iter().find(|row| it.question.requirements[row.requirement].id == "failover");
+        let row = review.iter().find(|row| it.question.requirements[row.requirement].id == "failover");
         assert_eq!(row.map(|row| row.verdict), Some(Verdict::Missed), "{id}");
     }
 }
@@ -176,8 +114,8 @@ fn a_failover_is_not_blamed_for_a_race() {
     let it = named("console-launch");
     let is_also_in_launch = |text: &str| {
         let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
-        assert_eq!(review.rows[3].verdict, Verdict::Missed);
-        review.rows[3].is_also_in_first_trial
+        assert_eq!(review[3].verdict, Verdict::Missed);
+        review[3].is_also_in_first_trial
     };
     assert!(is_also_in_launch("claim.cart"));
     assert!(!is_also_in_launch("store.redis"));
@@ -203,56 +141,24 @@ fn a_count_is_oversold_only_beyond_its_total() {
 }
 
 #[test]
-fn the_review_of_an_exercise_counts_the_missed_requirements() {
+fn the_review_of_a_design_counts_the_requirements_that_it_meets() {
     let it = named("decision-matrix");
-    let headline = |design: Design| it.question.review(&design, &it.runs()).expect("no run is pending").headline();
-    assert_eq!(headline(it.question.start()), "Your design misses 3 requirements.");
-    assert_eq!(headline(it.changed(it.question.model(), "privacy.local")), "Your design misses a requirement.");
-    assert_eq!(headline(it.question.model()), "Your design meets every requirement.");
-}
-
-#[test]
-fn always_picking_the_last_option_misses_a_requirement() {
-    // In an exercise about a number, such as that of cells, the options are in ascending order.
-    for it in all().into_iter().filter(|it| it.question.choices.len() > 1) {
-        let pick = |design: Design, at: usize| design.with(at, it.question.choices[at].options.len() as u8 - 1);
-        let design = (0..it.question.choices.len()).fold(it.question.start(), pick);
-        let review = it.question.review(&design, &it.runs()).expect("no run is pending");
-        assert!(review.next.is_some(), "{}", it.question.id);
-    }
+    let headline =
+        |design: Design| review_headline(&it.question.review(&design, &it.runs()).expect("no run is pending"));
+    assert_eq!(headline(it.question.start()), "This design meets 2 of 5 requirements.");
+    assert_eq!(headline(it.changed(it.question.model(), "privacy.local")), "This design meets 4 of 5 requirements.");
+    assert_eq!(headline(it.question.model()), "This design meets every requirement.");
 }
 
 #[test]
 fn a_failed_request_is_priced_once() {
     let it = named("credit-pool");
     let review = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
-    let row = &review.rows[3];
+    let row = &review[3];
     assert_eq!(
-        (row.result.as_str(), it.question.cost(row, |_| Some(2_000))),
-        ("14 starts failed", Some("$840".to_owned()))
+        (row.result.as_str(), it.question.cost(row, |_| 2_000)),
+        ("14 starts failed", Some("about $840 in these 6 s at the full request rate".to_owned()))
     );
-}
-
-#[test]
-fn a_verdict_that_needs_the_audit_waits_for_it() {
-    let it = named("view-counter");
-    let run = it.run(&it.question.key(&it.changed(it.question.model(), "count.batch"), 0, USUAL_LOAD));
-    let verdicts = |progress: f64| run.stage(run.index_at(progress), 872.0).verdicts;
-    assert_eq!(verdicts(0.5), [(Verdict::Met, "Keeps up".to_owned())]);
-    assert_eq!(verdicts(1.0)[1], (Verdict::Missed, "3,000 acknowledged views were lost".to_owned()));
-}
-
-#[test]
-fn a_harm_that_is_building_up_gets_no_green_verdict() {
-    for (id, met) in [("cells", "Small blast radius"), ("global-stock", "Not oversold")] {
-        let it = named(id);
-        let run = it.run(&it.question.key(&it.question.start(), 0, USUAL_LOAD));
-        let frames = &run.report.frames;
-        let first = frames.iter().position(|it| it.harms[Harm::Errors] > 0 || !it.oversold.is_empty());
-        for index in first.expect("the first design does harm")..frames.len() {
-            assert!(run.stage(index, 872.0).verdicts.iter().all(|(_, text)| text != met), "{id} at frame {index}");
-        }
-    }
 }
 
 #[test]
@@ -310,49 +216,43 @@ fn the_decision_guide_names_built_in_questions() {
 }
 
 #[test]
-fn a_design_attempt_round_trips_and_obsolete_entries_are_ignored() {
-    let question = named("flash-sale").question;
-    let attempt = DesignAttempt {
-        part: Some(Part::Answer),
-        design: question.model(),
-        history: vec![Answered { requirement: 2, was_skipped: true }, Answered { requirement: 0, was_skipped: false }],
-        is_reviewed: true,
-        rating: Some(Level::Senior),
-        prices: [(Harm::Oversold, 7)].into(),
-        earlier_choices: vec!["Which store? A | B".to_owned()],
-    };
-    let odd = "design||queue.gone_gone.1\npart|gone|\nfollow_up|gone|true\nprice|oversold|-1\n|||\nx";
-    assert_eq!(DesignAttempt::from_text(&question, &format!("{}\n{odd}", attempt.to_text(&question))), attempt);
+fn a_requirement_that_holds_so_far_gets_no_verdict_before_the_end() {
+    let it = named("bank-migration");
+    let run = it.run(&it.question.key(&it.changed(it.question.model(), "transfer.commit"), 1, USUAL_LOAD));
+    let verdicts = |index: usize| run.stage(index, 872.0).verdicts.into_iter().map(|it| it.0).collect::<Vec<_>>();
+    let last = run.index_at(1.0);
+    assert!((0..last).all(|index| !verdicts(index).contains(&Verdict::Met)));
+    assert_eq!(verdicts(last), [Verdict::Met, Verdict::Missed]);
 }
 
 #[test]
-fn what_was_saved_for_a_question_of_format_2_is_carried_over() {
-    let new = built_in();
-    for old in second_format::questions() {
-        let new = new.iter().find(|it| it.text.id == old.id).expect("no question is gone");
-        let (text, question) = (&new.text, new.design.as_ref().expect("it has format 3"));
-        let sizes = |it: &netsplit_interview::Interview| (it.clarify.len(), it.estimates.len(), it.points.len());
-        assert_eq!(sizes(text), sizes(&old), "{}: saved answers refer to these by position", old.id);
-        for (at, decision) in old.decisions.iter().enumerate() {
-            for (pick, alternative) in decision.alternatives.iter().enumerate() {
-                let saved = Attempt { part: InterviewPhase::Model, picks: [(at, pick)].into(), ..Attempt::default() };
-                let carried = DesignAttempt::from_earlier(question, &saved.to_text(&old));
-                assert_eq!(
-                    (carried.part, carried.earlier_choices.len()),
-                    (Some(Part::Answer), 1),
-                    "{}: {}",
-                    old.id,
-                    alternative.id
-                );
-            }
-        }
-    }
-    for row in include_str!("../src/design/earlier.tsv").lines().map(|row| row.split('\t').collect::<Vec<_>>()) {
-        let question = new.iter().flat_map(|it| &it.design).find(|it| it.id == row[0]).expect("it is built in");
-        assert_eq!(question.decode(&mut question.start(), row.get(4).unwrap_or(&"")), [""; 0], "{row:?}");
-    }
-    let it = named("concert-seats");
-    let carried = DesignAttempt::from_earlier(&it.question, "part|1|\npick|0|strong\npick|1|cas\nprice|0|twice=7000");
-    assert_eq!(carried.design, it.changed(it.question.start(), "store.quorum_claim.conditional"));
-    assert_eq!(carried.price(&it.question, Harm::Oversold), Some(7_000));
+fn the_stage_says_how_often_a_ticket_was_sold_and_why_another_is_red() {
+    let it = named("flash-sale");
+    let run = it.run(&it.question.key(&it.question.start(), 0, USUAL_LOAD));
+    let stage = run.stage(run.index_at(1.0), 872.0);
+    let most = stage.strip.tickets.iter().map(|it| it.claims).max().expect("there are tickets");
+    assert_eq!(stage.headline, format!("One ticket was sold {most} times."));
+    assert_eq!(stage.caption.text(), "Tickets · × counts its sales · red without a dot: written, never acknowledged");
+    let rows = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
+    let costs: Vec<String> = rows.iter().filter_map(|row| it.question.cost(row, |it| it.cents)).collect();
+    let of_rush = costs.iter().filter(|it| *it == "about $4 million in these 18 s at the full request rate");
+    assert_eq!(of_rush.count(), 1, "{costs:?}");
+}
+
+#[test]
+fn a_lost_sale_is_called_and_priced_as_one() {
+    let it = named("flash-sale");
+    let text = "queue.kafka_acks.all_workers.2_cache.sold-out_claim.conditional_store.async_retry.id_shards.2";
+    let rows = it.question.review(&it.changed(it.question.start(), text), &it.runs()).expect("no run is pending");
+    let row = rows.iter().find(|row| it.question.requirements[row.requirement].id == "failover").expect("it is there");
+    let cost = it.question.cost(row, |it| it.cents).and_then(|it| netsplit_interview::number_in(&it));
+    assert!(row.result.contains("sale") && cost >= Some(8_000.0), "{row:?} {cost:?}");
+}
+
+#[test]
+fn a_guest_who_has_the_room_but_was_told_no_is_described_so() {
+    let it = named("room-booking");
+    let run = it.run(&it.question.key(&it.changed(it.question.model(), "retry.now"), 2, USUAL_LOAD));
+    let card = Comparison::new(None, run, None).cards(1.0, 428.0).remove(0);
+    assert_eq!(card.remark.text(), "Alice was told no, but the room is in their name.");
 }

@@ -1,10 +1,14 @@
 //! The built-in interview questions: their runs prove them, their model answers are complete, and Anki imports their cards.
 
+mod attempts;
 mod designs;
 mod first_format;
 mod mistakes;
 mod outcomes;
+mod picture;
+mod rounds;
 mod second_format;
+mod third_format;
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -21,7 +21,7 @@ fn errors_after_replacing(from: &str, to: &str) -> String {
 #[test]
 fn a_mistake_in_the_file_is_named_once() {
     let mistakes = [
-        ("format = 2", "format = 4", "seats.toml:1:"),
+        ("format = 2", "format = 5", "seats.toml:1:"),
         ("format = 2\n", "", "needs the key `format`"),
         ("operation = \"take\"", "operation = \"taek\"", "no operation is called `taek`"),
         ("id = \"map\"", "id = \"take\"", "already has the id `take`"),
@@ -56,15 +56,17 @@ fn a_question_that_contradicts_its_runs_is_rejected() {
     }
 }
 
-/// The same for the view counter, which has format 3.
+/// The same for the view counter of format 3, as one of format 4.
 fn design_errors_after_replacing(from: &str, to: &str) -> String {
-    let source = fs::read_to_string(root().join("assets/interviews/view-counter.toml")).expect("it can be read");
+    let source =
+        fs::read_to_string(root().join("crates/interview/tests/format-3/view-counter.toml")).expect("it can be read");
+    let source = source.replacen("format = 3", "format = 4", 1);
     assert!(source.contains(from), "{from}");
     // A tenth of the load on a tenth of the capacity is quicker to prove.
     let source = source.replacen(from, to, 1).replace("users = 6000", "users = 600").replace("\"2500us\"", "\"25ms\"");
     match file::parse_any(source.as_bytes(), "views.toml", Some("view-counter")) {
         Ok((question, _)) => {
-            format!("{:?}", Arc::new(question.design.expect("it has format 3")).prove(|_, _| {}).proof.refuted)
+            format!("{:?}", Arc::new(question.design.expect("it has a design")).prove(|_, _| {}).proof.refuted)
         }
         Err(problems) => problems.to_string(),
     }
@@ -80,6 +82,13 @@ fn a_mistake_in_a_design_question_is_named() {
         ("region = \"frankfurt\"", "region = \"atlantis\"", "atlantis"),
         ("acknowledged {record}", "acknowledged {thing}", "there is no placeholder `{thing}`"),
         ("\"running_total\", batch = \"1s\"", "\"running_total\"", "running totals need a `batch`"),
+        ("format = 4", "format = 4\nbudget = 2", "the model design has 3 nodes, not 2"),
+        (
+            "format = 4",
+            "format = 4\nmistake = [{ estimate = \"nope\", is = 1, say = \"No.\" }]",
+            "there is no estimate `nope`",
+        ),
+        ("model = \"total\"", "model = \"total\"\nabsent = \"nope\"", "there is no option `nope`"),
         ("model = \"total\"", "model = \"batch\"", "the model design misses it"),
         ("misses = \"exact\"", "meets = \"exact\"", "the run shows something else: lost ="),
         ("harms = [\"unavailable\"]", "harms = [\"stuck\"]", "every design meets it, so it tests nothing"),

@@ -59,7 +59,7 @@ impl Run {
             let mut goals = self.requirements().map(|(_, it)| it.goal.clone());
             return missed
                 .or(goals.next().filter(|_| goals.next().is_none()))
-                .unwrap_or("Your design holds up in this run.".to_owned());
+                .unwrap_or("The design holds in this run.".to_owned());
         }
         let recent = self.app().faults.iter().rev().find(|(at, _)| *at < now && now <= *at + FAULT_IN_HEADLINE);
         let (backlog, arrived) = (self.report.samples[index].gauges.backlog, frame.sum(|it| it.arrived));
@@ -108,7 +108,7 @@ impl Run {
         if self.key.trial > 0 || !self.trial().faults.is_empty() {
             return self.trial().about.clone();
         }
-        let scale = if scale > 1 { format!(" at 1:{} scale,", whole(scale)) } else { String::new() };
+        let scale = if scale > 1 { format!(", at 1/{} of the real request rate", whole(scale)) } else { String::new() };
         let others = match settings.workload {
             workload if settings.readers > settings.users || workload == Workload::Transfer && settings.readers > 0 => {
                 format!(" and {}", counted(settings.readers, &words.reader))
@@ -118,8 +118,7 @@ impl Run {
             }
             Workload::Count => String::new(),
         };
-        let hint =
-            if self.key.load == USUAL_LOAD { "Select a slot to change it." } else { "The review uses the usual load." };
-        format!("Your design{scale} with {}{others}. {hint}", counted(settings.users, &words.user))
+        let hint = if self.key.load == USUAL_LOAD { "" } else { " The review uses the usual load." };
+        format!("A run with {}{others}{scale}.{hint}", counted(settings.users, &words.user))
     }
 }

@@ -95,6 +95,9 @@ impl Side {
             Subject::Record(record) => {
                 let name = format!("{} {}", capital(&words.record), record + 1);
                 match self.harm {
+                    Harm::Stuck if run.report.owners[record as usize].is_some() => {
+                        format!("{name} is {}, but its {} doesn’t know.", words.claimed, words.user)
+                    }
                     Harm::Stuck => format!("{name} is stuck."),
                     Harm::Lost => format!("The {} of {} was lost.", words.claim, lower(&name)),
                     Harm::Stale => format!("{name} was {}, but shown as “{}”.", words.claimed, words.free),

@@ -6,6 +6,7 @@ use netsplit_load::Settings;
 use netsplit_load::application::{AppSettings, Application, ApplicationRun, Frame, Harm, Harms, Report};
 use netsplit_sim::base::SimTime;
 
+use super::words::times;
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
 
 /// The loads that a candidate can select, in per cent of the question's own number of users.
@@ -162,8 +163,14 @@ impl Run {
 
     /// A sentence without a full stop that gives the count of a bad outcome at a frame: "3 tickets are oversold".
     pub(super) fn sentence(&self, harm: Harm, frame: &Frame) -> String {
-        let count = frame.harms[harm];
-        self.words().sentence(harm, count, self.records_with(harm, frame))
+        let (count, records, words) = (frame.harms[harm], self.records_with(harm, frame), self.words());
+        match frame.oversold[..] {
+            // "1 ticket is oversold" would hide that it went to dozens of users.
+            [only] if records == 1 && count > 1 => {
+                format!("One {} was {} {}", words.record, words.claimed, times(frame.claims[only as usize]))
+            }
+            _ => words.sentence(harm, count, records),
+        }
     }
 
     /// The number of distinct records affected, if the bad outcome is the overselling of individual records, since each

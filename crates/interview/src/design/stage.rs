@@ -6,7 +6,7 @@ mod nodes;
 mod queue;
 mod store;
 
-use netsplit_load::application::{Counting, Frame, Harm, Workload};
+use netsplit_load::application::{Counting, Frame, Workload};
 use netsplit_load::settings::Writes;
 use netsplit_load::{Counts, Sample};
 use netsplit_load_view::load::drawing::{Drawing, Phrase, circle};
@@ -14,7 +14,7 @@ use netsplit_load_view::load::units::{duration, percent};
 use netsplit_view::stage::mechanisms::Tone;
 
 use super::words::{capital, counted, dollars, plural, whole};
-use super::{Requirement, Run, Slot, Strip, Verdict};
+use super::{Run, Slot, Strip, Verdict};
 pub(super) use cells::cells;
 pub use store::{ShardTile, Store};
 
@@ -199,7 +199,7 @@ impl Moment<'_> {
             Workload::Claim if self.run.app().is_fungible() && !frame.oversold.is_empty() => {
                 "two dots mean that it was given out twice".to_owned()
             }
-            Workload::Claim => format!("one dot per {}", words.claim),
+            Workload::Claim => self.run.strip_key(self.index),
             Workload::Count if self.run.settings().counting == Counting::Row => {
                 format!("{} accepted, {} failed", whole(served), whole(frame.sum(|it| it.errors)))
             }
@@ -229,16 +229,8 @@ impl Run {
             |cards: &[Card]| width - PADDING - LAST_WIRE + WIRE - cards.iter().map(|it| it.width + WIRE).sum::<f64>();
         cards.extend(moment.queue(room(&cards) - WIRE - store::NARROWEST));
         let is_over = index == self.last_index();
-        // What only the audit at the end can find mustn't look fine before that.
-        let is_claim = self.settings().workload == Workload::Claim;
-        let is_audited = |harm: &Harm| harm.is_final() || *harm == Harm::Lost || *harm == Harm::Duplicated && !is_claim;
-        // Nor must a harm that is building up, but hasn't passed its limit yet.
-        let is_building = |it: &Requirement| {
-            it.harm_in(&frame.harms) > 0 || it.harms.contains(&Harm::Oversold) && !frame.oversold.is_empty()
-        };
-        let is_open =
-            |it: &Requirement| (it.harms.iter().any(is_audited) || is_building(it)) && it.is_met_by(&frame.harms);
-        let judged = self.requirements().filter(|(_, it)| is_over || !is_open(it));
+        // A requirement that has held so far may still break, so it gets no verdict before the end.
+        let judged = self.requirements().filter(|(_, it)| is_over || !it.is_met_by(&frame.harms));
         let mut verdicts: Vec<(Verdict, String)> = judged.map(|(_, it)| self.result(it, index)).collect();
         netsplit_sim::base::sort_by_key(&mut verdicts, |(verdict, _)| std::cmp::Reverse(*verdict));
         // Two requirements can be missed for the same reason.

@@ -1,9 +1,13 @@
 //! The row of records, with a dot for each user who was given one.
 
-use netsplit_load::application::{Frame, Workload};
+use netsplit_load::application::{ClaimMethod, Frame, Workload};
 use netsplit_view::stage::mechanisms::Tone;
 
 use super::Run;
+use super::words::plural;
+
+/// A record shows this many claims as dots, and more as a number.
+pub const DOTS_MAX: u32 = 4;
 
 /// The most records that the row of records shows. The rest are only counted.
 pub(super) const TICKETS_MAX: u32 = 30;
@@ -32,6 +36,27 @@ pub struct Strip {
 }
 
 impl Run {
+    /// The key to the row of records at the frame `index`. It explains only the marks that are there.
+    pub(super) fn strip_key(&self, index: usize) -> String {
+        let (tickets, words, frame) = (self.strip(index, None).tickets, self.words(), &self.report.frames[index]);
+        let has = |is_meant: &dyn Fn(&Ticket) -> bool| tickets.iter().any(is_meant);
+        let is_stuck = |it: &Ticket, has_owner: bool| {
+            frame.stuck.contains(&(it.number - 1)) && self.report.owners[it.number as usize - 1].is_some() == has_owner
+        };
+        let is_held = self.settings().claim == ClaimMethod::Hold;
+        let marks = [
+            (has(&|it| (1..=DOTS_MAX).contains(&it.claims)), format!("one dot per {}", words.claim)),
+            (has(&|it| it.claims > DOTS_MAX), format!("× counts its {}", plural(&words.claim, 2))),
+            (
+                has(&|it| is_stuck(it, true) || !is_held && is_stuck(it, false)),
+                "red without a dot: written, never acknowledged".to_owned(),
+            ),
+            (is_held && has(&|it| is_stuck(it, false)), "red without a dot: its hold never ends".to_owned()),
+        ];
+        let parts: Vec<String> = marks.into_iter().filter(|it| it.0).map(|it| it.1).collect();
+        if parts.is_empty() { format!("none {} yet", words.claimed) } else { parts.join(" · ") }
+    }
+
     /// The row of records, such as seats, with their states at the frame `index`. The record with index `marked` is
     /// highlighted, and the row is shifted to include it.
     pub(super) fn strip(&self, index: usize, marked: Option<u32>) -> Strip {

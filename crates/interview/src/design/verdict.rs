@@ -52,8 +52,7 @@ impl Hazard {
     /// The harms that it can lead to.
     pub(super) fn harms(self) -> &'static [Harm] {
         match self {
-            Self::Race => &[Harm::Oversold, Harm::Duplicated],
-            Self::Failover | Self::Cutover => &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
+            Self::Race | Self::Failover | Self::Cutover => &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
             Self::SplitBrain => &[Harm::Oversold, Harm::Lost],
             Self::Queue | Self::Unfinished => &[Harm::Lost],
             Self::Repayment => &[Harm::Duplicated],

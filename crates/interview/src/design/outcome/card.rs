@@ -177,10 +177,15 @@ impl Side {
                     so_far().filter(|it| matches!(it.kind, RecordEventKind::Held | RecordEventKind::ReplyLost)).last();
                 let user = run.report.owners[record as usize].or(holder.map(|it| it.user));
                 let has_left = so_far().any(|it| Some(it.user) == user && it.kind == RecordEventKind::Abandoned);
-                all.extend(
-                    user.map(|user| claimant(user, if has_left { "walked away" } else { "wasn’t told" }, false)),
-                );
-                "stuck".to_owned()
+                let has_owner = run.report.owners[record as usize].is_some();
+                let note = match () {
+                    () if has_left => "walked away",
+                    () if self.owner_got_an_error() => "got an error",
+                    () if has_owner => "was told no",
+                    () => "wasn’t told",
+                };
+                all.extend(user.map(|user| claimant(user, note, false)));
+                if has_owner { format!("{}, unknowingly", words.claimed) } else { "stuck".to_owned() }
             }
             (Harm::Lost, _) if is_over && !self.is_harmless() => format!("{}, then lost", words.claimed),
             (Harm::Stale, _) if is_over && !self.is_harmless() => format!("shown as “{}”", words.free),

@@ -1,6 +1,6 @@
 //! The lines below an outcome's ticket: how its users fared, and the run's totals.
 
-use netsplit_load::application::{Frame, Harm, RecordEventKind, Workload};
+use netsplit_load::application::{Frame, Harm, RecordEvent, RecordEventKind, Workload};
 use netsplit_load::settings::Writes;
 use netsplit_load_view::load::drawing::Phrase;
 use netsplit_view::stage::mechanisms::Tone;
@@ -10,6 +10,12 @@ use super::subject::{NAMES, Subject};
 use crate::design::words::{counted, plural, whole};
 
 impl Side {
+    /// Whether the user who has the featured record in the store was shown an error for it.
+    pub(super) fn owner_got_an_error(&self) -> bool {
+        let is_owners = |it: &RecordEvent| self.run.report.owners[it.record as usize] == Some(it.user);
+        self.subject.events(&self.run).any(|it| is_owners(it) && it.kind == RecordEventKind::Failed)
+    }
+
     /// The outcome card's line on how the users fared: who owns the featured record in the end, who was rejected, or
     /// else a summary for all users. It comes with the indexes of the names of the users whose avatars precede it.
     pub(super) fn remark(&self) -> (Vec<usize>, Phrase) {
@@ -29,6 +35,18 @@ impl Side {
             };
             let kept = Phrase::new("The store records only ", name, after, Tone::Plain);
             return (about, if owner.is_some() { kept } else { "The store records none of them.".into() });
+        }
+        if let Some(at) = owner.and_then(index_of).filter(|_| self.harm == Harm::Stuck && !self.is_harmless()) {
+            let told = if self.owner_got_an_error() { "got an error" } else { "was told no" };
+            return (
+                vec![at],
+                Phrase::new(
+                    "",
+                    NAMES[at],
+                    &format!(" {told}, but the {} is in their name.", words.record),
+                    Tone::Plain,
+                ),
+            );
         }
         let mut losers: Vec<u32> = self
             .subject
@@ -91,7 +109,13 @@ impl Side {
             );
         }
         let which = if self.run.settings().duplicates > 0 { " to their first request" } else { "" };
-        format!("{} of {} got a yes or a no{which}.", whole(answered), counted(frame.sum(|it| it.arrived), &words.user))
+        let (all, waiting) = (frame.sum(|it| it.arrived), frame.sum(|it| it.waiting()));
+        let place = if self.run.app().load.work_queue { "in line" } else { "waiting" };
+        let rest = match waiting {
+            0 => String::new(),
+            _ => format!(" Another {} {} still {place}.", whole(waiting), if waiting == 1 { "is" } else { "are" }),
+        };
+        format!("{} of {} got a yes or a no{which}.{rest}", whole(answered), counted(all, &words.user))
     }
 
     /// The outcome card's footer at a frame: the totals, such as "20 tickets, 23 sales", and a short note beside them,
@@ -111,7 +135,9 @@ impl Side {
                 let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
                 let claims = counted(frame.charged(), &words.claim);
                 let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
-                let unclaimed = frame.claims.iter().filter(|count| **count == 0).count() as u32;
+                // A record that was written but never acknowledged isn't for sale any more.
+                let is_left = |(record, count): &(u32, &u32)| **count == 0 && !frame.stuck.contains(record);
+                let unclaimed = (0..).zip(&frame.claims).filter(is_left).count() as u32;
                 let aside = match (refunds, frame.harms[Harm::Stuck]) {
                     (0, 0) => format!("No {}", plural(&words.refund, 2)),
                     (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),

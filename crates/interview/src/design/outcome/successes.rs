@@ -252,7 +252,7 @@ impl Side {
                 "No account stayed locked while the coordinator was down.".to_owned()
             }
             None if app.is_escrow() => "Each region responded from its own store.".to_owned(),
-            None if !app.settings.batch.is_zero() => {
+            None if !app.settings.batch.is_zero() && self.harm != Harm::Unavailable => {
                 return format!("Each site wrote once per batch, so no {} waited for the store.", words.user);
             }
             None if app.load.work_queue => format!(

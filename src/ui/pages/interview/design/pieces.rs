@@ -2,16 +2,13 @@
 
 use leptos::prelude::*;
 use netsplit_interview::design::stage::Picture;
-use netsplit_interview::design::{Strip, Ticket, Verdict};
+use netsplit_interview::design::{DOTS_MAX, Strip, Ticket, Verdict};
 use netsplit_load_view::load::Phrase;
 
 use super::state::State;
 use crate::ui::kit::icon::Icon;
 use crate::ui::pages::lessons::blocks;
 use crate::ui::pages::load::drawing::scaled;
-
-/// A ticket shows this many claims as dots, and more as a number.
-const DOTS_MAX: u32 = 4;
 
 /// The headline, with a button beside it and a line under it.
 pub(super) fn head(headline: Signal<String>, detail: Signal<String>, button: AnyView) -> AnyView {
@@ -74,7 +71,8 @@ pub(super) fn radio(
 /// A tick or a cross.
 pub(super) fn tick(is_right: bool) -> AnyView {
     let (icon, word) = if is_right { ("check", "Right") } else { ("cross", "Missed") };
-    view! { <i class="right-or-wrong" class:is-missed=!is_right role="img" aria-label=word><Icon name=icon /></i> }.into_any()
+    view! { <i class="right-or-wrong" class:is-missed=!is_right role="img" aria-label=word><Icon name=icon /></i> }
+        .into_any()
 }
 
 /// An answer with its tick or cross, and a line under it.
