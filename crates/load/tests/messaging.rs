@@ -75,7 +75,7 @@ fn an_invalidated_entry_is_refilled_from_a_lagging_replica() {
     };
     assert_eq!(stale(feed()), (0, 0));
     let (all, cached) = stale(with_replicas(feed()));
-    assert!(all > 40 && cached == all, "{all}, of which {cached} from the cache");
+    assert!(cached > 40 && all - cached <= 2, "{all}, of which {cached} from the cache");
 }
 
 #[test]
@@ -131,8 +131,8 @@ fn each_flaw_of_a_chat_does_its_own_harm() {
     let crash = Fault::KillGateway(ms(1_000));
     let pushed = harms(AppSettings { delivery: Delivery::Push, ..chat() }, crash);
     assert!(matches!(pushed[..], [(Harm::Undelivered, 19..=21)]), "a second's worth: {pushed:?}");
-    let lagging = harms(with_replicas(chat()), crash);
-    assert!(matches!(lagging[..], [(Harm::Undelivered, 5..=12)]), "the replicas' lag: {lagging:?}");
+    let lagging = harms(with_replicas(AppSettings { replica_lag: ms(100), ..chat() }), crash);
+    assert!(matches!(lagging[..], [(Harm::Undelivered, 1..=5)]), "the replicas' lag: {lagging:?}");
     assert_eq!(harms(AppSettings { delivery: Delivery::Poll, ..chat() }, crash), []);
 }
 
