@@ -74,7 +74,8 @@ pub(super) fn radio(
 /// A tick or a cross.
 pub(super) fn tick(is_right: bool) -> AnyView {
     let (icon, word) = if is_right { ("check", "Right") } else { ("cross", "Missed") };
-    view! { <i class="right-or-wrong" class:is-missed=!is_right role="img" aria-label=word><Icon name=icon /></i> }.into_any()
+    view! { <i class="right-or-wrong" class:is-missed=!is_right role="img" aria-label=word><Icon name=icon /></i> }
+        .into_any()
 }
 
 /// An answer with its tick or cross, and a line under it.
