@@ -76,6 +76,7 @@ export async function guessThrough(page, look) {
   while (await page.locator(".design-panel.at-faults").count()) {
     titles.push(await headline(page).textContent());
     expect(titles.length, titles.join()).toBeLessThan(20);
+    await expect(page.locator(".radio :checked, .setting-chip[aria-pressed=true]"), "a round begins without answers").toHaveCount(0);
     await choose(page, "holds");
     await page.locator(".setting-chip").last().click();
     await look?.(`fault ${titles.length}`);

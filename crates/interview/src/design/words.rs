@@ -88,7 +88,7 @@ impl Words {
         if let Some((_, text)) = self.predictions.iter().rev().find(|(it, _)| *it == harm) {
             return text.clone();
         }
-        let one = |noun: &str| format!("{} {noun}", if noun.starts_with(['a', 'e', 'i', 'o']) { "An" } else { "A" });
+        let one = |noun: &str| capital(&with_article(noun));
         let (users, records) = (capital(&plural(&self.user, 2)), plural(&self.record, 2));
         match harm {
             Harm::Oversold if is_fungible => format!("More {records} are {} than exist", self.claimed),
@@ -159,6 +159,11 @@ pub(super) fn plural(noun: &str, count: u32) -> String {
             _ => "s",
         }
     )
+}
+
+/// "a sale", "an order". A noun with "u" usually begins like "user".
+pub(super) fn with_article(noun: &str) -> String {
+    format!("{} {noun}", if noun.starts_with(['a', 'e', 'i', 'o']) { "an" } else { "a" })
 }
 
 /// A count followed by the noun in the matching form: "1 buyer", "2,000 buyers".

@@ -3,6 +3,7 @@
 use netsplit_load::Setting;
 use netsplit_load::application::{Application, Fault};
 use netsplit_load_view::load::drawing::{Area, Drawing, circle, curve, rectangle};
+use netsplit_load_view::load::units::duration;
 
 use super::faults::announce;
 use super::price::{BROKERS, nodes_of};
@@ -126,16 +127,19 @@ impl Sketch<'_> {
             drawing.path("mark-old", (0..((log_width - 10.0) / 15.0) as u32).map(entry).collect());
         }
         let (workers, x) = (self.app.load.workers, width - 46.0);
-        let rings = workers.min(((height - 24.0) / 33.0) as u32).clamp(1, 4);
+        let rings = workers.clamp(1, if height < 110.0 { 3 } else { 4 });
+        let step = ((height - 22.0) / f64::from(rings)).min(34.0);
         for at in 0..rings {
-            let y = middle + 34.0 * (f64::from(at) - f64::from(rings - 1) / 2.0);
+            let y = middle + step * (f64::from(at) - f64::from(rings - 1) / 2.0);
             let name = match workers - at {
                 _ if self.lacks_workers => "?".to_owned(),
                 more if at + 1 == rings && more > 1 => format!("+{more}"),
+                _ if step < 30.0 => (at + 1).to_string(),
                 _ => format!("w{}", at + 1),
             };
             drawing.path("wire idle", curve((log_width + 22.0, middle), (x - 15.0, y)));
-            drawing.path(if self.lacks_workers { "unset" } else { "ring" }, circle((x, y), 14.0));
+            drawing
+                .path(if self.lacks_workers { "unset" } else { "ring" }, circle((x, y), (step / 2.0 - 1.0).min(14.0)));
             drawing.text("centre", (x, y + 4.0), name);
         }
         let kind = if brokers > 0 { counted(brokers, "broker") } else { "In memory".to_owned() };
@@ -174,6 +178,12 @@ impl DesignQuestion {
     fn board_setting(&self, draft: &Draft, choice: usize) -> BoardSetting {
         let it = &self.choices[choice];
         let value = draft.options[choice].map(|option| it.options[usize::from(option)].label.clone());
+        let ttl = it.options.iter().flat_map(|it| &it.changes.load).find(|(setting, _)| *setting == Setting::CacheTtl);
+        // The card's name already says that it is a cache, so the chip of the only one on offer says what it does.
+        if let Some((_, ttl)) = ttl.filter(|_| it.absent.is_some() && it.options.len() == 2) {
+            let value = Some(format!("for {}", duration(*ttl as f64 / 1e6)));
+            return BoardSetting { choice, label: "Answer kept".to_owned(), value, width: 96.0 };
+        }
         // A long value wraps. The longest is measured, so that the rows don't move when another is chosen.
         let longest = it.options.iter().map(|it| it.label.chars().count()).fold(7, usize::max).min(16);
         let width = (it.label.chars().count() as f64 * 7.0).max(longest as f64 * 7.3) + 20.0;

@@ -6,7 +6,7 @@ use netsplit_load_view::load::units::{duration, percent, round_step};
 use netsplit_view::stage::mechanisms::Tone;
 
 use crate::design::strip::TICKETS_MAX;
-use crate::design::words::{capital, plural};
+use crate::design::words::{capital, plural, with_article};
 use crate::design::{Design, DesignQuestion, Slot, Strip, Ticket, USUAL_LOAD, Words};
 
 /// A fault in a few words, and the part that it strikes. A heal or a lag strikes none.
@@ -17,7 +17,7 @@ pub(super) fn announce(fault: Fault, app: &Application, words: &Words) -> (Strin
         Fault::Heal => return ("Healed".to_owned(), None),
         Fault::RestartCoordinator => return ("Restart".to_owned(), None),
         Fault::KillLeader => (format!("{leader} dies"), Slot::Store),
-        Fault::KillLeaderAfterClaim => (format!("Dies after the next {}", words.claim), Slot::Store),
+        Fault::KillLeaderAfterClaim => (format!("Dies after {}", with_article(&words.claim)), Slot::Store),
         Fault::Partition(site) => (format!("{} is cut off", app.sites[usize::from(site)].name), Slot::Store),
         Fault::LoseMessages(ppm) => (format!("{} of messages lost", percent(f64::from(ppm) / 1e6)), Slot::Store),
         Fault::LoseReplies(1) => ("A reply is lost".to_owned(), Slot::Store),
@@ -55,11 +55,15 @@ impl DesignQuestion {
         for time in (0..=app.until.0).step_by(tick as usize) {
             drawing.text("mute centre", (x_of(time), bottom + 18.0), format!("{} s", time / 1_000_000));
         }
-        let mut marks: Vec<(u64, String, bool)> = app
-            .faults
-            .iter()
-            .map(|(time, it)| (time.0, announce(*it, &app, &self.trials[trial].words).0, true))
-            .collect();
+        let words = &self.trials[trial].words;
+        let label = |fault: Fault| match fault {
+            Fault::KillLeaderAfterClaim if app.has_leaders() => {
+                format!("The leader dies after its next {}", words.claim)
+            }
+            fault => announce(fault, &app, words).0,
+        };
+        let mut marks: Vec<(u64, String, bool)> =
+            app.faults.iter().map(|(time, it)| (time.0, label(*it), true)).collect();
         marks.extend(
             (app.settings.rush.0 < app.until.0).then(|| (app.settings.rush.0, "Arrivals end".to_owned(), false)),
         );

@@ -1,10 +1,9 @@
 //! The store on the board: a picture of each shard's nodes, before anything runs.
 
 use netsplit_load::application::{Fault, Regions};
-use netsplit_load_view::load::drawing::{Drawing, Phrase, Point, circle, line};
+use netsplit_load_view::load::drawing::{Drawing, Point, circle, line};
 use netsplit_load_view::load::units::duration;
 use netsplit_sim::protocol::Role;
-use netsplit_view::stage::mechanisms::Tone;
 
 use super::cards::{Sketch, Tile};
 use crate::design::stage::Picture;
@@ -60,47 +59,73 @@ fn name(sketch: &Sketch<'_>, at: u32, width: f64) -> String {
     }
 }
 
-/// The first node above the others, with a crown if it leads. Nodes are dashed while the protocol is unset.
+/// The first node's centre, those of the others, and their radius. It is above them or, in a low tile, to their left.
+fn place(others: u32, (width, height): Point) -> (Point, Vec<Point>, f64) {
+    let is_low = height < 140.0;
+    if is_low && others == 2 && width >= 130.0 {
+        let (middle, reach) = (height / 2.0 + 6.0, width.min(240.0) / 2.0);
+        let right = |down: f64| (width / 2.0 + reach - 22.0, middle + down);
+        return ((width / 2.0 - reach + 32.0, middle + 2.0), vec![right(-18.0), right(20.0)], 10.0);
+    }
+    let radius = ((width - 8.0) / f64::from(others.max(2)) * 0.36).min(if is_low { 9.0 } else { 13.0 });
+    let pitch = ((width - 2.0 * radius - 18.0).max(2.0 * radius + 4.0) / f64::from(others.max(2) - 1)).min(130.0);
+    let row = height - if is_low { 32.0 } else { 46.0 };
+    let below = (0..others).map(|at| (width / 2.0 + pitch * (f64::from(at) - f64::from(others - 1) / 2.0), row));
+    ((width / 2.0, if is_low { height - 56.0 } else { 70.0 }), below.collect(), radius)
+}
+
+/// A shard's nodes, with a crown on the first if it leads. They are dashed while the protocol is unset, and have their
+/// site's initial if they are spread. A read replica is hollow.
 fn shard(sketch: &Sketch<'_>, at: u32, size @ (width, height): Point) -> Picture {
     let (mut drawing, app) = (Drawing::default(), sketch.app);
     let leads = !sketch.lacks_system && app.system_of(at).roles().contains(&Role::Leader);
-    let (others, is_low) = (app.load.nodes - 1, height < 140.0);
-    let pitch = ((width - 8.0) / f64::from(others.max(2))).min(if width > 200.0 { 120.0 } else { 84.0 });
-    let radius = (pitch * 0.36).min(if is_low { 9.0 } else { 14.0 });
-    let (top, top_radius) =
-        ((width / 2.0, if is_low { height - 62.0 } else { 70.0 }), radius + if leads { 3.0 } else { 0.0 });
-    let row = height - if is_low { 34.0 } else { 46.0 };
-    let below: Vec<Point> =
-        (0..others).map(|at| (width / 2.0 + pitch * (f64::from(at) - f64::from(others - 1) / 2.0), row)).collect();
+    let (first, others, radius) = place(app.load.nodes - 1, size);
+    let (first_radius, sites) = (radius + if leads { 3.0 } else { 0.0 }, app.node_sites(at));
     let lag = sketch.faults.iter().find_map(|it| if let Fault::Lag(lag) = it { Some(*lag) } else { None });
-    let mut wires: String = below.iter().map(|it| line(&[top, *it])).collect();
-    if !leads && below.len() > 1 {
-        wires += &line(&below);
-    }
-    drawing.path(if lag.is_some() { "wire slow" } else { "wire idle" }, wires);
-    let class = if sketch.lacks_system || sketch.lacks_shards { "unset" } else { "disc" };
-    let standbys = (others - app.settings.read_replicas.min(others)) as usize;
-    drawing.path(
-        class,
-        circle(top, top_radius) + &below[..standbys].iter().map(|it| circle(*it, radius)).collect::<String>(),
+    let is_cut = |one: u8, other: u8| {
+        let cuts_off = |site: u8| sketch.faults.contains(&Fault::Partition(site));
+        cuts_off(one) != cuts_off(other) || at == 0 && sketch.faults.contains(&Fault::SplitShard)
+    };
+    let mut links: Vec<(Point, Point, bool)> =
+        others.iter().zip(&sites[1..]).map(|(it, site)| (first, *it, is_cut(sites[0], *site))).collect();
+    links.extend(
+        (1..others.len()).filter(|_| !leads).map(|at| (others[at - 1], others[at], is_cut(sites[at], sites[at + 1]))),
     );
-    drawing.path("box", below[standbys..].iter().map(|it| circle(*it, radius)).collect());
-    if radius >= 8.0 {
-        below[standbys..].iter().for_each(|(x, y)| drawing.text("mute centre", (*x, y + 4.0), "R"));
+    let wires = |are_cut: bool| links.iter().filter(|it| it.2 == are_cut).map(|it| line(&[it.0, it.1])).collect();
+    drawing.path(if lag.is_some() { "wire slow" } else { "wire idle" }, wires(false));
+    drawing.path("coming", wires(true));
+    let (standbys, replicas) = others.split_at(others.len().saturating_sub(app.settings.read_replicas as usize));
+    let discs = |centres: &[Point]| centres.iter().map(|it| circle(*it, radius)).collect::<String>();
+    let is_unset = sketch.lacks_system || sketch.lacks_shards;
+    drawing.path(if is_unset { "unset" } else { "disc" }, circle(first, first_radius) + &discs(standbys));
+    drawing.path("expired", discs(replicas));
+    if !is_unset && radius >= 9.0 && sites.iter().any(|it| *it != sites[0]) {
+        for ((x, y), site) in [&first].into_iter().chain(standbys).zip(&sites) {
+            drawing.text(
+                "on-disc",
+                (*x, y + 5.0),
+                app.sites[usize::from(*site)].name.chars().take(1).collect::<String>(),
+            );
+        }
     }
     if at == 0 && sketch.faults.iter().any(|it| matches!(it, Fault::KillLeader | Fault::KillLeaderAfterClaim)) {
-        drawing.path("coming", circle(top, top_radius + 9.0));
+        drawing.path("coming", circle(first, first_radius + 8.0));
     }
     if leads {
-        drawing.crown((top.0, top.1 - top_radius));
+        drawing.crown((first.0, first.1 - first_radius - 2.0));
     }
-    if let Some(lag) = lag.filter(|_| others == 2 && pitch - 2.0 * radius >= 36.0 && leads) {
-        drawing.text(
-            "centre",
-            (width / 2.0, row + 4.0),
-            Phrase::new("", &duration(lag.0 as f64 / 1e6), "", Tone::Wait),
-        );
+    let between = match others[..] {
+        [one, other] if one.0 == other.0 => Some((one.0 - 34.0, first.1 + 4.0)),
+        [one, other] if other.0 - one.0 >= 2.0 * radius + 54.0 && leads => Some((width / 2.0, one.1 + 4.0)),
+        _ => None,
+    };
+    if let Some((lag, place)) = lag.zip(between) {
+        drawing.text("warn centre", place, duration(lag.0 as f64 / 1e6));
     }
-    drawing.text("mute centre", (width / 2.0, height - if is_low { 6.0 } else { 10.0 }), name(sketch, at, width));
+    drawing.text(
+        "mute centre",
+        (width / 2.0, height - if height < 140.0 { 6.0 } else { 10.0 }),
+        name(sketch, at, width),
+    );
     Picture { drawing, size }
 }

@@ -105,9 +105,15 @@ impl DesignQuestion {
 
     /// How `other` differs, to begin a sentence: "Without the cache", or "With a quorum".
     fn supposing(&self, design: &Design, other: &Design) -> String {
-        let clause = |at: usize| match self.choices[at].absent == Some(other.0[at]) {
-            true => format!("without {}", self.choices[at].subject),
-            false => format!("with {}", self.noun_phrase(other, at)),
+        let clause = |at: usize| {
+            let (phrase, option) = (self.noun_phrase(other, at), self.option(other, at));
+            // "With retrying at once" isn't English.
+            let is_verb = phrase != option.phrase || phrase.split([' ', ',']).take(2).any(|word| word.ends_with("ing"));
+            match self.choices[at].absent == Some(other.0[at]) {
+                true => format!("without {}", self.choices[at].subject),
+                false if is_verb => format!("with “{}”", option.label),
+                false => format!("with {phrase}"),
+            }
         };
         capital(&self.changes_between(design, other).into_iter().map(clause).collect::<Vec<_>>().join(" and "))
     }

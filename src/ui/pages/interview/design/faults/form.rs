@@ -59,7 +59,8 @@ impl Form {
             (saved.seed, saved.rounds.len(), saved.open_round().is_some())
         });
         Effect::new(move |_| {
-            identity.track();
+            // Only reading a memo makes it follow its sources.
+            let _ = identity.get();
             untrack(|| form.clear());
         });
         Effect::new(move |_| form.advance());

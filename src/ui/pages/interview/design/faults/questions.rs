@@ -60,8 +60,9 @@ pub(super) fn sections(form: Form) -> AnyView {
     let colleague = round.is_colleagues().then(|| {
         let question = form.state.question();
         let change = |at: usize| {
-            let label = format!("{}: {}", question.choices[at].label, question.option(&round.design, at).label);
-            view! { <li>{label}</li> }
+            let (choice, option) = (&question.choices[at], question.option(&round.design, at));
+            let label = if choice.absent.is_some() { option.label.clone() } else { format!("{}: {}", choice.label, option.label) };
+            view! { <li>{label} " " <small>{option.means.clone()}</small></li> }
         };
         view! { <section class="colleague"><b>"A colleague has changed your design"</b> <ul>{round.marked.iter().copied().map(change).collect_view()}</ul></section> }
     });

@@ -38,11 +38,11 @@ pub(super) fn sections(form: Form) -> AnyView {
             return view! { <p class="quiet">"Your answer is in. Watch what happens."</p> }.into_any();
         };
         let is_retried = !round.retries.is_empty() || round.shown_repair.is_some();
-        let why = report.contrast.filter(|_| !is_retried).map(|it| (it.sentence.clone(), contrast(state, &round, it)));
+        let why = report.contrast.filter(|_| !is_retried).map(|it| (it.other.clone(), contrast(state, &round, it)));
         let repair_view = report.repair.map(|_| match repair.zip(round.last_repair()) {
             Some(((verdict, sentence), design)) => {
                 let label = state.question().changes_label(&round.design, design);
-                let is_said = why.as_ref().is_some_and(|it| it.0 == sentence);
+                let is_said = why.as_ref().is_some_and(|it| it.0.as_ref() == Some(design));
                 let heading = if round.shown_repair.is_some() { "A repair that works" } else { "Your repair" };
                 view! { <h2>{heading}</h2> {marked(verdict.works(), label, if is_said { String::new() } else { sentence }, false)} }.into_any()
             }

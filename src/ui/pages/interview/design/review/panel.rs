@@ -86,6 +86,12 @@ pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal
         (true, false) => main_button("Copy for a reviewer".to_owned().into(), is_ready.into(), copy_all),
         (false, _) => button("Go on with the question", "go", move || state.go_to(Part::Faults)),
     };
+    let is_warned = RwSignal::new(false);
+    let again = Signal::derive(move || if is_warned.get() { "Discard it" } else { "Start again" }.to_owned());
+    let start_again = move || match is_warned.get_untracked() {
+        true => state.start_again(),
+        false => is_warned.set(true),
+    };
     let shows_notes = Memo::new(move |_| state.section.get() == Section::Rubric);
     let body = move || match shows_notes.get() {
         true => untrack(|| notes::fields(state)),
@@ -104,9 +110,10 @@ pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal
             <p class="quiet about-copy" hidden=move || !is_finished.get() || state.is_exercise()>
                 "The runs can’t judge how you explain a design. Copy your answers, notes and replay links for a friend or a chat model."
             </p>
+            <p role="status">{move || is_warned.get().then_some("Starting again discards this attempt. Your notes stay.")}</p>
             <p class="copied" role="status">{told} {move || (!told.read().is_empty()).then(|| view! { " " {button("Save as a file", "link", save)} })}</p>
             {button("More", "go quiet to-question", move || state.is_raised.update(|it| *it = !*it))}
-            {button("Start again", "go quiet to-notes", move || state.start_again())}
+            {button(again, "go quiet to-notes", start_again)}
             <span id="next">{main}</span>
         </footer>
     }
