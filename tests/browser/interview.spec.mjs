@@ -154,7 +154,7 @@ test("the review of a linked design prices the harm, and gives no level", { tag:
   await page.getByText("The prices behind the costs").click();
   const price = page.getByRole("textbox", { name: /counted twice/ });
   await price.fill("3");
-  await expect(page.locator(".proved")).toContainText("about $300,000 in these 12 s at the full request rate");
+  await expect(page.locator(".proved")).toContainText("about $300,000 for this run of 12 s, scaled to the real traffic");
   await price.fill("abc");
   await expect(page.locator(".prices")).toContainText("A price is a number");
 });

@@ -157,7 +157,7 @@ fn a_failed_request_is_priced_once() {
     let row = &review[3];
     assert_eq!(
         (row.result.as_str(), it.question.cost(row, |_| 2_000)),
-        ("14 starts failed", Some("about $840 in these 6 s at the full request rate".to_owned()))
+        ("14 starts failed", Some("about $840 for this run of 6 s, scaled to the real traffic".to_owned()))
     );
 }
 
@@ -235,7 +235,7 @@ fn the_stage_says_how_often_a_ticket_was_sold_and_why_another_is_red() {
     assert_eq!(stage.caption.text(), "Tickets · × counts its sales · red without a dot: written, never acknowledged");
     let rows = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
     let costs: Vec<String> = rows.iter().filter_map(|row| it.question.cost(row, |it| it.cents)).collect();
-    let of_rush = costs.iter().filter(|it| *it == "about $4 million in these 18 s at the full request rate");
+    let of_rush = costs.iter().filter(|it| *it == "about $4 million for this run of 18 s, scaled to the real traffic");
     assert_eq!(of_rush.count(), 1, "{costs:?}");
 }
 

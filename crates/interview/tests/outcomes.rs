@@ -114,7 +114,7 @@ fn the_owner_of_a_stuck_ticket_is_named_before_those_who_only_got_an_error() {
     assert!(steps.iter().any(|step| step.text == "Alice: error"), "{steps:?}");
     let card = outcome.cards(1.0, 428.0).remove(0);
     let Body::Claimants { shown, .. } = card.body else { panic!("a ticket shows its claimants") };
-    assert_eq!((shown[0].name.as_str(), shown[0].note.as_str()), ("Alice", "wasn’t told"));
+    assert_eq!((shown[0].name.as_str(), shown[0].note.as_str()), ("Alice", "got an error"));
     assert!(card.cause.contains("the store was overloaded"), "{}", card.cause);
 }
 

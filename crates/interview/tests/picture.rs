@@ -69,6 +69,11 @@ impl Tried {
         let nodes = report.samples[0].nodes().count() as u32
             + if load.work_queue { brokers + load.workers } else { 0 }
             + if load.cache_ttl.is_zero() { 0 } else { app.sites.len() as u32 };
+        let leaders = report.samples[0].shards.iter().filter_map(|it| it.leader);
+        assert!(
+            !report.application.faults.is_empty() || leaders.into_iter().all(|it| it.slot() == 0),
+            "the board crowns the first node"
+        );
         let price = question.price(&draft);
         assert_eq!(
             (price.groups.iter().map(|it| it.0).sum::<u32>(), price.is_over),

@@ -134,6 +134,21 @@ fn a_design_that_holds_needs_the_setting_that_protects_it() {
 }
 
 #[test]
+fn either_of_two_parts_that_each_suffice_protects_the_design() {
+    let it = named("concert-seats");
+    let report = |cause: &str| it.report(&it.answered("rush", "", None, cause, ""));
+    assert_eq!(["cache", "queue", "confirm"].map(|cause| report(cause).prediction.is_right), [true, true, false]);
+    assert!(report("queue").evidence.starts_with("Without the cache and without the waiting room, "));
+}
+
+#[test]
+fn a_repair_may_also_fix_what_a_later_fault_would_break() {
+    let it = named("bank-migration");
+    let round = it.answered("day", "transfer.writes_ids.posted", Some(Harm::Lost), "transfer", "transfer.saga_ids.id");
+    assert_eq!(points(&it.report(&round)), (true, Some(true)));
+}
+
+#[test]
 fn an_unforeseen_break_or_help_misses_both_points() {
     let it = named("flash-sale");
     assert_eq!(points(&it.report(&it.answered("broker", "acks.1", None, "acks", ""))), (false, Some(false)));
@@ -185,8 +200,8 @@ fn a_flawless_design_is_asked_every_trial_and_then_three_versions_that_break() {
 
 #[test]
 fn a_trial_is_asked_again_while_another_of_its_requirements_breaks() {
-    let it = named("view-counter");
-    let rounds = it.perfect(&it.changed(it.question.model(), "store.quorum_reads.leader_count.read"), 1);
+    let it = named("concert-seats");
+    let rounds = it.perfect(&it.question.start(), 1);
     assert!(rounds.windows(2).any(|it| it[0].trial == it[1].trial && it[0].repaired.is_some()), "{rounds:?}");
     assert!(
         rounds.iter().all(|it| !it.is_colleagues()) || rounds.iter().filter(|it| it.repaired.is_some()).count() == 3

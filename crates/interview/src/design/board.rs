@@ -208,9 +208,18 @@ impl DesignQuestion {
         let size = match scale {
             _ if self.is_matrix() => String::new(),
             1 => format!(" A run has {people}."),
-            _ => format!(" A run has {people}, at 1/{} of the real request rate.", whole(scale)),
+            _ => format!(" A run has {people}, each standing for {}.", whole(scale)),
         };
-        format!("Nothing runs until you commit.{size}")
+        // Whoever sizes a design has to know what a node can take, if that is anywhere near the load.
+        let capacity = 1_000_000 * u64::from(app.load.threads) / app.load.service_time.0;
+        let is_tight = capacity * app.settings.rush.0 < 2_000_000 * u64::from(users + readers)
+            && self.opening != Some(Opening::Parts);
+        let limit = if is_tight {
+            format!(" A node serves {} requests a second.", whole(capacity as u32))
+        } else {
+            String::new()
+        };
+        format!("Nothing runs until you commit.{size}{limit}")
     }
 
     /// The interviewer's hints for the design, one for each requirement.

@@ -108,7 +108,7 @@ impl Run {
         if self.key.trial > 0 || !self.trial().faults.is_empty() {
             return self.trial().about.clone();
         }
-        let scale = if scale > 1 { format!(", at 1/{} of the real request rate", whole(scale)) } else { String::new() };
+        let scale = if scale > 1 { format!(", where one user stands for {}", whole(scale)) } else { String::new() };
         let others = match settings.workload {
             workload if settings.readers > settings.users || workload == Workload::Transfer && settings.readers > 0 => {
                 format!(" and {}", counted(settings.readers, &words.reader))

@@ -62,7 +62,7 @@ impl DesignQuestion {
         Ok(rows)
     }
 
-    /// What a row's harm would cost at the real request rate, as a phrase. `cents` gives the candidate's figure for a
+    /// What a row's harm would cost at full scale, as a phrase. `cents` gives the candidate's figure for a
     /// price. `None` if the row has no harm, or that has no price.
     #[must_use]
     pub fn cost(&self, row: &ReviewRow, cents: impl Fn(&HarmPrice) -> u64) -> Option<String> {
@@ -71,8 +71,8 @@ impl DesignQuestion {
         let each = cents(price_in(Some(trial)).or(price_in(None))?);
         let sum = rough_dollars(each.saturating_mul(u64::from(count) * u64::from(self.setup.scale)));
         let seconds = self.trials[trial].until.unwrap_or(self.setup.until).0.div_ceil(1_000_000);
-        let rate = if self.setup.scale > 1 { " at the full request rate" } else { "" };
-        Some(format!("about {sum} in these {seconds} s{rate}"))
+        let scaled = if self.setup.scale > 1 { ", scaled to the real traffic" } else { "" };
+        Some(format!("about {sum} for this run of {seconds} s{scaled}"))
     }
 }
 

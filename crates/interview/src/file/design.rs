@@ -121,8 +121,17 @@ fn needs_format_4(it: &DesignQuestion) -> bool {
             .any(|it| !it.sites.is_empty() || it.distractors.is_some() || !it.words.predictions.is_empty())
 }
 
-/// Reads the keys that say how the candidate starts and is rated, and the mistakes in estimates.
-fn read_flow(form: &mut Form<'_, '_>) -> (Option<Opening>, String, Option<u32>, bool, Vec<(String, u64, String)>) {
+/// The keys that say how the candidate starts and is rated.
+struct Flow {
+    opening: Option<Opening>,
+    task: String,
+    budget: Option<u32>,
+    is_rated: bool,
+    /// Each has an estimate's id, the wrong figure, and what it overlooks.
+    mistakes: Vec<(String, u64, String)>,
+}
+
+fn read_flow(form: &mut Form<'_, '_>) -> Flow {
     let doc = "What is on the board at first. By default `parts` in an exercise, `start` in the group `reviews`, else `empty`.";
     let opening = form.optional("board", Keywords { what: "a board", words: &Opening::ALL }, doc);
     let task = form.optional("task", Text { min: 1, max: 48 }, "The headline above the board.").unwrap_or_default();
@@ -132,7 +141,7 @@ fn read_flow(form: &mut Form<'_, '_>) -> (Option<Opening>, String, Option<u32>, 
     let is_rated = form.with_default("rated", Flag, doc, true);
     let doc = "Wrong answers to estimates that have a known cause.";
     let mistakes = form.optional("mistake", List { of: MISTAKE, min: 1, max: 6 }, doc).unwrap_or_default();
-    (opening, task, budget, is_rated, mistakes)
+    Flow { opening, task, budget, is_rated, mistakes }
 }
 
 /// Reports a problem if a question that isn't an exercise lacks its rubric (`[[point]]`) or its `[whiteboard]`.
@@ -152,7 +161,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let listing = listing(form);
     let is_exercise =
         form.with_default("exercise", Flag, "Whether it is a warm-up, without a rubric or a level.", false);
-    let (opening, task, budget, is_rated, mistakes) = read_flow(form);
+    let Flow { opening, task, budget, is_rated, mistakes } = read_flow(form);
     let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
     let (clarify, estimates) = figures::requirements(form);
     let later =

@@ -167,6 +167,7 @@ impl Sketch<'_> {
         let (note, figure) = match (slot, nodes_of(app).iter().filter(|it| it.0 == slot).map(|it| it.1).sum()) {
             (Slot::Clients, _) if self.is_narrow => (rate, String::new()),
             (Slot::Clients, _) => (whole(everyone), rate),
+            (Slot::Cache, 2..) => ("1 per site".to_owned(), String::new()),
             (_, 0) => Default::default(),
             (_, nodes) => (counted(nodes, "node"), String::new()),
         };

@@ -74,7 +74,7 @@ impl DesignQuestion {
         let Some(app) = self.first_application(&design) else { return Default::default() };
         let [(_, caches, _), (_, brokers, _), ..] = nodes_of(&app);
         let text = match (slot, app.load.nodes.saturating_sub(without.map_or(0, |it| it.load.nodes))) {
-            (Slot::Cache, _) if caches > 1 => "1 node per region".to_owned(),
+            (Slot::Cache, _) if caches > 1 => "1 node per site".to_owned(),
             (Slot::Cache, _) if caches == 1 => "1 node".to_owned(),
             (Slot::Queue, _) if brokers > 0 => format!("{brokers} nodes + workers"),
             (Slot::Queue, _) if app.load.work_queue => "1 node per worker".to_owned(),

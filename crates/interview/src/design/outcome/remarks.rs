@@ -115,7 +115,8 @@ impl Side {
             0 => String::new(),
             _ => format!(" Another {} {} still {place}.", whole(waiting), if waiting == 1 { "is" } else { "are" }),
         };
-        format!("{} of {} got a yes or a no{which}.{rest}", whole(answered), counted(all, &words.user))
+        let answer = if self.run.settings().workload == Workload::Count { "a response" } else { "a yes or a no" };
+        format!("{} of {} got {answer}{which}.{rest}", whole(answered), counted(all, &words.user))
     }
 
     /// The outcome card's footer at a frame: the totals, such as "20 tickets, 23 sales", and a short note beside them,

@@ -23,7 +23,9 @@ impl Side {
             (Harm::Stuck, _) if self.has_event(RecordEventKind::Expired) => {
                 "The abandoned hold expired, and the record could be claimed again."
             }
-            (Harm::Stuck, _) => "Every record that is taken has an owner who knows it.",
+            (Harm::Stuck, _) => {
+                return format!("No {} was left blocked by a request that never finished.", words.record);
+            }
             (Harm::Lost, Workload::Claim) if !app.load.work_queue && self.has_fault(|it| *it == Fault::KillQueue) => {
                 "There is no queue that could lose an entry."
             }
@@ -160,7 +162,7 @@ impl Side {
                 let from =
                     if self.explain_overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
                 return Some(format!(
-                    "{safe} That doesn’t prevent errors, {from} during the failover: {users} got one."
+                    "{safe} That doesn’t prevent errors, {from} during the failover: {users} got an error."
                 ));
             }
         };

@@ -103,6 +103,29 @@ impl DesignQuestion {
         first(pairs, |(other, at)| Ok(self.meets(other, *at, runs)? != self.meets(design, *at, runs)?))
     }
 
+    /// A change to one choice that breaks a design which holds, with the requirement that it breaks. Where either of two
+    /// parts is enough, both protect the design, and the change is to remove both.
+    pub(super) fn protection(
+        &self,
+        round: &Round,
+        choice: usize,
+        runs: Runs<'_>,
+    ) -> Result<Option<(Design, usize)>, Pending> {
+        let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
+        let removal = |at: usize| Some((at, self.choices[at].absent.filter(|it| *it != design.0[at])?));
+        let alone = self.reversal(design, choice, &all, runs)?;
+        let Some(own) = removal(choice).filter(|_| alone.is_none()) else { return Ok(alone) };
+        for other in self.applying(design, round.trial).filter(|at| *at != choice).filter_map(removal) {
+            let without_both = self.changed(design, &[own, other]);
+            if self.broken(&self.changed(design, &[other]), round.trial, runs)?.is_empty()
+                && let Some(&broken) = self.broken(&without_both, round.trial, runs)?.first()
+            {
+                return Ok(Some((without_both, broken)));
+            }
+        }
+        Ok(None)
+    }
+
     /// A single change that breaks a design which holds, with the requirement that it breaks.
     pub(in crate::design) fn weak_point(
         &self,
@@ -127,8 +150,7 @@ impl DesignQuestion {
     pub(super) fn is_cause_right(&self, round: &Round, answer: &Answer, runs: Runs<'_>) -> Result<bool, Pending> {
         let (design, cause, targets) = (&round.design, answer.cause, self.targets(round, runs)?);
         let Some(&target) = targets.first() else {
-            let all: Vec<usize> = self.requirements_of(round.trial).collect();
-            let protects = answer.harm.is_some() || self.reversal(design, cause, &all, runs)?.is_some();
+            let protects = answer.harm.is_some() || self.protection(round, cause, runs)?.is_some();
             return Ok(protects || self.weak_point(round, runs)?.is_none());
         };
         if let Some(repair) = &answer.repair
@@ -180,7 +202,7 @@ impl DesignQuestion {
         Ok(meets && self.regression(round, repair, runs)?.is_none())
     }
 
-    /// Judges a repair, which has to meet one of the `targets`. It may have several changes if this trial needs each.
+    /// Judges a repair, which has to meet one of the `targets`. It may have several changes if some requirement needs each.
     pub(in crate::design) fn judge_repair(
         &self,
         round: &Round,
@@ -197,11 +219,10 @@ impl DesignQuestion {
         if let Some(broken) = self.regression(round, repair, runs)? {
             return Ok(Repair::Breaks { met, broken });
         }
-        let left = self.broken(repair, round.trial, runs)?;
         let needless = first(self.changes_between(&round.design, repair), |choice| {
             let without = self.undone(&round.design, repair, *choice);
-            let is_as_good = self.broken(&without, round.trial, runs)?.iter().all(|at| left.contains(at));
-            Ok(is_as_good && self.is_sound(round, met, &without, runs)?)
+            let is_worse = |at: &usize| Ok(!self.meets(&without, *at, runs)? && self.meets(repair, *at, runs)?);
+            Ok(self.is_sound(round, met, &without, runs)? && first(0..self.requirements.len(), is_worse)?.is_none())
         })?;
         Ok(needless.map_or(Repair::Works(met), |choice| Repair::Needless { met, choice }))
     }

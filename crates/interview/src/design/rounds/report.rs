@@ -106,13 +106,14 @@ impl DesignQuestion {
     /// How `other` differs, to begin a sentence: "Without the cache", or "With a quorum".
     fn supposing(&self, design: &Design, other: &Design) -> String {
         let clause = |at: usize| {
+            let instead = if self.choices[at].absent == Some(design.0[at]) { "" } else { " instead" };
             let (phrase, option) = (self.noun_phrase(other, at), self.option(other, at));
             // "With retrying at once" isn't English.
             let is_verb = phrase != option.phrase || phrase.split([' ', ',']).take(2).any(|word| word.ends_with("ing"));
             match self.choices[at].absent == Some(other.0[at]) {
                 true => format!("without {}", self.choices[at].subject),
-                false if is_verb => format!("with “{}”", option.label),
-                false => format!("with {phrase}"),
+                false if is_verb => format!("with “{}”{instead}", option.label),
+                false => format!("with {phrase}{instead}"),
             }
         };
         capital(&self.changes_between(design, other).into_iter().map(clause).collect::<Vec<_>>().join(" and "))
@@ -154,7 +155,7 @@ impl DesignQuestion {
                 format!("{supposing}, it works, but takes {nodes}. The budget is {budget}.")
             }
             Repair::Needless { choice, .. } => {
-                format!("It works, but this fault needs no change to {}.", self.choices[choice].subject)
+                format!("It works, but no requirement needed a change to {}.", self.choices[choice].subject)
             }
         })
     }
@@ -179,7 +180,9 @@ impl DesignQuestion {
         };
         let own_run = |sentence: &str| Some(Contrast { sentence: sentence.to_owned(), other: None, requirement });
         let contrast = match (answer.harm, verdict) {
-            (None, _) if !is_outcome_right => own_run("You expected it to hold, which misses the repair too."),
+            (None, _) if !is_outcome_right => own_run(
+                "You expected the design to hold. A failure that you didn’t foresee costs the prediction and the repair.",
+            ),
             (Some(_), _) if !is_outcome_right && targets.is_empty() => {
                 own_run("You expected harm, but the design met every requirement here.")
             }
@@ -196,6 +199,9 @@ impl DesignQuestion {
                 own_run("Your answer was right, but you had help before it, so it doesn’t count.")
             }
             (Some(_), _) if targets.is_empty() => own_run("That did happen, but no requirement rules it out here."),
+            (Some(harm), _) if self.run_for(design, requirement, runs)?.harms()[harm] == 0 => {
+                own_run("That didn’t happen in this run, but the same flaw allows it, so your answer counts.")
+            }
             _ => None,
         };
         let repair = (!targets.is_empty()).then(|| self.repair_mark(round, verdict));
@@ -219,8 +225,11 @@ impl DesignQuestion {
         runs: Runs<'_>,
     ) -> Result<(usize, String), Pending> {
         let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
-        let at_stake = if targets.is_empty() { &all } else { targets };
-        let own = if is_cause_right { self.reversal(design, answer.cause, at_stake, runs)? } else { None };
+        let own = match targets {
+            _ if !is_cause_right => None,
+            [] => self.protection(round, answer.cause, runs)?,
+            _ => self.reversal(design, answer.cause, targets, runs)?,
+        };
         let shown = match (own, targets.first()) {
             (Some(own), _) => Some(own),
             (None, None) => self.weak_point(round, runs)?,

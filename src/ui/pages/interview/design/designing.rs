@@ -51,7 +51,8 @@ pub(super) fn column(state: State, selected: Selected) -> AnyView {
             Piece::Slot(slot) => slot,
             Piece::Option(at, _) => question.choices[at].slot,
         };
-        selected.set(question.unset(&draft).into_iter().find(|at| question.choices[*at].slot == slot));
+        let own = if let Piece::Option(at, _) = piece { Some(at) } else { None };
+        selected.set(question.unset(&draft).into_iter().find(|at| question.choices[*at].slot == slot).or(own));
     };
     let controls = Controls {
         draft: draft.into(),

@@ -65,6 +65,7 @@ fn result(state: State) -> AnyView {
             <div class="round-review" tabindex="0" role="group" aria-labelledby="headline">
                 {move || rating.get().map(|it| rounds::results(it.scores, is_rated))}
                 {move || rounds::table(state, reports.get())}
+                {move || (!state.is_exercise()).then(|| panel::further(state))}
                 {warm_up}
                 {earlier_work(state).map(|it| view! { <div class="text-sheet interview">{it}</div> })}
             </div>

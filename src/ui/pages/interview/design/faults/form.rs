@@ -181,10 +181,22 @@ impl Form {
         begin_at("headline");
     }
 
-    /// Returns to the board for another repair.
-    pub(super) fn retry(self) {
+    /// Opens or closes the palette, to blame a part for being missing.
+    pub(super) fn toggle_palette(self) {
         self.cause.set(None);
         self.take_back();
+        self.pointing.update(|it| *it = if *it == Pointing::AtPart { Pointing::AtCause } else { Pointing::AtPart });
+    }
+
+    /// Returns to the board for another repair, which begins with the last one if that is worth `amending`.
+    pub(super) fn retry(self, amending: bool) {
+        self.cause.set(None);
+        self.take_back();
+        if let Some(last) =
+            self.state.round.read_untracked().as_ref().and_then(|it| it.last_repair()).filter(|_| amending)
+        {
+            self.repair.set(self.state.question().draft_of(last));
+        }
         self.pointing.set(Pointing::AtChange);
         self.step.set(Step::Repair);
         self.state.show(View::Board);

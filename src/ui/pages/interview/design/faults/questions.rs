@@ -104,7 +104,7 @@ fn cause(form: Form, round: &Round) -> AnyView {
             </button>
             <small>"Tap a setting on the diagram, or:"</small>
             <button type="button" class="go quiet" aria-pressed=move || is_at_part().to_string()
-                on:click=move |_| form.pointing.set(if is_at_part() { Pointing::AtCause } else { Pointing::AtPart })>"A part is missing"</button>
+                on:click=move |_| form.toggle_palette()>"A part is missing"</button>
         </div>
     };
     section(
@@ -159,7 +159,7 @@ fn repair(form: Form, round: Round) -> AnyView {
         <For each=move || listed.get() key=|it| *it children=move |(choice, is_new)| options(form, &round.read_value(), choice, is_new) />
         {move || match is_editing() {
             true => view! {
-                <p class="quiet">"Select a setting or a part on the diagram. Change only what this fault needs."</p>
+                <p class="quiet">"Select a setting or a part on the diagram. Change as little as you can. The earlier faults run again too."</p>
                 {move || changes.get().ok().map(|text| view! { <p class="changes-made"><b>{text}</b> {button("Take back", "link", move || form.take_back())}</p> })}
             }.into_any(),
             false => button("Any other setting or part…", "radio any-other", move || form.pointing.set(Pointing::AtChange)),

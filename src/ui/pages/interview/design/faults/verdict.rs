@@ -75,7 +75,8 @@ pub(super) fn buttons(form: Form) -> AnyView {
     let main = |label: &str, is_ready: bool, act: Box<dyn Fn()>| {
         view! { <span id="next">{main_button(label.to_owned().into(), is_ready.into(), act)}</span> }.into_any()
     };
-    let buttons = move || match judged.get().filter(|_| !wants_repair.get()) {
+    let buttons = move || {
+        match judged.get().filter(|_| !wants_repair.get()) {
         None if state.view.get() == (View::Stage { goes_on: true }) => {
             main("Skip to the outcome", true, Box::new(move || state.show(View::Outcome)))
         }
@@ -86,11 +87,12 @@ pub(super) fn buttons(form: Form) -> AnyView {
         Some(Judged { repair: Some((Repair::Works(met), _)), .. }) => {
             main("Next", true, Box::new(move || close(Some(met))))
         }
-        Some(_) => view! {
+        Some(Judged { repair, .. }) => view! {
             {button("Show a repair", "go quiet show-repair", move || wants_repair.set(true))}
-            {main("Try a repair", true, Box::new(move || form.retry()))}
+            {main("Try a repair", true, Box::new(move || form.retry(repair.as_ref().is_some_and(|it| !matches!(it.0, Repair::Fails(_))))))}
         }
         .into_any(),
+    }
     };
     buttons.into_any()
 }

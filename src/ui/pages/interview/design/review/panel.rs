@@ -33,7 +33,7 @@ fn missed(state: State) -> Option<AnyView> {
 }
 
 /// The list of the review's other pages. Until the attempt is over, those that give the design away say so.
-fn further(state: State) -> AnyView {
+pub(super) fn further(state: State) -> AnyView {
     let (saved, text) = (state.saved.read(), state.progress.question());
     let cost = (!saved.may_read_answer()).then_some(" (counts as a hint)").unwrap_or_default();
     let entry = |label: String, act: Box<dyn Fn()>| view! { <button type="button" on:click=move |_| act()>{label} <Icon name="right" /></button> };
