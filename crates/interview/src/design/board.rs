@@ -210,16 +210,7 @@ impl DesignQuestion {
             1 => format!(" A run has {people}."),
             _ => format!(" A run has {people}, each standing for {}.", whole(scale)),
         };
-        // Whoever sizes a design has to know what a node can take, if that is anywhere near the load.
-        let capacity = 1_000_000 * u64::from(app.load.threads) / app.load.service_time.0;
-        let is_tight = capacity * app.settings.rush.0 < 2_000_000 * u64::from(users + readers)
-            && self.opening != Some(Opening::Parts);
-        let limit = if is_tight {
-            format!(" A node serves {} requests a second.", whole(capacity as u32))
-        } else {
-            String::new()
-        };
-        format!("Nothing runs until you commit.{size}{limit}")
+        format!("Nothing runs until you commit.{size}")
     }
 
     /// The interviewer's hints for the design, one for each requirement.

@@ -13,7 +13,7 @@ use leptos::prelude::*;
 use netsplit_interview::InterviewPhase;
 use netsplit_session::lesson::Panel;
 
-use super::progress::{text_field, use_progress};
+use super::progress::{not_saved, text_field, use_progress};
 use super::requirements::Requirements;
 use super::{rubric, storage, summary};
 use crate::ui::kit::storage::warning;
@@ -61,6 +61,7 @@ pub(crate) fn InterviewPanel() -> impl IntoView {
                             <countdown::CountdownTimer />
                         </div>
                         {text_field("own-words", progress.answer, "Type or dictate it as you would say it, part by part. It stays in this browser.")}
+                        {not_saved(vec![progress.answer])}
                     </div>
                 })}
             </div>

@@ -55,8 +55,10 @@ impl Progress {
 
 /// A field for the candidate's own words. It is a plain text area, so that system dictation works.
 pub(super) fn text_field(id: &'static str, text: StoredText, placeholder: &'static str) -> impl IntoView {
-    view! {
-        <textarea id=id placeholder=placeholder prop:value=move || text.get() on:input=move |event| text.set(event_target_value(&event))></textarea>
-        <p class="not-saved" role="status">{move || text.warning().or_else(|| warning().map(str::to_owned))}</p>
-    }
+    view! { <textarea id=id placeholder=placeholder prop:value=move || text.get() on:input=move |event| text.set(event_target_value(&event))></textarea> }
+}
+
+/// One warning for some fields, while any of them can't be saved.
+pub(super) fn not_saved(texts: Vec<StoredText>) -> impl IntoView {
+    view! { <p class="not-saved" role="status">{move || texts.iter().find_map(|it| it.warning()).or_else(|| warning().map(str::to_owned))}</p> }
 }

@@ -20,6 +20,8 @@ const ARROW: f64 = 22.0;
 /// The height of a large card's picture above two rows of settings, and of each further row.
 const PICTURE_HEIGHT: f64 = 168.0;
 const ROW_HEIGHT: f64 = 50.0;
+/// What a value adds to its row if it wraps.
+const LINE_HEIGHT: f64 = 16.0;
 
 /// A choice as it is shown on its card.
 #[derive(Clone, Debug, PartialEq)]
@@ -74,6 +76,11 @@ pub(super) struct Sketch<'s> {
     pub(super) lacks_system: bool,
     pub(super) lacks_shards: bool,
     lacks_workers: bool,
+}
+
+/// The width of a setting whose longest line has this many letters, in pixels.
+fn chip_width(letters: usize) -> f64 {
+    letters as f64 * 7.3 + 20.0
 }
 
 /// Fills rows from left to right.
@@ -152,7 +159,14 @@ impl Sketch<'_> {
     fn card(&self, slot: Slot, width: f64, settings: Vec<BoardSetting>) -> BoardCard {
         let (app, inner) = (self.app, width - PADDING);
         let rows = rows(settings, inner);
-        let height = (PICTURE_HEIGHT - ROW_HEIGHT * rows.len().saturating_sub(2) as f64).max(96.0);
+        let wraps = |row: &&Vec<BoardSetting>| {
+            let stretch = (inner - GAP * (row.len() - 1) as f64) / row.iter().map(|it| it.width).sum::<f64>();
+            row.iter()
+                .any(|it| it.value.as_ref().is_some_and(|value| chip_width(value.chars().count()) > it.width * stretch))
+        };
+        let extra =
+            ROW_HEIGHT * rows.len().saturating_sub(2) as f64 + LINE_HEIGHT * rows.iter().filter(wraps).count() as f64;
+        let height = (PICTURE_HEIGHT - extra).max(96.0);
         let struck = self.faults.iter().map(|it| announce(*it, app, self.words)).filter(|it| it.1 == Some(slot));
         let fault = struck.map(|it| it.0).next();
         let tile = |picture| vec![Tile { picture, is_struck: fault.is_some() }];
@@ -164,11 +178,16 @@ impl Sketch<'_> {
         };
         let everyone = app.settings.users + app.settings.readers;
         let rate = format!("{}/s", whole((u64::from(everyone) * 1_000_000).div_ceil(app.settings.rush.0) as u32));
+        let capacity = 1_000_000 * u64::from(app.load.threads) / app.load.service_time.0;
         let (note, figure) = match (slot, nodes_of(app).iter().filter(|it| it.0 == slot).map(|it| it.1).sum()) {
             (Slot::Clients, _) if self.is_narrow => (rate, String::new()),
             (Slot::Clients, _) => (whole(everyone), rate),
             (Slot::Cache, 2..) => ("1 per site".to_owned(), String::new()),
             (_, 0) => Default::default(),
+            // Whoever sizes a design has to know what a node can take, if that is anywhere near the load.
+            (Slot::Store, nodes) if capacity * app.settings.rush.0 < 2_000_000 * u64::from(everyone) => {
+                (format!("{}, {} requests/s each", counted(nodes, "node"), whole(capacity as u32)), String::new())
+            }
             (_, nodes) => (counted(nodes, "node"), String::new()),
         };
         BoardCard { slot, width, note, tiles, fault, figure, rows }
@@ -180,14 +199,15 @@ impl DesignQuestion {
         let it = &self.choices[choice];
         let value = draft.options[choice].map(|option| it.options[usize::from(option)].label.clone());
         let ttl = it.options.iter().flat_map(|it| &it.changes.load).find(|(setting, _)| *setting == Setting::CacheTtl);
+        let is_alone = self.choices.iter().filter(|other| other.slot == it.slot).count() == 1;
         // The card's name already says that it is a cache, so the chip of the only one on offer says what it does.
-        if let Some((_, ttl)) = ttl.filter(|_| it.absent.is_some() && it.options.len() == 2) {
+        if let Some((_, ttl)) = ttl.filter(|_| it.absent.is_some() && it.options.len() == 2 && is_alone) {
             let value = Some(format!("for {}", duration(*ttl as f64 / 1e6)));
             return BoardSetting { choice, label: "Answer kept".to_owned(), value, width: 96.0 };
         }
         // A long value wraps. The longest is measured, so that the rows don't move when another is chosen.
         let longest = it.options.iter().map(|it| it.label.chars().count()).fold(7, usize::max).min(16);
-        let width = (it.label.chars().count() as f64 * 7.0).max(longest as f64 * 7.3) + 20.0;
+        let width = chip_width(it.label.chars().count().max(longest));
         BoardSetting { choice, label: it.label.clone(), value, width }
     }
 

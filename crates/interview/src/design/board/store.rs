@@ -99,6 +99,7 @@ fn shard(sketch: &Sketch<'_>, at: u32, size @ (width, height): Point) -> Picture
     let is_unset = sketch.lacks_system || sketch.lacks_shards;
     drawing.path(if is_unset { "unset" } else { "disc" }, circle(first, first_radius) + &discs(standbys));
     drawing.path("expired", discs(replicas));
+    replicas.iter().filter(|_| radius >= 9.0).for_each(|(x, y)| drawing.text("mute centre", (*x, y + 4.0), "R"));
     if !is_unset && radius >= 9.0 && sites.iter().any(|it| *it != sites[0]) {
         for ((x, y), site) in [&first].into_iter().chain(standbys).zip(&sites) {
             drawing.text(

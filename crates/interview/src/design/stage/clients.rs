@@ -40,7 +40,7 @@ impl Moment<'_> {
         let progress = format!("{} of {}", whole(arrived), whole(all));
         // A narrow page has no line under its headline, where the scale is stated otherwise.
         let scale =
-            Some(self.run.question.setup.scale).filter(|it| *it > 1).map(|it| format!(" · scale 1:{}", whole(it)));
+            Some(self.run.question.setup.scale).filter(|it| *it > 1).map(|it| format!(", scale\u{a0}1:{}", whole(it)));
         let subtitle = if self.is_narrow { rate.clone() + &scale.unwrap_or_default() } else { progress };
         let mut card = Card::new(Slot::Clients, 132.0, subtitle);
         let mut drawing = Drawing::default();

@@ -5,7 +5,7 @@ use leptos::prelude::*;
 use super::pieces::button;
 use super::state::State;
 use crate::ui::kit::storage::StoredText;
-use crate::ui::pages::interview::progress::text_field;
+use crate::ui::pages::interview::progress::{not_saved, text_field};
 use crate::ui::pages::interview::storage;
 
 /// The id, heading and placeholder of each field, with its text.
@@ -40,12 +40,14 @@ pub(super) fn list(notes: impl IntoIterator<Item = (String, String)>) -> AnyView
 }
 
 pub(super) fn fields(state: State) -> AnyView {
+    let fields = all(state);
     let field = |(id, heading, placeholder, text)| {
         view! { <h2><label for=id>{heading}</label> <small>"Not simulated"</small></h2> {text_field(id, text, placeholder)} }
     };
     view! {
         <section class="own-words notes">
-            {all(state).map(field)}
+            {not_saved(fields.iter().map(|it| it.3).collect())}
+            {fields.map(field)}
             <small>"Netsplit doesn’t judge prose. This stays in your browser, and the review lets you copy it for a reviewer."</small>
             {list(explanations(state))}
         </section>

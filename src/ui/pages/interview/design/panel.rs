@@ -9,9 +9,9 @@ use super::faults::{self, Form};
 use super::pieces::button;
 use super::state::{Section, State};
 use super::{notes, replay, review};
-use crate::ui::kit::storage::warning;
 use crate::ui::kit::time_slice::now;
 use crate::ui::pages::interview::LIST_ADDRESS;
+use crate::ui::pages::interview::progress::not_saved;
 
 const MINUTE_MS: f64 = 60_000.0;
 
@@ -55,7 +55,7 @@ pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
         <aside class=class aria-label="The interview">
             <button type="button" class="handle" aria-label="Show the whole panel" aria-expanded=move || is_raised.get().to_string() on:click=move |_| is_raised.update(|it| *it = !*it)></button>
             <nav aria-label="Parts of the question">{tabs.collect_view()}</nav>
-            <p class="not-saved" role="status">{move || warning().filter(|_| matches!(part.get(), Some(Part::Design | Part::Faults)))}</p>
+            {move || matches!(part.get(), Some(Part::Design | Part::Faults)).then(|| not_saved(Vec::new()))}
             {content}
         </aside>
     }
