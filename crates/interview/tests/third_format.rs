@@ -54,7 +54,7 @@ fn it_can_be_played_to_its_end() {
     let rounds = it.question.play_perfectly(&it.question.start(), 1, &it.runs()).expect("no run is pending");
     let rating =
         it.question.rate(&it.question.start(), Default::default(), &rounds, &it.runs()).expect("no run is pending");
-    assert_eq!((rating.headline.as_str(), rating.level), ("Finished, with every answer right.", None));
+    assert_eq!((rating.headline.as_str(), rating.level), ("Finished, with every flaw found and fixed.", None));
 }
 
 #[test]

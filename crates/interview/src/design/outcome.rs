@@ -116,6 +116,11 @@ impl Side {
             (Subject::Everyone, _) if self.harm == before.harm => {
                 format!("Now it’s {}.", self.figure(run.last_index()).0)
             }
+            (Subject::Record(record), _)
+                if before.harm == Harm::Stuck && before.run.report.owners[record as usize].is_some() =>
+            {
+                "Not any more.".to_owned()
+            }
             (Subject::User(_), Subject::User(_)) => "Now she’s charged once.".to_owned(),
             (Subject::Record(earlier), Subject::Record(record))
                 if earlier == record && is_once(record) && !matches!(self.harm, Harm::Lost | Harm::Stale) =>
@@ -163,6 +168,9 @@ impl Side {
                 "Updates that the count is known to have lost",
                 frames.map(|it| it.repeats().max(it.harms[Harm::Lost])).collect(),
             ),
+            (harm, _) if self.run.report.frames.iter().all(|it| it.harms[harm] == 0) => {
+                ("The harm stays at zero", frames.map(|_| 0).collect())
+            }
             (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
         }
     }

@@ -129,6 +129,7 @@ impl DesignQuestion {
             None => "Finished".to_owned(),
         };
         let headline = match to_study {
+            0 if scores[0].marks.contains(&false) => format!("{lead}, with every flaw found and fixed."),
             0 => format!("{lead}, with every answer right."),
             1 => format!("{lead}, with one fault to study."),
             count => format!("{lead}, with {count} faults to study."),

@@ -184,8 +184,8 @@ impl Sketch<'_> {
             (Slot::Clients, _) => (whole(everyone), rate),
             (Slot::Cache, 2..) => ("1 per site".to_owned(), String::new()),
             (_, 0) => Default::default(),
-            // Whoever sizes a design has to know what a node can take, if that is anywhere near the load.
-            (Slot::Store, nodes) if capacity * app.settings.rush.0 < 2_000_000 * u64::from(everyone) => {
+            // Whoever sizes a design has to know what a node can take.
+            (Slot::Store, nodes) => {
                 (format!("{}, {} requests/s each", counted(nodes, "node"), whole(capacity as u32)), String::new())
             }
             (_, nodes) => (counted(nodes, "node"), String::new()),

@@ -177,6 +177,9 @@ impl Side {
                         format!("{} declined or locked out", whole(rejected))
                     }
                     (0, rejected) => format!("{} declined", whole(rejected)),
+                    _ if frame.sum(|it| it.waiting()) > 0 => {
+                        format!("{}, {} unanswered", counted(errors, "error"), whole(frame.sum(|it| it.waiting())))
+                    }
                     _ => counted(errors, "error"),
                 };
                 (

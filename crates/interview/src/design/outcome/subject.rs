@@ -91,6 +91,9 @@ impl Subject {
             let has_own_sentence = run.words().sentences.iter().any(|(it, _)| *it == harm);
             return if has_own_sentence { Self::Record(lost.record) } else { Self::User(lost.user) };
         }
+        if let Some(lost) = first_event(run, RecordEventKind::ReplyLost).filter(|_| harm == Harm::Stuck) {
+            return Self::Record(lost.record);
+        }
         let mut trouble = vec![0_u32; run.app().records() as usize];
         for event in run.report.events.iter().filter(|it| it.kind != RecordEventKind::SawFree) {
             trouble[event.record as usize] += if event.kind == RecordEventKind::Expired { 3 } else { 1 };

@@ -231,11 +231,13 @@ impl Side {
         let (app, words, overdrawn) = (self.run.app(), self.run.words(), self.run.report.last().overdrawn);
         let (hits, is_lossy) =
             (self.total(|it| it.cache_hits), self.has_fault(|it| matches!(it, Fault::LoseMessages(_))));
+        let cached = || format!("The cache answered {}, which the store never saw.", counted(hits, "request"));
         let reason = match self.partitioned_site() {
             Some(site) if overdrawn > 0 => {
                 format!("{site} couldn’t check, and let {} through on trust.", counted(overdrawn, &words.claim))
             }
             Some(_) => "Each side of the partition served these requests by itself.".to_owned(),
+            None if hits > 0 && self.harm == Harm::Unavailable => cached(),
             None if !app.has_leaders() && app.settings.batch.is_zero() => {
                 "Each site used its own replica, without waiting for another.".to_owned()
             }
@@ -261,7 +263,7 @@ impl Side {
                 "The queue let at most {} at a time through to the store.",
                 counted(app.load.workers, "request")
             ),
-            None if hits > 0 => format!("The cache answered {}, which the store never saw.", counted(hits, "request")),
+            None if hits > 0 => cached(),
             None => "No node’s queue grew long enough to matter.".to_owned(),
         };
         // A queue that acknowledges at once takes no simulated time, which isn't a latency worth quoting.

@@ -3,8 +3,8 @@
 
 use netsplit_load::application::Harm;
 
-use super::Round;
 use super::judge::first;
+use super::{Round, WRONG_DATA};
 use crate::design::shuffle::shuffled;
 use crate::design::{Design, DesignQuestion, Opening, Pending, Runs, USUAL_LOAD};
 
@@ -69,6 +69,24 @@ impl DesignQuestion {
         Ok(None)
     }
 
+    /// Whether a trial sets what a choice does, so that showing the choice as changed would mislead.
+    fn is_overridden(&self, choice: usize, trial: usize) -> bool {
+        let fixed = &self.trials[trial].changes;
+        self.choices[choice].options.iter().map(|it| &it.changes).any(|it| {
+            it.load.iter().any(|(setting, _)| fixed.load.iter().any(|other| other.0 == *setting))
+                || it.app.iter().any(|(setting, _)| fixed.app.iter().any(|other| other.0 == *setting))
+        })
+    }
+
+    /// Whether a changed design meets a trial's requirements, and adds no wrong data or offered harm that they tolerate.
+    fn is_harmless(&self, design: &Design, changed: &Design, trial: usize, runs: Runs<'_>) -> Result<bool, Pending> {
+        let [before, after] = [design, changed].map(|it| runs(&self.key(it, trial, USUAL_LOAD)));
+        let (before, after) = (before?, after?);
+        let mut harms = WRONG_DATA.into_iter().chain(self.offered_harms(trial));
+        Ok(self.broken(changed, trial, runs)?.is_empty()
+            && harms.all(|it| before.tolerates(it) || !after.tolerates(it)))
+    }
+
     /// A design with the change that breaks a trial, and with others that make no difference to it.
     fn with_decoys(
         &self,
@@ -81,7 +99,8 @@ impl DesignQuestion {
         let alone = self.changed(design, &[culprit]);
         let broken = self.broken(&alone, trial, runs)?;
         let others = self.single_changes(design, broken[0]).into_iter();
-        let others = others.filter(|(at, _)| *at != culprit.0 && self.is_open(&alone, *at));
+        let others =
+            others.filter(|(at, _)| *at != culprit.0 && self.is_open(&alone, *at) && !self.is_overridden(*at, trial));
         let (mut decoys, mut version) = (Vec::new(), alone.clone());
         for change in shuffled(others, seed, trial).into_iter().take(DECOY_TRIES) {
             let more = [&decoys[..], &[change]].concat();
@@ -90,7 +109,7 @@ impl DesignQuestion {
             let fits = self.budget.is_none_or(|budget| self.nodes(&self.changed(design, &more)) <= budget);
             if is_separate
                 && fits
-                && self.broken(&self.changed(design, &more), trial, runs)?.is_empty()
+                && self.is_harmless(design, &self.changed(design, &more), trial, runs)?
                 && self.broken(&with_all, trial, runs)? == broken
                 && self.worst_harm(&with_all, trial, runs)?.is_some()
             {

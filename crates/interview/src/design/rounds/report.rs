@@ -53,7 +53,15 @@ impl DesignQuestion {
             () if is_again => format!("{}, after your repair.", trial.name),
             () => format!("{}.", trial.name),
         };
-        (headline, format!("{}{}", trial.about, if round.answer.is_none() { " Nothing has run yet." } else { "" }))
+        // A second line would push the palette out of sight.
+        (
+            headline,
+            format!(
+                "{}{}",
+                trial.about,
+                if round.answer.is_none() && trial.about.len() <= 96 { " Nothing has run yet." } else { "" }
+            ),
+        )
     }
 
     /// An answer to "What happens?" in a trial.

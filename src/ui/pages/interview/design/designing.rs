@@ -10,6 +10,7 @@ use super::notes;
 use super::panel::titled;
 use super::pieces::{button, head, interviewer, main_button, prompt, radio};
 use super::state::{Shown, State, View};
+use crate::ui::kit::focus::focus;
 
 /// With more nodes than this, the price has no dots.
 const DOTS_MAX: u32 = 48;
@@ -181,6 +182,12 @@ pub(super) fn panel(state: State, selected: Selected, clock: Signal<String>) -> 
             .is_ok()
             .then_some("A preview rules out staff level, and costs the points of each fault that you watch."),
     };
+    let asks_for_notes = Memo::new(move |_| design.read().is_ok() && !shows_notes.get() && !state.is_exercise());
+    let open_notes = move || {
+        shows_notes.set(true);
+        state.is_raised.set(true);
+        request_animation_frame(|| focus("own-api"));
+    };
     let content = move || match (shows_notes.get(), current.get()) {
         (true, _) => notes::fields(state),
         (_, Some(choice)) => {
@@ -195,6 +202,7 @@ pub(super) fn panel(state: State, selected: Selected, clock: Signal<String>) -> 
             <section class="brief">{titled(state.progress.question().title.clone(), clock)} {prompt(state)}</section>
             {help::hint_section(move || hint.get().map(|text| interviewer(view! { <p>{text}</p> }.into_any())))}
             {content}
+            {move || asks_for_notes.get().then(|| view! { <section>{button("Write your API and data model", "go quiet to-api", open_notes)}</section> })}
         </div>
         <footer>
             {move || (!is_committed.get()).then(|| help::row(state, cost, give))}

@@ -29,7 +29,7 @@ pub(super) fn column(form: Form) -> AnyView {
     let asked = Memo::new(move |last: Option<&Option<_>>| {
         state.round.get().map(|it| (it.trial, it.design, it.marked)).or_else(|| last?.clone())
     });
-    let is_editing = Memo::new(move |_| form.pointing.get() == Pointing::AtChange);
+    let is_editing = Memo::new(move |_| form.pointing.get() == Pointing::Change);
     let draft = Memo::new(move |_| match asked.get() {
         _ if is_editing.get() => form.repair.get(),
         Some((_, design, _)) => state.question().draft_of(&design),
@@ -38,7 +38,7 @@ pub(super) fn column(form: Form) -> AnyView {
     let palette = move || {
         let mut items = state.question().palette(&draft.read(), false);
         items.retain(|it| is_editing.get() || it.action == Action::Add);
-        (form.pointing.get() == Pointing::AtPart || is_editing.get() && !items.is_empty()).then_some(items)
+        (form.pointing.get() == Pointing::MissingPart || is_editing.get() && !items.is_empty()).then_some(items)
     };
     let controls = Controls {
         draft: draft.into(),

@@ -64,8 +64,8 @@ fn result(state: State) -> AnyView {
             {head(headline, format!("{lead} Select a fault to watch its run.").into(), ().into_any())}
             <div class="round-review" tabindex="0" role="group" aria-labelledby="headline">
                 {move || rating.get().map(|it| rounds::results(it.scores, is_rated))}
-                {move || rounds::table(state, reports.get())}
                 {move || (!state.is_exercise()).then(|| panel::further(state))}
+                {move || rounds::table(state, reports.get())}
                 {warm_up}
                 {earlier_work(state).map(|it| view! { <div class="text-sheet interview">{it}</div> })}
             </div>

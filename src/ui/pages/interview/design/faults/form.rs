@@ -18,11 +18,11 @@ pub(super) enum Step {
 /// What selecting something on the board means.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Pointing {
-    AtCause,
+    Cause,
     /// The cause is a missing part, and the palette is open.
-    AtPart,
+    MissingPart,
     /// It is to be changed.
-    AtChange,
+    Change,
 }
 
 /// It holds only handles, so it is `Copy`.
@@ -50,7 +50,7 @@ impl Form {
             cause: RwSignal::new(None),
             repair: RwSignal::new(state.saved.read_untracked().draft.clone()),
             changing: RwSignal::new(None),
-            pointing: RwSignal::new(Pointing::AtCause),
+            pointing: RwSignal::new(Pointing::Cause),
             step: RwSignal::new(Step::Outcome),
             shows_hint: RwSignal::new(false),
         };
@@ -71,7 +71,7 @@ impl Form {
         self.harm.set(None);
         self.cause.set(None);
         self.step.set(Step::Outcome);
-        self.pointing.set(Pointing::AtCause);
+        self.pointing.set(Pointing::Cause);
         self.shows_hint.set(false);
         self.take_back();
     }
@@ -125,14 +125,14 @@ impl Form {
     pub(super) fn predict(self, harm: Option<Harm>) {
         self.harm.set(Some(harm));
         if harm.is_none() {
-            self.pointing.update(|it| *it = if *it == Pointing::AtChange { Pointing::AtCause } else { *it });
+            self.pointing.update(|it| *it = if *it == Pointing::Change { Pointing::Cause } else { *it });
             self.take_back();
         }
     }
 
     pub(super) fn blame(self, choice: usize) {
         self.cause.set(Some(choice));
-        self.pointing.set(Pointing::AtCause);
+        self.pointing.set(Pointing::Cause);
         self.take_back();
         if self.harm.get_untracked().is_some() {
             self.step.set(Step::Cause);
@@ -140,7 +140,7 @@ impl Form {
     }
 
     pub(super) fn point_at(self, choice: usize) {
-        if self.pointing.get_untracked() == Pointing::AtChange {
+        if self.pointing.get_untracked() == Pointing::Change {
             self.changing.set(Some(choice))
         } else {
             self.blame(choice)
@@ -150,7 +150,7 @@ impl Form {
     /// Blames a part for being missing, or adds it to the repair or removes it.
     pub(super) fn place(self, piece: Piece) {
         let Piece::Option(choice, _) = piece else { return };
-        if self.pointing.get_untracked() == Pointing::AtPart {
+        if self.pointing.get_untracked() == Pointing::MissingPart {
             self.blame(choice);
         }
         if self.harm.get_untracked() != Some(None) || untrack(|| self.is_retry()) {
@@ -185,7 +185,8 @@ impl Form {
     pub(super) fn toggle_palette(self) {
         self.cause.set(None);
         self.take_back();
-        self.pointing.update(|it| *it = if *it == Pointing::AtPart { Pointing::AtCause } else { Pointing::AtPart });
+        self.pointing
+            .update(|it| *it = if *it == Pointing::MissingPart { Pointing::Cause } else { Pointing::MissingPart });
     }
 
     /// Returns to the board for another repair, which begins with the last one if that is worth `amending`.
@@ -197,7 +198,7 @@ impl Form {
         {
             self.repair.set(self.state.question().draft_of(last));
         }
-        self.pointing.set(Pointing::AtChange);
+        self.pointing.set(Pointing::Change);
         self.step.set(Step::Repair);
         self.state.show(View::Board);
         begin_at("headline");

@@ -96,10 +96,10 @@ fn outcome(form: Form, round: &Round) -> AnyView {
 fn cause(form: Form, round: &Round) -> AnyView {
     let design = round.design.clone();
     let label = Memo::new(move |_| form.cause.get().map(|at| form.state.question().cause_label(&design, at)));
-    let is_at_part = move || form.pointing.get() == Pointing::AtPart;
+    let is_at_part = move || form.pointing.get() == Pointing::MissingPart;
     let body = view! {
         <div class="pointed">
-            <button type="button" class="blamed" class:is-set=move || label.read().is_some() on:click=move |_| form.pointing.set(Pointing::AtCause)>
+            <button type="button" class="blamed" class:is-set=move || label.read().is_some() on:click=move |_| form.pointing.set(Pointing::Cause)>
                 {move || label.get().unwrap_or("Select a setting".to_owned())}
             </button>
             <small>"Tap a setting on the diagram, or:"</small>
@@ -138,7 +138,7 @@ fn options(form: Form, round: &Round, choice: usize, is_new: bool) -> AnyView {
 
 fn repair(form: Form, round: Round) -> AnyView {
     let (state, round) = (form.state, StoredValue::new(round));
-    let is_editing = move || form.pointing.get() == Pointing::AtChange;
+    let is_editing = move || form.pointing.get() == Pointing::Change;
     // The choices that the repair opens belong to it, so they are listed under it.
     let listed = Memo::new(move |_| {
         let (question, round) = (state.question(), round.read_value());
@@ -162,7 +162,7 @@ fn repair(form: Form, round: Round) -> AnyView {
                 <p class="quiet">"Select a setting or a part on the diagram. Change as little as you can. The earlier faults run again too."</p>
                 {move || changes.get().ok().map(|text| view! { <p class="changes-made"><b>{text}</b> {button("Take back", "link", move || form.take_back())}</p> })}
             }.into_any(),
-            false => button("Any other setting or part…", "radio any-other", move || form.pointing.set(Pointing::AtChange)),
+            false => button("Any other setting or part…", "radio any-other", move || form.pointing.set(Pointing::Change)),
         }}
     };
     section(
@@ -174,6 +174,14 @@ fn repair(form: Form, round: Round) -> AnyView {
     )
 }
 
+/// Opens a question in the bottom sheet. The cause is on the diagram, so that moves up above the sheet.
+fn open(form: Form, step: Step) {
+    form.step.set(step);
+    if let Some(diagram) = document().query_selector(".slots").ok().flatten().filter(|_| step == Step::Cause) {
+        diagram.scroll_into_view();
+    }
+}
+
 /// The button that runs the trial and, in a bottom sheet, the one that leads to the next question.
 pub(super) fn buttons(form: Form) -> AnyView {
     let Some(round) = form.state.round.get_untracked() else { return ().into_any() };
@@ -182,6 +190,10 @@ pub(super) fn buttons(form: Form) -> AnyView {
     } else {
         form.state.question().trials[round.trial].button.clone()
     };
+    let label = Signal::derive(move || match form.state.question().complete(&form.repair.read()) {
+        Err(missing) if form.is_changed() => format!("Run · {missing}"),
+        _ => label.clone(),
+    });
     let next = move || match form.step.get() {
         Step::Outcome => Some(Step::Cause),
         Step::Cause if !form.holds() => Some(Step::Repair),
@@ -192,8 +204,8 @@ pub(super) fn buttons(form: Form) -> AnyView {
         let is_ready = Signal::derive(move || form.unanswered() >= step);
         let label = format!("Next: {}", step.question(form.holds()));
         Some(
-            view! { <span class="to-next-step">{main_button(label.into(), is_ready, move || form.step.set(step))}</span> },
+            view! { <span class="to-next-step">{main_button(label.into(), is_ready, move || open(form, step))}</span> },
         )
     };
-    view! { {next_button} <span id="next">{main_button(label.into(), Signal::derive(move || form.is_complete()), move || form.submit())}</span> }.into_any()
+    view! { {next_button} <span id="next">{main_button(label, Signal::derive(move || form.is_complete()), move || form.submit())}</span> }.into_any()
 }

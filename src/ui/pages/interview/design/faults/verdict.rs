@@ -42,7 +42,7 @@ pub(super) fn sections(form: Form) -> AnyView {
         let repair_view = report.repair.map(|_| match repair.zip(round.last_repair()) {
             Some(((verdict, sentence), design)) => {
                 let label = state.question().changes_label(&round.design, design);
-                let is_said = why.as_ref().is_some_and(|it| it.0.as_ref() == Some(design));
+                let is_said = sentence == report.evidence || why.as_ref().is_some_and(|it| it.0.as_ref() == Some(design));
                 let heading = if round.shown_repair.is_some() { "A repair that works" } else { "Your repair" };
                 view! { <h2>{heading}</h2> {marked(verdict.works(), label, if is_said { String::new() } else { sentence }, false)} }.into_any()
             }

@@ -21,7 +21,8 @@ fn missed(state: State) -> Option<AnyView> {
         .map(|it| view! { <p class="judged">{tick(false)} {question.requirements[it.requirement].goal.clone()}</p> })
         .collect();
     let (heading, needs) = match goals.len() {
-        0 => ("Your design met every requirement", "no help, a design within the budget,"),
+        0 if question.budget.is_some() => ("Your design met every requirement", "no help, a design within the budget,"),
+        0 => ("Your design met every requirement", "no help,"),
         1 => ("The requirement that your design missed", "that too,"),
         2 => ("Requirements that your design missed", "both,"),
         _ => ("Requirements that your design missed", "all of them,"),
@@ -35,7 +36,7 @@ fn missed(state: State) -> Option<AnyView> {
 /// The list of the review's other pages. Until the attempt is over, those that give the design away say so.
 pub(super) fn further(state: State) -> AnyView {
     let (saved, text) = (state.saved.read(), state.progress.question());
-    let cost = (!saved.may_read_answer()).then_some(" (counts as a hint)").unwrap_or_default();
+    let cost = if saved.may_read_answer() { "" } else { " (counts as a hint)" };
     let entry = |label: String, act: Box<dyn Fn()>| view! { <button type="button" on:click=move |_| act()>{label} <Icon name="right" /></button> };
     let section = |label: String, section: Section| {
         let open = move || {

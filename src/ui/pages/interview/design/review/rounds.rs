@@ -36,10 +36,15 @@ pub(super) fn table(state: State, rounds: Vec<(Round, RoundReport)>) -> AnyView 
     let row = |(round, report): (Round, RoundReport)| {
         let shown = Shown::test(&question, round.design.clone(), report.requirement);
         let is_missed = !report.prediction.is_right || report.repair.as_ref().is_some_and(|it| !it.is_right);
+        let whose = match () {
+            () if round.is_colleagues() => "A colleague’s version",
+            () if state.saved.read_untracked().submitted.as_ref() != Some(&round.design) => "After your repairs",
+            () => "",
+        };
         let watch = move || state.watch(shown.clone(), View::Stage { goes_on: true });
         view! {
             <li class:is-missed=is_missed>
-                <div>{button(question.trials[round.trial].name.clone(), "to-run", watch)} {round.is_colleagues().then(|| view! { <small>"A colleague’s version"</small> })}</div>
+                <div>{button(question.trials[round.trial].name.clone(), "to-run", watch)} <small>{whose}</small></div>
                 <div><small class="column-name">"You said"</small> {answer(report.prediction)}</div>
                 <div><small class="column-name">"It did"</small> {report.result} " " <small>{report.evidence}</small></div>
                 <div><small class="column-name">"Your repair"</small> {report.repair.map_or_else(|| view! { <span class="quiet">"None needed"</span> }.into_any(), answer)}</div>
