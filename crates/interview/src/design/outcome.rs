@@ -3,6 +3,7 @@
 mod card;
 mod causes;
 mod chat;
+mod delays;
 mod feed;
 mod payments;
 mod remarks;

@@ -1,6 +1,7 @@
 //! Question files of formats 3 and 4: the texts of format 2, with choices, trials and requirements instead of operations.
 
 mod choice;
+mod flow;
 mod setup;
 mod trial;
 
@@ -14,11 +15,10 @@ use netsplit_load::application::Harm;
 use super::shared::{CARD, NAME, reject_duplicate_cards};
 use super::{POINT, figures};
 use crate::design::{
-    DESIGN_FORMAT, DesignQuestion, EstimateMistake, Evidence, FIRST_DESIGN_FORMAT, Group, HarmPrice, Level, Listing,
-    Opening, Whiteboard,
+    DESIGN_FORMAT, DesignQuestion, Evidence, FIRST_DESIGN_FORMAT, Group, HarmPrice, Level, Listing, Trial, Whiteboard,
 };
-use crate::file::shared::{ID, IDS, SENTENCE};
-use crate::{AnyQuestion, Interview, Passage, Scenarios};
+use crate::file::shared::{ID, IDS};
+use crate::{AnyQuestion, Card, Estimate, Interview, Passage, RubricPoint, Scenarios};
 
 /// The keywords for seniority levels in a question file, such as `senior`.
 const LEVEL: Keywords<Level> = Keywords { what: "a level", words: &Level::ALL };
@@ -109,41 +109,6 @@ fn format_and_id(form: &mut Form<'_, '_>) -> (Option<u32>, Option<String>) {
     (format, id)
 }
 
-/// Whether a question, before it has its defaults, uses a key that format 3 lacks.
-fn needs_format_4(it: &DesignQuestion) -> bool {
-    let has_own_keys = it.opening.is_some() || !it.task.is_empty() || it.budget.is_some() || !it.mistakes.is_empty();
-    has_own_keys
-        || it.prices.iter().any(|it| it.trial.is_some())
-        || it.choices.iter().any(|it| it.absent.is_some())
-        || it
-            .trials
-            .iter()
-            .any(|it| !it.sites.is_empty() || it.distractors.is_some() || !it.words.predictions.is_empty())
-}
-
-/// The keys that say how the candidate starts and is rated.
-struct Flow {
-    opening: Option<Opening>,
-    task: String,
-    budget: Option<u32>,
-    is_rated: bool,
-    /// Each has an estimate's id, the wrong figure, and what it overlooks.
-    mistakes: Vec<(String, u64, String)>,
-}
-
-fn read_flow(form: &mut Form<'_, '_>) -> Flow {
-    let doc = "What is on the board at first. By default `parts` in an exercise, `start` in the group `reviews`, else `empty`.";
-    let opening = form.optional("board", Keywords { what: "a board", words: &Opening::ALL }, doc);
-    let task = form.optional("task", Text { min: 1, max: 48 }, "The headline above the board.").unwrap_or_default();
-    let budget =
-        form.optional("budget", Integer { min: 1, max: 40 }, "The most nodes that a design above mid-level has.");
-    let doc = "Whether the review gives a level. An exercise never does.";
-    let is_rated = form.with_default("rated", Flag, doc, true);
-    let doc = "Wrong answers to estimates that have a known cause.";
-    let mistakes = form.optional("mistake", List { of: MISTAKE, min: 1, max: 6 }, doc).unwrap_or_default();
-    Flow { opening, task, budget, is_rated, mistakes }
-}
-
 /// Reports a problem if a question that isn't an exercise lacks its rubric (`[[point]]`) or its `[whiteboard]`.
 fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     if !is_exercise
@@ -153,27 +118,16 @@ fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     }
 }
 
-/// Reads a question file, and resolves the ids by which its parts refer to each other. Problems are reported
-/// to `form`, and `None` means that they left nothing to return.
-fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
-    let (format, id) = format_and_id(form);
-    let title = form.required("title", NAME, "Its display name.");
-    let listing = listing(form);
-    let is_exercise =
-        form.with_default("exercise", Flag, "Whether it is a warm-up, without a rubric or a level.", false);
-    let Flow { opening, task, budget, is_rated, mistakes } = read_flow(form);
-    let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
-    let (clarify, estimates) = figures::requirements(form);
-    let later =
-        form.optional("later_estimates", IDS, "The estimates that would give the design away. The review asks them.");
-    let words =
-        form.optional("words", setup::WORDS, "What the page calls users, records and harms.").unwrap_or_default();
-    let setup = form.required("setup", setup::SETUP, "What all runs have in common.");
-    let choices = form.required("choice", List { of: choice::CHOICE, min: 1, max: 12 }, "What the candidate decides.");
-    let doc = "The loads and faults. The candidate designs in the first.";
-    let trials = form.required("trial", List { of: trial::TRIAL, min: 1, max: 10 }, doc);
-    let doc = "What a design must achieve, in the order in which the interviewer raises it.";
-    let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
+/// What follows the last fault: the prices, the rubric, the model answer and the flashcards.
+struct Ending {
+    prices: Vec<(HarmPrice, Option<String>)>,
+    points: Vec<RubricPoint>,
+    whiteboard: Option<Whiteboard>,
+    answer: Option<Vec<WrittenPassage>>,
+    cards: Vec<Card>,
+}
+
+fn ending(form: &mut Form<'_, '_>, is_exercise: bool) -> Ending {
     let prices = form.optional("price", List { of: PRICE, min: 0, max: 16 }, "What harms cost.").unwrap_or_default();
     let points = form
         .optional("point", List { of: POINT, min: 1, max: 14 }, "What candidates grade themselves on.")
@@ -184,20 +138,51 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let cards = form.optional("card", List { of: CARD, min: 1, max: 12 }, "Flashcards.").unwrap_or_default();
     reject_duplicate_cards(form, &cards);
     require_review_texts(form, is_exercise);
+    Ending { prices, points, whiteboard, answer, cards }
+}
+
+fn resolve_estimates(form: &mut Form<'_, '_>, ids: &[String], estimates: &[Estimate]) -> Option<Vec<usize>> {
+    let indexes = ids.iter().map(|id| index_of("estimate", id, estimates.iter().map(|it| it.id.as_str())));
+    indexes.collect::<Result<_, _>>().map_err(|problem| form.problem("later_estimates", problem)).ok()
+}
+
+fn resolve_prices(
+    form: &mut Form<'_, '_>,
+    prices: Vec<(HarmPrice, Option<String>)>,
+    trials: &[Trial],
+) -> Option<Vec<HarmPrice>> {
+    resolve(form, "price", prices, |_, (price, trial), _| {
+        let trial = trial.map(|id| index_of("trial", &id, trials.iter().map(|it| it.id.as_str()))).transpose();
+        Ok(HarmPrice { trial: trial.map_err(|problem| ("trial", problem))?, ..price })
+    })
+}
+
+/// Reads a question file, and resolves the ids by which its parts refer to each other. Problems are reported
+/// to `form`, and `None` means that they left nothing to return.
+fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
+    let (format, id) = format_and_id(form);
+    let title = form.required("title", NAME, "Its display name.");
+    let listing = listing(form);
+    let is_exercise = form.with_default("exercise", Flag, "Whether it is a warm-up, without a rubric or level.", false);
+    let flow = flow::read(form);
+    let prompt = form.required("prompt", Prose { words: 120 }, "What the interviewer says.");
+    let (clarify, estimates) = figures::requirements(form);
+    let later =
+        form.optional("later_estimates", IDS, "The estimates that would give the design away. The review asks them.");
+    let words =
+        form.optional("words", setup::WORDS, "What the page calls users, records and harms.").unwrap_or_default();
+    let setup = form.required("setup", setup::SETUP, "What all runs have in common.");
+    let choices = form.required("choice", List { of: choice::CHOICE, min: 1, max: 12 }, "What the candidate decides.");
+    let doc = "The loads and faults. The first decides the price of a design.";
+    let trials = form.required("trial", List { of: trial::TRIAL, min: 1, max: 10 }, doc);
+    let doc = "What a design must achieve, in the order in which the interviewer raises it.";
+    let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
+    let Ending { prices, points, whiteboard, answer, cards } = ending(form, is_exercise);
     let trials = trial::resolve_trials(form, trials?, &words);
     let choices = choice::resolve_choices(form, choices?, &trials)?;
     let requirements = trial::resolve_requirements(form, requirements?, &trials, &choices, is_exercise)?;
-    let later = later.iter().flatten().map(|id| index_of("estimate", id, estimates.iter().map(|it| it.id.as_str())));
-    let later_estimates =
-        later.collect::<Result<_, _>>().map_err(|problem| form.problem("later_estimates", problem)).ok()?;
-    let prices = resolve(form, "price", prices, |_, (price, trial): (HarmPrice, Option<String>), _| {
-        let trial = trial.map(|id| index_of("trial", &id, trials.iter().map(|it| it.id.as_str()))).transpose();
-        Ok(HarmPrice { trial: trial.map_err(|problem| ("trial", problem))?, ..price })
-    })?;
-    let mistakes = resolve(form, "mistake", mistakes, |_, (id, value, say): (String, u64, String), _| {
-        let estimate = index_of("estimate", &id, estimates.iter().map(|it| it.id.as_str()));
-        Ok(EstimateMistake { estimate: estimate.map_err(|problem| ("estimate", problem))?, value, say })
-    })?;
+    let later_estimates = resolve_estimates(form, &later.unwrap_or_default(), &estimates)?;
+    let prices = resolve_prices(form, prices, &trials)?;
     let (id, listing, setup, evidence) = (id?, listing?, setup?, Vec::new());
     let mut design = DesignQuestion {
         id: id.clone(),
@@ -210,17 +195,14 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         whiteboard,
         evidence,
         later_estimates,
-        opening,
-        task,
-        budget,
-        // A question of format 3 is rated only once its proof has shown that guessers can't beat it.
-        is_rated: is_rated && !is_exercise && format == Some(DESIGN_FORMAT),
+        opening: None,
+        task: String::new(),
+        budget: None,
+        is_rated: false,
         is_format_3: format == Some(FIRST_DESIGN_FORMAT),
-        mistakes,
+        mistakes: Vec::new(),
     };
-    if design.is_format_3 && (needs_format_4(&design) || !is_rated) {
-        form.problem("format", "this file has keys of format 4, so it needs `format = 4`".to_owned());
-    }
+    flow.apply(form, &mut design, &estimates, is_exercise)?;
     let answer = resolve(form, "answer", answer?, |at, (passage, claim): WrittenPassage, _| {
         design.evidence.extend(claim.map(|claim| evidence_of(&design, at, claim)).transpose()?);
         Ok(passage)
@@ -287,18 +269,6 @@ const PASSAGE: TableDef<WrittenPassage> = TableDef {
         let claim = meets.map(|id| (id, true)).or(misses.map(|id| (id, false)));
         let passage = Passage { heading, say: say?, run: None, counts: Vec::new() };
         Some((passage, claim.map(|(id, is_met)| (id, is_met, with.unwrap_or_default()))))
-    },
-};
-
-const MISTAKE: TableDef<(String, u64, String)> = TableDef {
-    name: "mistake in an estimate",
-    heading: "[[mistake]]",
-    doc: "A guess within 5% of this figure is wrong, even if it is within a factor of two of the right one.",
-    form: |form| {
-        let estimate = form.required("estimate", ID, "The estimate's id.");
-        let value = form.required("is", Integer { min: 1, max: 1_000_000_000_000_u64 }, "The wrong figure.");
-        let say = form.required("say", SENTENCE, "What it overlooks.");
-        Some((estimate?, value?, say?))
     },
 };
 
