@@ -72,7 +72,7 @@ test("a database without a recording opens in the same layout, and leads on to t
   await expect(page.getByRole("button", { name: "Real recording" })).toHaveCount(0);
   await page.getByRole("slider").fill("30");
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Both sides acknowledge writes.");
-  await page.getByRole("link", { name: "Try the simulated cluster in the playground" }).click();
+  await page.getByRole("link", { name: "Try the simulated cluster yourself" }).click();
   await expect(page).toHaveTitle(/^Cassandra at ONE in a partition/, { timeout: 30_000 });
 });
 

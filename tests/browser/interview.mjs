@@ -40,7 +40,7 @@ export async function goOn(page) {
 export async function build(page, question, changes = {}) {
   const wanted = (choice) => choice.options.find(({ id }) => id === changes[choice.id]) ?? choice.options[choice.model];
   const isPart = (choice) => choice.absent != null;
-  const needed = page.locator(".palette").getByRole("button", { name: /^Add (Store|Router|Coordinator|Migration) / });
+  const needed = page.locator(".palette").getByRole("button", { name: /^Add (Store|Router|Gateways|Coordinator|Migration) / });
   await expect(page.locator(".part-card").first()).toBeVisible();
   while (await needed.count()) await needed.first().click();
   for (const choice of question.choices) {

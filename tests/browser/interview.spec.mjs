@@ -74,7 +74,7 @@ test("a wrong cause is refuted by a run, a reload keeps the first answer, and th
   await page.goto(markdown.match(/\[Replay\]\((.+?)\)/)[1]);
   await expect(page.locator(".replay-design")).toContainText("Read, then write", { timeout: 20_000 });
   await goOn(page);
-  await press(page, "Start again");
+  await press(page, "Start over");
   await press(page, "Discard it");
   await part(page, "Review");
   await expect(page.locator(".design-panel")).toContainText("Attempt 2");

@@ -42,7 +42,7 @@ fn starting_again_is_labelled_and_sheds_no_help_before_a_commit() {
     peeked.record_reading();
     peeked.record_preview(0);
     let mut next = peeked.again(&it.question);
-    next.begin(it.question.new_round(0, it.question.model(), Vec::new(), &[]));
+    next.begin(it.question.new_round(0, &it.question.model(), it.question.model(), &[]));
     assert_eq!((next.repeat_label(), next.help_summary().as_str()), (None, "1 hint, 1 preview"));
 }
 
@@ -69,11 +69,15 @@ fn the_copy_for_a_reviewer_has_the_whole_attempt() {
     let (attempt, text) =
         (finished(&it), &all.iter().find(|it| it.text.id == "room-booking").expect("it is built in").text);
     let notes = [("API".to_owned(), "# POST /bookings".to_owned()), ("Data model".to_owned(), String::new())];
-    let markdown = it.question.markdown(text, &attempt, &notes, "https://example.org/", &it.runs());
+    let before = Attempt { asked: [1].into(), guesses: [(0, "about 12k".to_owned())].into(), ..Attempt::default() };
+    let markdown = it.question.markdown(text, &before, &attempt, &notes, "https://example.org/", &it.runs());
     let markdown = markdown.expect("no run is pending").expect("it is submitted");
     let replay = format!("[Replay](https://example.org/{})", it.question.replay_address(&it.question.start(), 0));
     for part in [
         "doesn’t judge prose",
+        "- Not asked: ",
+        "- Asked: ",
+        "The candidate said 12,000.",
         "- Prediction (right): ",
         "- Repair (right): ",
         "```text\n# POST /bookings\n```",

@@ -174,3 +174,39 @@ fn feeds_and_chats_are_not_described_as_sales() {
         }
     }
 }
+
+/// The runs of two designs that differ from the model, on a requirement.
+fn compare(it: &Tried, designs: [&str; 2], requirement: &str) -> Comparison {
+    let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this requirement");
+    let [before, after] = designs.map(|text| {
+        it.run(&it.question.key(
+            &it.changed(it.question.model(), text),
+            it.question.requirements[index].trial,
+            USUAL_LOAD,
+        ))
+    });
+    Comparison::new(Some(before), after, Some(index))
+}
+
+#[test]
+fn a_chart_is_captioned_by_the_run_that_has_the_harm() {
+    let outcome = compare(&named("chat"), ["order.phone", "order.sequence"], "order");
+    assert_eq!(outcome.timeline_caption(), "How the harm builds up");
+}
+
+#[test]
+fn an_oversold_record_is_not_shown_as_a_success() {
+    let outcome = compare(&named("room-booking"), ["claim.read_retry.wait", "retry.wait"], "reply");
+    let before = outcome.cards(1.0, 428.0).remove(0);
+    assert_eq!((before.verdict, before.figure.as_str()), (Verdict::Met, "0"));
+    assert!(before.cause.starts_with("The retry succeeded because it wrote without checking"), "{}", before.cause);
+}
+
+#[test]
+fn the_first_buyer_has_one_name_in_both_runs() {
+    let outcome = compare(&named("flash-sale"), ["store.async", "store.quorum"], "partition");
+    for (_, steps) in outcome.lanes(1.0) {
+        let first = steps.iter().find(|it| it.text.starts_with("Alice") || it.text.starts_with("Bob"));
+        assert!(first.is_some_and(|it| it.text.starts_with("Alice")), "{steps:?}");
+    }
+}

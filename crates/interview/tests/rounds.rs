@@ -1,5 +1,6 @@
 //! The board, the rounds and the level: what is asked, which answers are right, and what they earn.
 
+use netsplit_guide::lessons::course::PARTS;
 use netsplit_interview::design::board::{Action, Piece};
 use netsplit_interview::design::{Answer, Design, Help, Level, Rating, Repair, Round, RoundReport, Slot};
 use netsplit_load::application::Harm;
@@ -23,7 +24,7 @@ impl Tried {
     fn answered(&self, trial: &str, changes: &str, harm: Option<Harm>, cause: &str, repair: &str) -> Round {
         let design = self.model_with(changes);
         let repair = harm.map(|_| self.changed(design.clone(), repair));
-        let round = self.question.new_round(self.trial(trial), design, Vec::new(), &[]);
+        let round = self.question.new_round(self.trial(trial), &design, design.clone(), &[]);
         Round { answer: Some(Answer { harm, cause: self.choice(cause), repair }), ..round }
     }
 
@@ -243,5 +244,29 @@ fn only_the_two_warm_ups_give_no_level_and_they_have_no_colleague() {
             (rounds.len(), it.rate(&it.question.model(), Help::default(), &rounds).level),
             (it.question.trials.len(), None)
         );
+    }
+}
+
+#[test]
+fn a_colleagues_other_changes_are_not_held_against_a_repair() {
+    let it = named("room-booking");
+    let (own, version) = (it.question.model(), it.model_with("claim.read_retry.wait"));
+    let repair = it.changed(version.clone(), "claim.conditional");
+    let answer = Answer { harm: Some(Harm::Oversold), cause: it.choice("claim"), repair: Some(repair) };
+    let round = Round { answer: Some(answer), ..it.question.new_round(it.trial("usual"), &own, version.clone(), &[]) };
+    assert_eq!(points(&it.report(&round)), (true, Some(true)));
+    // The same repair breaks "A lost reply" if the retries are the candidate's own.
+    let round = Round { own: it.model_with("retry.wait"), ..round };
+    assert_eq!(points(&it.report(&round)), (true, Some(false)));
+}
+
+#[test]
+fn every_lesson_that_a_question_leads_to_exists() {
+    for it in all() {
+        let lessons: Vec<&String> = it.question.requirements.iter().flat_map(|it| &it.lesson).collect();
+        assert!(!lessons.is_empty(), "{}", it.question.id);
+        for id in lessons {
+            assert!(PARTS.iter().any(|(_, ids)| ids.contains(&id.as_str())), "{id}");
+        }
     }
 }

@@ -133,7 +133,7 @@ fn durability(write: MinorityWrite, card: &SystemCard) -> Cell {
             cell(&format!("Loses {} of writes", whole_seconds(after)), "that it acknowledged")
         }
         (MinorityWrite::Lost, _) => cell("Loses writes", "that it acknowledged"),
-        (MinorityWrite::Yields, _) => cell("Can lose writes", "last write wins on conflict"),
+        (MinorityWrite::Yields, _) => cell("Can lose writes", "last writer wins on conflict"),
         (MinorityWrite::Both, _) => cell("Keeps every write", "conflicts become siblings"),
         _ => cell("Keeps every write", card.exception.as_deref().unwrap_or("that it acknowledged")),
     }

@@ -3,7 +3,7 @@
 use netsplit_session::lesson::text::{Block, plain_text};
 
 use super::{Design, DesignAttempt, DesignQuestion, Mark, Pending, Round, Runs};
-use crate::{Interview, LEVELS};
+use crate::{Attempt, Interview, LEVELS, format_number, number_in};
 
 impl DesignQuestion {
     /// The address of a design's run in a trial, after that of the page.
@@ -54,11 +54,12 @@ impl DesignQuestion {
         Ok(lines)
     }
 
-    /// Exports a finished attempt. `notes` has the headings and texts of what the candidate wrote, and `page` is the
-    /// page's address. `None` before a design is submitted.
+    /// Exports a finished attempt. `before` has the candidate's questions and estimates, `notes` the headings and texts
+    /// of what they wrote, and `page` is the page's address. `None` before a design is submitted.
     pub fn markdown(
         &self,
         text: &Interview,
+        before: &Attempt,
         attempt: &DesignAttempt,
         notes: &[(String, String)],
         page: &str,
@@ -74,7 +75,7 @@ impl DesignQuestion {
             "\n## The question\n".to_owned(),
         ];
         lines.extend(text.prompt.iter().flat_map(Block::lines).map(|line| plain_text(line) + "\n"));
-        lines.extend(text.clarify.iter().map(|it| format!("- {} {}", plain_text(&it.ask), plain_text(&it.answer))));
+        lines.extend(requirements_markdown(text, before));
         lines.push(format!("\n## Result\n\n{}\n", rating.headline));
         lines.extend(rating.scores.iter().map(|it| format!("- {}: {} ({})", it.name, it.count(), it.note)));
         lines.push(format!("- Help: {}", attempt.help_summary()));
@@ -98,6 +99,20 @@ impl DesignQuestion {
         );
         Ok(Some(lines.join("\n") + "\n"))
     }
+}
+
+/// The clarifying questions, with whether each was asked, and the estimates.
+fn requirements_markdown(text: &Interview, attempt: &Attempt) -> impl Iterator<Item = String> {
+    let questions = text.clarify.iter().enumerate().map(|(at, it)| {
+        let asked = if attempt.asked.contains(&at) { "Asked" } else { "Not asked" };
+        format!("- {asked}: {} {}", plain_text(&it.ask), plain_text(&it.answer))
+    });
+    let estimates = text.estimates.iter().enumerate().map(|(at, it)| {
+        let guess = attempt.guesses.get(&at).and_then(|typed| number_in(typed));
+        let guess = guess.map_or("gave no figure".to_owned(), |it| format!("said {}", format_number(it)));
+        format!("- Estimate: {} About {}. The candidate {guess}.", plain_text(&it.ask), format_number(it.is))
+    });
+    questions.chain(estimates)
 }
 
 /// What the candidate typed stays text, inside a fence that is longer than any run of backticks in it.

@@ -25,6 +25,9 @@ pub use card::{Bar, Body, Claimant, OutcomeCard};
 pub use steps::Step;
 use subject::Subject;
 
+/// The caption of a chart in which no run has any harm.
+const NO_HARM: &str = "The harm stays at zero";
+
 /// One side of a before-and-after comparison: a simulation run, judged against one requirement, with the bad outcome
 /// and the example that the page shows for it.
 #[derive(Clone, Debug, PartialEq)]
@@ -82,6 +85,9 @@ impl Side {
             (None, Some(other)) => (other.harm, other.subject.counterpart(run, other.harm)),
             (None, None) => (it.harms[0], Subject::of_success(run, it.harms[0])),
         };
+        // An oversold record is a poor example of success, even if this requirement is about another harm.
+        let is_oversold = matches!(subject, Subject::Record(record) if run.report.last().oversold.contains(&record));
+        let subject = if is_oversold { Subject::Everyone } else { subject };
         Self { run: run.clone(), requirement, verdict: run.verdict(it), harm, subject }
     }
 
@@ -170,7 +176,7 @@ impl Side {
                 frames.map(|it| it.repeats().max(it.harms[Harm::Lost])).collect(),
             ),
             (harm, _) if self.run.report.frames.iter().all(|it| it.harms[harm] == 0) => {
-                ("The harm stays at zero", frames.map(|_| 0).collect())
+                (NO_HARM, frames.map(|_| 0).collect())
             }
             (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
         }
@@ -300,7 +306,9 @@ impl Comparison {
             (None, Some(before)) if before.harm != self.after.harm => {
                 "How each run’s harm builds up. The two harms differ.".to_owned()
             }
-            (None, _) => self.after.series().0.to_owned(),
+            (None, _) => {
+                self.sides().map(|(_, side)| side.series().0).find(|it| *it != NO_HARM).unwrap_or(NO_HARM).to_owned()
+            }
             (_, Some(before)) if name(before) != name(&self.after) => {
                 format!("What happened to {} before, and to {} after", name(before), name(&self.after))
             }

@@ -61,7 +61,22 @@ words! {
         Coordinator = "coordinator", "Coordinator";
         Store = "store", "Store";
         Migration = "migration", "Migration";
+        Gateway = "gateway", "Gateways";
     }
+}
+
+impl Slot {
+    /// The order in which a request passes them. That of the variants is fixed by the compiled format.
+    pub(super) const PATH: [Self; Self::ALL.len()] = [
+        Self::Clients,
+        Self::Gateway,
+        Self::Router,
+        Self::Cache,
+        Self::Queue,
+        Self::Coordinator,
+        Self::Store,
+        Self::Migration,
+    ];
 }
 
 words! {
@@ -267,6 +282,9 @@ pub struct Requirement {
     pub situation: String,
     /// The question with which that hint ends.
     pub ask: String,
+    /// The id of the lesson that explains it.
+    #[serde(default)]
+    pub lesson: Option<String>,
 }
 
 impl Requirement {

@@ -43,6 +43,8 @@ pub struct Round {
     pub design: Design,
     /// The choices that a colleague has changed. There are none if the design is the candidate's own.
     pub marked: Vec<usize>,
+    /// The candidate's own design, of which `design` may be a colleague's version.
+    pub own: Design,
     /// The requirements that earlier rounds have settled, which a repair mustn't break.
     pub kept: Vec<usize>,
     /// The help before the first answer, which costs the round's points.
@@ -132,15 +134,17 @@ impl DesignQuestion {
         all().filter(|harm| self.limits(trial, *harm) || distractors.contains(harm)).collect()
     }
 
-    /// A round that hasn't been answered, after the `earlier` ones.
+    /// A round that hasn't been answered, after the `earlier` ones. Its `design` is a colleague's version if it isn't the
+    /// candidate's `own`.
     #[must_use]
-    pub fn new_round(&self, trial: usize, design: Design, marked: Vec<usize>, earlier: &[Round]) -> Round {
+    pub fn new_round(&self, trial: usize, own: &Design, design: Design, earlier: &[Round]) -> Round {
+        let marked = self.changes_between(own, &design);
         let is_kept = |at: &usize| match self.requirements[*at].trial {
             other if other == trial => marked.is_empty() && earlier.iter().any(|it| it.repaired == Some(*at)),
             other => other < trial || !marked.is_empty(),
         };
         let kept = (0..self.requirements.len()).filter(is_kept).collect();
-        Round { trial, design, marked, kept, ..Round::default() }
+        Round { trial, design, marked, own: own.clone(), kept, ..Round::default() }
     }
 
     /// The round that follows these closed ones, or `None` if the interview is over.
@@ -158,7 +162,7 @@ impl DesignQuestion {
             Some(last) => last.trial + usize::from(self.broken(design, last.trial, runs)?.is_empty()),
         };
         if trial < self.trials.len() {
-            return Ok(Some(self.new_round(trial, design.clone(), Vec::new(), rounds)));
+            return Ok(Some(self.new_round(trial, design, design.clone(), rounds)));
         }
         self.colleagues_round(design, rounds, seed, runs)
     }

@@ -135,12 +135,19 @@ impl Moment<'_> {
     /// named options for it.
     fn router(&self) -> Option<Card> {
         let mut card = Card::new(Slot::Router, 132.0, self.first_label(Slot::Router));
-        card.notes.push(match (self.run.settings().workload, self.frame.offline) {
-            (Workload::Chat, 0) => "Gateways hold the phones’ connections.".into(),
-            (Workload::Chat, offline) => Phrase::new("", &counted(offline, "phone"), " offline", Tone::Bad),
-            _ => format!("Sends each {} to their own {}.", self.run.words().user, self.run.words().shard).into(),
-        });
+        card.notes
+            .push(format!("Sends each {} to their own {}.", self.run.words().user, self.run.words().shard).into());
         self.is_offered(Slot::Router).then_some(card)
+    }
+
+    /// The diagram's card for a chat's gateways. `None` if the candidate has no choice of named options for them.
+    fn gateways(&self) -> Option<Card> {
+        let mut card = Card::new(Slot::Gateway, 132.0, self.first_label(Slot::Gateway));
+        card.notes.push(match self.frame.offline {
+            0 => "They hold the phones’ connections.".into(),
+            offline => Phrase::new("", &counted(offline, "phone"), " offline", Tone::Bad),
+        });
+        self.is_offered(Slot::Gateway).then_some(card)
     }
 
     /// The diagram's card for the cache, with its TTL and its hit rate so far. `None` without a cache.
@@ -221,10 +228,11 @@ impl Run {
     pub fn stage(&self, index: usize, width: f64) -> Stage {
         let (frame, sample, is_narrow) = (&self.report.frames[index], &*self.report.samples[index], width < NARROW);
         let moment = Moment { run: self, index, frame, sample, is_narrow, inner_width: width - 46.0 };
-        let mut cards: Vec<Card> = [Some(moment.clients()), moment.router(), moment.cache(), moment.coordinator_card()]
-            .into_iter()
-            .flatten()
-            .collect();
+        let mut cards: Vec<Card> =
+            [Some(moment.clients()), moment.gateways(), moment.router(), moment.cache(), moment.coordinator_card()]
+                .into_iter()
+                .flatten()
+                .collect();
         let room =
             |cards: &[Card]| width - PADDING - LAST_WIRE + WIRE - cards.iter().map(|it| it.width + WIRE).sum::<f64>();
         cards.extend(moment.queue(room(&cards) - WIRE - store::NARROWEST));

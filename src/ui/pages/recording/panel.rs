@@ -69,7 +69,7 @@ fn uncapitalized(text: &str) -> String {
 }
 
 fn playground_link(loaded: &Loaded) -> impl IntoView + use<> {
-    view! { <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster in the playground"</a> }
+    view! { <a href=format!("?system={}", loaded.known.id)>"Try the simulated cluster yourself"</a> }
 }
 
 /// The panel of a recording: simulated and real figures, what the clients saw, the setting that matters, and the setup.

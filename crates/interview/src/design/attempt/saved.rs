@@ -149,15 +149,10 @@ impl DesignAttempt {
     }
 
     fn restore_round(&mut self, question: &DesignQuestion, trial: &str, rest: &str) -> Option<()> {
-        let (design, marked) =
-            rest.split_once('|').filter(|_| self.submitted.is_some() && self.open_round().is_none())?;
-        let marked = marked.split('_').filter_map(|id| question.choice_named(id)).collect();
-        self.rounds.push(question.new_round(
-            question.trial_named(trial)?,
-            question.design_named(design),
-            marked,
-            &self.rounds,
-        ));
+        let (design, marked) = rest.split_once('|').filter(|_| self.open_round().is_none())?;
+        let (design, own) = (question.design_named(design), self.design()?);
+        let own = if marked.is_empty() { &design } else { own };
+        self.rounds.push(question.new_round(question.trial_named(trial)?, own, design.clone(), &self.rounds));
         Some(())
     }
 

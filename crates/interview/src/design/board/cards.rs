@@ -1,7 +1,7 @@
 //! The cards on the board, one for each part, with the settings that the candidate selects and points at.
 
 use netsplit_load::Setting;
-use netsplit_load::application::{Application, Fault};
+use netsplit_load::application::{Application, Fault, Workload};
 use netsplit_load_view::load::drawing::{Area, Drawing, circle, curve, rectangle};
 use netsplit_load_view::load::units::duration;
 
@@ -54,6 +54,8 @@ pub struct BoardCard {
     pub fault: Option<String>,
     /// The arrival rate, on the card of the clients.
     pub figure: String,
+    /// What that rate is of the real one, such as "Scale 1:100".
+    pub scale: String,
     pub rows: Vec<Vec<BoardSetting>>,
 }
 
@@ -76,6 +78,8 @@ pub(super) struct Sketch<'s> {
     pub(super) lacks_system: bool,
     pub(super) lacks_shards: bool,
     lacks_workers: bool,
+    /// How many real users each one stands for.
+    scale: u32,
 }
 
 /// The width of a setting whose longest line has this many letters, in pixels.
@@ -181,6 +185,9 @@ impl Sketch<'_> {
         let capacity = 1_000_000 * u64::from(app.load.threads) / app.load.service_time.0;
         let (note, figure) = match (slot, nodes_of(app).iter().filter(|it| it.0 == slot).map(|it| it.1).sum()) {
             (Slot::Clients, _) if self.is_narrow => (rate, String::new()),
+            (Slot::Clients, _) if app.settings.workload == Workload::Chat => {
+                (counted(app.settings.records * app.settings.members, "phone"), rate)
+            }
             (Slot::Clients, _) => (whole(everyone), rate),
             (Slot::Cache, 2..) => ("1 per site".to_owned(), String::new()),
             (_, 0) => Default::default(),
@@ -190,7 +197,11 @@ impl Sketch<'_> {
             }
             (_, nodes) => (counted(nodes, "node"), String::new()),
         };
-        BoardCard { slot, width, note, tiles, fault, figure, rows }
+        let scale = match self.scale {
+            2.. if slot == Slot::Clients && !self.is_narrow => format!("Scale 1:{}", whole(self.scale)),
+            _ => String::new(),
+        };
+        BoardCard { slot, width, note, tiles, fault, figure, scale, rows }
     }
 }
 
@@ -233,6 +244,7 @@ impl DesignQuestion {
             lacks_system: lacks(&|it| it.system.is_some()),
             lacks_shards: lacks(&sets(Setting::Shards)),
             lacks_workers: lacks(&sets(Setting::Workers)),
+            scale: self.setup.scale,
         };
         let settings_of = |slot: Slot| shown.iter().copied().filter(move |at| self.choices[*at].slot == slot);
         let is_there = |slot: &Slot| match slot {
@@ -241,7 +253,7 @@ impl DesignQuestion {
             _ if self.needed_slots().contains(slot) => settings_of(*slot).next().is_some(),
             _ => settings_of(*slot).next().is_some() || nodes_of(&app).iter().any(|it| it.0 == *slot && it.1 > 0),
         };
-        let slots: Vec<Slot> = Slot::ALL.into_iter().map(|it| it.1).filter(is_there).collect();
+        let slots: Vec<Slot> = Slot::PATH.into_iter().filter(is_there).collect();
         // Small cards keep their width, and the large ones share what is left.
         let wanted = |slot: Slot| match (slot, settings_of(slot).count()) {
             (Slot::Clients, 0) => (104.0, false),

@@ -35,8 +35,8 @@ pub(super) fn announce(fault: Fault, app: &Application, words: &Words) -> (Strin
         Fault::CrashWorker => ("A web server crashes".to_owned(), Slot::Clients),
         Fault::PromoteCoordinator => return ("Failover".to_owned(), None),
         Fault::CelebrityPosts => ("The celebrity posts".to_owned(), Slot::Clients),
-        Fault::SkewClocks(_) => ("Clocks fall behind".to_owned(), Slot::Router),
-        Fault::KillGateway(_) => ("A gateway dies".to_owned(), Slot::Router),
+        Fault::SkewClocks(_) => ("Clocks fall behind".to_owned(), Slot::Gateway),
+        Fault::KillGateway(_) => ("A gateway dies".to_owned(), Slot::Gateway),
     };
     (text, Some(slot))
 }
@@ -70,7 +70,8 @@ impl DesignQuestion {
         let mut free_from = [0.0; 2];
         for (time, text, is_fault) in marks {
             let (x, length) = (x_of(time), text.chars().count() as f64 * (CHARACTER_WIDTH + 0.4));
-            drawing.path(if is_fault { "coming" } else { "capacity" }, line(&[(x, 14.0), (x, bottom)]));
+            let top = if free_from[0] <= x { 14.0 } else { 32.0 };
+            drawing.path(if is_fault { "coming" } else { "capacity" }, line(&[(x, top), (x, bottom)]));
             if let Some(row) = (0..2).find(|row| free_from[*row] <= x).filter(|_| x + 8.0 + length <= width) {
                 free_from[row] = x + length + 16.0;
                 let phrase = if is_fault { Phrase::new("", &text, "", Tone::Wait) } else { text.into() };

@@ -311,5 +311,10 @@ fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     let mut drawing = Drawing::default();
     drawing.path("mark-failing", (0..bad).map(dot).collect());
     drawing.path("expired", (bad..count).map(dot).collect());
-    Picture { drawing, size: (pitch * f64::from(columns), pitch * f64::from(count.div_ceil(columns))) }
+    let mut height = pitch * f64::from(count.div_ceil(columns));
+    if all > count {
+        drawing.text("mute", (2.0, height + 12.0), format!("1 dot = 1% of {}", whole(all)));
+        height += 16.0;
+    }
+    Picture { drawing, size: (pitch * f64::from(columns), height) }
 }

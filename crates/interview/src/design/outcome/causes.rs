@@ -211,7 +211,7 @@ impl Side {
         Some(match self.run.app().has_leaders() {
             true => Self { subject: Subject::Record(record), ..self.clone() }.claimed_again(),
             false => {
-                "Each site counted down its own replica, and last write wins discarded concurrent updates.".to_owned()
+                "Each site counted down its own replica, and last writer wins discarded concurrent updates.".to_owned()
             }
         })
     }
@@ -302,7 +302,7 @@ impl Side {
                 "The new store took over, but this write had been lost on its way there."
             }
             Workload::Claim if !app.has_leaders() && !self.has_fault(|it| *it == Fault::KillLeader) => {
-                "Two sites wrote the same record, and last write wins kept only one version."
+                "Two sites wrote the same record, and last writer wins kept only one version."
             }
             Workload::Claim | Workload::Feed | Workload::Chat if app.load.nodes == 1 => {
                 "Only one node had the data, and that node is gone."
@@ -321,7 +321,7 @@ impl Side {
                 "Concurrent requests read the same count, and each wrote that count plus one."
             }
             Workload::Count if !app.has_leaders() && !merges && settings.counting == Counting::Increment => {
-                "Each site added to its own replica, and last write wins kept only one site’s version."
+                "Each site added to its own replica, and last writer wins kept only one site’s version."
             }
             Workload::Count if !settings.batch.is_zero() && app.load.retries == 0 => {
                 "A batch whose write failed was dropped, not sent again."

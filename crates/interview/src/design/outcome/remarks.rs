@@ -140,6 +140,9 @@ impl Side {
                 let is_left = |(record, count): &(u32, &u32)| **count == 0 && !frame.stuck.contains(record);
                 let unclaimed = (0..).zip(&frame.claims).filter(is_left).count() as u32;
                 let aside = match (refunds, frame.harms[Harm::Stuck]) {
+                    (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
+                        format!("{} rejected at payment", whole(frame.harms[Harm::RejectedLate]))
+                    }
                     (0, 0) => format!("No {}", plural(&words.refund, 2)),
                     (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
                     (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
@@ -180,7 +183,8 @@ impl Side {
                     _ if frame.sum(|it| it.waiting()) > 0 => {
                         format!("{}, {} unanswered", counted(errors, "error"), whole(frame.sum(|it| it.waiting())))
                     }
-                    _ => counted(errors, "error"),
+                    (_, 0) => counted(errors, "error"),
+                    (_, rejected) => format!("{}, {} rejected", counted(errors, "error"), whole(rejected)),
                 };
                 (
                     Phrase::new(&format!("{all}, "), &format!("{} acknowledged", whole(served)), "", tone(errors > 0)),

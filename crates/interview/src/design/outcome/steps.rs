@@ -96,9 +96,13 @@ impl Side {
         // Reads in a row are one step, and so are the rejections of users who have no name.
         let mut run_of: Option<(RecordEventKind, u32)> = None;
         for event in self.subject.events(run) {
+            // A response that was on its way during the claim would look like a stale read.
+            let is_record = matches!(self.subject, Subject::Record(_));
+            if event.kind == RecordEventKind::SawFree && is_record && self.is_harmless() && !claimed.is_empty() {
+                continue;
+            }
             let name = cast.iter().position(|user| *user == event.user).map(|at| NAMES[at]);
-            let is_merged = matches!(self.subject, Subject::Record(_))
-                && (event.kind == RecordEventKind::SawFree || name.is_none());
+            let is_merged = is_record && (event.kind == RecordEventKind::SawFree || name.is_none());
             let count = run_of.filter(|(kind, _)| is_merged && *kind == event.kind).map_or(1, |(_, count)| count + 1);
             run_of = is_merged.then_some((event.kind, count));
             steps.truncate(steps.len() - usize::from(count > 1));

@@ -120,7 +120,7 @@ impl Subject {
         run.report.events.iter().filter(move |it| self == Self::Record(it.record) || self == Self::User(it.user))
     }
 
-    /// The users in this example who get a display name, in the order of `NAMES`. Those who reserved, got or own the
+    /// The users in this example who get a display name, in the order of `NAMES`. If names run out, those who reserved, got or own the
     /// record come before those who were only rejected or got an error.
     pub(super) fn cast(self, run: &Run) -> Vec<u32> {
         let has_role = |it: &&RecordEvent| {
@@ -134,6 +134,14 @@ impl Subject {
             if users.len() < NAMES.len() && !users.contains(&user) {
                 users.push(user);
             }
+        }
+        // The first user is Alice in both runs of a comparison, even if she gets only an error in one.
+        if users.len() < NAMES.len() {
+            let events: Vec<u32> =
+                self.events(run).filter(|it| it.kind != RecordEventKind::SawFree).map(|it| it.user).collect();
+            netsplit_sim::base::sort_by_key(&mut users, |user| {
+                events.iter().position(|it| it == user).unwrap_or(usize::MAX)
+            });
         }
         users
     }

@@ -190,6 +190,11 @@ impl Side {
             (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply && is_checked && settings.request_ids => {
                 "The retry found its own request ID in the record, so it knew that the first attempt had succeeded."
             }
+            (Harm::Duplicated | Harm::Stuck, Workload::Claim)
+                if lost_reply && !is_checked && self.run.harms()[Harm::Oversold] > 0 =>
+            {
+                "The retry succeeded because it wrote without checking. Such a write also replaces anyone else’s."
+            }
             (Harm::Duplicated | Harm::Stuck, Workload::Claim) if lost_reply => {
                 "The retry wrote the same value again, which changed nothing."
             }

@@ -62,8 +62,7 @@ impl DesignQuestion {
             })?;
             if let Some((trial, culprit)) = found {
                 let version = self.with_decoys(design, trial, culprit, seed ^ rounds.len() as u32, runs)?;
-                let marked = self.changes_between(design, &version);
-                return Ok(Some(self.new_round(trial, version, marked, rounds)));
+                return Ok(Some(self.new_round(trial, design, version, rounds)));
             }
         }
         Ok(None)

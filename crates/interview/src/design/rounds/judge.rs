@@ -189,10 +189,15 @@ impl DesignQuestion {
         self.budget.is_some_and(|budget| self.nodes(repair) > budget.max(self.nodes(&round.design)))
     }
 
-    /// The first requirement of an earlier round that a repair breaks.
+    /// The first requirement of an earlier round that a repair breaks. It has to break it in the candidate's own design
+    /// too, since they aren't asked to take back all of a colleague's changes.
     fn regression(&self, round: &Round, repair: &Design, runs: Runs<'_>) -> Result<Option<usize>, Pending> {
+        let changed = (0..self.choices.len()).filter(|at| repair.0[*at] != round.design.0[*at]);
+        let own = changed.fold(round.own.clone(), |own, at| own.with(at, repair.0[at]));
         first(round.kept.iter().copied(), |at| {
-            Ok(!self.meets(repair, *at, runs)? && self.meets(&round.design, *at, runs)?)
+            Ok(!self.meets(&own, *at, runs)?
+                && !self.meets(repair, *at, runs)?
+                && self.meets(&round.design, *at, runs)?)
         })
     }
 

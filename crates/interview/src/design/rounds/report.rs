@@ -113,8 +113,10 @@ impl DesignQuestion {
 
     /// How `other` differs, to begin a sentence: "Without the cache", or "With a quorum".
     fn supposing(&self, design: &Design, other: &Design) -> String {
-        let clause = |at: usize| {
-            let instead = if self.choices[at].absent == Some(design.0[at]) { "" } else { " instead" };
+        let changes = self.changes_between(design, other);
+        let clause = |&at: &usize| {
+            let is_swap = changes.len() == 1 && self.choices[at].absent != Some(design.0[at]);
+            let instead = if is_swap { " instead" } else { "" };
             let (phrase, option) = (self.noun_phrase(other, at), self.option(other, at));
             // "With retrying at once" isn't English.
             let is_verb = phrase != option.phrase || phrase.split([' ', ',']).take(2).any(|word| word.ends_with("ing"));
@@ -124,7 +126,7 @@ impl DesignQuestion {
                 false => format!("with {phrase}{instead}"),
             }
         };
-        capital(&self.changes_between(design, other).into_iter().map(clause).collect::<Vec<_>>().join(" and "))
+        capital(&changes.iter().map(clause).collect::<Vec<_>>().join(" and "))
     }
 
     /// What a design's run shows about a requirement, as a sentence.
@@ -208,7 +210,7 @@ impl DesignQuestion {
             }
             (Some(_), _) if targets.is_empty() => own_run("That did happen, but no requirement rules it out here."),
             (Some(harm), _) if self.run_for(design, requirement, runs)?.harms()[harm] == 0 => {
-                own_run("That didn’t happen in this run, but the same flaw allows it, so your answer counts.")
+                own_run("The same flaw also allows the harm that you named, so your prediction counts.")
             }
             _ => None,
         };

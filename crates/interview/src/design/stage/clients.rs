@@ -1,13 +1,13 @@
 //! The card of the clients: dots that darken as the users of each site arrive.
 
-use netsplit_load::application::{Report, SiteCounts};
+use netsplit_load::application::{Report, SiteCounts, Workload};
 use netsplit_load_view::load::drawing::{Drawing, Phrase, Point, circle};
 use netsplit_session::lesson::region;
 use netsplit_view::stage::mechanisms::Tone;
 
 use super::{Card, Moment, Picture};
 use crate::design::Slot;
-use crate::design::words::whole;
+use crate::design::words::{counted, whole};
 
 /// The distance between the centres of neighbouring dots on the clients' card, in pixels.
 const PITCH: f64 = 11.2;
@@ -37,7 +37,11 @@ impl Moment<'_> {
         let is_rush = Report::time_of(self.index).0 <= app.settings.rush.0;
         let mean = (u64::from(all) * 1_000_000).div_ceil(app.settings.rush.0) as u32;
         let rate = format!("{}/s", whole(if is_rush { mean } else { 0 }));
-        let progress = format!("{} of {}", whole(arrived), whole(all));
+        let progress = match app.settings.workload {
+            // A chat counts messages, of which each phone sends several.
+            Workload::Chat => counted(arrived, &self.run.words().user),
+            _ => format!("{} of {}", whole(arrived), whole(all)),
+        };
         // A narrow page has no line under its headline, where the scale is stated otherwise.
         let scale =
             Some(self.run.question.setup.scale).filter(|it| *it > 1).map(|it| format!(", scale\u{a0}1:{}", whole(it)));

@@ -19,6 +19,8 @@ pub(super) enum Size {
     Small,
     /// Small nodes in a single horizontal line.
     Row,
+    /// The same with larger nodes, which have room for a count in thousands.
+    WideRow,
 }
 
 /// The centre and radius of the circle that stands for a node, in pixels.
@@ -50,6 +52,9 @@ fn place(count: usize, size: Size) -> ((f64, f64), Vec<Disc>) {
         (Size::Medium, _) => ((196.0, 74.0), around((98.0, 44.0), (72.0, 19.0), 11.0)),
         (Size::Small, ..=3) => {
             ((92.0, 72.0), first([((27.0, 41.0), 16.0), ((73.0, 17.0), 11.0), ((73.0, 55.0), 11.0)]))
+        }
+        (Size::WideRow, _) => {
+            ((46.0 * count as f64 + 6.0, 52.0), (0..count).map(|at| ((26.0 + 46.0 * at as f64, 32.0), 18.0)).collect())
         }
         _ => {
             ((32.0 * count as f64 + 6.0, 46.0), (0..count).map(|at| ((20.0 + 32.0 * at as f64, 30.0), 11.0)).collect())

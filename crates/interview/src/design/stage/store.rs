@@ -72,6 +72,7 @@ impl Moment<'_> {
             (_, true) => Size::Small,
             (..=2, _) if !app.is_migration() => Size::Medium,
             (..=3, _) if inner >= 250.0 => Size::Small,
+            _ if inner >= 400.0 && !app.is_migration() => Size::WideRow,
             _ => Size::Row,
         };
         let tiles = match count {
@@ -141,9 +142,23 @@ impl Moment<'_> {
             _ if app.shards() == 1 && !self.is_offered(Slot::Router) && app.sites.len() > 1 => "One cluster".to_owned(),
             _ => words.shard_name(at),
         };
-        let values: Vec<Option<String>> = self.frame.values[at].iter().map(|value| value.map(short)).collect();
+        // A node without a value has its site's initial, as on the board.
+        let is_spread = sites.iter().any(|it| *it != sites[0]);
+        let initial = |slot: usize| {
+            sites.get(slot).filter(|_| is_spread).map(|it| app.sites[usize::from(*it)].name.chars().take(1).collect())
+        };
+        let values: Vec<Option<String>> = self.frame.values[at]
+            .iter()
+            .enumerate()
+            .map(|(slot, value)| value.map(short).or_else(|| initial(slot)))
+            .collect();
         let picture = nodes::draw(shard, &values, size, label);
-        ShardTile { picture, name, state: self.shard_status(at, size), is_row: matches!(size, Size::Small | Size::Row) }
+        ShardTile {
+            picture,
+            name,
+            state: self.shard_status(at, size),
+            is_row: matches!(size, Size::Small | Size::Row | Size::WideRow),
+        }
     }
 
     /// The status line of the shard with index `at`: its most serious problem at this moment, such as "no leader", or

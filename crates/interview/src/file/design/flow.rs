@@ -5,15 +5,16 @@ use netsplit_format::kinds::{Flag, Integer, Keywords, List, Text};
 
 use super::{index_of, resolve};
 use crate::Estimate;
-use crate::design::{DesignQuestion, EstimateMistake, Opening};
+use crate::design::{DesignQuestion, EstimateMistake, Opening, Slot};
 use crate::file::shared::{ID, SENTENCE};
 
 /// Whether a question, before it has its defaults, uses a key that format 3 lacks.
 fn needs_format_4(it: &DesignQuestion) -> bool {
     let has_own_keys = it.opening.is_some() || !it.task.is_empty() || it.budget.is_some() || !it.mistakes.is_empty();
     has_own_keys
+        || it.requirements.iter().any(|it| it.lesson.is_some())
         || it.prices.iter().any(|it| it.trial.is_some())
-        || it.choices.iter().any(|it| it.absent.is_some())
+        || it.choices.iter().any(|it| it.absent.is_some() || it.slot == Slot::Gateway)
         || it
             .trials
             .iter()

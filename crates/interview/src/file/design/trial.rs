@@ -8,7 +8,7 @@ use netsplit_sim::base::{SimTime, sort_by_key};
 use super::setup::{self, WORDS, WrittenWords};
 use super::{HARM, LEVEL, check_ids, index_of, resolve};
 use crate::design::{Choice, Requirement, Trial, Words};
-use crate::file::shared::{ID, SENTENCE};
+use crate::file::shared::{ID, NAME, SENTENCE};
 
 /// The length limits for a short label: a trial's name, or a verdict on a requirement.
 const SHORT: Text = Text { min: 1, max: 32 };
@@ -92,6 +92,7 @@ pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
         let ask = form
             .optional("ask", SENTENCE, "The question that ends the hint. Only an exercise can do without these two.")
             .unwrap_or_default();
+        let lesson = form.optional("lesson", NAME, "The id of the lesson that explains it.");
         let it = Requirement {
             id: id?,
             level: level?,
@@ -105,6 +106,7 @@ pub(super) const REQUIREMENT: TableDef<WrittenRequirement> = TableDef {
             title,
             situation,
             ask,
+            lesson,
         };
         Some((it, trial?, choice?))
     },

@@ -86,16 +86,21 @@ pub(super) fn column(state: State, selected: Selected) -> AnyView {
     .into_any()
 }
 
-/// A dot for each node, and an empty one for each that the budget has left.
+/// A dot for each node, and an empty one for each that the budget has left. Those beyond it are marked.
 pub(super) fn price(Price { groups, total, note, is_over }: Price, budget: Option<u32>) -> AnyView {
     let count: u32 = groups.iter().map(|it| it.0).sum();
-    let dots = |count: u32| (0..count).map(|_| view! { <i></i> }).collect_view();
+    let dots = |numbers: std::ops::Range<u32>| {
+        numbers.map(|at| view! { <i class:is-over=budget.is_some_and(|it| at >= it)></i> }).collect_view()
+    };
+    let mut first = 0;
     let group = |(nodes, label): (u32, String)| {
-        view! { <li style=("--nodes", nodes.to_string())><span>{dots(if count <= DOTS_MAX { nodes } else { 0 })}</span> {label}</li> }
+        let shown = first..first + if count <= DOTS_MAX { nodes } else { 0 };
+        first = shown.end;
+        view! { <li style=("--nodes", nodes.to_string())><span>{dots(shown)}</span> {label}</li> }
     };
     let left = budget.map(|budget| {
         let left = budget.saturating_sub(count);
-        view! { <li class="budget" style=("--nodes", left.to_string())><span>{dots(left)}</span> <b>{format!("Budget: {budget}")}</b></li> }
+        view! { <li class="budget" style=("--nodes", left.to_string())><span>{dots(0..left)}</span> <b>{format!("Budget: {budget}")}</b></li> }
     });
     view! {
         <div class="node-price" class:is-over=is_over>
@@ -143,7 +148,7 @@ fn guidance(state: State) -> &'static str {
         }
         (Ok(_), _) => "Select a setting on the diagram to change it, or commit.",
         (Err(_), _) => {
-            "Add parts from the palette, and set their choices. After you commit, you predict what each fault does to your design."
+            "Add parts from the palette, and set their choices. After you commit, you predict what each fault does to your design, and then to a colleague’s version of it."
         }
     }
 }

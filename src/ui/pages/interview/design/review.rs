@@ -13,7 +13,7 @@ use super::state::{Section, State, begin_at};
 use crate::ui::pages::interview::requirements::estimates;
 use crate::ui::pages::interview::rubric::Rubric;
 pub(super) use panel::panel;
-pub(super) use rounds::contrast;
+pub(super) use rounds::{contrast, lesson_link};
 
 const WAITING: &str = "Running your answers …";
 
@@ -108,7 +108,11 @@ fn further(state: State, section: Section) -> AnyView {
         }
         Section::Costs => {
             let list = submitted.map(|design| requirements::list(state, design)).into_any();
-            ("What the harms would cost.", "Each is one run of the design that you committed, at the usual load.", list)
+            (
+                "Requirements, and what a miss costs.",
+                "Each is one run of the design that you committed, at the usual load.",
+                list,
+            )
         }
         Section::Rubric | Section::Rounds => (
             "Check your notes against the rubric.",

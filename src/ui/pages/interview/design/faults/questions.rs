@@ -62,7 +62,7 @@ pub(super) fn sections(form: Form) -> AnyView {
         let change = |at: usize| {
             let (choice, option) = (&question.choices[at], question.option(&round.design, at));
             let label = if choice.absent.is_some() { option.label.clone() } else { format!("{}: {}", choice.label, option.label) };
-            view! { <li>{label} " " <small>{option.means.clone()}</small></li> }
+            view! { <li>{label} ". " <small>{option.means.clone()}</small></li> }
         };
         view! { <section class="colleague"><b>"A colleague has changed your design"</b> <ul>{round.marked.iter().copied().map(change).collect_view()}</ul></section> }
     });
@@ -104,8 +104,11 @@ fn cause(form: Form, round: &Round) -> AnyView {
             </button>
             <small>"Tap a setting on the diagram, or:"</small>
             <button type="button" class="go quiet" aria-pressed=move || is_at_part().to_string()
-                on:click=move |_| form.toggle_palette()>"A part is missing"</button>
+                on:click=move |_| form.toggle_palette()>
+                {move || if form.holds() { "Leaving a part out" } else { "A part is missing" }}
+            </button>
         </div>
+        {move || form.holds().then(|| view! { <p class="quiet if-it-breaks">"If it breaks after all, you miss both the prediction and the repair."</p> })}
     };
     section(
         form,
@@ -192,6 +195,7 @@ pub(super) fn buttons(form: Form) -> AnyView {
     };
     let label = Signal::derive(move || match form.state.question().complete(&form.repair.read()) {
         Err(missing) if form.is_changed() => format!("Run · {missing}"),
+        _ if form.holds() && form.cause.get().is_none() => "Run · select a setting".to_owned(),
         _ => label.clone(),
     });
     let next = move || match form.step.get() {

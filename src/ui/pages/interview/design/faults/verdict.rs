@@ -5,7 +5,7 @@ use netsplit_interview::design::{Repair, RoundReport};
 
 use super::form::Form;
 use crate::ui::pages::interview::design::pieces::{button, main_button, marked};
-use crate::ui::pages::interview::design::review::contrast;
+use crate::ui::pages::interview::design::review::{contrast, lesson_link};
 use crate::ui::pages::interview::design::state::{State, View};
 
 /// What the runs say about the open round.
@@ -49,10 +49,15 @@ pub(super) fn sections(form: Form) -> AnyView {
             None => view! { <h2>"It needs a repair"</h2> }.into_any(),
         });
         let said = report.prediction;
+        // A remark without a run of its own is about the prediction, so it comes before the repair.
+        let (remark, evidence) = match why {
+            Some((None, remark)) => (Some(remark), None),
+            other => (None, other.map(|it| it.1)),
+        };
         view! {
             <h2>"You said"</h2> {marked(said.is_right, said.text, said.detail, said.is_detail_wrong)}
             <h2>"It did"</h2> <p>{report.result} <small>{report.evidence}</small></p>
-            {repair_view} {why.map(|it| it.1)}
+            {remark} {repair_view} {evidence} {lesson_link(state, report.requirement).map(|it| view! { <p class="to-lesson">{it}</p> })}
         }
         .into_any()
     };

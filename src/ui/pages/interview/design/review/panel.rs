@@ -1,7 +1,7 @@
 //! The panel of the review: help, missed requirements, what else there is to read, and the copy for a reviewer.
 
 use leptos::prelude::*;
-use netsplit_interview::design::Part;
+use netsplit_interview::design::{Level, Part};
 
 use crate::ui::kit::copy_field::copy;
 use crate::ui::kit::icon::Icon;
@@ -27,10 +27,15 @@ fn missed(state: State) -> Option<AnyView> {
         2 => ("Requirements that your design missed", "both,"),
         _ => ("Requirements that your design missed", "all of them,"),
     };
-    let staff = question
-        .is_rated
-        .then(|| format!("Staff level needs {needs} and every prediction and repair right at the first attempt."));
-    Some(view! { <section><h2>{heading}</h2> {goals} <p class="quiet">{staff}</p></section> }.into_any())
+    let staff = format!("Staff level needs {needs} and every prediction and repair right at the first attempt.");
+    let budget = if question.budget.is_some() { " within the budget" } else { "" };
+    let next = question.is_rated.then(|| match state.saved.read().level {
+        Some(Level::Staff) => staff,
+        Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows one flaw. {staff}"),
+        Some(Level::Senior) => staff,
+        _ => format!("Senior level needs a design{budget} with at most one flaw, and allows one missed prediction and one missed repair."),
+    });
+    Some(view! { <section><h2>{heading}</h2> {goals} <p class="quiet">{next}</p></section> }.into_any())
 }
 
 /// The list of the review's other pages. Until the attempt is over, those that give the design away say so.
@@ -53,7 +58,7 @@ pub(super) fn further(state: State) -> AnyView {
     let entries = [
         (!text.estimates.is_empty() && saved.submitted.is_some())
             .then(|| section("Your estimates".to_owned(), Section::Estimates)),
-        saved.is_finished.then(|| section("What the harms would cost".to_owned(), Section::Costs)),
+        saved.is_finished.then(|| section("Requirements, and what a miss costs".to_owned(), Section::Costs)),
         Some(section(format!("Check your notes against the rubric{cost}"), Section::Rubric)),
         Some(part("The model answer", Part::Answer)),
         Some(part("A summary and cards to take away", Part::TakeAway)),
@@ -66,9 +71,10 @@ fn markdown(state: State) -> Option<String> {
     let (saved, location) = (state.saved.get(), window().location());
     let page = location.href().ok()?.split(['?', '#']).next()?.to_owned();
     let (text, notes) = (state.progress.question(), notes::written(state));
+    let before = state.progress.attempt.get();
     saved
         .is_finished
-        .then(|| state.with_runs(|question, runs| question.markdown(&text, &saved, &notes, &page, runs)))??
+        .then(|| state.with_runs(|question, runs| question.markdown(&text, &before, &saved, &notes, &page, runs)))??
 }
 
 pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal<String>) -> AnyView {
@@ -88,7 +94,7 @@ pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal
         (false, _) => button("Go on with the question", "go", move || state.go_to(Part::Faults)),
     };
     let is_warned = RwSignal::new(false);
-    let again = Signal::derive(move || if is_warned.get() { "Discard it" } else { "Start again" }.to_owned());
+    let again = Signal::derive(move || if is_warned.get() { "Discard it" } else { "Start over" }.to_owned());
     let start_again = move || match is_warned.get_untracked() {
         true => state.start_again(),
         false => is_warned.set(true),
@@ -111,7 +117,7 @@ pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal
             <p class="quiet about-copy" hidden=move || !is_finished.get() || state.is_exercise()>
                 "The runs can’t judge how you explain a design. Copy your answers, notes and replay links for a friend or a chat model."
             </p>
-            <p role="status">{move || is_warned.get().then_some("Starting again discards this attempt. Your notes stay.")}</p>
+            <p role="status">{move || is_warned.get().then_some("Starting over discards this attempt. Your notes stay.")}</p>
             <p class="copied" role="status">{told} {move || (!told.read().is_empty()).then(|| view! { " " {button("Save as a file", "link", save)} })}</p>
             {button("More", "go quiet to-question", move || state.is_raised.update(|it| *it = !*it))}
             {button(again, "go quiet to-notes", start_again)}

@@ -30,6 +30,12 @@ pub(in crate::ui::pages::interview::design) fn contrast(state: State, round: &Ro
     view! { <div class="why-missed"><b>{it.sentence}</b> {watch}</div> }.into_any()
 }
 
+/// A link to the lesson that explains a requirement, if there is one.
+pub(in crate::ui::pages::interview::design) fn lesson_link(state: State, requirement: usize) -> Option<AnyView> {
+    let id = state.question().requirements[requirement].lesson.clone()?;
+    Some(view! { <a href=format!("?lesson={id}")>"Take the lesson on this"</a> }.into_any())
+}
+
 pub(super) fn table(state: State, rounds: Vec<(Round, RoundReport)>) -> AnyView {
     let question = state.question();
     let answer = |it: Mark| marked(it.is_right, it.text, it.detail, it.is_detail_wrong);
@@ -44,7 +50,8 @@ pub(super) fn table(state: State, rounds: Vec<(Round, RoundReport)>) -> AnyView 
         let watch = move || state.watch(shown.clone(), View::Stage { goes_on: true });
         view! {
             <li class:is-missed=is_missed>
-                <div>{button(question.trials[round.trial].name.clone(), "to-run", watch)} <small>{whose}</small></div>
+                <div>{button(question.trials[round.trial].name.clone(), "to-run", watch)} <small>{whose}</small>
+                    {lesson_link(state, report.requirement).filter(|_| is_missed).map(|it| view! { <small>{it}</small> })}</div>
                 <div><small class="column-name">"You said"</small> {answer(report.prediction)}</div>
                 <div><small class="column-name">"It did"</small> {report.result} " " <small>{report.evidence}</small></div>
                 <div><small class="column-name">"Your repair"</small> {report.repair.map_or_else(|| view! { <span class="quiet">"None needed"</span> }.into_any(), answer)}</div>
