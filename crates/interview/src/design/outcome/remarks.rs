@@ -48,13 +48,12 @@ impl Side {
                 ),
             );
         }
-        let mut losers: Vec<u32> = self
-            .subject
-            .events(run)
-            .filter(|it| it.kind == RecordEventKind::Rejected && Some(it.user) != owner)
-            .map(|it| it.user)
-            .collect();
-        losers.dedup();
+        let mut losers: Vec<u32> = Vec::new();
+        for it in self.subject.events(run).filter(|it| it.kind == RecordEventKind::Rejected && Some(it.user) != owner) {
+            if !losers.contains(&it.user) {
+                losers.push(it.user);
+            }
+        }
         if losers.is_empty() || !self.is_harmless() {
             return (Vec::new(), self.summary().into());
         }

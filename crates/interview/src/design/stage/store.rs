@@ -81,7 +81,7 @@ impl Moment<'_> {
                 let failing = self.sample.shards.iter().filter(|shard| is_torn(shard)).count() as u32;
                 let state = Phrase::new(
                     "",
-                    &format!("{} without a quorum", whole(failing)),
+                    &format!("{} partitioned", whole(failing)),
                     "",
                     if failing > 0 { Tone::Bad } else { Tone::Ok },
                 );
