@@ -83,7 +83,11 @@ impl Side {
         let (harm, subject) = match (it.worst_in(run.harms()), other) {
             (Some(allowed), _) => (allowed, Subject::Everyone),
             (None, Some(other)) => (other.harm, other.subject.counterpart(run, other.harm)),
-            (None, None) => (it.harms[0], Subject::of_success(run, it.harms[0])),
+            (None, None) => {
+                // A goal that limits the wait is about speed, even if errors are worse.
+                let harm = if it.harms.contains(&Harm::Slow) { Harm::Slow } else { it.harms[0] };
+                (harm, Subject::of_success(run, harm))
+            }
         };
         // An oversold record is a poor example of success, even if this requirement is about another harm.
         let is_oversold = matches!(subject, Subject::Record(record) if run.report.last().oversold.contains(&record));

@@ -66,7 +66,7 @@ fn usual_sentence(harm: Harm) -> &'static str {
         Harm::Errors => "{n} {user} got an error",
         Harm::Unavailable => "{n} {reader} got an error",
         Harm::Slow => "{n} {request was|requests were} too slow",
-        Harm::Waiting => "{n} {user} {is|are} still waiting",
+        Harm::Waiting => "{n} {user} {was|were} left waiting",
         Harm::Unsold => "{n} possible {sale was|sales were} missed",
         Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
         Harm::Reordered => "{n} {message is|messages are} out of order",

@@ -54,8 +54,8 @@ pub struct BoardCard {
     pub fault: Option<String>,
     /// The arrival rate, on the card of the clients.
     pub figure: String,
-    /// What that rate is of the real one, such as "Scale 1:100".
-    pub scale: String,
+    /// Whether that rate stands for a higher one.
+    pub is_scaled: bool,
     pub rows: Vec<Vec<BoardSetting>>,
 }
 
@@ -78,8 +78,8 @@ pub(super) struct Sketch<'s> {
     pub(super) lacks_system: bool,
     pub(super) lacks_shards: bool,
     lacks_workers: bool,
-    /// How many real users each one stands for.
-    scale: u32,
+    /// Whether each user stands for several.
+    is_scaled: bool,
 }
 
 /// The width of a setting whose longest line has this many letters, in pixels.
@@ -197,11 +197,8 @@ impl Sketch<'_> {
             }
             (_, nodes) => (counted(nodes, "node"), String::new()),
         };
-        let scale = match self.scale {
-            2.. if slot == Slot::Clients && !self.is_narrow => format!("Scale 1:{}", whole(self.scale)),
-            _ => String::new(),
-        };
-        BoardCard { slot, width, note, tiles, fault, figure, scale, rows }
+        let is_scaled = self.is_scaled && !figure.is_empty();
+        BoardCard { slot, width, note, tiles, fault, figure, is_scaled, rows }
     }
 }
 
@@ -244,7 +241,7 @@ impl DesignQuestion {
             lacks_system: lacks(&|it| it.system.is_some()),
             lacks_shards: lacks(&sets(Setting::Shards)),
             lacks_workers: lacks(&sets(Setting::Workers)),
-            scale: self.setup.scale,
+            is_scaled: self.setup.scale > 1,
         };
         let settings_of = |slot: Slot| shown.iter().copied().filter(move |at| self.choices[*at].slot == slot);
         let is_there = |slot: &Slot| match slot {

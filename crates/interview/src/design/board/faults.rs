@@ -31,7 +31,7 @@ pub(super) fn announce(fault: Fault, app: &Application, words: &Words) -> (Strin
         Fault::Backfill(_) => ("The backfill starts".to_owned(), Slot::Migration),
         Fault::Outage => ("The new store is cut off".to_owned(), Slot::Migration),
         Fault::Cutover => ("Cutover".to_owned(), Slot::Migration),
-        Fault::CrashWorker if app.load.work_queue => ("Crashes after a payment".to_owned(), Slot::Queue),
+        Fault::CrashWorker if app.load.work_queue => ("A worker crashes".to_owned(), Slot::Queue),
         Fault::CrashWorker => ("A web server crashes".to_owned(), Slot::Clients),
         Fault::PromoteCoordinator => return ("Failover".to_owned(), None),
         Fault::CelebrityPosts => ("The celebrity posts".to_owned(), Slot::Clients),
@@ -70,8 +70,11 @@ impl DesignQuestion {
         let mut free_from = [0.0; 2];
         for (time, text, is_fault) in marks {
             let (x, length) = (x_of(time), text.chars().count() as f64 * (CHARACTER_WIDTH + 0.4));
+            // A mark leaves a gap where it would cross an earlier label.
             let top = if free_from[0] <= x { 14.0 } else { 32.0 };
-            drawing.path(if is_fault { "coming" } else { "capacity" }, line(&[(x, top), (x, bottom)]));
+            let stretches = [(top, 32.0), (if free_from[1] <= x { 32.0 } else { 50.0 }, bottom)];
+            let mark = stretches.iter().filter(|it| it.0 < it.1).map(|it| line(&[(x, it.0), (x, it.1)])).collect();
+            drawing.path(if is_fault { "coming" } else { "capacity" }, mark);
             if let Some(row) = (0..2).find(|row| free_from[*row] <= x).filter(|_| x + 8.0 + length <= width) {
                 free_from[row] = x + length + 16.0;
                 let phrase = if is_fault { Phrase::new("", &text, "", Tone::Wait) } else { text.into() };

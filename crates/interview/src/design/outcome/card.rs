@@ -207,6 +207,7 @@ impl Side {
             Harm::Lost => (|it| it.dropped, |it| it.arrived),
             Harm::Waiting => (SiteCounts::waiting, |it| it.arrived),
             Harm::Unsold => (|it| it.rejected + it.errors, |it| it.arrived),
+            Harm::Undelivered | Harm::Reordered => (|it| it.errors, |it| it.served),
             _ => (|it| it.errors, |it| it.arrived),
         };
         let pair = |bars: [(&str, i64, String); 2]| {
@@ -278,7 +279,10 @@ impl Side {
             run.report.last().sites.iter().map(|it| it.longest_wait.0 as f64).fold(target * 1.25, f64::max).max(1.0);
         let bar = |(at, site): (usize, &SiteCounts)| {
             let wait = site.longest_wait.0 as f64;
-            let label = if app.sites.len() > 1 { self.site_name(at) } else { "Wait".to_owned() };
+            let label = match app.sites.len() {
+                1 => format!("Limit {}", duration(target / 1e6)),
+                _ => self.site_name(at),
+            };
             Bar {
                 label,
                 share: wait / most,
@@ -303,7 +307,7 @@ fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
 fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     let count = all.clamp(1, 100);
     let bad = (u64::from(harmed) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;
-    let (columns, widest) = if width >= 400.0 { (20, 22.0) } else { (10, 14.0) };
+    let (columns, widest) = if width >= 200.0 { (20, 22.0) } else { (10, 14.0) };
     let pitch = (width / f64::from(columns)).min(widest);
     let dot = |at: u32| {
         circle((pitch * (f64::from(at % columns) + 0.5), pitch * (f64::from(at / columns) + 0.5)), pitch * 0.36)

@@ -122,74 +122,76 @@ impl Side {
     /// such as "3 refunds".
     pub(super) fn totals(&self, frame: &Frame) -> (Phrase, String) {
         let (app, words) = (self.run.app(), self.run.words());
-        let (served, tone) = (frame.sum(|it| it.served), |is_bad: bool| if is_bad { Tone::Bad } else { Tone::Ok });
-        match app.settings.workload {
-            Workload::Claim => {
-                // If a record went to someone who was never told, even its first claim has to be refunded.
-                let is_displaced = |record: &&u32| {
-                    frame.harms[Harm::Lost] > 0
-                        && !app.is_fungible()
-                        && self.run.report.owners[**record as usize].is_some()
-                };
-                let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
-                let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
-                let claims = counted(frame.charged(), &words.claim);
-                let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
-                // A record that was written but never acknowledged isn't for sale any more.
-                let is_left = |(record, count): &(u32, &u32)| **count == 0 && !frame.stuck.contains(record);
-                let unclaimed = (0..).zip(&frame.claims).filter(is_left).count() as u32;
-                let aside = match (refunds, frame.harms[Harm::Stuck]) {
-                    (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
-                        format!("{} rejected at payment", whole(frame.harms[Harm::RejectedLate]))
-                    }
-                    (0, 0) => format!("No {}", plural(&words.refund, 2)),
-                    (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
-                    (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
-                    _ if unclaimed > 0 && frame.given_out() >= app.records() && !app.is_fungible() => {
-                        format!("{}, {} not {}", counted(refunds, &words.refund), whole(unclaimed), words.claimed)
-                    }
-                    _ => counted(refunds, &words.refund),
-                };
-                // A claim on an overdraft has no record, so the strip below has no dot for it.
-                let unchecked = if frame.overdrawn > 0 {
-                    format!(" ({} unchecked)", whole(frame.overdrawn))
-                } else {
-                    String::new()
-                };
-                (
-                    Phrase::new(
-                        &format!("{}, ", counted(app.records(), &words.record)),
-                        &claims,
-                        &unchecked,
-                        tone(refunds > 0),
-                    ),
-                    aside,
-                )
+        let noun = match app.settings.workload {
+            Workload::Claim => return self.claim_totals(frame),
+            Workload::Count => &words.record,
+            Workload::Transfer => "transfer",
+            Workload::Feed | Workload::Chat => &words.user,
+        };
+        let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
+        let aside = match (errors, frame.sum(|it| it.rejected)) {
+            (0, 0) => "No errors".to_owned(),
+            (0, rejected) if app.load.writes == Writes::TwoPhaseCommit => {
+                format!("{} declined or locked out", whole(rejected))
             }
-            workload => {
-                let noun = match workload {
-                    Workload::Count => &words.record,
-                    Workload::Transfer => "transfer",
-                    _ => &words.user,
-                };
-                let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
-                let aside = match (errors, frame.sum(|it| it.rejected)) {
-                    (0, 0) => "No errors".to_owned(),
-                    (0, rejected) if app.load.writes == Writes::TwoPhaseCommit => {
-                        format!("{} declined or locked out", whole(rejected))
-                    }
-                    (0, rejected) => format!("{} declined", whole(rejected)),
-                    _ if frame.sum(|it| it.waiting()) > 0 => {
-                        format!("{}, {} unanswered", counted(errors, "error"), whole(frame.sum(|it| it.waiting())))
-                    }
-                    (_, 0) => counted(errors, "error"),
-                    (_, rejected) => format!("{}, {} rejected", counted(errors, "error"), whole(rejected)),
-                };
-                (
-                    Phrase::new(&format!("{all}, "), &format!("{} acknowledged", whole(served)), "", tone(errors > 0)),
-                    aside,
-                )
+            (0, rejected) => format!("{} declined", whole(rejected)),
+            _ if frame.sum(|it| it.waiting()) > 0 => {
+                format!("{}, {} unanswered", counted(errors, "error"), whole(frame.sum(|it| it.waiting())))
             }
+            (_, 0) => counted(errors, "error"),
+            (_, rejected) => format!("{}, {} rejected", counted(errors, "error"), whole(rejected)),
+        };
+        let acknowledged = format!("{} acknowledged", whole(frame.sum(|it| it.served)));
+        (Phrase::new(&format!("{all}, "), &acknowledged, "", self.tone_of_totals(errors > 0)), aside)
+    }
+
+    /// The same where users claim records.
+    fn claim_totals(&self, frame: &Frame) -> (Phrase, String) {
+        let (app, words) = (self.run.app(), self.run.words());
+        // If a record went to someone who was never told, even its first claim has to be refunded.
+        let is_displaced = |record: &&u32| {
+            frame.harms[Harm::Lost] > 0 && !app.is_fungible() && self.run.report.owners[**record as usize].is_some()
+        };
+        let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
+        let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
+        let claims = counted(frame.charged(), &words.claim);
+        let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
+        // A record that was written but never acknowledged isn't for sale any more.
+        let is_left = |(record, count): &(u32, &u32)| **count == 0 && !frame.stuck.contains(record);
+        let unclaimed = (0..).zip(&frame.claims).filter(is_left).count() as u32;
+        let aside = match (refunds, frame.harms[Harm::Stuck]) {
+            _ if app.settings.users == 0 => String::new(),
+            (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
+                format!("{} rejected at payment", whole(frame.harms[Harm::RejectedLate]))
+            }
+            (0, 0) => format!("No {}", plural(&words.refund, 2)),
+            (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),
+            (0, stuck) => format!("{} stuck", counted(stuck, &words.record)),
+            _ if unclaimed > 0 && frame.given_out() >= app.records() && !app.is_fungible() => {
+                format!("{}, {} not {}", counted(refunds, &words.refund), whole(unclaimed), words.claimed)
+            }
+            _ => counted(refunds, &words.refund),
+        };
+        // A claim on an overdraft has no record, so the strip below has no dot for it.
+        let unchecked =
+            if frame.overdrawn > 0 { format!(" ({} unchecked)", whole(frame.overdrawn)) } else { String::new() };
+        (
+            Phrase::new(
+                &format!("{}, ", counted(app.records(), &words.record)),
+                &claims,
+                &unchecked,
+                self.tone_of_totals(refunds > 0),
+            ),
+            aside,
+        )
+    }
+
+    /// Totals that are right in themselves aren't a success in a run that misses its requirement.
+    fn tone_of_totals(&self, are_bad: bool) -> Tone {
+        match (are_bad, self.is_harmless()) {
+            (true, _) => Tone::Bad,
+            (false, true) => Tone::Ok,
+            (false, false) => Tone::Plain,
         }
     }
 }

@@ -128,7 +128,7 @@ impl Side {
         }
         let price = match self.run.harms()[Harm::Errors] {
             0 => String::new(),
-            errors => format!(" The price is availability: {} got an error.", counted(errors, &self.run.words().user)),
+            _ => format!(" The price is availability: {}.", self.run.sentence(Harm::Errors, self.run.report.last())),
         };
         Some(format!(
             "A write needs a second node, so at most one side of the partition around {site} could acknowledge any.{price}"
@@ -157,13 +157,11 @@ impl Side {
                 "Nothing acknowledged was lost, but too few replicas are left to acknowledge a write, so later ones time out. A replica can show them before the primary does."
             }
             0 => safe,
-            errors => {
-                let users = counted(errors, &self.run.words().user);
+            _ => {
+                let errors = self.run.sentence(Harm::Errors, self.run.report.last());
                 let from =
                     if self.explain_overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
-                return Some(format!(
-                    "{safe} That doesn’t prevent errors, {from} during the failover: {users} got an error."
-                ));
+                return Some(format!("{safe} That doesn’t prevent errors, {from} during the failover: {errors}."));
             }
         };
         Some(text.to_owned())

@@ -302,7 +302,8 @@ impl DesignQuestion {
         };
         Mark {
             is_right: first.is_some_and(|(_, verdict)| verdict.works()) && !round.help.is_any(),
-            text: first.map_or("None offered".to_owned(), |(repair, _)| self.changes_label(&round.design, repair)),
+            text: first
+                .map_or("None before the run".to_owned(), |(repair, _)| self.changes_label(&round.design, repair)),
             detail,
             is_detail_wrong: false,
         }

@@ -70,7 +70,7 @@ fn card(it: BoardCard, controls: Controls) -> AnyView {
             <div class="tiles" class:has-pictures=has_tiles>
                 {it.fault.map(|text| view! { <b class="coming-fault">{text}</b> })} {symbol} {it.tiles.into_iter().map(tile).collect_view()}
             </div>
-            <b class="rate">{it.figure}</b> <small class="rate">{it.scale}</small>
+            <b class="rate">{it.figure}</b> {it.is_scaled.then(|| view! { <small class="rate">"Scaled down"</small> })}
             {it.rows.into_iter().map(row).collect_view()}
         </section>
     }

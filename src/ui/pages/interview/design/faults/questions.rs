@@ -66,6 +66,15 @@ pub(super) fn sections(form: Form) -> AnyView {
         };
         view! { <section class="colleague"><b>"A colleague has changed your design"</b> <ul>{round.marked.iter().copied().map(change).collect_view()}</ul></section> }
     });
+    // A colleague's changes push the last question out of sight.
+    Effect::new(move |_| {
+        if form.cause.get().is_some() && form.harm.get().is_some() {
+            request_animation_frame(|| {
+                let panel = document().query_selector(".design-panel > div:has(.round-step)").ok().flatten();
+                panel.iter().for_each(|it| it.set_scroll_top(it.scroll_height()));
+            });
+        }
+    });
     view! { {colleague} {first} {second} {move || (!holds.get()).then(|| untrack(|| repair(form, round.clone())))} }
         .into_any()
 }
@@ -87,7 +96,7 @@ fn outcome(form: Form, round: &Round) -> AnyView {
     section(
         form,
         Step::Outcome,
-        "",
+        "If several, pick any",
         summary,
         view! { <div class="radios" role="radiogroup" aria-labelledby="step-1">{options}</div> }.into_any(),
     )

@@ -3,6 +3,7 @@
 use leptos::prelude::*;
 use netsplit_interview::design::{Level, Part};
 
+use super::rating;
 use crate::ui::kit::copy_field::copy;
 use crate::ui::kit::icon::Icon;
 use crate::ui::pages::interview::LIST_ADDRESS;
@@ -29,7 +30,7 @@ fn missed(state: State) -> Option<AnyView> {
     };
     let staff = format!("Staff level needs {needs} and every prediction and repair right at the first attempt.");
     let budget = if question.budget.is_some() { " within the budget" } else { "" };
-    let next = question.is_rated.then(|| match state.saved.read().level {
+    let next = rating(state).filter(|_| question.is_rated).map(|rating| match rating.level {
         Some(Level::Staff) => staff,
         Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows one flaw. {staff}"),
         Some(Level::Senior) => staff,

@@ -51,7 +51,7 @@ pub(super) fn table(state: State, rounds: Vec<(Round, RoundReport)>) -> AnyView 
         view! {
             <li class:is-missed=is_missed>
                 <div>{button(question.trials[round.trial].name.clone(), "to-run", watch)} <small>{whose}</small>
-                    {lesson_link(state, report.requirement).filter(|_| is_missed).map(|it| view! { <small>{it}</small> })}</div>
+                    {lesson_link(state, report.requirement).filter(|_| is_missed).map(|it| view! { <small class="to-lesson">{it}</small> })}</div>
                 <div><small class="column-name">"You said"</small> {answer(report.prediction)}</div>
                 <div><small class="column-name">"It did"</small> {report.result} " " <small>{report.evidence}</small></div>
                 <div><small class="column-name">"Your repair"</small> {report.repair.map_or_else(|| view! { <span class="quiet">"None needed"</span> }.into_any(), answer)}</div>
