@@ -210,3 +210,10 @@ fn the_first_buyer_has_one_name_in_both_runs() {
         assert!(first.is_some_and(|it| it.text.starts_with("Alice")), "{steps:?}");
     }
 }
+
+#[test]
+fn a_repair_of_stuck_records_shows_a_hold_that_expires() {
+    let outcome = compare(&named("console-launch"), ["expiry.never", "expiry.sweeper"], "abandon");
+    let (_, steps) = outcome.lanes(1.0).remove(1);
+    assert!(steps.iter().any(|it| it.text == "Hold expires"), "{steps:?}");
+}

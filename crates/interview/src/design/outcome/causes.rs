@@ -186,6 +186,9 @@ impl Side {
             ReadFrom::ReadReplica if settings.read_replicas > 1 && !settings.fallback => {
                 format!(" and {} replicas share the reads,", spelled(settings.read_replicas as usize))
             }
+            ReadFrom::Nearest if self.run.app().sites.len() > 1 => {
+                " and each site reads from its own nodes,".to_owned()
+            }
             _ => String::new(),
         };
         (2 * wait > patience.0 || self.total(|it| it.shed) > 0).then(|| {

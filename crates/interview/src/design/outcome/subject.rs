@@ -26,6 +26,12 @@ fn first_mishap(run: &Run) -> Option<&RecordEvent> {
     first_event(run, RecordEventKind::WorkerCrashed).or(first_event(run, RecordEventKind::ReplyLost))
 }
 
+/// A record that was claimed once after its hold had expired: the `preferred` one if possible.
+fn freed_record(run: &Run, preferred: u32) -> Option<u32> {
+    let expired = run.report.events.iter().filter(|it| it.kind == RecordEventKind::Expired).map(|it| it.record);
+    expired.filter(|it| run.report.last().claims[*it as usize] == 1).min_by_key(|it| *it != preferred)
+}
+
 /// The indexes of the records that a user has been charged for by `time`: those acknowledged to them, and those that
 /// are theirs in the store although the reply was lost. At the end of the run, it includes all that they own.
 /// A payment that a crashed worker made comes first, even if it was for the same record, unless a later claim used it.
@@ -94,6 +100,9 @@ impl Subject {
         if let Some(lost) = first_event(run, RecordEventKind::ReplyLost).filter(|_| harm == Harm::Stuck) {
             return Self::Record(lost.record);
         }
+        if let Some(freed) = freed_record(run, 0).filter(|_| harm == Harm::Stuck) {
+            return Self::Record(freed);
+        }
         let mut trouble = vec![0_u32; run.app().records() as usize];
         for event in run.report.events.iter().filter(|it| it.kind != RecordEventKind::SawFree) {
             trouble[event.record as usize] += if event.kind == RecordEventKind::Expired { 3 } else { 1 };
@@ -109,6 +118,13 @@ impl Subject {
             Self::User(_) => {
                 let event = first_mishap(run).or(run.report.events.iter().find(|it| it.is_claim()));
                 event.map_or(Self::Everyone, |it| Self::User(it.user))
+            }
+            // A record whose hold expired shows how the run avoided it.
+            Self::Record(record)
+                if harm == Harm::Stuck
+                    && let Some(freed) = freed_record(run, record) =>
+            {
+                Self::Record(freed)
             }
             Self::Record(record) if run.report.last().claims[record as usize] == 0 => Self::of_success(run, harm),
             same => same,

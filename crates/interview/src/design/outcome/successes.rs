@@ -1,6 +1,8 @@
 //! Why a harm didn't happen.
 
-use netsplit_load::application::{ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Regions, Workload};
+use netsplit_load::application::{
+    ClaimMethod, Counting, Fault, Harm, QueueKind, RecordEventKind, Regions, WhenEmpty, Workload,
+};
 use netsplit_load::settings::Writes;
 
 use super::Side;
@@ -161,7 +163,13 @@ impl Side {
                 let errors = self.run.sentence(Harm::Errors, self.run.report.last());
                 let from =
                     if self.explain_overload(app.load.timeout).is_some() { "from overload or" } else { "such as" };
-                return Some(format!("{safe} That doesn’t prevent errors, {from} during the failover: {errors}."));
+                let forwards =
+                    app.is_escrow() && matches!(app.settings.when_empty, WhenEmpty::Forward | WhenEmpty::ConfirmLater);
+                let is_elsewhere = forwards && self.run.report.last().sites.iter().skip(1).any(|it| it.errors > 0);
+                let others = if is_elsewhere { " Some were forwarded from regions that had sold out." } else { "" };
+                return Some(format!(
+                    "{safe} That doesn’t prevent errors, {from} during the failover: {errors}.{others}"
+                ));
             }
         };
         Some(text.to_owned())

@@ -108,11 +108,7 @@ fn further(state: State, section: Section) -> AnyView {
         }
         Section::Costs => {
             let list = submitted.map(|design| requirements::list(state, design)).into_any();
-            (
-                "Requirements, and what a miss costs.",
-                "Each is one run of the design that you committed, at the usual load.",
-                list,
-            )
+            ("What the harms would cost.", "Each is one run of the design that you committed, at the usual load.", list)
         }
         Section::Rubric | Section::Rounds => (
             "Check your notes against the rubric.",

@@ -153,6 +153,8 @@ impl Form {
         if self.pointing.get_untracked() == Pointing::MissingPart {
             self.blame(choice);
         }
+        // Whoever adds a part before naming a cause blames its absence.
+        self.cause.update(|it| *it = it.or(Some(choice)));
         if self.harm.get_untracked() != Some(None) || untrack(|| self.is_retry()) {
             self.changing.set(Some(choice));
             self.repair.update(|draft| self.state.question().toggle(draft, piece));

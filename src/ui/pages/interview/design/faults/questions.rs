@@ -117,7 +117,7 @@ fn cause(form: Form, round: &Round) -> AnyView {
                 {move || if form.holds() { "Leaving a part out" } else { "A part is missing" }}
             </button>
         </div>
-        {move || form.holds().then(|| view! { <p class="quiet if-it-breaks">"If it breaks after all, you miss both the prediction and the repair."</p> })}
+        {move || form.holds().then(|| view! { <p class="quiet if-it-breaks">"Pick a setting that it would break without. If it breaks anyway, you also miss the repair."</p> })}
     };
     section(
         form,
@@ -204,7 +204,7 @@ pub(super) fn buttons(form: Form) -> AnyView {
     };
     let label = Signal::derive(move || match form.state.question().complete(&form.repair.read()) {
         Err(missing) if form.is_changed() => format!("Run · {missing}"),
-        _ if form.holds() && form.cause.get().is_none() => "Run · select a setting".to_owned(),
+        _ if form.harm.get().is_some() && form.unanswered() == Step::Cause => "Run · answer step 2".to_owned(),
         _ => label.clone(),
     });
     let next = move || match form.step.get() {

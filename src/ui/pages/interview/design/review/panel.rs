@@ -32,7 +32,7 @@ fn missed(state: State) -> Option<AnyView> {
     let budget = if question.budget.is_some() { " within the budget" } else { "" };
     let next = rating(state).filter(|_| question.is_rated).map(|rating| match rating.level {
         Some(Level::Staff) => staff,
-        Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows one flaw. {staff}"),
+        Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => "Senior level allows one flaw. Staff level allows none, and no missed prediction or repair.".to_owned(),
         Some(Level::Senior) => staff,
         _ => format!("Senior level needs a design{budget} with at most one flaw, and allows one missed prediction and one missed repair."),
     });
@@ -59,7 +59,7 @@ pub(super) fn further(state: State) -> AnyView {
     let entries = [
         (!text.estimates.is_empty() && saved.submitted.is_some())
             .then(|| section("Your estimates".to_owned(), Section::Estimates)),
-        saved.is_finished.then(|| section("Requirements, and what a miss costs".to_owned(), Section::Costs)),
+        saved.is_finished.then(|| section("What the harms would cost".to_owned(), Section::Costs)),
         Some(section(format!("Check your notes against the rubric{cost}"), Section::Rubric)),
         Some(part("The model answer", Part::Answer)),
         Some(part("A summary and cards to take away", Part::TakeAway)),
