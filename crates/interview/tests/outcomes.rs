@@ -2,6 +2,7 @@
 
 use netsplit_interview::design::outcome::{Body, Comparison, OutcomeCard};
 use netsplit_interview::design::{Design, USUAL_LOAD, Verdict};
+use netsplit_load::application::{Harm, Harms};
 use netsplit_load_view::load::drawing::Phrase;
 use netsplit_view::stage::mechanisms::Tone;
 
@@ -216,4 +217,34 @@ fn a_repair_of_stuck_records_shows_a_hold_that_expires() {
     let outcome = compare(&named("console-launch"), ["expiry.never", "expiry.sweeper"], "abandon");
     let (_, steps) = outcome.lanes(1.0).remove(1);
     assert!(steps.iter().any(|it| it.text == "Hold expires"), "{steps:?}");
+}
+
+#[test]
+fn buyers_who_pay_and_then_get_an_error_are_in_the_figure() {
+    let it = named("flash-sale");
+    let design = it.changed(it.question.model(), "queue.none_store.async");
+    let harms = *it.run(&it.question.key(&design, 0, USUAL_LOAD)).harms();
+    assert!(harms[Harm::RejectedLate] < 20 && harms[Harm::PaidForNothing] > 100, "{harms:?}");
+    let card = card(&it, &design, "refunds");
+    assert_eq!((card.verdict, card.caption.as_str()), (Verdict::Missed, "buyers paid for nothing"));
+    assert_eq!(card.figure.replace(',', ""), harms[Harm::PaidForNothing].to_string());
+    assert!(card.cause.contains(" got an error after paying. "), "{}", card.cause);
+}
+
+#[test]
+fn a_miss_shows_the_harm_that_exceeds_the_limit() {
+    let it = named("room-booking");
+    let requirement = it.question.requirements.iter().find(|it| it.at_most == 150).expect("it tolerates slow reads");
+    let mut harms = Harms::default();
+    (harms[Harm::Slow], harms[Harm::Unavailable]) = (2, 151);
+    assert_eq!(requirement.worst_in(&harms), Some(Harm::Unavailable));
+    harms[Harm::Unavailable] = 150;
+    assert_eq!(requirement.worst_in(&harms), Some(Harm::Slow));
+}
+
+#[test]
+fn bills_that_a_partition_leaves_uncharged_are_counted() {
+    let it = named("billing-migration");
+    let card = card(&it, &it.question.model(), "partition");
+    assert!(card.aside.ends_with(" errors, 3 not charged"), "{}", card.aside);
 }

@@ -275,7 +275,7 @@ fn every_lesson_that_a_question_leads_to_exists() {
 fn paying_and_then_getting_an_error_counts_as_paying_for_nothing() {
     let it = named("flash-sale");
     let foreseen = |changes: &str, cause: &str, repair: &str| {
-        it.report(&it.answered("rush", changes, Some(Harm::RejectedLate), cause, repair)).prediction.is_right
+        it.report(&it.answered("rush", changes, Some(Harm::PaidForNothing), cause, repair)).prediction.is_right
     };
     assert!(foreseen("queue.none_store.async_retry.never_shards.1", "queue", "queue.kafka"));
     assert!(!foreseen("cache.none", "cache", "cache.sold-out"));

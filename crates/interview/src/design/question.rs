@@ -301,11 +301,12 @@ impl Requirement {
         self.harm_in(harms) <= self.at_most
     }
 
-    /// The most serious kind of bad outcome that this requirement limits and whose count in `harms` isn't zero, even if
-    /// it is within the limit. `None` if none occurred.
+    /// The most serious of this requirement's harms that exceeds the limit by itself, or else the most serious that
+    /// occurred at all. `None` if none did.
     #[must_use]
     pub fn worst_in(&self, harms: &Harms) -> Option<Harm> {
-        self.harms.iter().copied().find(|harm| harms[*harm] > 0)
+        let above = |limit: u32| self.harms.iter().copied().find(|harm| harms[*harm] > limit);
+        above(self.at_most).or_else(|| above(0))
     }
 }
 

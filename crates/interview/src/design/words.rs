@@ -71,6 +71,7 @@ fn usual_sentence(harm: Harm) -> &'static str {
         Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
         Harm::Reordered => "{n} {message is|messages are} out of order",
         Harm::Undelivered => "{n} {message|messages} didn’t reach everyone in time",
+        Harm::PaidForNothing => "{n} {user} paid for nothing",
     }
 }
 
@@ -105,6 +106,7 @@ impl Words {
             Harm::RejectedLate => format!("{} is rejected after paying", one(&self.user)),
             Harm::Reordered => "Messages are shown out of order".to_owned(),
             Harm::Undelivered => "Messages arrive late, or never".to_owned(),
+            Harm::PaidForNothing => format!("{users} pay for nothing"),
         }
     }
 

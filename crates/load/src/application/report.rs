@@ -25,6 +25,7 @@ words! {
         RejectedLate = "rejected_late", "Users who were rejected after they had paid.";
         Reordered = "reordered", "Messages that are shown above one that was acknowledged before they were sent.";
         Undelivered = "undelivered", "Acknowledged messages that didn't reach every member within `freshness`.";
+        PaidForNothing = "paid_for_nothing", "Users who were rejected or got an error after they had paid.";
     }
 }
 

@@ -108,6 +108,8 @@ pub(super) struct State {
     standby_promoted_after: Option<SimDuration>,
     /// How many users were rejected after they had paid.
     rejected_late: u32,
+    /// How many users got an error after they had paid.
+    failed_late: u32,
     /// The history of all records so far.
     events: Vec<RecordEvent>,
     /// A snapshot of the application for each sample so far.

@@ -317,7 +317,7 @@ fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     drawing.path("expired", (bad..count).map(dot).collect());
     let mut height = pitch * f64::from(count.div_ceil(columns));
     if all > count {
-        drawing.text("mute", (2.0, height + 12.0), format!("1 dot = 1% of {}", whole(all)));
+        drawing.text("mute", (2.0, height + 12.0), format!("1 dot = up to {}", whole(all.div_ceil(count))));
         height += 16.0;
     }
     Picture { drawing, size: (pitch * f64::from(columns), height) }

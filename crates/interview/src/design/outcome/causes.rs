@@ -29,8 +29,19 @@ impl Side {
         if self.is_harmless() {
             self.success() + &self.stuck_meanwhile() + &self.refused_meanwhile()
         } else {
-            self.cause_of_harm()
+            self.cause_of_harm() + &self.adding_up()
         }
+    }
+
+    /// A sentence to append if the harm that is shown exceeds the limit only together with others. Otherwise empty.
+    fn adding_up(&self) -> String {
+        let (it, frame) = (self.requirement(), self.run.report.last());
+        if frame.harms[self.harm] > it.at_most {
+            return String::new();
+        }
+        let others = it.harms.iter().filter(|harm| **harm != self.harm && frame.harms[**harm] > 0);
+        let others: Vec<String> = others.map(|harm| self.run.sentence(*harm, frame)).collect();
+        format!(" Also, {}, so the total is over the limit of {}.", others.join(" and "), whole(it.at_most))
     }
 
     /// A sentence to append to the explanation of a success, if transfers failed while the coordinator was down and the
@@ -108,10 +119,17 @@ impl Side {
             (Harm::Unsold, _) => {
                 format!("These {} were free in the end, but no request got to them in time.", self.records())
             }
-            (Harm::RejectedLate, _) if self.run.settings().claim == ClaimMethod::Hold => {
+            (Harm::PaidForNothing, _)
+                if let failed @ 1.. = self.run.harms()[Harm::PaidForNothing] - self.run.harms()[Harm::RejectedLate] =>
+            {
+                format!("{} got an error after paying. {}", whole(failed), self.errors())
+            }
+            (Harm::RejectedLate | Harm::PaidForNothing, _) if self.run.settings().claim == ClaimMethod::Hold => {
                 "Their holds were gone by the time their payments came through.".to_owned()
             }
-            (Harm::RejectedLate, _) => "Nothing was reserved while they paid, so others got there first.".to_owned(),
+            (Harm::RejectedLate | Harm::PaidForNothing, _) => {
+                "Nothing was reserved while they paid, so others got there first.".to_owned()
+            }
         }
     }
 

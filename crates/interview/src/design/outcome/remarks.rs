@@ -1,6 +1,6 @@
 //! The lines below an outcome's ticket: how its users fared, and the run's totals.
 
-use netsplit_load::application::{Frame, Harm, RecordEvent, RecordEventKind, Workload};
+use netsplit_load::application::{Frame, Harm, Pick, RecordEvent, RecordEventKind, Workload};
 use netsplit_load::settings::Writes;
 use netsplit_load_view::load::drawing::Phrase;
 use netsplit_view::stage::mechanisms::Tone;
@@ -159,10 +159,15 @@ impl Side {
         // A record that was written but never acknowledged isn't for sale any more.
         let is_left = |(record, count): &(u32, &u32)| **count == 0 && !frame.stuck.contains(record);
         let unclaimed = (0..).zip(&frame.claims).filter(is_left).count() as u32;
+        let (is_over, errors) = (frame == self.run.report.last(), frame.harms[Harm::Errors]);
         let aside = match (refunds, frame.harms[Harm::Stuck]) {
             _ if app.settings.users == 0 => String::new(),
             (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
                 format!("{} rejected at payment", whole(frame.harms[Harm::RejectedLate]))
+            }
+            // Nobody else comes for such a record, so it stays empty in the strip below.
+            (0, 0) if app.settings.pick == Pick::Own && is_over && unclaimed > 0 && errors > 0 => {
+                format!("{}, {} not {}", counted(errors, "error"), whole(unclaimed), words.claimed)
             }
             (0, 0) => format!("No {}", plural(&words.refund, 2)),
             (0, stuck) if frame.stuck.iter().all(is_committed) => counted(stuck, "unacknowledged write"),

@@ -66,10 +66,10 @@ impl Side {
             }
             (Harm::Waiting, _) => "Every request had ended when the run did.",
             (Harm::Unsold, _) => return format!("No request was turned down while a {} stayed free.", words.record),
-            (Harm::RejectedLate, _) if settings.claim == ClaimMethod::Hold => {
+            (Harm::RejectedLate | Harm::PaidForNothing, _) if settings.claim == ClaimMethod::Hold => {
                 "Everyone who reached the payment had a hold."
             }
-            (Harm::RejectedLate, _) => "No one was turned down after paying.",
+            (Harm::RejectedLate | Harm::PaidForNothing, _) => "No one was turned down after paying.",
             (Harm::Reordered | Harm::Undelivered, _) => "No messages were sent.",
             (Harm::Errors | Harm::Unavailable | Harm::Slow | Harm::Oversold, _) => return self.why_served(),
         };
@@ -81,7 +81,7 @@ impl Side {
     fn within_the_limit(&self) -> String {
         let harm = self.run.sentence(self.harm, self.run.report.last());
         let cause = match self.harm {
-            Harm::RejectedLate if self.run.app().load.work_queue => {
+            Harm::RejectedLate | Harm::PaidForNothing if self.run.app().load.work_queue => {
                 format!(
                     "The queue let only {} at a time reach the payment.",
                     counted(self.run.app().load.workers, &self.run.words().user)
@@ -166,7 +166,7 @@ impl Side {
                 let forwards =
                     app.is_escrow() && matches!(app.settings.when_empty, WhenEmpty::Forward | WhenEmpty::ConfirmLater);
                 let is_elsewhere = forwards && self.run.report.last().sites.iter().skip(1).any(|it| it.errors > 0);
-                let others = if is_elsewhere { " Some were forwarded from regions that had sold out." } else { "" };
+                let others = if is_elsewhere { " Some were forwarded from regions that had none left." } else { "" };
                 return Some(format!(
                     "{safe} That doesn’t prevent errors, {from} during the failover: {errors}.{others}"
                 ));

@@ -1,6 +1,6 @@
 //! Judges predictions and repairs by running them. It asks for as few runs as it can, because the page waits for each.
 
-use netsplit_load::application::{Harm, RecordEventKind};
+use netsplit_load::application::Harm;
 
 use super::{Answer, Round};
 use crate::design::{Design, DesignQuestion, Pending, Run, Runs, USUAL_LOAD, Verdict};
@@ -58,16 +58,8 @@ impl Run {
     /// Whether a harm breaks a requirement in this run, or would with other timing.
     fn is_broken_by(&self, requirement: usize, harm: Harm) -> bool {
         let it = &self.question.requirements[requirement];
-        // Whoever pays and then gets an error has paid for nothing, just like those who are rejected.
-        let is_alike = harm == Harm::RejectedLate && self.failed_after_paying() > it.at_most;
-        let has_happened =
-            self.verdict(it) == Verdict::Missed && it.harms.contains(&harm) && (self.harms()[harm] > 0 || is_alike);
+        let has_happened = self.verdict(it) == Verdict::Missed && it.harms.contains(&harm) && self.harms()[harm] > 0;
         has_happened || it.harms.contains(&harm) && self.hazards(it).iter().any(|it| it.harms().contains(&harm))
-    }
-
-    /// How many users paid, and then got an error.
-    fn failed_after_paying(&self) -> u32 {
-        self.report.events.iter().filter(|it| it.kind == RecordEventKind::Failed).count() as u32
     }
 
     /// Whether a harm happened that none of the trial's requirements limit.

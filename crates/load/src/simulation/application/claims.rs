@@ -156,10 +156,15 @@ impl Simulation {
         self.reject(visit);
     }
 
+    /// Whether a request, other than a duplicate, is past a payment that took time.
+    fn has_spent_time_paying(&mut self, visit: u32) -> bool {
+        let Visit { has_paid, work_time, is_repeat, .. } = *self.app.visit(visit);
+        has_paid && !work_time.is_zero() && !is_repeat
+    }
+
     /// Ends a user's request with a definite no, which also counts as a late rejection if they have spent time paying.
     pub(super) fn reject(&mut self, visit: u32) {
-        let Visit { has_paid, work_time, is_repeat, .. } = *self.app.visit(visit);
-        self.app.rejected_late += u32::from(has_paid && !work_time.is_zero() && !is_repeat);
+        self.app.rejected_late += u32::from(self.has_spent_time_paying(visit));
         self.end_visit(visit, Ending::Rejected);
     }
 
@@ -197,6 +202,7 @@ impl Simulation {
             self.app.stock.set_taken(site, record, false);
         }
         let ending = if self.draw_on_overdraft(site) { Ending::Served } else { Ending::Error };
+        self.app.failed_late += u32::from(ending == Ending::Error && self.has_spent_time_paying(visit));
         self.end_visit(visit, ending);
     }
 

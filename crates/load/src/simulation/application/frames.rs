@@ -83,6 +83,7 @@ impl Simulation {
         frame.harms[Harm::Unavailable] = frame.sum(|it| it.failed_reads);
         frame.harms[Harm::Slow] = frame.sum(|it| it.slow);
         frame.harms[Harm::RejectedLate] = app.rejected_late;
+        frame.harms[Harm::PaidForNothing] = app.rejected_late + app.failed_late;
         match app.settings.workload {
             Workload::Claim => {
                 self.observe_records(&mut frame);
