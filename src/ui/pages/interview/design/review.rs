@@ -108,7 +108,11 @@ fn further(state: State, section: Section) -> AnyView {
         }
         Section::Costs => {
             let list = submitted.map(|design| requirements::list(state, design)).into_any();
-            ("What the harms would cost.", "Each is one run of the design that you committed, at the usual load.", list)
+            (
+                "Requirements and costs.",
+                "Each is one run of the design that you committed, at the usual load. Only a miss has a cost.",
+                list,
+            )
         }
         Section::Rubric | Section::Rounds => (
             "Check your notes against the rubric.",

@@ -111,7 +111,7 @@ fn cause(form: Form, round: &Round) -> AnyView {
             <button type="button" class="blamed" class:is-set=move || label.read().is_some() on:click=move |_| form.pointing.set(Pointing::Cause)>
                 {move || label.get().unwrap_or("Select a setting".to_owned())}
             </button>
-            <small>"Tap a setting on the diagram, or:"</small>
+            <small>{move || if is_at_part() { "Now pick one of the parts below the diagram." } else { "Tap a setting on the diagram, or:" }}</small>
             <button type="button" class="go quiet" aria-pressed=move || is_at_part().to_string()
                 on:click=move |_| form.toggle_palette()>
                 {move || if form.holds() { "Leaving a part out" } else { "A part is missing" }}

@@ -59,7 +59,7 @@ pub(super) fn further(state: State) -> AnyView {
     let entries = [
         (!text.estimates.is_empty() && saved.submitted.is_some())
             .then(|| section("Your estimates".to_owned(), Section::Estimates)),
-        saved.is_finished.then(|| section("What the harms would cost".to_owned(), Section::Costs)),
+        saved.is_finished.then(|| section("Requirements and costs".to_owned(), Section::Costs)),
         Some(section(format!("Check your notes against the rubric{cost}"), Section::Rubric)),
         Some(part("The model answer", Part::Answer)),
         Some(part("A summary and cards to take away", Part::TakeAway)),
