@@ -21,16 +21,16 @@ async function send(page, name, value) {
 }
 
 async function cutOffAlice(page) {
+  // An automatic add that is still on its way would count towards one side.
+  const values = async () => new Set(await page.locator("[data-node] .value").allTextContents()).size;
+  for (const client of ["c1", "c2"]) await expect(page.locator(`#client-${client}`)).not.toHaveAccessibleName(/waiting/, SLOW);
+  await expect.poll(values, SLOW).toBe(1);
   await part(page, ["n1", "n2", "Alice"]);
   await play(page);
 }
 
 /** Lets both clients change the value on their own side of a partition, and heals it. */
 async function diverge(page) {
-  // An automatic add that is still on its way would count towards one side.
-  const values = async () => new Set(await page.locator("[data-node] .value").allTextContents()).size;
-  for (const client of ["c1", "c2"]) await expect(page.locator(`#client-${client}`)).not.toHaveAccessibleName(/waiting/, SLOW);
-  await expect.poll(values, SLOW).toBe(1);
   await cutOffAlice(page);
   await send(page, "Alice", 50);
   await expect(page.locator("#client-c1")).toHaveAccessibleName(/ 50, acknowledged/, SLOW);
