@@ -28,6 +28,7 @@ fn an_attempt_round_trips_and_obsolete_lines_are_ignored() {
         DesignAttempt { help: Help { hints: 2, previews: 1 }, level: Some(Level::Mid), repeats: 2, ..finished(&it) };
     attempt.prices.extend([((Harm::Oversold, None), 7), ((Harm::Lost, Some(1)), 8)]);
     attempt.earlier.choices.push("Which store? A | B".to_owned());
+    attempt.minutes = 12;
     let odd = "part|gone|\nround|gone|x|\nanswer|holds|place|\nfollow_up|gone|true\nprice|oversold|-1\n|||\nx";
     let text = format!("{}\n{odd}", attempt.to_text(&it.question));
     assert_eq!(DesignAttempt::from_text(&it.question, &text), attempt);

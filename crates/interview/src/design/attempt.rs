@@ -78,6 +78,8 @@ pub struct DesignAttempt {
     pub seed: u32,
     /// How many attempts were committed before this one.
     pub repeats: u32,
+    /// For how many minutes the question has been open.
+    pub minutes: u32,
     pub draft: Draft,
     /// The help that the candidate had before committing.
     pub help: Help,
@@ -103,6 +105,7 @@ impl DesignAttempt {
             part: None,
             seed: 0,
             repeats: 0,
+            minutes: 0,
             draft: question.opening_draft(),
             help: Help::default(),
             previewed: BTreeSet::new(),

@@ -68,6 +68,7 @@ impl DesignAttempt {
             format!("attempt|{}|{}", self.repeats, self.seed),
         ];
         lines.extend(self.part.map(|part| format!("part|{}|", part.word())));
+        lines.extend((self.minutes > 0).then(|| format!("minutes|{}|", self.minutes)));
         lines.extend(help_line("help", self.help));
         lines.extend(self.previewed.iter().map(|at| format!("previewed|{}|", question.trials[*at].id)));
         lines.extend(self.submitted.iter().map(|it| format!("submitted||{}", question.encode(it))));
@@ -131,6 +132,7 @@ impl DesignAttempt {
             "design" => self.carry_over(question, &question.design_named(rest)),
             "attempt" => (self.repeats, self.seed) = (id.parse().ok()?, rest.parse().ok()?),
             "part" => self.part = Some(Part::named(id)?),
+            "minutes" => self.minutes = id.parse().ok()?,
             "help" => self.help = Help { hints: id.parse().ok()?, previews: rest.parse().ok()? },
             "previewed" => _ = self.previewed.insert(question.trial_named(id)?),
             "submitted" => self.submitted = Some(question.design_named(rest)),

@@ -62,12 +62,20 @@ pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
     .into_any()
 }
 
-/// "12 of 35 min", counted from when the question was opened.
+/// "12 of 35 min", counted while the question is open, until the last fault is over.
 fn clock(state: State) -> Signal<String> {
-    let (opened_at, minutes, limit) = (now(), RwSignal::new(0), state.question().listing.minutes);
-    let timer = Interval::new(5_000, move || _ = minutes.try_set(((now() - opened_at) / MINUTE_MS) as u32));
+    let (opened_at, mut counted, limit) = (now(), 0, state.question().listing.minutes);
+    let timer = Interval::new(5_000, move || {
+        let passed = ((now() - opened_at) / MINUTE_MS) as u32 - counted;
+        counted += passed;
+        if passed > 0 && state.saved.try_with_untracked(|it| it.is_finished) == Some(false) {
+            state.unsaved_minutes.update(|it| *it += passed);
+        }
+    });
     StoredValue::new_local(timer);
-    Signal::derive(move || format!("{} of {limit} min", minutes.get()))
+    Signal::derive(move || {
+        format!("{} of {limit} min", state.saved.read().minutes.saturating_add(state.unsaved_minutes.get()))
+    })
 }
 
 /// The panel's heading, with a small note beside it.

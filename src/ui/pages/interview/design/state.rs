@@ -64,6 +64,8 @@ pub(super) struct State {
     pub(super) runner: Runner,
     pub(super) player: Player,
     pub(super) saved: RwSignal<DesignAttempt>,
+    /// They are saved with the next change, since saving by itself would disturb other tabs.
+    pub(super) unsaved_minutes: RwSignal<u32>,
     pub(super) round: Memo<Option<Round>>,
     /// During a replay, the part that the candidate returns to.
     pub(super) part: RwSignal<Part>,
@@ -103,6 +105,7 @@ impl State {
         let state = Self {
             progress,
             saved,
+            unsaved_minutes: RwSignal::new(0),
             round: Memo::new(move |_| saved.read().open_round().cloned()),
             runner: Runner::new(question),
             player: Player::new(),
@@ -179,6 +182,8 @@ impl State {
 
     pub(super) fn save(self, change: impl FnOnce(&mut DesignAttempt)) {
         let mut attempt = self.stored();
+        attempt.minutes = attempt.minutes.saturating_add(self.unsaved_minutes.get_untracked());
+        self.unsaved_minutes.set(0);
         change(&mut attempt);
         attempt.part.get_or_insert(self.part.get_untracked());
         storage::save_design(&self.question(), &attempt);
