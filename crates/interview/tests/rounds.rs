@@ -280,3 +280,23 @@ fn paying_and_then_getting_an_error_counts_as_paying_for_nothing() {
     assert!(foreseen("queue.none_store.async_retry.never_shards.1", "queue", "queue.kafka"));
     assert!(!foreseen("cache.none", "cache", "cache.sold-out"));
 }
+
+#[test]
+fn a_result_gives_the_extent_of_the_harm_and_the_count_of_the_one_that_was_predicted() {
+    let it = named("console-launch");
+    let round = it.answered("partition", "store.redis", Some(Harm::Oversold), "store", "store.quorum");
+    assert_eq!(it.report(&round).result, "Console 3 was sold twice. In all, 18 consoles are oversold.");
+    let it = named("chat");
+    let round = it.answered("herd", "reconnect.wait", Some(Harm::Slow), "reconnect", "reconnect.jitter");
+    let result = it.report(&round).result;
+    assert!(result.contains(" failed to send. Also, ") && result.contains("slow"), "{result}");
+}
+
+#[test]
+fn the_evidence_for_a_cause_is_the_repair_that_the_candidate_chose() {
+    let it = named("console-launch");
+    for (repair, words) in [("expiry.sweeper", "With a cleanup job"), ("expiry.deadline", "With a deadline")] {
+        let report = it.report(&it.answered("abandon", "expiry.never", Some(Harm::Stuck), "expiry", repair));
+        assert!(report.evidence.starts_with(words), "{}", report.evidence);
+    }
+}

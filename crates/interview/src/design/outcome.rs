@@ -3,6 +3,7 @@
 mod card;
 mod causes;
 mod chat;
+mod contradictions;
 mod delays;
 mod feed;
 mod payments;
@@ -235,6 +236,23 @@ impl Comparison {
         }
     }
 
+    /// The headline, and what it leaves out of a miss: the extent of a harm of which it gives one example, and how much
+    /// there was of another harm that the candidate `predicted`.
+    pub(super) fn result(&self, predicted: Option<Harm>) -> String {
+        let (side, frame) = (&self.after, self.after.run.report.last());
+        let mut text = self.headline();
+        if side.is_harmless() {
+            return text;
+        }
+        if side.subject != Subject::Everyone && side.run.records_with(side.harm, frame) > 1 {
+            text += &format!(" In all, {}.", side.run.sentence(side.harm, frame));
+        }
+        if let Some(harm) = predicted.filter(|it| *it != side.harm && frame.harms[*it] > 0) {
+            text += &format!(" Also, {}.", side.run.sentence(harm, frame));
+        }
+        text
+    }
+
     /// The indexes of the choices in which the two runs' designs differ. Empty if there is no earlier run.
     fn changed(&self) -> Vec<usize> {
         let (question, key) = (&self.after.run.question, &self.after.run.key);
@@ -357,44 +375,5 @@ impl Comparison {
     #[must_use]
     pub fn screen_seconds(&self) -> f64 {
         self.step_count().map_or(6.0, |count| (count + 1) as f64 * 0.8)
-    }
-
-    /// Checks the current run's outcome card against its counts, and returns a message for each inconsistency, or for a
-    /// missing explanation. Empty if all is well.
-    pub(super) fn contradictions(&self) -> Vec<String> {
-        let side = &self.after;
-        let (run, frame) = (&side.run, side.run.report.last());
-        let card = side.card("", String::new(), run.report.end(), 428.0);
-        let (count, claims) = (frame.harms[side.harm], frame.claims.iter().sum::<u32>());
-        let pictured = match &card.body {
-            Body::Claimants { shown, more } => shown.iter().filter(|it| it.is_claim).count() as u32 + more,
-            _ => 0,
-        };
-        let picture_holds = match (side.subject, side.harm, side.is_harmless()) {
-            (Subject::Everyone, Harm::Oversold, _) if run.app().is_fungible() => {
-                count == frame.given_out().saturating_sub(run.app().records())
-                    && card.figure.trim_start_matches('$') == whole(count)
-            }
-            (Subject::Everyone, Harm::Oversold, _) => {
-                [count, frame.oversold.len() as u32].iter().any(|it| card.figure.trim_start_matches('$') == whole(*it))
-            }
-            (Subject::Everyone, ..) => card.figure.trim_start_matches('$') == whole(count),
-            (Subject::Record(record), ..) if pictured != frame.claims[record as usize] => false,
-            (_, Harm::Oversold | Harm::Duplicated, is_harmless) => (pictured <= 1) == is_harmless,
-            _ => true,
-        };
-        let checks = [
-            (picture_holds, "its picture shows another number"),
-            (side.is_harmless() || count > 0, "that harm didn't happen"),
-            (!side.is_harmless() || count <= side.requirement().at_most, "the harm is above the limit"),
-            (frame.sum(|it| it.arrived) == run.settings().users, "some users never arrived"),
-            (
-                claims == run.report.events.iter().filter(|it| it.is_claim()).count() as u32,
-                "the records and the timeline disagree",
-            ),
-            (!card.cause.is_empty(), "nothing explains it"),
-        ];
-        let broken = checks.into_iter().filter(|(holds, _)| !holds);
-        broken.map(|(_, what)| format!("the headline is “{}”, but {what}", self.headline())).collect()
     }
 }

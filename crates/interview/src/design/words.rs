@@ -68,7 +68,7 @@ fn usual_sentence(harm: Harm) -> &'static str {
         Harm::Slow => "{n} {request was|requests were} too slow",
         Harm::Waiting => "{n} {user} {was|were} left waiting",
         Harm::Unsold => "{n} possible {sale was|sales were} missed",
-        Harm::RejectedLate => "{n} {user} {was|were} rejected at payment",
+        Harm::RejectedLate => "{n} {user} {was|were} rejected after paying",
         Harm::Reordered => "{n} {message is|messages are} out of order",
         Harm::Undelivered => "{n} {message|messages} didn’t reach everyone in time",
         Harm::PaidForNothing => "{n} {user} paid for nothing",

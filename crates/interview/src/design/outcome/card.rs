@@ -305,8 +305,9 @@ fn claimants(all: impl Iterator<Item = Claimant>) -> Body {
 /// Draws `all` users as a grid of at most 100 dots that fits in `width` pixels. The share of `harmed` users comes first
 /// and is highlighted, rounded up so that even one of them gets a dot.
 fn dots(harmed: u32, all: u32, width: f64) -> Picture {
-    let count = all.clamp(1, 100);
-    let bad = (u64::from(harmed) * u64::from(count)).div_ceil(all.max(1).into()).min(count.into()) as u32;
+    let each = all.div_ceil(100).max(1);
+    let count = all.div_ceil(each).max(1);
+    let bad = harmed.div_ceil(each).min(count);
     let (columns, widest) = if width >= 200.0 { (20, 22.0) } else { (10, 14.0) };
     let pitch = (width / f64::from(columns)).min(widest);
     let dot = |at: u32| {
@@ -316,8 +317,8 @@ fn dots(harmed: u32, all: u32, width: f64) -> Picture {
     drawing.path("mark-failing", (0..bad).map(dot).collect());
     drawing.path("expired", (bad..count).map(dot).collect());
     let mut height = pitch * f64::from(count.div_ceil(columns));
-    if all > count {
-        drawing.text("mute", (2.0, height + 12.0), format!("1 dot = up to {}", whole(all.div_ceil(count))));
+    if each > 1 {
+        drawing.text("mute", (2.0, height + 12.0), format!("1 dot = up to {}", whole(each)));
         height += 16.0;
     }
     Picture { drawing, size: (pitch * f64::from(columns), height) }

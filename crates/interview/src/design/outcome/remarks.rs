@@ -163,7 +163,7 @@ impl Side {
         let aside = match (refunds, frame.harms[Harm::Stuck]) {
             _ if app.settings.users == 0 => String::new(),
             (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
-                format!("{} rejected at payment", whole(frame.harms[Harm::RejectedLate]))
+                format!("{} rejected after paying", whole(frame.harms[Harm::RejectedLate]))
             }
             // Nobody else comes for such a record, so it stays empty in the strip below.
             (0, 0) if app.settings.pick == Pick::Own && is_over && unclaimed > 0 && errors > 0 => {

@@ -128,13 +128,18 @@ impl Side {
         if !is_split || app.acknowledges_early() || !matches!(self.harm, Harm::Oversold | Harm::Lost) {
             return None;
         }
-        let price = match self.run.harms()[Harm::Errors] {
-            0 => String::new(),
-            _ => format!(" The price is availability: {}.", self.run.sentence(Harm::Errors, self.run.report.last())),
-        };
+        let price = self.price_in_errors();
         Some(format!(
             "A write needs a second node, so at most one side of the partition around {site} could acknowledge any.{price}"
         ))
+    }
+
+    /// A sentence to append if a design stayed safe in a partition by failing requests. Otherwise empty.
+    fn price_in_errors(&self) -> String {
+        match self.run.harms()[Harm::Errors] {
+            0 => String::new(),
+            _ => format!(" The price is availability: {}.", self.run.sentence(Harm::Errors, self.run.report.last())),
+        }
     }
 
     /// Explains why the leader's death lost no acknowledged write. `None` unless the trial kills the leader, the card
@@ -186,7 +191,8 @@ impl Side {
             (Harm::Oversold | Harm::Duplicated, Workload::Claim)
                 if self.partitioned_site().is_some() && !app.is_escrow() && is_checked =>
             {
-                "Only one side of the partition can write a given record, and it checks and writes in one atomic step."
+                let safe = "Only one side of the partition can write a given record, and it checks and writes in one atomic step.";
+                return Some(safe.to_owned() + &self.price_in_errors());
             }
             (Harm::Duplicated, Workload::Claim)
                 if app.is_migration() && !self.has_fault(|it| *it == Fault::Cutover) =>

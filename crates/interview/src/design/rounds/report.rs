@@ -2,6 +2,7 @@
 
 use netsplit_load::application::Harm;
 
+use super::judge::first;
 use super::{Answer, Repair, Round};
 use crate::design::outcome::Comparison;
 use crate::design::words::{capital, counted, lower};
@@ -218,7 +219,8 @@ impl DesignQuestion {
         Ok(Some(RoundReport {
             prediction,
             requirement,
-            result: self.shows(design, requirement, runs)?,
+            result: Comparison::new(None, self.run_for(design, requirement, runs)?, Some(requirement))
+                .result(answer.harm),
             evidence,
             repair,
             contrast,
@@ -238,6 +240,13 @@ impl DesignQuestion {
         let own = match targets {
             _ if !is_cause_right => None,
             [] => self.protection(round, answer.cause, runs)?,
+            // The candidate's own repair is the best evidence, if it changes just what they blamed.
+            _ if let Some(repair) = &answer.repair
+                && self.changes_between(design, repair) == [answer.cause]
+                && let Some(&met) = first(targets, |at| self.meets(repair, **at, runs))? =>
+            {
+                Some((repair.clone(), met))
+            }
             _ => self.reversal(design, answer.cause, targets, runs)?,
         };
         let shown = match (own, targets.first()) {

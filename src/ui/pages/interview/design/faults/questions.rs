@@ -66,12 +66,17 @@ pub(super) fn sections(form: Form) -> AnyView {
         };
         view! { <section class="colleague"><b>"A colleague has changed your design"</b> <ul>{round.marked.iter().copied().map(change).collect_view()}</ul></section> }
     });
-    // A colleague's changes push the last question out of sight.
+    // A colleague's changes push the last question out of sight, and so do the choices that a repair opens.
     Effect::new(move |_| {
+        form.repair.track();
         if form.cause.get().is_some() && form.harm.get().is_some() {
             request_animation_frame(|| {
-                let panel = document().query_selector(".design-panel > div:has(.round-step)").ok().flatten();
-                panel.iter().for_each(|it| it.set_scroll_top(it.scroll_height()));
+                let find = |selector: &str| document().query_selector(selector).ok().flatten();
+                if let Some(unset) = find(".round-step small + .radios:not(:has(:checked))") {
+                    unset.scroll_into_view_with_bool(false);
+                } else if let Some(panel) = find(".design-panel > div:has(.round-step)") {
+                    panel.set_scroll_top(panel.scroll_height());
+                }
             });
         }
     });
@@ -111,13 +116,14 @@ fn cause(form: Form, round: &Round) -> AnyView {
             <button type="button" class="blamed" class:is-set=move || label.read().is_some() on:click=move |_| form.pointing.set(Pointing::Cause)>
                 {move || label.get().unwrap_or("Select a setting".to_owned())}
             </button>
-            <small>{move || if is_at_part() { "Now pick one of the parts below the diagram." } else { "Tap a setting on the diagram, or:" }}</small>
+            <small>"Tap a setting on the diagram, or:"</small>
             <button type="button" class="go quiet" aria-pressed=move || is_at_part().to_string()
                 on:click=move |_| form.toggle_palette()>
                 {move || if form.holds() { "Leaving a part out" } else { "A part is missing" }}
             </button>
         </div>
-        {move || form.holds().then(|| view! { <p class="quiet if-it-breaks">"Pick a setting that it would break without. If it breaks anyway, you also miss the repair."</p> })}
+        {move || is_at_part().then(|| view! { <p class="quiet">"Now pick one of the parts below the diagram."</p> })}
+        {move || (form.holds() && !is_at_part()).then(|| view! { <p class="quiet if-it-breaks">"Pick any one setting that it would break without. If the design does break, that costs the repair too."</p> })}
     };
     section(
         form,
