@@ -108,7 +108,7 @@ export async function finishQuestion(page, question, look) {
   await build(page, question);
   await look?.("design");
   await goOn(page);
-  expect(await guessThrough(page, look)).toHaveLength(question.trials.length + (question.is_exercise ? 0 : 3));
+  expect(await guessThrough(page, look)).toHaveLength(question.trials.length + (question.is_exercise ? 0 : 4));
   await expect(headline(page)).toHaveText(question.is_exercise ? /^Finished/ : /^Not yet mid-level/);
   await look?.("review");
   if (!question.is_exercise) {

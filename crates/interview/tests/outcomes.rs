@@ -87,7 +87,8 @@ fn before_and_after_show_the_same_ticket() {
     let run = |text: &str| it.run(&it.question.key(&it.changed(it.question.start(), text), 0, USUAL_LOAD));
     let outcome = Comparison::new(Some(run("queue.kafka")), run("queue.kafka_claim.conditional"), None);
     assert_eq!(outcome.headline(), "Ticket 1 was sold 4 times. Now it’s sold once.");
-    assert!(outcome.detail().ends_with("You changed only how a worker claims a ticket."));
+    assert!(outcome.detail(false).ends_with("You changed only how a worker claims a ticket."));
+    assert!(outcome.detail(true).ends_with("They differ only in how a worker claims a ticket."));
     let buyers = |progress: f64| {
         let count = |body: Body| if let Body::Claimants { shown, .. } = body { shown.len() } else { usize::MAX };
         outcome.cards(progress, 428.0).into_iter().map(|card| count(card.body)).collect::<Vec<_>>()

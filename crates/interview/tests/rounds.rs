@@ -1,5 +1,7 @@
 //! The board, the rounds and the level: what is asked, which answers are right, and what they earn.
 
+use std::collections::BTreeSet;
+
 use netsplit_guide::lessons::course::PARTS;
 use netsplit_interview::design::board::{Action, Piece};
 use netsplit_interview::design::{Answer, Design, Help, Level, Rating, Repair, Round, RoundReport, Slot};
@@ -90,7 +92,7 @@ fn a_review_opens_with_its_design_and_shows_the_migration_from_the_start() {
 fn the_order_of_options_follows_from_the_seed() {
     let it = named("flash-sale");
     let order = |choice: &str, seed: u32| it.question.option_order(it.choice(choice), seed);
-    let lasts: std::collections::BTreeSet<u8> = (0..40).map(|seed| order("retry", seed)[3]).collect();
+    let lasts: BTreeSet<u8> = (0..40).map(|seed| order("retry", seed)[3]).collect();
     assert_eq!((lasts.len(), order("retry", 7), order("workers", 7)), (4, order("retry", 7), vec![0, 1, 2, 3]));
 }
 
@@ -178,7 +180,7 @@ fn where_no_single_change_suffices_any_setting_of_the_repair_is_a_cause() {
 }
 
 #[test]
-fn a_flawless_design_is_asked_every_trial_and_then_three_versions_that_break() {
+fn a_flawless_design_is_asked_every_trial_and_then_three_versions_that_break_and_one_that_holds() {
     for it in all().into_iter().filter(|it| it.question.is_rated && it.question.id != "flash-sale") {
         let (question, id) = (&it.question, &it.question.id);
         let rounds = it.perfect(&question.model(), 5);
@@ -187,13 +189,16 @@ fn a_flawless_design_is_asked_every_trial_and_then_three_versions_that_break() {
             own.iter().enumerate().all(|(at, it)| it.trial == at && !it.is_colleagues() && it.repaired.is_none()),
             "{id}"
         );
-        assert_eq!(others.len(), 3, "{id}");
+        assert_eq!((others.len(), others.iter().filter(|it| it.repaired.is_some()).count()), (4, 3), "{id}");
         for round in others {
             let breaks = |at: &&usize| {
                 let alone = question.model().with(**at, round.design.0[**at]);
                 !question.broken(&alone, round.trial, &it.runs()).expect("no run is pending").is_empty()
             };
-            assert!(round.marked.len() <= 3 && round.marked.iter().filter(breaks).count() == 1, "{id}: {round:?}");
+            assert!((1..=3).contains(&round.marked.len()), "{id}: {round:?}");
+            if round.repaired.is_some() {
+                assert_eq!(round.marked.iter().filter(breaks).count(), 1, "{id}: {round:?}");
+            }
         }
         assert_eq!(it.rate(&question.model(), Help::default(), &rounds).level, Some(Level::Staff), "{id}");
     }
@@ -299,4 +304,33 @@ fn the_evidence_for_a_cause_is_the_repair_that_the_candidate_chose() {
         let report = it.report(&it.answered("abandon", "expiry.never", Some(Harm::Stuck), "expiry", repair));
         assert!(report.evidence.starts_with(words), "{}", report.evidence);
     }
+}
+
+#[test]
+fn one_flaw_and_always_blaming_the_colleague_is_not_senior_level() {
+    let it = named("console-launch");
+    let (design, mut places) = (it.model_with("store.redis"), BTreeSet::new());
+    for seed in 0..6 {
+        // Every cause and every harm of the colleague's is guessed right.
+        let mut rounds = it.perfect(&design, seed);
+        for (place, round) in rounds.iter_mut().enumerate() {
+            let (is_colleagues, some_harm) = (round.is_colleagues(), it.question.offered_harms(round.trial)[0]);
+            let answer = round.answer.as_mut().expect("it is answered");
+            places.extend((is_colleagues && answer.harm.is_none()).then_some(place));
+            answer.harm = is_colleagues.then(|| answer.harm.unwrap_or(some_harm));
+        }
+        assert_eq!(it.rate(&design, Help::default(), &rounds).level, Some(Level::Mid), "seed {seed}");
+    }
+    assert!(places.len() > 1, "the harmless version always comes at {places:?}");
+}
+
+#[test]
+fn a_cause_is_right_if_changing_it_ends_the_predicted_harm() {
+    let it = named("view-counter");
+    let report = |cause: &str| {
+        it.report(&it.answered("reply", "count.increment_store.lww", Some(Harm::Lost), cause, "count.total"))
+    };
+    assert_eq!(["count", "store", "shards"].map(|it| report(it).prediction.is_right), [true, true, false]);
+    let evidence = report("store").evidence;
+    assert!(evidence.starts_with("With a CRDT counter instead, that harm is gone, but "), "{evidence}");
 }

@@ -56,7 +56,7 @@ enum Outcome {
 /// A guesser who gives the same answers in every round.
 #[derive(Clone, Copy)]
 struct Strategy {
-    /// The answers about their own design, and about a colleague's, which they know to be broken.
+    /// The answers about their own design, and about a colleague's, which they expect to be broken.
     outcomes: [Outcome; 2],
     /// The choice that they blame. Where it doesn't apply, or a colleague hasn't changed it, they blame the first that does.
     cause: usize,
@@ -86,9 +86,13 @@ impl DesignQuestion {
         outcomes.flat_map(|outcomes| (0..self.choices.len()).map(move |cause| Strategy { outcomes, cause })).collect()
     }
 
-    /// The choices that a guesser picks a cause from.
-    fn suspects(&self, round: &Round) -> Vec<usize> {
-        if round.is_colleagues() { round.marked.clone() } else { self.applying(&round.design, round.trial).collect() }
+    /// The choices that a guesser picks a cause from, after predicting this harm.
+    fn suspects(&self, round: &Round, harm: Option<Harm>) -> Vec<usize> {
+        if round.is_colleagues() && harm.is_some() {
+            round.marked.clone()
+        } else {
+            self.applying(&round.design, round.trial).collect()
+        }
     }
 
     fn fixed_answer(&self, round: &Round, strategy: Strategy, offered: &[Harm]) -> Answer {
@@ -98,7 +102,7 @@ impl DesignQuestion {
             Outcome::First | Outcome::Always(_) => offered.first().copied(),
             Outcome::Last => offered.last().copied(),
         };
-        let suspects = self.suspects(round);
+        let suspects = self.suspects(round, harm);
         let cause =
             if suspects.contains(&strategy.cause) { strategy.cause } else { suspects.first().copied().unwrap_or(0) };
         Answer { harm, cause, repair: harm.and_then(|_| self.variants(&round.design, cause).next()) }
@@ -107,7 +111,7 @@ impl DesignQuestion {
     /// `place` makes each round's draws its own.
     fn random_answer(&self, round: &Round, offered: &[Harm], seed: u32, place: usize) -> Answer {
         let harm = shuffled(offered.iter().copied().map(Some).chain([None]), seed, 100 + place)[0];
-        let cause = shuffled(self.suspects(round), seed, 200 + place).first().copied().unwrap_or(0);
+        let cause = shuffled(self.suspects(round, harm), seed, 200 + place).first().copied().unwrap_or(0);
         Answer {
             harm,
             cause,

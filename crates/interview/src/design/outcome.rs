@@ -262,16 +262,17 @@ impl Comparison {
             .collect()
     }
 
-    /// The line under the headline: what the candidate changed between the two runs or, if nothing, the description of
-    /// the trial.
+    /// The line under the headline: what changed between the two runs or, if nothing, the description of the trial. In a
+    /// replay, the change may not be the candidate's.
     #[must_use]
-    pub fn detail(&self) -> String {
+    pub fn detail(&self, is_replay: bool) -> String {
+        let (verb, preposition) = if is_replay { ("They differ", "in ") } else { ("You changed", "") };
         let change = match self.changed()[..] {
             [] => return self.after.run.trial().about.clone(),
-            [only] => format!("only {}", self.after.run.question.choices[only].subject),
-            ref several => format!("{} choices", several.len()),
+            [only] => format!("only {preposition}{}", self.after.run.question.choices[only].subject),
+            ref several => format!("{preposition}{} choices", several.len()),
         };
-        format!("Two runs with the same load and seed. You changed {change}.")
+        format!("Two runs with the same load and seed. {verb} {change}.")
     }
 
     /// The result card of each run, the earlier one first, at playback position `progress` (0 to 1). `width` is that of

@@ -204,7 +204,7 @@ impl Side {
             ReadFrom::ReadReplica if settings.read_replicas > 1 && !settings.fallback => {
                 format!(" and {} replicas share the reads,", spelled(settings.read_replicas as usize))
             }
-            ReadFrom::Nearest if self.run.app().sites.len() > 1 => {
+            ReadFrom::Nearest if self.run.app().sites.len() > 1 && settings.readers > settings.users => {
                 " and each site reads from its own nodes,".to_owned()
             }
             _ => String::new(),

@@ -139,7 +139,7 @@ impl Side {
                 format!("{}, {} unanswered", counted(errors, "error"), whole(frame.sum(|it| it.waiting())))
             }
             (_, 0) => counted(errors, "error"),
-            (_, rejected) => format!("{}, {} rejected", counted(errors, "error"), whole(rejected)),
+            (_, rejected) => format!("{}, {} declined", counted(errors, "error"), whole(rejected)),
         };
         let acknowledged = format!("{} acknowledged", whole(frame.sum(|it| it.served)));
         (Phrase::new(&format!("{all}, "), &acknowledged, "", self.tone_of_totals(errors > 0)), aside)

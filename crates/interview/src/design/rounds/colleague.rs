@@ -10,8 +10,8 @@ use crate::design::{Design, DesignQuestion, Opening, Pending, Runs, USUAL_LOAD};
 
 /// Rounds are added until this many have broken something.
 const BREAKS: usize = 3;
-/// The most changes that leave the trial intact, beside the one that breaks it.
-const DECOYS_MAX: usize = 2;
+/// The most changes in one version.
+const CHANGES_MAX: usize = 3;
 /// How many changes are tried as decoys. Each takes two runs.
 const DECOY_TRIES: usize = 6;
 
@@ -23,7 +23,7 @@ impl DesignQuestion {
     }
 
     /// The next round on a changed copy of `design`, which meets every requirement. It prefers a trial and a harm that no
-    /// round has broken yet.
+    /// round has broken yet. One version is harmless, or else a guesser could rely on "it breaks, so take the change back".
     pub(super) fn colleagues_round(
         &self,
         design: &Design,
@@ -39,8 +39,19 @@ impl DesignQuestion {
             breaks.iter().map(|it| self.worst_harm(&it.design, it.trial, runs)).collect::<Result<_, _>>()?;
         let mut requirements = shuffled(0..self.requirements.len(), seed, rounds.len());
         netsplit_sim::base::sort_by_key(&mut requirements, |at| {
-            breaks.iter().filter(|it| it.trial == self.requirements[*at].trial).count()
+            let counted = rounds.iter().filter(|it| it.is_colleagues() || it.repaired.is_some());
+            counted.filter(|it| it.trial == self.requirements[*at].trial).count()
         });
+        let (versions, salt) = (rounds.iter().filter(|it| it.is_colleagues()), seed ^ rounds.len() as u32);
+        let own_breaks = breaks.iter().filter(|it| !it.is_colleagues()).count();
+        if versions.count() == shuffled(0..BREAKS - own_breaks, seed, 0)[0] {
+            for trial in requirements.iter().map(|at| self.requirements[*at].trial) {
+                let version = self.with_decoys(design, trial, None, salt, runs)?;
+                if version != *design {
+                    return Ok(Some(self.new_round(trial, design, version, rounds)));
+                }
+            }
+        }
         let is_repeat = |trial: usize, choice: usize| {
             breaks
                 .iter()
@@ -61,7 +72,7 @@ impl DesignQuestion {
                 Ok(harm.is_some() && !(must_be_new && seen.contains(&harm)))
             })?;
             if let Some((trial, culprit)) = found {
-                let version = self.with_decoys(design, trial, culprit, seed ^ rounds.len() as u32, runs)?;
+                let version = self.with_decoys(design, trial, Some(culprit), salt, runs)?;
                 return Ok(Some(self.new_round(trial, design, version, rounds)));
             }
         }
@@ -86,36 +97,39 @@ impl DesignQuestion {
             && harms.all(|it| before.tolerates(it) || !after.tolerates(it)))
     }
 
-    /// A design with the change that breaks a trial, and with others that make no difference to it.
+    /// A design with the change that breaks a trial, if there is one, and with others that make no difference to it.
     fn with_decoys(
         &self,
         design: &Design,
         trial: usize,
-        culprit: (usize, u8),
+        culprit: Option<(usize, u8)>,
         seed: u32,
         runs: Runs<'_>,
     ) -> Result<Design, Pending> {
-        let alone = self.changed(design, &[culprit]);
+        let alone = self.changed(design, culprit.as_slice());
         let broken = self.broken(&alone, trial, runs)?;
-        let others = self.single_changes(design, broken[0]).into_iter();
-        let others =
-            others.filter(|(at, _)| *at != culprit.0 && self.is_open(&alone, *at) && !self.is_overridden(*at, trial));
+        let requirement = broken.first().copied().or(self.requirements_of(trial).next());
+        let others = self.single_changes(design, requirement.expect("every trial has a requirement")).into_iter();
+        let others = others.filter(|(at, _)| {
+            culprit.is_none_or(|it| it.0 != *at) && self.is_open(&alone, *at) && !self.is_overridden(*at, trial)
+        });
         let (mut decoys, mut version) = (Vec::new(), alone.clone());
         for change in shuffled(others, seed, trial).into_iter().take(DECOY_TRIES) {
             let more = [&decoys[..], &[change]].concat();
-            let with_all = self.changed(design, &[&more[..], &[culprit]].concat());
-            let is_separate = self.changes_between(design, &with_all).len() == more.len() + 1;
+            let changes = [&more[..], culprit.as_slice()].concat();
+            let with_all = self.changed(design, &changes);
+            let is_separate = self.changes_between(design, &with_all).len() == changes.len();
             let fits = self.budget.is_none_or(|budget| self.nodes(&self.changed(design, &more)) <= budget);
             if is_separate
                 && fits
                 && self.is_harmless(design, &self.changed(design, &more), trial, runs)?
                 && self.broken(&with_all, trial, runs)? == broken
-                && self.worst_harm(&with_all, trial, runs)?.is_some()
+                && self.worst_harm(&with_all, trial, runs)?.is_some() == culprit.is_some()
             {
                 (decoys, version) = (more, with_all);
-            }
-            if decoys.len() == DECOYS_MAX {
-                break;
+                if changes.len() == CHANGES_MAX {
+                    break;
+                }
             }
         }
         Ok(version)

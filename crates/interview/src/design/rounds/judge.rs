@@ -2,7 +2,7 @@
 
 use netsplit_load::application::Harm;
 
-use super::{Answer, Round};
+use super::{Answer, Round, WRONG_DATA};
 use crate::design::{Design, DesignQuestion, Pending, Run, Runs, USUAL_LOAD, Verdict};
 
 /// What the runs say about a repair. The numbers are indexes of requirements, except in `Needless`.
@@ -103,6 +103,25 @@ impl DesignQuestion {
         first(pairs, |(other, at)| Ok(self.meets(other, *at, runs)? != self.meets(design, *at, runs)?))
     }
 
+    /// A change to the blamed choice that ends the wrong data which the answer predicts, even if the requirement then
+    /// fails in another way. Merely serving fewer users doesn't count.
+    pub(super) fn partial_cure(
+        &self,
+        round: &Round,
+        answer: &Answer,
+        target: usize,
+        runs: Runs<'_>,
+    ) -> Result<Option<Design>, Pending> {
+        let run = self.run_for(&round.design, target, runs)?;
+        let is_shown = |it: &Harm| WRONG_DATA.contains(it) && run.harms()[*it] > 0 && run.is_broken_by(target, *it);
+        let Some(harm) = answer.harm.filter(is_shown) else { return Ok(None) };
+        let served = |run: &Run| run.report.last().sum(|it| it.served);
+        first(self.variants(&round.design, answer.cause), |other| {
+            let other = self.run_for(other, target, runs)?;
+            Ok(!other.is_broken_by(target, harm) && served(&other) * 10 >= served(&run) * 9)
+        })
+    }
+
     /// A change to one choice that breaks a design which holds, with the requirement that it breaks. Where either of two
     /// parts is enough, both protect the design, and the change is to remove both.
     pub(super) fn protection(
@@ -145,8 +164,8 @@ impl DesignQuestion {
         Ok(None)
     }
 
-    /// Whether changing the blamed choice can reverse the verdict. Where no single change does, any choice of a smallest
-    /// repair is right, and so is any choice at all if the design holds.
+    /// Whether changing the blamed choice can reverse the verdict, or end the predicted harm. Where no single change
+    /// reverses it, any choice of a smallest repair is right, and so is any choice at all if the design holds.
     pub(super) fn is_cause_right(&self, round: &Round, answer: &Answer, runs: Runs<'_>) -> Result<bool, Pending> {
         let (design, cause, targets) = (&round.design, answer.cause, self.targets(round, runs)?);
         let Some(&target) = targets.first() else {
@@ -160,7 +179,9 @@ impl DesignQuestion {
         {
             return Ok(true);
         }
-        if self.reversal(design, cause, &targets, runs)?.is_some() {
+        if self.reversal(design, cause, &targets, runs)?.is_some()
+            || self.partial_cure(round, answer, target, runs)?.is_some()
+        {
             return Ok(true);
         }
         let size = self.changes_between(design, &self.smallest_repair(round, target, runs)?).len();

@@ -252,6 +252,15 @@ impl DesignQuestion {
         let shown = match (own, targets.first()) {
             (Some(own), _) => Some(own),
             (None, None) => self.weak_point(round, runs)?,
+            (None, Some(&target))
+                if is_cause_right && let Some(other) = self.partial_cure(round, answer, target, runs)? =>
+            {
+                let rest = match self.verdict(&other, target, runs)? {
+                    Verdict::Lucky => "only luck prevents another.".to_owned(),
+                    _ => self.then_shows(&other, target, runs)?,
+                };
+                return Ok((target, format!("{}, that harm is gone, but {rest}", self.supposing(design, &other))));
+            }
             (None, Some(&target)) => {
                 let changes = self.changes_between(design, &self.smallest_repair(round, target, runs)?);
                 let causes: Vec<String> = changes.into_iter().map(|at| self.noun_phrase(design, at)).collect();
@@ -291,6 +300,11 @@ impl DesignQuestion {
                 "You blamed {blamed}. {supposing}, it still fails: {}",
                 self.then_shows(&other, requirement, runs)?
             ),
+            None if choice.options.len() > 2 => {
+                format!(
+                    "You credited {blamed}. {supposing}, the design still holds, as it does with every other option."
+                )
+            }
             None => format!("You credited {blamed}. {supposing}, the design still holds."),
         };
         Ok(Contrast { sentence, other: Some(other), requirement })

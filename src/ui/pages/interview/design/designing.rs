@@ -148,7 +148,7 @@ fn guidance(state: State) -> &'static str {
         }
         (Ok(_), _) => "Select a setting on the diagram to change it, or commit.",
         (Err(_), _) => {
-            "Add parts from the palette, and set their choices. After you commit, you predict what each fault does to your design, and then to a colleague’s version of it."
+            "Add parts from the palette, and set their choices. After you commit, you predict what each fault does to your design. If little breaks, you also judge a colleague’s changes."
         }
     }
 }

@@ -33,6 +33,9 @@ pub(super) fn column(state: State) -> AnyView {
     let headline = Signal::derive(move || {
         comparison.read().as_ref().map_or("Simulating the design …".to_owned(), Comparison::headline)
     });
+    let detail = Signal::derive(move || {
+        comparison.read().as_ref().map(|it| it.detail(state.replay.read().is_some())).unwrap_or_default()
+    });
     let cards = Memo::new(move |_| {
         let cards =
             |width: f64| comparison.read().as_ref().map(|it| it.cards(progress.get(), width)).unwrap_or_default();
@@ -62,7 +65,7 @@ pub(super) fn column(state: State) -> AnyView {
     };
     view! {
         <div class="replay-main has-outcome">
-            {head(headline, text(Comparison::detail), back)}
+            {head(headline, detail, back)}
             <div class="before-and-after" node_ref=sheet class:is-stacked=move || width.get() < SIDE_BY_SIDE>{move || cards.get().into_iter().map(card).collect_view()}</div>
             {timeline(state, move || comparison.read().as_ref().map(Comparison::screen_seconds), plot, plot_view.into_any(), margins)}
             <p class="unseen" role="status">{headline}</p>
