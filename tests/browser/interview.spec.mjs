@@ -92,7 +92,7 @@ test("a missing part is blamed from the palette, and help says what it costs", {
   await closeRound(page);
   await choose(page, "slow");
   await press(page, "A part is missing");
-  await page.locator(".palette button").click();
+  await addPart(page, "Search cache");
   await goOn(page);
   await expect(page.locator(".round-verdict").getByRole("img", { name: "Right" })).toHaveCount(2);
 });
