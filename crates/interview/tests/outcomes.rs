@@ -249,3 +249,11 @@ fn bills_that_a_partition_leaves_uncharged_are_counted() {
     let card = card(&it, &it.question.model(), "partition");
     assert!(card.aside.ends_with(" errors, 3 not charged"), "{}", card.aside);
 }
+
+#[test]
+fn a_run_whose_reads_fail_does_not_claim_to_have_no_errors() {
+    let it = named("view-counter");
+    let key = it.question.key(&it.changed(it.question.model(), "cache.none"), 3, USUAL_LOAD);
+    let card = Comparison::new(None, it.run(&key), None).cards(1.0, 428.0).remove(0);
+    assert_eq!((card.verdict, card.aside.as_str()), (Verdict::Missed, "No failed writes"));
+}

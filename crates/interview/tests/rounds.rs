@@ -290,7 +290,7 @@ fn paying_and_then_getting_an_error_counts_as_paying_for_nothing() {
 fn a_result_gives_the_extent_of_the_harm_and_the_count_of_the_one_that_was_predicted() {
     let it = named("console-launch");
     let round = it.answered("partition", "store.redis", Some(Harm::Oversold), "store", "store.quorum");
-    assert_eq!(it.report(&round).result, "Console 3 was sold twice. In all, 18 consoles are oversold.");
+    assert_eq!(it.report(&round).result, "Console 3 was sold twice. In all, 18 consoles were sold more than once.");
     let it = named("chat");
     let round = it.answered("herd", "reconnect.wait", Some(Harm::Slow), "reconnect", "reconnect.jitter");
     let result = it.report(&round).result;
@@ -333,4 +333,13 @@ fn a_cause_is_right_if_changing_it_ends_the_predicted_harm() {
     assert_eq!(["count", "store", "shards"].map(|it| report(it).prediction.is_right), [true, true, false]);
     let evidence = report("store").evidence;
     assert!(evidence.starts_with("With a CRDT counter instead, that harm is gone, but "), "{evidence}");
+}
+
+#[test]
+fn a_store_protects_a_design_if_another_would_need_a_further_choice_to_be_right() {
+    let it = named("view-counter");
+    let report = it.report(&it.answered("partition", "", None, "store", ""));
+    assert!(report.prediction.is_right);
+    assert!(report.evidence.starts_with("With a quorum store and leader reads, "), "{}", report.evidence);
+    assert!(!it.report(&it.answered("peak", "", None, "store", "")).prediction.is_right);
 }

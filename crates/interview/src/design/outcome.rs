@@ -20,7 +20,7 @@ use netsplit_load_view::load::drawing::{Drawing, circle, line};
 use netsplit_sim::base::SimTime;
 
 use super::chart::{left_margin, plot};
-use super::words::{capital, lower, times, whole};
+use super::words::{capital, counted, lower, times, whole};
 use super::{Requirement, Run, Verdict};
 pub use card::{Bar, Body, Claimant, OutcomeCard};
 pub use steps::Step;
@@ -244,8 +244,13 @@ impl Comparison {
         if side.is_harmless() {
             return text;
         }
-        if side.subject != Subject::Everyone && side.run.records_with(side.harm, frame) > 1 {
-            text += &format!(" In all, {}.", side.run.sentence(side.harm, frame));
+        match (side.subject, side.harm, side.run.records_with(side.harm, frame)) {
+            (Subject::Everyone, ..) | (.., 0 | 1) => {}
+            (_, Harm::Oversold, count) => {
+                let words = side.run.words();
+                text += &format!(" In all, {} were {} more than once.", counted(count, &words.record), words.claimed);
+            }
+            (_, harm, _) => text += &format!(" In all, {}.", side.run.sentence(harm, frame)),
         }
         if let Some(harm) = predicted.filter(|it| *it != side.harm && frame.harms[*it] > 0) {
             text += &format!(" Also, {}.", side.run.sentence(harm, frame));

@@ -123,7 +123,8 @@ impl DesignQuestion {
     }
 
     /// A change to one choice that breaks a design which holds, with the requirement that it breaks. Where either of two
-    /// parts is enough, both protect the design, and the change is to remove both.
+    /// parts is enough, both protect the design, and the change is to remove both. A choice also protects it if another
+    /// option would bring a further choice that can break it.
     pub(super) fn protection(
         &self,
         round: &Round,
@@ -132,7 +133,14 @@ impl DesignQuestion {
     ) -> Result<Option<(Design, usize)>, Pending> {
         let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
         let removal = |at: usize| Some((at, self.choices[at].absent.filter(|it| *it != design.0[at])?));
-        let alone = self.reversal(design, choice, &all, runs)?;
+        let mut alone = self.reversal(design, choice, &all, runs)?;
+        for other in self.variants(design, choice) {
+            for opened in self.applying(&other, round.trial).filter(|at| !self.is_open(design, *at)) {
+                if alone.is_none() {
+                    alone = self.reversal(&other, opened, &all, runs)?;
+                }
+            }
+        }
         let Some(own) = removal(choice).filter(|_| alone.is_none()) else { return Ok(alone) };
         for other in self.applying(design, round.trial).filter(|at| *at != choice).filter_map(removal) {
             let without_both = self.changed(design, &[own, other]);

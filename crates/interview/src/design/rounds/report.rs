@@ -115,8 +115,14 @@ impl DesignQuestion {
     /// How `other` differs, to begin a sentence: "Without the cache", or "With a quorum".
     fn supposing(&self, design: &Design, other: &Design) -> String {
         let changes = self.changes_between(design, other);
+        // A choice that a change brings with it goes without saying if it has the model's option.
+        let is_unusual = |at: &usize| {
+            !self.is_open(design, *at) && self.is_open(other, *at) && other.0[*at] != self.choices[*at].model
+        };
+        let opened: Vec<String> =
+            (0..self.choices.len()).filter(is_unusual).map(|at| self.noun_phrase(other, at)).collect();
         let clause = |&at: &usize| {
-            let is_swap = changes.len() == 1 && self.choices[at].absent != Some(design.0[at]);
+            let is_swap = changes.len() + opened.len() == 1 && self.choices[at].absent != Some(design.0[at]);
             let instead = if is_swap { " instead" } else { "" };
             let (phrase, option) = (self.noun_phrase(other, at), self.option(other, at));
             // "With retrying at once" isn't English.
@@ -127,7 +133,7 @@ impl DesignQuestion {
                 false => format!("with {phrase}{instead}"),
             }
         };
-        capital(&changes.iter().map(clause).collect::<Vec<_>>().join(" and "))
+        capital(&changes.iter().map(clause).chain(opened.iter().cloned()).collect::<Vec<_>>().join(" and "))
     }
 
     /// What a design's run shows about a requirement, as a sentence.
@@ -195,7 +201,7 @@ impl DesignQuestion {
                 "You expected the design to hold. A failure that you didn’t foresee costs the prediction and the repair.",
             ),
             (Some(_), _) if !is_outcome_right && targets.is_empty() => {
-                own_run("You expected harm, but the design met every requirement here.")
+                own_run("You expected harm, but the design met every requirement that this fault tests.")
             }
             (Some(_), _) if !is_outcome_right => {
                 own_run("You expected another harm than the one that broke the requirement.")
@@ -302,7 +308,7 @@ impl DesignQuestion {
             ),
             None if choice.options.len() > 2 => {
                 format!(
-                    "You credited {blamed}. {supposing}, the design still holds, as it does with every other option."
+                    "You credited {blamed}. {supposing}, the design still holds, as it does with any option of this setting."
                 )
             }
             None => format!("You credited {blamed}. {supposing}, the design still holds."),

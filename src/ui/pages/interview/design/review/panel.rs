@@ -21,7 +21,9 @@ fn missed(state: State) -> Option<AnyView> {
     let (question, rows) = (state.question(), state.with_runs(|question, runs| question.review(&design, runs))?);
     let missed = rows.iter().filter(|it| !it.verdict.is_met());
     let goals: Vec<_> = missed
-        .map(|it| view! { <p class="judged">{tick(false)} {question.requirements[it.requirement].goal.clone()}</p> })
+        .map(|it| &question.requirements[it.requirement])
+        .map(|it| format!("{}{}", it.goal, if it.level == Level::Staff { " (Staff level)" } else { "" }))
+        .map(|goal| view! { <p class="judged">{tick(false)} {goal}</p> })
         .collect();
     let (heading, needs) = match goals.len() {
         0 if question.budget.is_some() => ("Your design met every requirement", "no help, a design within the budget,"),
