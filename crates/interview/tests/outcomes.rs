@@ -1,7 +1,7 @@
 //! What the card of a run's outcome shows, and the cause that it names.
 
 use netsplit_interview::design::outcome::{Body, Comparison, OutcomeCard};
-use netsplit_interview::design::{Design, USUAL_LOAD, Verdict};
+use netsplit_interview::design::{Design, DesignQuestion, USUAL_LOAD, Verdict};
 use netsplit_load::application::{Harm, Harms};
 use netsplit_load_view::load::drawing::Phrase;
 use netsplit_view::stage::mechanisms::Tone;
@@ -241,6 +241,28 @@ fn a_miss_shows_the_harm_that_exceeds_the_limit() {
     assert_eq!(requirement.worst_in(&harms), Some(Harm::Unavailable));
     harms[Harm::Unavailable] = 150;
     assert_eq!(requirement.worst_in(&harms), Some(Harm::Slow));
+}
+
+#[test]
+fn harms_that_exceed_a_limit_only_together_are_both_named() {
+    let it = named("flash-sale");
+    let design = it.changed(it.question.model(), "queue.none_store.async");
+    let harms = *it.run(&it.question.key(&design, 0, USUAL_LOAD)).harms();
+    let (errors, refunds) = (harms[Harm::Errors], harms[Harm::PaidForNothing]);
+    let card_with_limit = |at_most: u32| {
+        let mut question = DesignQuestion::clone(&it.question);
+        let requirement = question.requirements.iter_mut().find(|it| it.id == "refunds").expect("it limits refunds");
+        (requirement.harms, requirement.at_most) = (vec![Harm::Errors, Harm::PaidForNothing], at_most);
+        card(&Tried::new(question), &design, "refunds")
+    };
+    let together = card_with_limit(errors.max(refunds));
+    assert_eq!(together.verdict, Verdict::Missed);
+    let expected =
+        format!("Also, {refunds} buyers paid for nothing, so the total is over the limit of {}.", errors.max(refunds));
+    assert!(together.cause.replace(',', "").ends_with(&expected.replace(',', "")), "{}", together.cause);
+    let alone = card_with_limit(errors - 1);
+    assert_eq!(alone.verdict, Verdict::Missed);
+    assert!(!alone.cause.contains("the total is over"), "{}", alone.cause);
 }
 
 #[test]
