@@ -343,3 +343,37 @@ fn a_store_protects_a_design_if_another_would_need_a_further_choice_to_be_right(
     assert!(report.evidence.starts_with("With a quorum store and leader reads, "), "{}", report.evidence);
     assert!(!it.report(&it.answered("peak", "", None, "store", "")).prediction.is_right);
 }
+
+#[test]
+fn a_setting_protects_a_design_from_a_harm_that_is_offered_only_as_a_distractor() {
+    let it = named("console-launch");
+    let report = |cause: &str| it.report(&it.answered("abandon", "", None, cause, ""));
+    assert_eq!(["claim", "expiry", "cache"].map(|it| report(it).prediction.is_right), [true, true, false]);
+    assert_eq!(report("claim").evidence, "With a stock check in the cart instead, 9 consoles are oversold.");
+}
+
+#[test]
+fn a_repair_that_brings_another_harm_to_the_same_run_is_not_called_a_solution() {
+    let it = named("console-launch");
+    let own = it.model_with("cache.none");
+    let version = it.model_with("cache.none_reads.leader");
+    let answer = Answer {
+        harm: Some(Harm::Unavailable),
+        cause: it.choice("reads"),
+        repair: Some(it.changed(version.clone(), "store.multi")),
+    };
+    let round = Round { answer: Some(answer), ..it.question.new_round(it.trial("partition"), &own, version, &[]) };
+    let contrast = it.report(&round).contrast.expect("a miss is explained");
+    assert_eq!(it.question.requirements[contrast.requirement].id, "split");
+    assert!(round.kept.contains(&contrast.requirement), "the candidate's own design has met it");
+    let expected = "With a multi-leader store instead, that harm is gone, but console 3 was sold twice.";
+    assert_eq!(contrast.sentence, expected);
+}
+
+#[test]
+fn a_harm_that_was_expected_in_vain_is_answered_with_what_prevented_it() {
+    let it = named("console-launch");
+    let report = it.report(&it.answered("partition", "cache.none", Some(Harm::Unavailable), "store", "store.multi"));
+    assert_eq!(it.question.requirements[report.requirement].id, "browse");
+    assert!(report.evidence.starts_with("With leader reads instead, "), "{}", report.evidence);
+}

@@ -140,8 +140,9 @@ impl DesignQuestion {
     pub fn new_round(&self, trial: usize, own: &Design, design: Design, earlier: &[Round]) -> Round {
         let marked = self.changes_between(own, &design);
         let is_kept = |at: &usize| match self.requirements[*at].trial {
-            other if other == trial => marked.is_empty() && earlier.iter().any(|it| it.repaired == Some(*at)),
-            other => other < trial || !marked.is_empty(),
+            _ if !marked.is_empty() => true,
+            other if other == trial => earlier.iter().any(|it| it.repaired == Some(*at)),
+            other => other < trial,
         };
         let kept = (0..self.requirements.len()).filter(is_kept).collect();
         Round { trial, design, marked, own: own.clone(), kept, ..Round::default() }

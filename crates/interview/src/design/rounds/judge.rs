@@ -10,7 +10,7 @@ use crate::design::{Design, DesignQuestion, Pending, Run, Runs, USUAL_LOAD, Verd
 pub enum Repair {
     Works(usize),
     Fails(usize),
-    /// It meets `met`, but breaks a requirement of an earlier round.
+    /// It meets `met`, but breaks a requirement of an earlier round. `broken` is one of the same trial if possible.
     Breaks {
         met: usize,
         broken: usize,
@@ -153,19 +153,45 @@ impl DesignQuestion {
         Ok(None)
     }
 
+    /// A change to one choice that brings wrong data which the trial offers as a prediction, with that harm. The choice
+    /// prevents it, even if only the requirements of other trials rule it out.
+    pub(super) fn prevented_harm(
+        &self,
+        round: &Round,
+        choice: usize,
+        runs: Runs<'_>,
+    ) -> Result<Option<(Design, Harm)>, Pending> {
+        let tolerates =
+            |design: &Design, harm: Harm| Ok(runs(&self.key(design, round.trial, USUAL_LOAD))?.tolerates(harm));
+        let mut harms = self.offered_harms(round.trial);
+        harms.retain(|it| WRONG_DATA.contains(it));
+        let pairs =
+            self.variants(&round.design, choice).flat_map(|other| harms.iter().map(move |it| (other.clone(), *it)));
+        first(pairs, |(other, harm)| Ok(tolerates(other, *harm)? && !tolerates(&round.design, *harm)?))
+    }
+
     /// A single change that breaks a design which holds, with the requirement that it breaks.
     pub(in crate::design) fn weak_point(
         &self,
         round: &Round,
         runs: Runs<'_>,
     ) -> Result<Option<(Design, usize)>, Pending> {
-        let all: Vec<usize> = self.requirements_of(round.trial).collect();
+        self.weak_point_in(round, &self.requirements_of(round.trial).collect::<Vec<_>>(), runs)
+    }
+
+    /// The same, for some of the trial's requirements.
+    pub(super) fn weak_point_in(
+        &self,
+        round: &Round,
+        requirements: &[usize],
+        runs: Runs<'_>,
+    ) -> Result<Option<(Design, usize)>, Pending> {
         let mut choices: Vec<usize> = self.applying(&round.design, round.trial).collect();
         netsplit_sim::base::sort_by_key(&mut choices, |choice| {
-            all.iter().all(|at| self.requirements[*at].choice != *choice)
+            requirements.iter().all(|at| self.requirements[*at].choice != *choice)
         });
         for choice in choices {
-            if let Some(found) = self.reversal(&round.design, choice, &all, runs)? {
+            if let Some(found) = self.reversal(&round.design, choice, requirements, runs)? {
                 return Ok(Some(found));
             }
         }
@@ -177,7 +203,9 @@ impl DesignQuestion {
     pub(super) fn is_cause_right(&self, round: &Round, answer: &Answer, runs: Runs<'_>) -> Result<bool, Pending> {
         let (design, cause, targets) = (&round.design, answer.cause, self.targets(round, runs)?);
         let Some(&target) = targets.first() else {
-            let protects = answer.harm.is_some() || self.protection(round, cause, runs)?.is_some();
+            let protects = answer.harm.is_some()
+                || self.protection(round, cause, runs)?.is_some()
+                || self.prevented_harm(round, cause, runs)?.is_some();
             return Ok(protects || self.weak_point(round, runs)?.is_none());
         };
         if let Some(repair) = &answer.repair
@@ -218,8 +246,8 @@ impl DesignQuestion {
         self.budget.is_some_and(|budget| self.nodes(repair) > budget.max(self.nodes(&round.design)))
     }
 
-    /// The first requirement of an earlier round that a repair breaks. It has to break it in the candidate's own design
-    /// too, since they aren't asked to take back all of a colleague's changes.
+    /// A requirement of an earlier round that a repair breaks. It has to break it in the candidate's own design too,
+    /// since they aren't asked to take back all of a colleague's changes.
     fn regression(&self, round: &Round, repair: &Design, runs: Runs<'_>) -> Result<Option<usize>, Pending> {
         let changed = (0..self.choices.len()).filter(|at| repair.0[*at] != round.design.0[*at]);
         let own = changed.fold(round.own.clone(), |own, at| own.with(at, repair.0[at]));
@@ -250,8 +278,10 @@ impl DesignQuestion {
         if self.is_over_budget(round, repair) {
             return Ok(Repair::OverBudget(met));
         }
-        if let Some(broken) = self.regression(round, repair, runs)? {
-            return Ok(Repair::Breaks { met, broken });
+        if let Some(earlier) = self.regression(round, repair, runs)? {
+            // A failure in the run that the candidate is looking at comes before one in another trial.
+            let here = first(self.broken(repair, round.trial, runs)?, |at| self.meets(&round.design, *at, runs))?;
+            return Ok(Repair::Breaks { met, broken: here.unwrap_or(earlier) });
         }
         let needless = first(self.changes_between(&round.design, repair), |choice| {
             let without = self.undone(&round.design, repair, *choice);

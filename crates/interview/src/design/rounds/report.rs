@@ -163,6 +163,9 @@ impl DesignQuestion {
         Ok(match verdict {
             Repair::Works(met) => format!("{supposing}, {}", self.then_shows(repair, met, runs)?),
             Repair::Fails(target) => format!("{supposing}, it still fails: {}", self.then_shows(repair, target, runs)?),
+            Repair::Breaks { broken, .. } if self.requirements[broken].trial == round.trial => {
+                format!("{supposing}, that harm is gone, but {}", self.then_shows(repair, broken, runs)?)
+            }
             Repair::Breaks { broken, .. } => {
                 let trial = &self.trials[self.requirements[broken].trial].name;
                 format!("{supposing}, this is solved, but “{trial}” breaks: {}", self.then_shows(repair, broken, runs)?)
@@ -257,7 +260,23 @@ impl DesignQuestion {
         };
         let shown = match (own, targets.first()) {
             (Some(own), _) => Some(own),
-            (None, None) => self.weak_point(round, runs)?,
+            (None, None)
+                if answer.harm.is_none()
+                    && let Some((other, harm)) = self.prevented_harm(round, answer.cause, runs)? =>
+            {
+                let run = self.run_for(&other, all[0], runs)?;
+                let sentence = run.sentence(harm, run.report.last());
+                return Ok((all[0], format!("{}, {sentence}.", self.supposing(design, &other))));
+            }
+            // A candidate who expected harm wants to know what prevented that one.
+            (None, None) => {
+                let is_feared = |at: &usize| answer.harm.is_some_and(|it| self.requirements[*at].harms.contains(&it));
+                let feared: Vec<usize> = all.iter().copied().filter(is_feared).collect();
+                match self.weak_point_in(round, &feared, runs)? {
+                    None => self.weak_point(round, runs)?,
+                    found => found,
+                }
+            }
             (None, Some(&target))
                 if is_cause_right && let Some(other) = self.partial_cure(round, answer, target, runs)? =>
             {
