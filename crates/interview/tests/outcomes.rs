@@ -58,6 +58,7 @@ fn a_cause_names_the_step_that_the_run_took() {
             "failover",
             "had only the hold, which then expired",
         ),
+        ("console-launch", "claim.hold_store.multi_expiry.sweeper", "failover", "died before any other replica had it"),
         ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
         ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
         ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),
@@ -278,4 +279,11 @@ fn a_run_whose_reads_fail_does_not_claim_to_have_no_errors() {
     let key = it.question.key(&it.changed(it.question.model(), "cache.none"), 3, USUAL_LOAD);
     let card = Comparison::new(None, it.run(&key), None).cards(1.0, 428.0).remove(0);
     assert_eq!((card.verdict, card.aside.as_str()), (Verdict::Missed, "No failed writes"));
+}
+
+#[test]
+fn a_hold_that_is_confirmed_after_its_deadline_was_never_freed() {
+    let outcome = compare(&named("console-launch"), ["store.redis", "store.quorum"], "failover");
+    let steps: Vec<String> = outcome.lanes(1.0).remove(1).1.into_iter().map(|it| it.text).collect();
+    assert_eq!(steps[3..], ["Leader dies", "Expired, not freed", "Alice ok"]);
 }

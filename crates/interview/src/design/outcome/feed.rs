@@ -127,7 +127,10 @@ impl Side {
                 "Readers who missed the cache shared one read, so the store got one request for each expiry.".to_owned()
             }
             FanOut::OnRead | FanOut::Hybrid if settings.celebrity && hits > 0 => {
-                format!("The cache absorbed the hot key: it answered {} reads, which the store never saw.", whole(hits))
+                format!(
+                    "The cache absorbed the hot key. In all, it answered {} reads, which the store never saw.",
+                    whole(hits)
+                )
             }
             FanOut::OnWrite | FanOut::Hybrid if !settings.celebrity || settings.fan_out == FanOut::OnWrite => {
                 let nodes = if settings.read_from == ReadFrom::Leader { "leaders" } else { "read replicas" };

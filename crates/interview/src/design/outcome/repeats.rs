@@ -1,6 +1,6 @@
 //! Why one record was given to several users.
 
-use netsplit_load::application::{ClaimMethod, ReadFrom, RecordEventKind};
+use netsplit_load::application::{ClaimMethod, Fault, ReadFrom, RecordEventKind};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::Role;
 
@@ -63,11 +63,9 @@ impl Side {
         });
         // If only the confirmation was lost, the new leader has the hold, and doesn't see the record as free at first.
         let has_claimed = |user: u32| self.subject.events(&self.run).any(|it| it.is_claim() && it.user == user);
-        let saw = match self
-            .subject
-            .events(&self.run)
-            .any(|it| it.kind == RecordEventKind::Expired && has_claimed(it.user))
-        {
+        let has_only_hold =
+            self.subject.events(&self.run).any(|it| it.kind == RecordEventKind::Expired && has_claimed(it.user));
+        let saw = match has_only_hold {
             true => "had only the hold, which then expired".to_owned(),
             false => format!("still saw “{free}”"),
         };
@@ -77,6 +75,15 @@ impl Side {
             _ if !has_leaders && has_race => {
                 let elsewhere = if has_other_node { " And each site checked only its own replica." } else { "" };
                 return format!("Several {actors} at one site read “{free}” before any of them wrote.{elsewhere}");
+            }
+            _ if has_other_node
+                && !has_leaders
+                && has_only_hold
+                && app.faults.contains(&(claims[0].at, Fault::KillLeader)) =>
+            {
+                return format!(
+                    "A node acknowledged a write and died before any other replica had it, so the others {saw}."
+                );
             }
             _ if has_other_node && !has_leaders => {
                 "Each site checked only its own replica, which the other’s write hadn’t reached yet."

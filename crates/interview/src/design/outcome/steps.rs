@@ -64,6 +64,9 @@ impl Side {
             RecordEventKind::Rejected => (format!("{name} rejected"), Tone::Wait),
             RecordEventKind::Held => (format!("{name} holds it"), Tone::Plain),
             RecordEventKind::Abandoned => (format!("{name} leaves"), Tone::Wait),
+            RecordEventKind::Expired if is_kept && self.is_confirmed_late(event) => {
+                ("Expired, not freed".to_owned(), Tone::Wait)
+            }
             RecordEventKind::Expired => ("Hold expires".to_owned(), Tone::Wait),
             RecordEventKind::ReplyLost => ("Commit, no reply".to_owned(), Tone::Wait),
             RecordEventKind::Failed => (format!("{name}: error"), Tone::Bad),
@@ -75,6 +78,13 @@ impl Side {
             RecordEventKind::PaidAgain { is_charged: true } => ("Charged again".to_owned(), Tone::Bad),
             RecordEventKind::PaidAgain { is_charged: false } => ("Same key, no charge".to_owned(), Tone::Ok),
         }
+    }
+
+    /// Whether the user of an expired hold confirmed it before anything freed the record.
+    fn is_confirmed_late(&self, expiry: &RecordEvent) -> bool {
+        let mut own = self.run.report.events.iter().filter(|it| (it.record, it.user) == (expiry.record, expiry.user));
+        self.run.settings().checks_hold
+            && own.any(|it| matches!(it.kind, RecordEventKind::Claimed { is_late: true, .. }))
     }
 
     /// The kind of an event's step.
