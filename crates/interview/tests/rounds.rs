@@ -368,6 +368,8 @@ fn a_repair_that_brings_another_harm_to_the_same_run_is_not_called_a_solution() 
     assert!(round.kept.contains(&contrast.requirement), "the candidate's own design has met it");
     let expected = "With a multi-leader store instead, that harm is gone, but console 3 was sold twice.";
     assert_eq!(contrast.sentence, expected);
+    let verdict = it.question.last_repair_verdict(&round, &it.runs()).expect("no run is pending").expect("it breaks");
+    assert_eq!(it.question.requirement_to_show(&round, verdict), contrast.requirement);
 }
 
 #[test]

@@ -291,6 +291,16 @@ impl DesignQuestion {
         Ok(needless.map_or(Repair::Works(met), |choice| Repair::Needless { met, choice }))
     }
 
+    /// The requirement by which to show a repair's run: the one that it was meant to meet, unless it breaks another in
+    /// that same run, which would then look like a success.
+    #[must_use]
+    pub fn requirement_to_show(&self, round: &Round, verdict: Repair) -> usize {
+        match verdict {
+            Repair::Breaks { broken, .. } if self.requirements[broken].trial == round.trial => broken,
+            _ => verdict.requirement(),
+        }
+    }
+
     /// The verdict on the round's latest repair. `None` if there is none, or if the design holds.
     pub fn last_repair_verdict(&self, round: &Round, runs: Runs<'_>) -> Result<Option<Repair>, Pending> {
         let mut targets = self.targets(round, runs)?;

@@ -163,7 +163,7 @@ impl State {
         self.with_runs(|question, runs| {
             Ok(match question.last_repair_verdict(&round, runs)?.zip(round.last_repair()) {
                 Some((verdict, repair)) => {
-                    let shown = Shown::test(question, repair.clone(), verdict.requirement());
+                    let shown = Shown::test(question, repair.clone(), question.requirement_to_show(&round, verdict));
                     Shown { before: Some(round.design.clone()), ..shown }
                 }
                 None => {
