@@ -141,6 +141,22 @@ fn a_crashed_workers_payment_is_followed_to_its_end() {
 }
 
 #[test]
+fn a_payment_key_prevents_a_second_charge_but_not_a_second_sale() {
+    let it = named("flash-sale");
+    let outcome = |text: &str| {
+        let card = card(&it, &it.changed(it.question.model(), text), "reply");
+        let Body::Claimants { shown, .. } = card.body else { panic!("a buyer's card shows her tickets") };
+        [card.caption, shown[1].note.clone(), card.aside]
+    };
+    assert_eq!(outcome("retry.now_jobs.late"), ["charged twice", "paid $80", "1 refund"]);
+    assert_eq!(outcome("retry.now_jobs.key"), ["got two tickets", "not paid for", "1 not paid for"]);
+    let repaired = compare(&it, ["retry.now", "retry.id"], "reply");
+    assert_eq!(repaired.headline(), "Alice got two tickets for one payment. Now she gets one.");
+    let cause = repaired.cards(1.0, 428.0).remove(0).cause;
+    assert!(cause.ends_with("The payment key prevents a second charge, not a second sale."), "{cause}");
+}
+
+#[test]
 fn the_newer_trials_name_the_mechanism_behind_each_verdict() {
     for (id, design, requirement, verdict, expected) in [
         ("flash-sale", "store.async", "partition", Verdict::Missed, "Split brain"),

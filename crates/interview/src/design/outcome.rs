@@ -102,7 +102,11 @@ impl Side {
         match self.subject {
             Subject::Everyone => format!("{}.", run.sentence(self.harm, run.report.last())),
             Subject::User(user) => {
-                format!("Alice was charged {}.", times(subject::records_of(run, user, run.report.end()).len() as u32))
+                let count = subject::records_of(run, user, run.report.end()).len();
+                match run.has_unpaid_duplicates() && count > 1 {
+                    true => format!("Alice got {} for one payment.", self.several_records(count)),
+                    false => format!("Alice was charged {}.", times(count as u32)),
+                }
             }
             Subject::Record(record) => {
                 let name = format!("{} {}", capital(&words.record), record + 1);
@@ -132,6 +136,9 @@ impl Side {
                 if before.harm == Harm::Stuck && before.run.report.owners[record as usize].is_some() =>
             {
                 "Not any more.".to_owned()
+            }
+            (Subject::User(_), Subject::User(_)) if before.run.has_unpaid_duplicates() => {
+                "Now she gets one.".to_owned()
             }
             (Subject::User(_), Subject::User(_)) => "Now she’s charged once.".to_owned(),
             (Subject::Record(earlier), Subject::Record(record))

@@ -6,7 +6,7 @@ use netsplit_load::Settings;
 use netsplit_load::application::{AppSettings, Application, ApplicationRun, Frame, Harm, Harms, Report};
 use netsplit_sim::base::SimTime;
 
-use super::words::times;
+use super::words::{counted, times};
 use super::{Design, DesignQuestion, Requirement, Trial, Words};
 
 /// The loads that a candidate can select, in per cent of the question's own number of users.
@@ -169,8 +169,17 @@ impl Run {
             [only] if records == 1 && count > 1 => {
                 format!("One {} was {} {}", words.record, words.claimed, times(frame.claims[only as usize]))
             }
+            _ if harm == Harm::Duplicated && self.has_unpaid_duplicates() => {
+                format!("{} went to someone who already had one", counted(count, &words.record))
+            }
             _ => words.sentence(harm, count, records),
         }
+    }
+
+    /// Whether a duplicate in this run is a second record without a second charge. A job's payment key makes the
+    /// provider charge once, but doesn't stop a retried write from claiming another record.
+    pub(super) fn has_unpaid_duplicates(&self) -> bool {
+        self.settings().payment_keys && self.harms()[Harm::Duplicated] > 0
     }
 
     /// The number of distinct records affected, if the bad outcome is the overselling of individual records, since each

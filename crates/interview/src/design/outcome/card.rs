@@ -114,20 +114,21 @@ impl Side {
             }
             Subject::User(user) => {
                 let records = records_of(run, user, time);
-                let claimant = |record: &u32| Claimant {
+                let is_paid_once = run.has_unpaid_duplicates();
+                let claimant = |(at, record): (usize, &u32)| Claimant {
                     user: None,
                     name: format!("{} {}", capital(&words.record), record + 1),
-                    note: words.receipt.clone(),
+                    note: if is_paid_once && at > 0 { "not paid for".to_owned() } else { words.receipt.clone() },
                     is_claim: true,
                 };
-                let caption = if records.is_empty() {
-                    "not charged".to_owned()
-                } else {
-                    format!("charged {}", times(records.len() as u32))
+                let caption = match records.len() {
+                    0 => "not charged".to_owned(),
+                    count @ 2.. if is_paid_once => format!("got {}", self.several_records(count)),
+                    count => format!("charged {}", times(count as u32)),
                 };
                 (
                     (capital(&words.user), NAMES[0].to_owned(), caption),
-                    claimants(records.iter().map(claimant)),
+                    claimants(records.iter().enumerate().map(claimant)),
                     records.first().copied(),
                 )
             }

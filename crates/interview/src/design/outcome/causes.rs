@@ -101,7 +101,7 @@ impl Side {
             (Harm::Oversold, Subject::Record(_)) => self.claimed_again() + &self.taken_unawares(),
             (Harm::Duplicated, Subject::Record(_)) => self.claimed_again(),
             (Harm::Oversold, _) => self.beyond_the_limit(),
-            (Harm::Duplicated, _) => self.repeated(),
+            (Harm::Duplicated, _) => self.repeated() + &self.despite_the_key(),
             (Harm::Lost, _) => self.loss(),
             (Harm::Stuck, _) => self.stuck(),
             (Harm::Stale, _) => self.staleness(),

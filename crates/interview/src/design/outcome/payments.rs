@@ -1,10 +1,26 @@
-//! What became of a payment whose worker crashed before it recorded the sale.
+//! What became of a payment whose worker crashed before it recorded the sale, or whose sale was recorded twice.
 
 use netsplit_load::application::{Fault, Harm, RecordEventKind};
 
 use super::Side;
+use super::causes::spelled;
+use crate::design::words::plural;
 
 impl Side {
+    /// A small number of records in words: "two tickets".
+    pub(super) fn several_records(&self, count: usize) -> String {
+        format!("{} {}", spelled(count), plural(&self.run.words().record, count as u32))
+    }
+
+    /// A sentence to append to the explanation of a duplicate, if a payment key kept it from being charged. Otherwise
+    /// empty.
+    pub(super) fn despite_the_key(&self) -> String {
+        match self.run.has_unpaid_duplicates() {
+            true => format!(" The payment key prevents a second charge, not a second {}.", self.run.words().claim),
+            false => String::new(),
+        }
+    }
+
     /// Explains what a worker's crash led to: a payment for nothing, a second charge, or neither. `None` if there was no
     /// crash, or the card is about something else.
     pub(super) fn after_the_crash(&self) -> Option<String> {

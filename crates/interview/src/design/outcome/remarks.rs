@@ -154,7 +154,8 @@ impl Side {
             frame.harms[Harm::Lost] > 0 && !app.is_fungible() && self.run.report.owners[**record as usize].is_some()
         };
         let displaced = self.run.report.lost_records.iter().filter(is_displaced).count() as u32;
-        let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] + displaced;
+        let unpaid = if self.run.has_unpaid_duplicates() { frame.harms[Harm::Duplicated] } else { 0 };
+        let refunds = frame.harms[Harm::Oversold] + frame.harms[Harm::Duplicated] - unpaid + displaced;
         let claims = counted(frame.charged(), &words.claim);
         let is_committed = |record: &u32| self.run.report.owners[*record as usize].is_some();
         // A record that was written but never acknowledged isn't for sale any more.
@@ -163,6 +164,7 @@ impl Side {
         let (is_over, errors) = (frame == self.run.report.last(), frame.harms[Harm::Errors]);
         let aside = match (refunds, frame.harms[Harm::Stuck]) {
             _ if app.settings.users == 0 => String::new(),
+            (0, _) if unpaid > 0 => format!("{} not paid for", whole(unpaid)),
             (0, 0) if frame.harms[Harm::RejectedLate] > 0 => {
                 format!("{} rejected after paying", whole(frame.harms[Harm::RejectedLate]))
             }
@@ -186,7 +188,7 @@ impl Side {
                 &format!("{}, ", counted(app.records(), &words.record)),
                 &claims,
                 &unchecked,
-                self.tone_of_totals(refunds > 0),
+                self.tone_of_totals(refunds + unpaid > 0),
             ),
             aside,
         )
