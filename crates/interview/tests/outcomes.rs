@@ -151,7 +151,7 @@ fn a_payment_key_prevents_a_second_charge_but_not_a_second_sale() {
     assert_eq!(outcome("retry.now_jobs.late"), ["charged twice", "paid $80", "1 refund"]);
     assert_eq!(outcome("retry.now_jobs.key"), ["got two tickets", "not paid for", "1 not paid for"]);
     let repaired = compare(&it, ["retry.now", "retry.id"], "reply");
-    assert_eq!(repaired.headline(), "Alice got two tickets for one payment. Now she gets one.");
+    assert_eq!(repaired.headline(), "Alice got two tickets. Now she gets one.");
     let cause = repaired.cards(1.0, 428.0).remove(0).cause;
     assert!(cause.ends_with("The payment key prevents a second charge, not a second sale."), "{cause}");
 }

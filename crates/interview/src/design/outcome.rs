@@ -104,7 +104,7 @@ impl Side {
             Subject::User(user) => {
                 let count = subject::records_of(run, user, run.report.end()).len();
                 match run.has_unpaid_duplicates() && count > 1 {
-                    true => format!("Alice got {} for one payment.", self.several_records(count)),
+                    true => format!("Alice got {}.", self.several_records(count)),
                     false => format!("Alice was charged {}.", times(count as u32)),
                 }
             }
