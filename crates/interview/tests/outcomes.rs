@@ -58,7 +58,7 @@ fn a_cause_names_the_step_that_the_run_took() {
             "failover",
             "had only the hold, which then expired",
         ),
-        ("console-launch", "claim.hold_store.multi_expiry.sweeper", "failover", "died before any other replica had it"),
+        ("console-launch", "claim.hold_store.multi_expiry.sweeper", "failover", "died before any other had it"),
         ("console-launch", "claim.payment_store.redis", "failover", "still saw “in stock”"),
         ("flash-sale", "claim.conditional", "up", "its queue filled up and it rejected requests"),
         ("concert-seats", "claim.hold", "once", "A separate problem: 19 seats are stuck."),

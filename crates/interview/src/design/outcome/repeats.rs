@@ -46,6 +46,13 @@ impl Side {
         text.to_owned()
     }
 
+    /// Whether a hold expired although its user had been told that it was confirmed. The surviving nodes then had the
+    /// hold without its confirmation, and didn't see the record as free at first.
+    fn has_confirmed_hold_expired(&self) -> bool {
+        let has_claimed = |user: u32| self.subject.events(&self.run).any(|it| it.is_claim() && it.user == user);
+        self.subject.events(&self.run).any(|it| it.kind == RecordEventKind::Expired && has_claimed(it.user))
+    }
+
     /// Explains why a single shard acknowledged all these `claims` of one record: a race between read and write, a
     /// failover, or checks of only the local replica. Empty if no known cause fits.
     fn claimed_again_in_one_shard(&self, claims: &[Claim]) -> String {
@@ -61,10 +68,8 @@ impl Side {
         let has_untold_writer = self.subject.events(&self.run).any(|it| {
             it.kind == RecordEventKind::Failed && self.run.report.owners[it.record as usize] == Some(it.user)
         });
-        // If only the confirmation was lost, the new leader has the hold, and doesn't see the record as free at first.
-        let has_claimed = |user: u32| self.subject.events(&self.run).any(|it| it.is_claim() && it.user == user);
-        let has_only_hold =
-            self.subject.events(&self.run).any(|it| it.kind == RecordEventKind::Expired && has_claimed(it.user));
+        let has_only_hold = self.has_confirmed_hold_expired();
+        let has_died = app.faults.contains(&(claims[0].at, Fault::KillLeader));
         let saw = match has_only_hold {
             true => "had only the hold, which then expired".to_owned(),
             false => format!("still saw “{free}”"),
@@ -76,14 +81,8 @@ impl Side {
                 let elsewhere = if has_other_node { " And each site checked only its own replica." } else { "" };
                 return format!("Several {actors} at one site read “{free}” before any of them wrote.{elsewhere}");
             }
-            _ if has_other_node
-                && !has_leaders
-                && has_only_hold
-                && app.faults.contains(&(claims[0].at, Fault::KillLeader)) =>
-            {
-                return format!(
-                    "A node acknowledged a write and died before any other replica had it, so the others {saw}."
-                );
+            _ if has_other_node && !has_leaders && has_only_hold && has_died => {
+                return format!("A node acknowledged a write and died before any other had it, so the others {saw}.");
             }
             _ if has_other_node && !has_leaders => {
                 "Each site checked only its own replica, which the other’s write hadn’t reached yet."
