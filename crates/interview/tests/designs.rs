@@ -151,6 +151,18 @@ fn the_review_of_a_design_counts_the_requirements_that_it_meets() {
 }
 
 #[test]
+fn the_review_counts_second_tickets_instead_of_charges_under_a_payment_key() {
+    let it = named("flash-sale");
+    let lost_reply = |text: &str| {
+        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
+        let row = review.into_iter().find(|row| it.question.requirements[row.requirement].id == "reply");
+        row.expect("it has this requirement").result
+    };
+    assert_eq!(lost_reply("retry.now_jobs.late"), "1 charge is a duplicate");
+    assert_eq!(lost_reply("retry.now_jobs.key"), "1 ticket went to someone who already had one");
+}
+
+#[test]
 fn a_failed_request_is_priced_once() {
     let it = named("credit-pool");
     let review = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
