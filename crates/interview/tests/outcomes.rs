@@ -140,6 +140,37 @@ fn a_crashed_workers_payment_is_followed_to_its_end() {
     assert_eq!((once.verdict, once.caption.as_str()), (Verdict::Met, "charged once"));
 }
 
+/// The names of a buyer's purchases on a card, and the numbers of the tickets that its row shows in red and outlines.
+fn purchases(card: &OutcomeCard) -> (Vec<&str>, Vec<u32>, Option<u32>) {
+    let Body::Claimants { shown, .. } = &card.body else { panic!("a buyer's card shows her tickets") };
+    let tickets = || card.strip.tickets.iter();
+    (
+        shown.iter().map(|it| it.name.as_str()).collect(),
+        tickets().filter(|it| it.tone == Tone::Bad).map(|it| it.number).collect(),
+        tickets().find(|it| it.is_marked).map(|it| it.number),
+    )
+}
+
+#[test]
+fn a_crashed_workers_payment_is_not_shown_as_a_ticket() {
+    let it = named("flash-sale");
+    let card = card(&it, &it.changed(it.question.model(), "jobs.fresh_workers.2"), "worker");
+    let (names, red, outlined) = purchases(&card);
+    assert_eq!(names, ["No ticket", &format!("Ticket {}", outlined.expect("she has a ticket"))]);
+    assert_eq!(red, [0_u32; 0]);
+}
+
+#[test]
+fn the_card_and_the_row_agree_on_which_ticket_is_the_duplicate() {
+    let it = named("flash-sale");
+    for text in ["retry.now_jobs.key", "retry.wait_jobs.key_workers.2", "retry.now_jobs.late"] {
+        let card = card(&it, &it.changed(it.question.model(), text), "reply");
+        let (names, red, outlined) = purchases(&card);
+        let second = outlined.expect("she has a ticket");
+        assert_eq!((names, red), (vec!["Ticket 1", &format!("Ticket {second}")], vec![second]), "{text}");
+    }
+}
+
 #[test]
 fn a_payment_key_prevents_a_second_charge_but_not_a_second_sale() {
     let it = named("flash-sale");
@@ -302,4 +333,13 @@ fn a_hold_that_is_confirmed_after_its_deadline_was_never_freed() {
     let outcome = compare(&named("console-launch"), ["store.redis", "store.quorum"], "failover");
     let steps: Vec<String> = outcome.lanes(1.0).remove(1).1.into_iter().map(|it| it.text).collect();
     assert_eq!(steps[3..], ["Leader dies", "Expired, not freed", "Alice ok"]);
+}
+
+#[test]
+fn rejected_users_who_have_no_avatars_are_counted() {
+    let it = named("console-launch");
+    let design = it.changed(it.question.model(), "claim.payment_store.quorum_reads.leader_cache.none");
+    let card = card(&it, &design, "failover");
+    assert_eq!(card.about, [0_usize; 0]);
+    assert_eq!(card.remark.text(), "3 buyers were rejected, then got consoles 2 to 4.");
 }

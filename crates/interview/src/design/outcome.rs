@@ -102,7 +102,7 @@ impl Side {
         match self.subject {
             Subject::Everyone => format!("{}.", run.sentence(self.harm, run.report.last())),
             Subject::User(user) => {
-                let count = subject::records_of(run, user, run.report.end()).len();
+                let count = subject::purchases_of(run, user, run.report.end()).len();
                 match run.has_unpaid_duplicates() && count > 1 {
                     true => format!("Alice got {}.", self.several_records(count)),
                     false => format!("Alice was charged {}.", times(count as u32)),

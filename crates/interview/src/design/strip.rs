@@ -1,6 +1,6 @@
 //! The row of records, with a dot for each user who was given one.
 
-use netsplit_load::application::{ClaimMethod, Frame, Workload};
+use netsplit_load::application::{ClaimMethod, Frame, RecordEvent, RecordEventKind, Workload};
 use netsplit_view::stage::mechanisms::Tone;
 
 use super::Run;
@@ -57,6 +57,23 @@ impl Run {
         if parts.is_empty() { format!("none {} yet", words.claimed) } else { parts.join(" · ") }
     }
 
+    /// The records that went to a user who already had one, where one of the two was never acknowledged. After a lost
+    /// reply, the duplicate is the record that the retry claimed, since the user wanted the first.
+    fn duplicates(&self, frame: &Frame) -> Vec<u32> {
+        let (events, mut duplicates) = (&self.report.events, frame.untold_duplicates.clone());
+        for lost in events.iter().filter(|it| it.kind == RecordEventKind::ReplyLost) {
+            let is_retry = |it: &&RecordEvent| it.is_claim() && it.user == lost.user && it.at > lost.at;
+            if let Some(at) = duplicates.iter().position(|it| *it == lost.record)
+                && let Some(retry) = events.iter().find(is_retry)
+                && frame.claims[retry.record as usize] > 0
+                && !duplicates.contains(&retry.record)
+            {
+                duplicates[at] = retry.record;
+            }
+        }
+        duplicates
+    }
+
     /// The row of records, such as seats, with their states at the frame `index`. The record with index `marked` is
     /// highlighted, and the row is shifted to include it.
     pub(super) fn strip(&self, index: usize, marked: Option<u32>) -> Strip {
@@ -64,10 +81,10 @@ impl Run {
             return Strip::default();
         }
         let (frame, records): (&Frame, u32) = (&self.report.frames[index], self.app().records());
-        let is_over = index + 1 == self.report.frames.len();
+        let (is_over, duplicates) = (index + 1 == self.report.frames.len(), self.duplicates(frame));
         let ticket = |record: u32| {
-            let is_duplicate = frame.untold_duplicates.contains(&record);
-            let claims = frame.claims[record as usize] + u32::from(is_duplicate);
+            let is_duplicate = duplicates.contains(&record);
+            let claims = frame.claims[record as usize] + u32::from(frame.untold_duplicates.contains(&record));
             let is_lost = is_over && self.report.lost_records.contains(&record);
             let tone = match claims {
                 _ if claims > 1 || is_duplicate || is_lost || frame.stuck.contains(&record) => Tone::Bad,

@@ -7,7 +7,7 @@ use netsplit_session::lesson::region;
 use netsplit_sim::base::SimTime;
 
 use super::Side;
-use super::subject::{NAMES, Subject, records_of};
+use super::subject::{NAMES, Subject, purchases_of};
 use crate::design::stage::{Picture, cells};
 use crate::design::words::{capital, dollars, times, whole};
 use crate::design::{Strip, Verdict};
@@ -20,8 +20,8 @@ const CLAIMANTS_MAX: usize = 4;
 /// The pixels of an outcome card's width that its padding and its large figure take, leaving the rest for its body.
 const BESIDE_BODY: f64 = 190.0;
 
-/// An entry in the list on an outcome card: a user who was given the featured record, or a record that the featured
-/// user was charged for.
+/// An entry in the list on an outcome card: a user who was given the featured record, or a purchase of the featured
+/// user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claimant {
     /// The index that selects the user's name and colour; `None` if the entry is a record.
@@ -113,11 +113,14 @@ impl Side {
                 ((capital(&words.record), (record + 1).to_string(), caption), body, Some(record))
             }
             Subject::User(user) => {
-                let records = records_of(run, user, time);
+                let records = purchases_of(run, user, time);
                 let is_paid_once = run.has_unpaid_duplicates();
-                let claimant = |(at, record): (usize, &u32)| Claimant {
+                let claimant = |(at, record): (usize, &Option<u32>)| Claimant {
                     user: None,
-                    name: format!("{} {}", capital(&words.record), record + 1),
+                    name: match record {
+                        Some(record) => format!("{} {}", capital(&words.record), record + 1),
+                        None => format!("No {}", words.record),
+                    },
                     note: if is_paid_once && at > 0 { "not paid for".to_owned() } else { words.receipt.clone() },
                     is_claim: true,
                 };
@@ -129,7 +132,7 @@ impl Side {
                 (
                     (capital(&words.user), NAMES[0].to_owned(), caption),
                     claimants(records.iter().enumerate().map(claimant)),
-                    records.first().copied(),
+                    records.last().copied().flatten(),
                 )
             }
             Subject::Everyone => {

@@ -79,6 +79,7 @@ impl Side {
         };
         let more = match losers.len() - about.len() {
             0 => String::new(),
+            count if about.is_empty() => format!("{} ", counted(count as u32, &words.user)),
             count => format!("and {} more ", whole(count as u32)),
         };
         (about, format!("{more}{} rejected{then}.", if losers.len() == 1 { "was" } else { "were" }).into())

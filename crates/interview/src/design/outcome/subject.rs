@@ -32,23 +32,23 @@ fn freed_record(run: &Run, preferred: u32) -> Option<u32> {
     expired.filter(|it| run.report.last().claims[*it as usize] == 1).min_by_key(|it| *it != preferred)
 }
 
-/// The indexes of the records that a user has been charged for by `time`: those acknowledged to them, and those that
-/// are theirs in the store although the reply was lost. At the end of the run, it includes all that they own.
-/// A payment that a crashed worker made comes first, even if it was for the same record, unless a later claim used it.
-pub(super) fn records_of(run: &Run, user: u32, time: SimTime) -> Vec<u32> {
+/// The indexes of the records that a user has got by `time`: those acknowledged to them, and those that are theirs in
+/// the store although the reply was lost. At the end of the run, it includes all that they own.
+/// A payment that a crashed worker made bought no record. It comes first, as `None`, unless a later claim used it.
+pub(super) fn purchases_of(run: &Run, user: u32, time: SimTime) -> Vec<Option<u32>> {
     let own = run.report.events.iter().filter(|it| it.user == user && it.at <= time);
     let is_stored = |record: u32| run.report.owners[record as usize] == Some(user);
     let charged = own.filter(|it| it.is_claim() || it.kind == RecordEventKind::ReplyLost && is_stored(it.record));
     let stored = (0..run.app().records()).filter(|record| time >= run.report.end() && is_stored(*record));
     let mut records = Vec::new();
-    for record in charged.map(|it| it.record).chain(stored) {
+    for record in charged.map(|it| it.record).chain(stored).map(Some) {
         if !records.contains(&record) {
             records.push(record);
         }
     }
     if records.is_empty() || !run.settings().payment_keys {
         let crashes = run.report.events.iter().filter(|it| it.kind == RecordEventKind::WorkerCrashed);
-        records.splice(..0, crashes.filter(|it| it.user == user && it.at <= time).map(|it| it.record));
+        records.splice(..0, crashes.filter(|it| it.user == user && it.at <= time).map(|_| None));
     }
     records
 }
@@ -74,7 +74,7 @@ impl Subject {
                 let mut owners =
                     first_mishap(run).map(|it| it.user).into_iter().chain(report.owners.iter().flatten().copied());
                 return owners
-                    .find(|user| records_of(run, *user, report.end()).len() > 1)
+                    .find(|user| purchases_of(run, *user, report.end()).len() > 1)
                     .map_or(Self::Everyone, Self::User);
             }
             Harm::Stuck => frame.stuck.first().copied(),
