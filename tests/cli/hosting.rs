@@ -44,7 +44,8 @@ fn the_service_worker_changes_exactly_when_a_lesson_does() {
 }
 
 #[test]
-fn slow_many_lessons_are_listed_after_their_prerequisites() {
+#[ignore = "slow: compiles many lessons"]
+fn many_lessons_are_listed_after_their_prerequisites() {
     let folder = folder("many");
     run_in(&folder, &["lesson", "new", "template.md"]);
     let template = read(&folder.join("template.md"));

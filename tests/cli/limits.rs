@@ -51,7 +51,8 @@ fn a_huge_file_is_refused_with_its_true_size() {
 }
 
 #[test]
-fn slow_a_run_stops_at_the_memory_limit_and_says_so() {
+#[ignore = "slow: runs until the memory limit"]
+fn a_run_stops_at_the_memory_limit_and_says_so() {
     let client = "eventually = { leaders = 1 }\n[[client]]\nname = \"Alice\"\n\
                   workload = { every = \"10ms\", values = { bytes = 65536 }, mix = { write = 1 } }";
     let output = run(&["run", &write(&folder("memory"), "large", client), "--until", "24h"]);

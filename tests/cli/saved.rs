@@ -108,7 +108,8 @@ const CORRECTED: [(&str, &str); 5] = [
 /// `tests/links/scenarios-VERSION.tsv` has a link to every scenario of a release, written by that release's own code. Each
 /// runs the scenario to its end, with a crash and a restart on the way.
 #[test]
-fn slow_links_to_the_scenarios_of_every_release_replay_as_they_did() {
+#[ignore = "slow: replays a link to every released scenario"]
+fn links_to_the_scenarios_of_every_release_replay_as_they_did() {
     let mut changed = Vec::new();
     for (release, count) in [("0.1.0", 150), ("0.2.0", 190)] {
         let table = fs::read_to_string(format!("tests/links/scenarios-{release}.tsv")).expect("the links are there");

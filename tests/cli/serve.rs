@@ -222,7 +222,8 @@ fn oversized_and_malformed_requests_are_rejected() {
 }
 
 #[test]
-fn slow_stalled_clients_time_out_and_hold_up_nobody() {
+#[ignore = "slow: waits for timeouts"]
+fn stalled_clients_time_out_and_hold_up_nobody() {
     let server = Server::minimal("stalled", "-n 256");
     let mut silent = server.send("");
     let stalls = [get("large.bin", ""), HALF_A_HEADER.to_owned(), HALF_A_BODY.to_owned()];

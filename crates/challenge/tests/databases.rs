@@ -90,7 +90,8 @@ fn a_headline_names_a_database_only_with_its_own_settings() {
 }
 
 #[test]
-fn slow_no_card_promises_what_the_search_refutes() {
+#[ignore = "slow: searches every known database"]
+fn no_card_promises_what_the_search_refutes() {
     let mut wrong = Vec::new();
     for (known, card) in netsplit_test_assets::systems_with_cards() {
         let (row, scenario) = (Row::new(&known, &card), known.scenario());

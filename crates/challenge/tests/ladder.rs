@@ -38,7 +38,8 @@ fn every_attack_is_solved_by_its_solution() {
 }
 
 #[test]
-fn slow_every_par_is_proven_without_symmetry() {
+#[ignore = "slow: searches every challenge"]
+fn every_par_is_proven_without_symmetry() {
     for it in challenges() {
         assert_eq!(it.par_name(), "Par");
         assert!(it.prove().unwrap_or_else(|why| panic!("{}: {why}", it.id)) > 0);
@@ -46,7 +47,8 @@ fn slow_every_par_is_proven_without_symmetry() {
 }
 
 #[test]
-fn slow_the_search_solves_every_attack_at_par() {
+#[ignore = "slow: searches every challenge"]
+fn the_search_solves_every_attack_at_par() {
     for it in challenges() {
         let TaskKind::Attack(attack) = &it.task_kind else { continue };
         let query =
@@ -57,7 +59,8 @@ fn slow_the_search_solves_every_attack_at_par() {
 }
 
 #[test]
-fn slow_whatever_a_defence_accepts_survives_every_stored_solution() {
+#[ignore = "slow: searches every challenge"]
+fn whatever_a_defence_accepts_survives_every_stored_solution() {
     let solution =
         |it: Challenge| if let TaskKind::Attack(attack) = it.task_kind { Some(attack.solution) } else { None };
     let solutions: Vec<Vec<Move>> = challenges().into_iter().filter_map(solution).collect();

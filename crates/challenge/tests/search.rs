@@ -50,7 +50,8 @@ fn a_naive_enumeration_agrees_at_depth_two_with_a_lagging_follower() {
 }
 
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_two_for_every_family() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_two_for_every_family() {
     let paxos = cluster("cluster = { nodes = 5 }\nsystem.paxos = {}");
     let redlock = netsplit_test_assets::scenario("redlock-sleeper");
     let quiet = [database("etcd"), database("redis"), database("cassandra"), database("spanner"), paxos];
@@ -61,7 +62,8 @@ fn slow_a_naive_enumeration_agrees_at_depth_two_for_every_family() {
 }
 
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_two_for_multi_paxos_and_zab() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_two_for_multi_paxos_and_zab() {
     assert_eq!(agrees_with_the_scoreboard(&cluster("cluster = { nodes = 3 }\nsystem.multipaxos = {}"), 2), 0);
     assert_eq!(
         agrees_with_the_scoreboard(&cluster("cluster = { nodes = 3 }\nsystem.zab = { tick = \"200ms\" }"), 2),
@@ -70,7 +72,8 @@ fn slow_a_naive_enumeration_agrees_at_depth_two_for_multi_paxos_and_zab() {
 }
 
 #[test]
-fn slow_multi_paxos_only_fails_without_a_rule_and_zab_has_stale_reads() {
+#[ignore = "slow: searches many sequences of moves"]
+fn multi_paxos_only_fails_without_a_rule_and_zab_has_stale_reads() {
     let fails = |system: &str, depth| {
         let scenario = cluster(&format!("cluster = {{ nodes = 3 }}\nsystem.{system}"));
         Failure::ALL.map(|failure| search_of(&scenario, failure, true).run(depth).found.is_some())
@@ -83,23 +86,27 @@ fn slow_multi_paxos_only_fails_without_a_rule_and_zab_has_stale_reads() {
 
 /// Most failures take three moves, so only this depth shows that each shortcut keeps them.
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_three_with_a_primary() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_three_with_a_primary() {
     assert!(agrees_with_the_scoreboard(&database("mysql"), 3) > 10);
 }
 
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_three_without_a_leader() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_three_without_a_leader() {
     assert!(agrees_with_the_scoreboard(&database("cassandra"), 3) > 10);
 }
 
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_three_with_siblings_and_a_node_that_is_not_a_replica() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_three_with_siblings_and_a_node_that_is_not_a_replica() {
     let siblings = cluster("system.leaderless = { n = 2, r = 1, w = 1, sloppy = true, conflicts = \"siblings\" }");
     assert!(agrees_with_the_scoreboard(&siblings, 3) > 10);
 }
 
 #[test]
-fn slow_a_naive_enumeration_agrees_at_depth_three_with_a_broken_raft() {
+#[ignore = "slow: plays every sequence of moves"]
+fn a_naive_enumeration_agrees_at_depth_three_with_a_broken_raft() {
     assert!(agrees_with_the_scoreboard(&challenge("raft-election").scenario, 3) > 0);
 }
 
@@ -167,7 +174,8 @@ fn a_cluster_that_does_not_work_is_refused_with_the_reason() {
 }
 
 #[test]
-fn slow_etcd_survives_four_moves() {
+#[ignore = "slow: searches many sequences of moves"]
+fn etcd_survives_four_moves() {
     for failure in Failure::ALL {
         let findings = search_of(&database("etcd"), failure, true).run(4);
         assert!(findings.found.is_none() && findings.halted == 0 && findings.tried > 30_000, "{findings:?}");
@@ -175,7 +183,8 @@ fn slow_etcd_survives_four_moves() {
 }
 
 #[test]
-fn slow_a_slow_clock_outlasts_a_lease_in_four_moves() {
+#[ignore = "slow: searches many sequences of moves"]
+fn a_slow_clock_outlasts_a_lease_in_four_moves() {
     for scenario in [database("postgresql-synchronous"), challenge("raft-lease").scenario] {
         let found = search_of(&scenario, Failure::StaleRead, true).run(4).found.expect("there is one");
         assert!(

@@ -1,5 +1,7 @@
 //! The picture's swarm for space-time diagrams. A visitor edits one at random, and what it then shows is checked against the run and
 //! against its own lines and arrows.
+//!
+//! The rules cover shading, timestamps, sums and headlines, and the layout in three sizes.
 
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{ScenarioRef, Session, link, run_with};
@@ -285,6 +287,7 @@ fn a_diagram_agrees_with_its_run() {
 }
 
 #[test]
-fn slow_many_diagrams_agree_with_their_runs() {
+#[ignore = "slow: runs many seeds"]
+fn many_diagrams_agree_with_their_runs() {
     visit(12..500);
 }

@@ -45,7 +45,8 @@ fn errors_for_bad_lessons_match_the_golden_files() {
 }
 
 #[test]
-fn slow_no_input_makes_the_reader_panic() {
+#[ignore = "slow: parses many damaged files"]
+fn no_input_makes_the_reader_panic() {
     let source =
         fs::read_to_string(root().join("crates/format/tests/lessons/good.md")).expect("the good lesson can be read");
     let library = Library { scenarios: &[], lessons: &[], load: &load_scenario };

@@ -122,7 +122,8 @@ fn differ(playback: &Playback, since: SimTime) -> bool {
 }
 
 #[test]
-fn slow_a_partition_at_any_time_and_place_shows_within_five_seconds() {
+#[ignore = "slow: tries many times and places for the partition"]
+fn a_partition_at_any_time_and_place_shows_within_five_seconds() {
     let mut times = Vec::new();
     for session in first_seconds() {
         for sides in cuts() {
@@ -158,7 +159,8 @@ fn to_the_end(session: &Session, sides: &[NodeSet]) -> Option<(u64, Playback)> {
 }
 
 #[test]
-fn slow_the_lost_write_shows_within_thirty_seconds() {
+#[ignore = "slow: tries many times and places for the partition"]
+fn the_lost_write_shows_within_thirty_seconds() {
     let mut times = Vec::new();
     for session in first_seconds().iter().step_by(10) {
         for sides in cuts() {
@@ -169,7 +171,8 @@ fn slow_the_lost_write_shows_within_thirty_seconds() {
 }
 
 #[test]
-fn slow_the_total_that_the_merge_should_have_is_the_sum_of_all_adds() {
+#[ignore = "slow: tries many times and places for the partition"]
+fn the_total_that_the_merge_should_have_is_the_sum_of_all_adds() {
     let mut at_merges = Vec::new();
     for session in first_seconds().iter().step_by(40) {
         for sides in cuts() {

@@ -67,7 +67,8 @@ fn messages_move_along_a_link_at_constant_speed() {
 }
 
 #[test]
-fn slow_no_message_meant_to_be_followed_moves_too_fast() {
+#[ignore = "slow: plays whole lessons frame by frame"]
+fn no_message_meant_to_be_followed_moves_too_fast() {
     let (mut followed, mut turned) = (0_u32, 0_u32);
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {
@@ -127,7 +128,8 @@ const CROWDED: [(&str, &str, usize); 3] = [
 type Group = (MessageKind, Endpoint, SimTime);
 
 #[test]
-fn slow_at_most_four_things_move_at_once_in_a_step() {
+#[ignore = "slow: plays whole lessons frame by frame"]
+fn at_most_four_things_move_at_once_in_a_step() {
     let mut crowded = String::new();
     for id in LESSONS {
         for (step, runs) in steps(&lesson(id)) {

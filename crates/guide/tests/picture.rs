@@ -1,7 +1,15 @@
 //! A swarm for the picture. A visitor drawn from a seed plays with the playground, and whatever the page then says is
 //! checked against the simulated world and the clients' history. Lessons, listed scenarios and challenges get the same checks.
 //!
-//! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run.
+//! A visitor takes 30 actions, with a theme that `actions` chooses by the seed. Every fourth opens the Log tab, so that the page
+//! checks the invariants too. A second set of visitors stays with Multi-Paxos or Zab. For Raft, leaderless and primary/backup, one
+//! fixed visit is repeated under each choice of *All settings*, except broken rules, a storage node, causal consistency and retries
+//! without an ID. Forecasts are checked by running a copy of the world on, except after a node was slowed or its clock was moved.
+//!
+//! Each kind of statement has a rule in `narration`, and the slow tests fail if a kind was never checked, in free play or else in a
+//! script. A failure is reported as a few actions and a link.
+//!
+//! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run, which prints how often each rule was checked.
 
 mod actions;
 mod challenges;
@@ -127,14 +135,16 @@ fn chosen_seeds(usual: Range<u32>) -> Range<u32> {
 }
 
 #[test]
-fn slow_many_visitors_of_the_registered_stores_find_no_contradiction() {
+#[ignore = "slow: runs many seeds"]
+fn many_visitors_of_the_registered_stores_find_no_contradiction() {
     let checks = swarm(chosen_seeds(4..100), actions::draw_for_registered_store);
     println!("{checks}");
     assert!(["MajorityCommits", "Rivals", "NothingLost"].iter().all(|kind| checks.has_seen(kind)));
 }
 
 #[test]
-fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
+#[ignore = "slow: runs many seeds"]
+fn many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
     let checks = swarm(chosen_seeds(8..300), actions::draw);
     println!("{checks}");
     let unseen: Vec<&str> = narration::kinds_in_free_play().filter(|kind| !checks.has_seen(kind)).collect();
@@ -142,7 +152,8 @@ fn slow_many_visitors_find_no_contradiction_and_see_every_kind_of_statement() {
 }
 
 #[test]
-fn slow_a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
+#[ignore = "slow: simulates an overloaded cluster"]
+fn a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
     let load = Action::Change(Change::Load(LOADS.last().copied()));
     let actions = [load, Action::Watch(40), Action::CutForMe, Action::Watch(20), Action::HealAll, Action::Watch(20)];
     let (_, checks) = expect_no_contradiction(&actions);
@@ -151,7 +162,8 @@ fn slow_a_visitor_who_overloads_the_cluster_finds_no_contradiction() {
 }
 
 #[test]
-fn slow_no_other_setting_leads_to_a_contradiction() {
+#[ignore = "slow: repeats a visit under every setting"]
+fn no_other_setting_leads_to_a_contradiction() {
     use Action::{CutForMe, HealAll, ToggleCrash, Watch};
     // The rules assume that every node is a voter, that no add counts twice, and that a client can use any replica.
     let is_covered = |it: &Action| !matches!(it, Action::Setting(name, value) if name == "Storage" || name == "Causal consistency" || *value == "again");
@@ -197,7 +209,8 @@ fn removal(millis: u64) -> (String, Session, SimTime, Audience<'static>) {
 }
 
 #[test]
-fn slow_no_lesson_or_listed_scenario_contradicts_its_run() {
+#[ignore = "slow: plays every lesson and listed scenario"]
+fn no_lesson_or_listed_scenario_contradicts_its_run() {
     let listed = scenarios().into_iter().filter(|scenario| !is_superseded(&scenario.id));
     let listed = listed.flat_map(|scenario| scenario.per_store()).flat_map(|scenario| {
         let mut session = Session::new(&scenario, scenario.seed).expect("it can run");

@@ -439,7 +439,8 @@ fn a_comparison_makes_a_sentence_of_any_labels() {
 }
 
 #[test]
-fn slow_the_right_answer_about_a_database_is_the_outcome_in_its_table() {
+#[ignore = "slow: runs every known database"]
+fn the_right_answer_about_a_database_is_the_outcome_in_its_table() {
     for known in known_systems() {
         let scenario = known.partition_scenario();
         let bet = scenario.story.bet.as_ref().expect("it asks");

@@ -204,7 +204,8 @@ fn a_script_ends_at_a_failed_step() {
 }
 
 #[test]
-fn slow_a_compiled_format_1_index_migrates_with_all_runs_and_texts() {
+#[ignore = "slow: plays every design of the questions"]
+fn a_compiled_format_1_index_migrates_with_all_runs_and_texts() {
     let bytes = fs::read(root().join("crates/interview/tests/format-1/index.bin")).expect("it is committed");
     let old: QuestionsV1 = unpack(&bytes).expect("it can be unpacked");
     let new = Interviews::unpack(&bytes).expect("it is migrated");

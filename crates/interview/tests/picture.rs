@@ -193,8 +193,9 @@ fn a_few_random_candidates_see_nothing_that_contradicts_a_run() {
 }
 
 #[test]
+#[ignore = "slow: runs many seeds"]
 #[expect(clippy::disallowed_methods, reason = "a person asks for more seeds through the environment")]
-fn slow_many_random_candidates_see_nothing_that_contradicts_a_run() {
+fn many_random_candidates_see_nothing_that_contradicts_a_run() {
     interviews(
         0..std::env::var("NETSPLIT_INTERVIEW_SEEDS").map_or(24, |it| it.parse().expect("it is a count")),
         |_| true,

@@ -27,7 +27,8 @@ fn named(id: &str) -> Interview {
 }
 
 #[test]
-fn slow_every_design_matches_its_description_and_its_picture() {
+#[ignore = "slow: plays every design of the questions"]
+fn every_design_matches_its_description_and_its_picture() {
     for question in questions() {
         let proof = question.prove(|id, played| {
             let (place, counts) = (question.name_of(id), played.counts);
@@ -51,7 +52,8 @@ fn slow_every_design_matches_its_description_and_its_picture() {
 }
 
 #[test]
-fn slow_every_run_is_over_within_its_time_on_screen() {
+#[ignore = "slow: plays every design of the questions"]
+fn every_run_is_over_within_its_time_on_screen() {
     const FRAME: u64 = 100_000;
     for question in questions() {
         for id in question.runs() {

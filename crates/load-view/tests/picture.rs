@@ -1,6 +1,9 @@
 //! The picture's swarm for runs under load. A visitor drawn from a seed opens a listed scenario and plays with its
 //! controls, and whatever the page then says is checked against the run's samples.
 //!
+//! Scenarios are scaled down to ten seconds, 120 requests a second and seven shards. The rules read the page's texts, and recompute
+//! each figure from the samples of the window that the text names. A failure is reported with its seed and a link.
+//!
 //! `NETSPLIT_LOAD_SEEDS=FIRST..END` chooses the seeds of the long run.
 
 mod figures;
@@ -41,8 +44,9 @@ fn a_visitor_of_each_load_scenario_finds_no_contradiction() {
 }
 
 #[test]
+#[ignore = "slow: runs many seeds"]
 #[expect(clippy::disallowed_methods, reason = "the environment only chooses the seeds")]
-fn slow_visitors_under_load_find_no_contradiction() {
+fn visitors_under_load_find_no_contradiction() {
     let parse =
         |text: &str| text.split_once("..").and_then(|(first, end)| Some(first.parse().ok()?..end.parse().ok()?));
     let chosen = std::env::var("NETSPLIT_LOAD_SEEDS").ok();

@@ -67,7 +67,8 @@ fn duplicates_do_not_hide_the_writes_that_a_counter_loses() {
 }
 
 #[test]
-fn slow_counters_are_audited_like_lists_in_a_thousand_runs() {
+#[ignore = "slow: runs a thousand seeds"]
+fn counters_are_audited_like_lists_in_a_thousand_runs() {
     let hidden = compare(30..1_030);
     println!("{hidden} runs have a loss that the counters' total would hide");
     assert!(hidden >= 100);

@@ -40,7 +40,8 @@ fn a_stall_shorter_than_the_timeout_starts_no_storm() {
 }
 
 #[test]
-fn slow_it_never_recovers_if_they_exceed_it() {
+#[ignore = "slow: simulates minutes of load"]
+fn it_never_recovers_if_they_exceed_it() {
     check(clients(80, 3), 2_000, false);
     check(clients(80, 3), 5_000, false);
     check(clients(40, 3), 5_000, false);

@@ -24,7 +24,8 @@ fn mm1_has_the_known_mean_and_quantiles_and_obeys_littles_law() {
 }
 
 #[test]
-fn slow_md1_has_the_known_mean() {
+#[ignore = "slow: simulates minutes of load"]
+fn md1_has_the_known_mean() {
     for (rate, tolerance) in LOADS {
         let (run, load) =
             (run(Settings { service_shape: ServiceShape::Constant, ..server(rate) }, 600, &[]), f64::from(rate) / 1e3);
@@ -33,7 +34,8 @@ fn slow_md1_has_the_known_mean() {
 }
 
 #[test]
-fn slow_log_normal_service_follows_the_pollaczek_khinchine_formula() {
+#[ignore = "slow: simulates minutes of load"]
+fn log_normal_service_follows_the_pollaczek_khinchine_formula() {
     // The long tail makes a run's mean vary more than in M/M/1, so this takes several seeds.
     let base = scenario(Settings { service_shape: ServiceShape::LogNormal, ..server(500) }, 600, &[]);
     let means = (1..=6).map(|seed| total(&Simulation::run(LoadScenario { seed, ..base.clone() }), Measure::Mean));
@@ -67,7 +69,8 @@ fn a_bounded_queue_sheds_like_mm1k() {
 }
 
 #[test]
-fn slow_the_better_of_two_replicas_comes_close_to_the_limit_for_many_servers() {
+#[ignore = "slow: simulates minutes of load"]
+fn the_better_of_two_replicas_comes_close_to_the_limit_for_many_servers() {
     let mean = |balancing| total(&run(Settings { nodes: 9, balancing, ..server(8_100) }, 100, &[]), Measure::Mean);
     assert_near(mean(Balancing::Random), 10.0, 6.1);
     let limit: f64 = (1..10).map(|i| libm::pow(0.9, f64::from((1 << i) - 2))).sum();

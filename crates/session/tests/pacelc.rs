@@ -147,7 +147,8 @@ fn a_system_whose_halves_both_write_is_available() {
 }
 
 #[test]
-fn slow_quorum_systems_measure_as_their_settings_predict() {
+#[ignore = "slow: measures many combinations of settings"]
+fn quorum_systems_measure_as_their_settings_predict() {
     for (r, w) in [1, 2, 3].into_iter().flat_map(|r| [1, 2, 3].map(|w| (r, w))) {
         for rest in [LeaderlessConfig::default(), like_one_copy()] {
             compare(3, &leaderless((3, r, w), false, rest.clone()));
@@ -161,7 +162,8 @@ fn slow_quorum_systems_measure_as_their_settings_predict() {
 }
 
 #[test]
-fn slow_leader_based_systems_measure_as_their_settings_predict() {
+#[ignore = "slow: measures many combinations of settings"]
+fn leader_based_systems_measure_as_their_settings_predict() {
     for reads in [FollowerReads::Refuse, FollowerReads::ReadIndex, FollowerReads::Local, FollowerReads::WithLeader] {
         compare(3, &raft(reads));
         compare(5, &raft(reads));

@@ -74,7 +74,8 @@ fn seeds_with_a_lost_disk_keep_every_invariant() {
 }
 
 #[test]
-fn slow_hostile_seeds_keep_the_invariants_that_still_apply() {
+#[ignore = "slow: runs many seeds"]
+fn hostile_seeds_keep_the_invariants_that_still_apply() {
     must_hold(FaultClass::Hostile, 1..=300);
 }
 
@@ -90,7 +91,8 @@ fn generated_scenarios_are_valid_and_deterministic() {
 }
 
 #[test]
-fn slow_disabled_rules_are_detected() {
+#[ignore = "slow: runs many seeds"]
+fn disabled_rules_are_detected() {
     for rule in Break::ALL {
         // No disk is lost in the safe class.
         let class = if rule == Break::AnswerAfterErasure { FaultClass::Wipe } else { FaultClass::Safe };

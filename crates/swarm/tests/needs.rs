@@ -60,7 +60,8 @@ fn check<C: Configures>(seeds: u32) {
 }
 
 #[test]
-fn slow_a_setting_that_is_warned_about_changes_nothing() {
+#[ignore = "slow: runs many seeds"]
+fn a_setting_that_is_warned_about_changes_nothing() {
     macro_rules! check_all {
         ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
             $(check::<netsplit_protocols::$module::node::$Config>(400);)+

@@ -72,12 +72,14 @@ fn safe_seeds_keep_every_invariant_and_make_progress() {
 }
 
 #[test]
-fn slow_seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
+#[ignore = "slow: runs many seeds"]
+fn seeds_with_replaced_nodes_keep_every_invariant_and_make_progress() {
     must_hold(FaultClass::Wipe, 1..=150, &[]);
 }
 
 #[test]
-fn slow_hostile_seeds_keep_the_invariants_that_still_apply() {
+#[ignore = "slow: runs many seeds"]
+fn hostile_seeds_keep_the_invariants_that_still_apply() {
     must_hold(FaultClass::Hostile, 1..=100, &[]);
 }
 
@@ -115,7 +117,8 @@ fn first_failure(rule: Break, most: u32) -> Option<(u32, Failure)> {
 }
 
 #[test]
-fn slow_disabled_rules_are_detected() {
+#[ignore = "slow: runs many seeds"]
+fn disabled_rules_are_detected() {
     let rules = [
         Break::VoteWithoutPersisting,
         Break::AcknowledgeBeforePersisting,
@@ -139,7 +142,8 @@ fn slow_disabled_rules_are_detected() {
 
 /// A disabled rule may break the simulated protocol, but never the simulator.
 #[test]
-fn slow_no_disabled_rule_causes_a_panic() {
+#[ignore = "slow: runs many seeds"]
+fn no_disabled_rule_causes_a_panic() {
     for rule in Break::ALL {
         for class in FaultClass::ALL {
             run_all(&jobs(class, 1..=5), rule.into());
@@ -173,7 +177,8 @@ fn a_passing_scenario_is_not_reduced() {
 }
 
 #[test]
-fn slow_a_seed_gives_the_same_result_whatever_runs_in_parallel() {
+#[ignore = "slow: runs many seeds"]
+fn a_seed_gives_the_same_result_whatever_runs_in_parallel() {
     let mut all: Vec<(FaultClass, u32)> = FaultClass::ALL.into_iter().flat_map(|class| jobs(class, 1..=20)).collect();
     let together = run_all(&all, Breaks::NONE);
     all.reverse();

@@ -92,12 +92,14 @@ fn reduces_for_the_same_reason(family: &str, seeds: std::ops::RangeInclusive<u32
 }
 
 #[test]
-fn slow_reduction_preserves_raft_failures() {
+#[ignore = "slow: reduces the failures of many seeds"]
+fn reduction_preserves_raft_failures() {
     reduces_for_the_same_reason("raft", 1..=12, &["diverged", "history", "invariant"]);
 }
 
 #[test]
-fn slow_reduction_preserves_primary_backup_failures() {
+#[ignore = "slow: reduces the failures of many seeds"]
+fn reduction_preserves_primary_backup_failures() {
     reduces_for_the_same_reason("backup", 1..=40, &["diverged", "history", "invariant"]);
 }
 

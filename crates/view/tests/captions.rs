@@ -64,7 +64,8 @@ fn lines(story: &CaptionedRun) -> Vec<TimedCaption> {
 }
 
 #[test]
-fn slow_every_caption_is_short_and_says_something() {
+#[ignore = "slow: runs every bundled scenario"]
+fn every_caption_is_short_and_says_something() {
     let mut seen = BTreeSet::new();
     for scenario in scenarios() {
         let story = story(&scenario);
@@ -89,7 +90,8 @@ fn slow_every_caption_is_short_and_says_something() {
 }
 
 #[test]
-fn slow_each_caption_stays_long_enough_to_read_unless_outranked() {
+#[ignore = "slow: runs every bundled scenario"]
+fn each_caption_stays_long_enough_to_read_unless_outranked() {
     for scenario in scenarios() {
         let lines = lines(&story(&scenario));
         // The last is what the run stops at.
@@ -107,7 +109,8 @@ fn slow_each_caption_stays_long_enough_to_read_unless_outranked() {
 }
 
 #[test]
-fn slow_important_captions_are_shown_unless_an_equally_important_one_is() {
+#[ignore = "slow: runs every bundled scenario"]
+fn important_captions_are_shown_unless_an_equally_important_one_is() {
     for scenario in scenarios() {
         let story = story(&scenario);
         let lines = lines(&story);

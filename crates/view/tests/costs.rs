@@ -26,7 +26,8 @@ fn ms(ms: u64) -> Option<SimDuration> {
 }
 
 #[test]
-fn slow_the_costs_are_those_of_the_whole_history_wherever_the_cursor_comes_from() {
+#[ignore = "slow: runs every bundled scenario"]
+fn the_costs_are_those_of_the_whole_history_wherever_the_cursor_comes_from() {
     let (mut stale, mut refused) = (0, 0);
     for scenario in scenarios() {
         let (mut playback, mut meter) = (playback(&scenario), ReadingsTracker::default());

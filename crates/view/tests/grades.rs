@@ -29,7 +29,8 @@ fn grade(id: &str, name: &str) -> Grade {
 }
 
 #[test]
-fn slow_each_measure_says_what_the_checker_says() {
+#[ignore = "slow: runs every bundled scenario"]
+fn each_measure_says_what_the_checker_says() {
     let measures = [
         ("Atomic register", Consistency::Linearizable),
         ("Regular register", Consistency::Regular),

@@ -77,7 +77,8 @@ fn waits_long(all: &Readings) -> bool {
 
 /// Any write that the batch checker finds lost at the end must be reflected in the headline by then.
 #[test]
-fn slow_no_lost_write_is_passed_over() {
+#[ignore = "slow: runs every bundled scenario"]
+fn no_lost_write_is_passed_over() {
     let mut lost = 0;
     for scenario in scenarios() {
         let mut playback = playback(&scenario);

@@ -14,7 +14,8 @@ use super::runs::{run_to_end, scenarios};
 const ENDS_WITH_A_STALE_READ: &str = "two-coasts";
 
 #[test]
-fn slow_the_page_counts_the_same_lost_writes_and_all_that_the_checker_finds() {
+#[ignore = "slow: runs every bundled scenario"]
+fn the_page_counts_the_same_lost_writes_and_all_that_the_checker_finds() {
     let mut checked = 0;
     for scenario in scenarios() {
         let session = Session::new(&scenario, scenario.seed).expect("it can run");

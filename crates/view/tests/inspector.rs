@@ -52,7 +52,8 @@ fn targets(session: &Session, trace_index: &TraceIndex) -> Vec<InspectTarget> {
 }
 
 #[test]
-fn slow_everything_can_be_inspected_and_the_future_is_not_revealed() {
+#[ignore = "slow: runs every bundled scenario"]
+fn everything_can_be_inspected_and_the_future_is_not_revealed() {
     for scenario in scenarios() {
         let knows_all = build_index(&*run_to_end(&scenario));
         for part in [30, 80] {

@@ -77,7 +77,8 @@ fn losses(conflicts: &str, update: DrawUpdate, can_wipe: bool) -> Vec<(u32, [BTr
 }
 
 #[test]
-fn slow_both_name_the_same_writes_where_the_final_value_shows_every_loss() {
+#[ignore = "slow: runs many seeds"]
+fn both_name_the_same_writes_where_the_final_value_shows_every_loss() {
     let cases = [
         ("counter", ADD),
         ("set", INCLUDE),
@@ -110,7 +111,8 @@ fn the_page_counts_all_that_the_checker_finds_where_later_updates_hide_losses() 
 }
 
 #[test]
-fn slow_a_crdt_that_keeps_its_disks_loses_nothing() {
+#[ignore = "slow: runs many seeds"]
+fn a_crdt_that_keeps_its_disks_loses_nothing() {
     for (conflicts, update) in [("set", TOGGLE), ("counter", ADD), ("siblings", WRITE)] {
         for seed in 0..200 {
             let scenario = random_run(conflicts, update, false, seed);

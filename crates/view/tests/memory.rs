@@ -113,7 +113,8 @@ fn play_to_the_limit(scenario: &Scenario) -> Playback {
 }
 
 #[test]
-fn slow_a_run_on_the_page_stops_within_its_limit() {
+#[ignore = "slow: runs until the memory limit"]
+fn a_run_on_the_page_stops_within_its_limit() {
     let mut too_large = Vec::new();
     for row in SHAPES {
         let scenario = shape(row);
@@ -134,7 +135,8 @@ fn slow_a_run_on_the_page_stops_within_its_limit() {
 }
 
 #[test]
-fn slow_a_checked_run_uses_no_more_than_is_estimated() {
+#[ignore = "slow: runs until the memory limit"]
+fn a_checked_run_uses_no_more_than_is_estimated() {
     let mut too_large = Vec::new();
     for row in SHAPES {
         let scenario = shape(row);
@@ -198,7 +200,8 @@ fn old_branches_give_up_their_memory_and_come_back_the_same() {
 }
 
 #[test]
-fn slow_every_scenario_and_interview_fits_into_the_page() {
+#[ignore = "slow: runs every bundled scenario"]
+fn every_scenario_and_interview_fits_into_the_page() {
     let mut all: Vec<Scenario> = scenarios().iter().flat_map(Scenario::per_store).collect();
     let source = std::fs::read(root().join("benches/page/bench-ten-minutes.toml")).expect("it can be read");
     all.push(netsplit_format::parse(&source, "bench", None).expect("it is valid"));

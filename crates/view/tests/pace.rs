@@ -119,7 +119,8 @@ fn a_deep_merkle_tree_comparison_takes_a_few_seconds() {
 }
 
 #[test]
-fn slow_no_message_that_matters_flits_by_in_any_scenario() {
+#[ignore = "slow: runs every bundled scenario"]
+fn no_message_that_matters_flits_by_in_any_scenario() {
     for scenario in scenarios() {
         let told = build_index(&*run_to_end(&scenario));
         let pace = planned(&told, STORY, SimTime::ZERO, scenario.until);

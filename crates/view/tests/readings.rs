@@ -38,7 +38,8 @@ fn must_agree(playback: &Playback, readings: &Readings, what: &str) {
 }
 
 #[test]
-fn slow_the_verdict_is_that_of_the_whole_history_wherever_the_cursor_comes_from() {
+#[ignore = "slow: runs every bundled scenario"]
+fn the_verdict_is_that_of_the_whole_history_wherever_the_cursor_comes_from() {
     let mut wrong = 0;
     for scenario in scenarios() {
         let (mut playback, mut meter) = (playback(&scenario), ReadingsTracker::default());
@@ -135,7 +136,8 @@ fn readings_reveal_nothing_from_the_future() {
 }
 
 #[test]
-fn slow_the_indexed_sides_of_a_partition_match_the_stage() {
+#[ignore = "slow: runs every bundled scenario"]
+fn the_indexed_sides_of_a_partition_match_the_stage() {
     let mut parted = 0;
     for scenario in scenarios() {
         let mut playback = playback(&scenario);
@@ -209,7 +211,8 @@ fn a_request_waiting_behind_a_partition_counts_on_its_clients_side() {
 }
 
 #[test]
-fn slow_a_write_that_was_acknowledged_and_lost_is_a_broken_promise() {
+#[ignore = "slow: runs every bundled scenario"]
+fn a_write_that_was_acknowledged_and_lost_is_a_broken_promise() {
     let lossy: Vec<String> = scenarios()
         .iter()
         .filter(|scenario| {

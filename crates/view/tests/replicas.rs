@@ -159,7 +159,8 @@ fn writes_described_as_acknowledged_were_acknowledged_by_then() {
 
 /// A key event never depends on later records.
 #[test]
-fn slow_the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
+#[ignore = "slow: runs every leaderless scenario"]
+fn the_key_events_of_half_a_run_are_a_prefix_of_the_whole_runs() {
     for scenario in &leaderless_runs() {
         let whole = index_and_captions(scenario).0;
         let mut cluster = start_world(scenario, scenario.seed);
@@ -203,7 +204,8 @@ fn each_anomaly_scenario_loses_a_write_and_its_control_does_not() {
 
 /// Reads are said to be stale where the checker of whole histories finds a register that is not regular.
 #[test]
-fn slow_stale_reads_are_told_where_registers_are_not_regular() {
+#[ignore = "slow: runs every leaderless scenario"]
+fn stale_reads_are_told_where_registers_are_not_regular() {
     let mut irregular = 0;
     for scenario in &leaderless_runs() {
         let cluster = run_to_end(scenario);
@@ -223,7 +225,8 @@ fn slow_stale_reads_are_told_where_registers_are_not_regular() {
 }
 
 #[test]
-fn slow_the_readings_report_convergence_exactly_when_the_disks_agree() {
+#[ignore = "slow: runs every leaderless scenario"]
+fn the_readings_report_convergence_exactly_when_the_disks_agree() {
     let (mut same, mut different) = (0, 0);
     for scenario in scenarios().iter().filter(|scenario| is_leaderless(scenario)) {
         for step in 1..=8 {

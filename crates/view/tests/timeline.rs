@@ -45,7 +45,8 @@ fn assert_no_overlap(answers: &[ResponseMarker], id: &str) {
 }
 
 #[test]
-fn slow_responses_do_not_overlap_and_fit_on_the_timeline() {
+#[ignore = "slow: runs every bundled scenario"]
+fn responses_do_not_overlap_and_fit_on_the_timeline() {
     let mut hung = 0;
     for scenario in scenarios() {
         let playback = playback(&scenario, scenario.until);
@@ -82,7 +83,8 @@ fn a_partition_after_twenty_quiet_seconds_gets_half_of_the_timeline() {
 }
 
 #[test]
-fn slow_while_an_outcome_is_hidden_the_future_makes_no_difference() {
+#[ignore = "slow: runs every bundled scenario"]
+fn while_an_outcome_is_hidden_the_future_makes_no_difference() {
     for scenario in scenarios() {
         let time = SimTime(scenario.until.0 / 3 + 17);
         let blind = playback(&scenario, time);

@@ -89,7 +89,8 @@ fn the_index_matches_the_world() {
 }
 
 #[test]
-fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
+#[ignore = "slow: indexes several long runs"]
+fn a_truncated_and_extended_index_equals_a_fresh_one() {
     for id in ["zombie-leader", "random-faults", "flapping-link", "crash-and-return", "broken-membership"] {
         let scenario = scenario(id);
         let first = run_to_end(&scenario);
@@ -116,7 +117,8 @@ fn slow_a_truncated_and_extended_index_equals_a_fresh_one() {
 }
 
 #[test]
-fn slow_indexes_of_random_branches_equal_fresh_ones() {
+#[ignore = "slow: runs many seeds"]
+fn indexes_of_random_branches_equal_fresh_ones() {
     let scenario = scenario("random-faults");
     for seed in 1..=16_u32 {
         let mut first = start_world(&scenario, seed);
@@ -211,7 +213,8 @@ fn an_acknowledged_write_that_is_overwritten_is_a_broken_promise() {
 }
 
 #[test]
-fn slow_no_safe_scenario_loses_an_acknowledged_write() {
+#[ignore = "slow: runs every bundled scenario"]
+fn no_safe_scenario_loses_an_acknowledged_write() {
     for scenario in scenarios().into_iter().filter(|scenario| matches!(scenario.system, System::Raft(_))) {
         if scenario.id.starts_with("broken-") || scenario.id.starts_with("hostile-") {
             continue;

@@ -234,6 +234,7 @@ fn a_few_players_find_no_contradiction() {
 }
 
 #[test]
-fn slow_many_players_find_no_contradiction() {
+#[ignore = "slow: runs many seeds"]
+fn many_players_find_no_contradiction() {
     swarm(16..440);
 }

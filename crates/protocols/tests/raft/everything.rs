@@ -186,7 +186,8 @@ fn run(seed: u32, kinds: FaultKinds, raft: &RaftConfig) -> Result<SafetyChecker,
 }
 
 #[test]
-fn slow_no_invariant_breaks_with_every_feature_under_every_fault() {
+#[ignore = "slow: runs many seeds"]
+fn no_invariant_breaks_with_every_feature_under_every_fault() {
     let (mut reads, mut changes, mut installed, mut transfers) = (0, 0, 0, 0);
     for seed in 1..=20 {
         let watch = run(seed, EVERY_KIND, &settings(seed)).unwrap_or_else(|broken| panic!("{broken}"));
@@ -202,7 +203,8 @@ fn slow_no_invariant_breaks_with_every_feature_under_every_fault() {
 }
 
 #[test]
-fn slow_nothing_panics_with_rules_off_and_lying_disks() {
+#[ignore = "slow: runs many seeds"]
+fn nothing_panics_with_rules_off_and_lying_disks() {
     let kinds = FaultKinds { lying_disk: 3, wipe: 3, ..EVERY_KIND };
     let mut found = 0;
     for (at, rule) in (0..).zip(Break::ALL.into_iter().cycle().take(21)) {

@@ -49,13 +49,15 @@ fn check(class: Class, seeds: std::ops::RangeInclusive<u32>, until: SimTime) -> 
 }
 
 #[test]
-fn slow_monitors_match_the_reference_under_hostile_faults() {
+#[ignore = "slow: runs many seeds"]
+fn monitors_match_the_reference_under_hostile_faults() {
     let broken = check(Class::Hostile, 1..=60, ms(700));
     assert!(broken.len() >= 6, "too little is broken to tell: {broken:?}");
 }
 
 #[test]
-fn slow_monitors_match_the_reference_for_each_disabled_rule() {
+#[ignore = "slow: runs many seeds"]
+fn monitors_match_the_reference_for_each_disabled_rule() {
     for (at, rule) in Break::ALL.into_iter().enumerate() {
         for seed in 1..=2 {
             let case = Case::generate(seed + 10 * at as u32, Class::Safe, ms(700)).without(rule);
@@ -66,6 +68,7 @@ fn slow_monitors_match_the_reference_for_each_disabled_rule() {
 }
 
 #[test]
-fn slow_monitors_and_the_reference_find_nothing_in_safe_runs() {
+#[ignore = "slow: runs many seeds"]
+fn monitors_and_the_reference_find_nothing_in_safe_runs() {
     assert!(check(Class::Safe, 1..=20, ms(700)).is_empty());
 }

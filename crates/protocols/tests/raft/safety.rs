@@ -90,7 +90,8 @@ fn check_was_eventful(stories: &[RunStats]) {
 }
 
 #[test]
-fn slow_three_servers_are_safe_under_every_fault_and_go_on_after_it() {
+#[ignore = "slow: runs many seeds"]
+fn three_servers_are_safe_under_every_fault_and_go_on_after_it() {
     check_was_eventful(&swarm(3, 1..=150, &plan(FAULTS_END)));
 }
 
@@ -166,7 +167,8 @@ fn lying_disks_trigger_the_monitors() {
 /// Every setting and fault that Raft must survive, with an operator who adds, removes and transfers, and clients with and
 /// without sessions.
 #[test]
-fn slow_every_setting_under_every_fault_and_order() {
+#[ignore = "slow: runs many seeds"]
+fn every_setting_under_every_fault_and_order() {
     for seed in 1..=200 {
         let case = Case::generate(seed, Class::Safe, FAULTS_END);
         let (monitors, _) = run_monitored(case.world(), case.until);

@@ -61,11 +61,13 @@ fn measure(nodes: u8) {
 }
 
 #[test]
-fn slow_crash_detection_time_matches_theory_with_two_followers() {
+#[ignore = "slow: runs many seeds"]
+fn crash_detection_time_matches_theory_with_two_followers() {
     measure(3);
 }
 
 #[test]
-fn slow_crash_detection_time_matches_theory_with_four_followers() {
+#[ignore = "slow: runs many seeds"]
+fn crash_detection_time_matches_theory_with_four_followers() {
     measure(5);
 }

@@ -172,8 +172,8 @@ fn number<T: FromStr>(field: &str) -> T {
 
 /// Table 4: the 99.9th percentiles of reads and writes, and after how long 99.9 % of reads are fresh.
 #[test]
-#[ignore = "needs NETSPLIT_ORACLES"]
-fn slow_the_published_tables_are_reproduced() {
+#[ignore = "slow: runs 400,000 trials for each row; needs NETSPLIT_ORACLES"]
+fn the_published_tables_are_reproduced() {
     const TRIALS: usize = 400_000;
     for (at, row) in published("table4_tvisibility_latency.csv").iter().enumerate() {
         let [name, n, r, w, reads_ms, writes_ms, t_ms] = &row[..] else { panic!("{row:?} has other columns") };

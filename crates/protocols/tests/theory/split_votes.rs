@@ -51,7 +51,8 @@ fn the_rate_of_competing_candidates_matches_the_formula() {
 
 /// Five servers over ten equally likely ticks: `1 - 5/10 * (0^4 + 1^4 + ... + 9^4) / 10^4 = 0.23335`.
 #[test]
-fn slow_the_rate_of_ties_over_ten_ticks_matches_the_formula() {
+#[ignore = "slow: runs many seeds"]
+fn the_rate_of_ties_over_ten_ticks_matches_the_formula() {
     let runs = 20_000;
     let tied = |seed: &u32| {
         let (stood, _) = first_term(5, SimDuration::from_millis(1), SimDuration(9), *seed);

@@ -151,7 +151,8 @@ fn count_safe_states(config: &PaxosConfig) -> Option<usize> {
 }
 
 #[test]
-fn slow_no_state_is_unsafe_with_majorities_or_other_quorums_that_overlap() {
+#[ignore = "slow: explores every reachable state"]
+fn no_state_is_unsafe_with_majorities_or_other_quorums_that_overlap() {
     for (promise_quorum, accept_quorum) in [(None, None), (Some(3), Some(1)), (Some(1), Some(3))] {
         let states = count_safe_states(&PaxosConfig { promise_quorum, accept_quorum, ..PaxosConfig::default() });
         println!("quorums {promise_quorum:?} and {accept_quorum:?}: {states:?} states");
@@ -161,7 +162,8 @@ fn slow_no_state_is_unsafe_with_majorities_or_other_quorums_that_overlap() {
 
 /// The other three rules need a third ballot or a restarted proposer.
 #[test]
-fn slow_the_search_finds_the_rules_that_two_ballots_can_break() {
+#[ignore = "slow: explores every reachable state"]
+fn the_search_finds_the_rules_that_two_ballots_can_break() {
     let rules = [
         Break::IgnoreReportedValues,
         Break::IgnorePromises,
