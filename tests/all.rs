@@ -8,6 +8,7 @@ mod compiled;
 #[path = "links/main.rs"]
 mod links;
 mod locks;
+mod references;
 mod released_scenarios;
 mod scenarios;
 mod systems;

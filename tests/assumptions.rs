@@ -231,14 +231,14 @@ fn link(scenario: &Scenario) -> String {
     format!("[{0}](../assets/scenarios/{0}.toml)", scenario.id)
 }
 
-fn invariants_table(shown: &[FaultyRun]) -> String {
-    let mut text = "| | says | assumes | broken by, in scenario |\n|---|---|---|---|\n".to_owned();
+fn invariants_table() -> String {
+    let mut text = "| | says | assumes |\n|---|---|---|\n".to_owned();
     for invariant in Invariant::ALL {
-        let breaks = shown.iter().filter(|shown| shown.broken.contains(&invariant.into()));
-        let by: Vec<String> =
-            breaks.map(|shown| format!("{}: {}", shown.fault.name(), link(&shown.scenario))).collect();
-        let (meaning, assumes) = (invariant.meaning(), invariant.assumes());
-        writeln!(text, "| **{invariant}** | {meaning} | {assumes} | {} |", by.join("; ")).expect("a text takes text");
+        let assumes = match Invariant::ALL.into_iter().find(|other| other.assumes() == invariant.assumes()) {
+            Some(first) if first != invariant => format!("As for {}.", InvariantInfo::from(first).id),
+            _ => invariant.assumes().to_owned(),
+        };
+        writeln!(text, "| **{invariant}** | {} | {assumes} |", invariant.meaning()).expect("a text takes text");
     }
     text
 }
@@ -270,7 +270,7 @@ fn the_assumptions_document_is_current() {
     let shown = faulty_runs();
     let expected = format!(
         "{by_hand}{BEGIN}\n## Invariants\n\n{}\n## What breaks them\n\n{}",
-        invariants_table(&shown),
+        invariants_table(),
         faults_table(&shown)
     );
     if std::env::var_os("UPDATE_GOLDEN").is_some() {

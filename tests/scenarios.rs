@@ -1,5 +1,5 @@
-//! The built-in scenarios: each one parses, its claims hold with its own seed, and the generated files are current.
-//! `UPDATE_GOLDEN=1 cargo test --workspace` regenerates those files.
+//! The built-in scenarios: each one parses, its claims hold with its own seed, and the JSON Schema is current.
+//! `UPDATE_GOLDEN=1 cargo test --workspace` regenerates it.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeSet;
@@ -62,7 +62,8 @@ fn every_scenario_claims_that_something_happens() {
 }
 
 #[test]
-fn slow_every_negated_claim_fails() {
+#[ignore = "slow: runs every claim of every scenario"]
+fn every_negated_claim_fails() {
     for mut scenario in stores() {
         for claim in &mut scenario.claims {
             claim.quantifier = match claim.quantifier {
@@ -138,16 +139,4 @@ fn summaries_match_the_outcomes_that_clients_get() {
 fn the_schema_is_current() {
     netsplit_families::install();
     assert_golden(&root().join("assets/scenario.schema.json"), &netsplit_format::schema());
-}
-
-#[test]
-fn the_references_are_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    netsplit_families::install();
-    for (name, tables) in [("scenario", netsplit_format::tables()), ("lesson", netsplit_format::lesson::tables())] {
-        let path = root().join(format!("docs/{name}-reference.md"));
-        let text = fs::read_to_string(&path).expect("the documentation can be read");
-        let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-        assert_golden(&path, &format!("{by_hand}{BEGIN}\n{tables}"));
-    }
 }

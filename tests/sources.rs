@@ -2,6 +2,7 @@
 //! own, and such an edit doesn't rerun the tests in `all.rs`.
 #![cfg(not(target_arch = "wasm32"))]
 
+mod documents;
 #[path = "palette/main.rs"]
 mod palette;
 mod tidy;

@@ -4,7 +4,6 @@ use std::fs;
 use std::pin::pin;
 use std::task::{Context, Poll, Waker};
 
-use netsplit_format::known::tables;
 use netsplit_guide::databases::{find_by_name, is_listed, remedy, successor};
 use netsplit_guide::settings::with_system;
 use netsplit_session::lesson::{CommonQuestion, KnownSystem, LinkTarget, MeasuredSystem};
@@ -124,7 +123,8 @@ fn each_system_behaves_in_a_partition_as_its_file_says() {
 }
 
 #[test]
-fn slow_each_key_setting_changes_the_outcome_and_has_a_measured_cost() {
+#[ignore = "slow: runs every known database"]
+fn each_key_setting_changes_the_outcome_and_has_a_measured_cost() {
     let all = compiled().concat();
     let of = |word: &str| find_by_name(&all, word).expect("it is known");
     let met = |it: &KnownSystem| (it.cut.write, it.cut.read, it.cut.refuses_after.is_some());
@@ -158,21 +158,6 @@ fn each_system_can_replace_any_other_in_a_scenario() {
             assert_eq!(with_system(&scenario(id), &it.system).problems(), [], "{id} on {}", it.id);
         }
     }
-}
-
-#[test]
-#[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    netsplit_families::install();
-    let path = root().join("docs/systems.md");
-    let text = fs::read_to_string(&path).expect("the documentation can be read");
-    let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    let expected = format!("{by_hand}{BEGIN}\n{}", tables());
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(&path, &expected).expect("the documentation can be written");
-    }
-    assert!(fs::read_to_string(&path).is_ok_and(|text| text == expected), "docs/systems.md is not current");
 }
 
 #[test]

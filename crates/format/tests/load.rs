@@ -1,11 +1,8 @@
-//! Load scenario files: errors point at their cause, and the reference is current.
+//! Load scenario files: errors point at their cause.
 
-use std::fs;
-
-use netsplit_format::load::{parse, tables};
+use netsplit_format::load::parse;
 use netsplit_load::{Controls, Setting, Topic, link};
 use netsplit_sim::base::SimTime;
-use netsplit_test_support::{root, updates_golden};
 
 #[test]
 fn a_problem_is_reported_at_its_line() {
@@ -61,18 +58,6 @@ fn a_file_can_declare_its_picture_and_controls_if_they_suit_it() {
         let problems = file(keys, load).expect_err(keys);
         assert!(problems.contains(message), "{problems}");
     }
-}
-
-#[test]
-fn the_reference_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    let path = root().join("docs/load-reference.md");
-    let text = fs::read_to_string(&path).expect("the reference can be read");
-    let expected = format!("{}{BEGIN}\n{}", text.split_once(BEGIN).expect("it has a generated part").0, tables());
-    if updates_golden() {
-        fs::write(&path, &expected).expect("the reference can be written");
-    }
-    assert!(fs::read_to_string(&path).is_ok_and(|text| text == expected), "docs/load-reference.md is not current");
 }
 
 #[test]

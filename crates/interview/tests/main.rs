@@ -16,7 +16,7 @@ use std::path::PathBuf;
 use std::process::Command;
 use std::sync::Arc;
 
-use netsplit_interview::{AnyQuestion, Interview, anki, file, format, sentence_with};
+use netsplit_interview::{AnyQuestion, Interview, anki, file, sentence_with};
 use netsplit_session::lesson::text::{Block, plain_text, words};
 use netsplit_test_support::{files_in, root};
 
@@ -71,30 +71,6 @@ fn a_model_answer_takes_four_to_six_minutes_and_makes_every_point_of_its_rubric(
             );
         }
     }
-}
-
-#[test]
-#[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
-fn the_documentation_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
-    let path = root().join("docs/interview-reference.md");
-    let text = fs::read_to_string(&path).expect("the documentation can be read");
-    let (by_hand, _) = text.split_once(BEGIN).expect("the documentation has its generated part");
-    // The formats have tables of the same names, so those of the older ones get a prefix that keeps their anchors apart.
-    let older = |(version, tables): (u32, String)| {
-        let tables =
-            tables.replace("### ", &format!("### Format {version}: ")).replace("](#", &format!("](#format-{version}-"));
-        format!("\n## Keys of format {version}\n\n{tables}")
-    };
-    let expected = format!(
-        "{by_hand}{BEGIN}\n{}{}",
-        file::design_tables(),
-        [(2, file::tables()), (1, format::tables())].map(older).concat()
-    );
-    if std::env::var_os("UPDATE_GOLDEN").is_some() {
-        fs::write(&path, &expected).expect("the documentation can be written");
-    }
-    assert!(fs::read_to_string(&path).is_ok_and(|text| text == expected), "docs/interview-reference.md is not current");
 }
 
 /// A Python command with the `anki` package on its path, if `NETSPLIT_ANKI` is set.
