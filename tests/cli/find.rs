@@ -45,6 +45,16 @@ fn a_failure_exits_with_one_and_its_link_and_files_repeat_it() {
 }
 
 #[test]
+fn the_link_that_an_earlier_release_found_still_has_its_stale_read() {
+    let kept = fs::read_to_string("tests/links/0.5.15-found-by-find.txt").expect("the link is there");
+    let link = kept.lines().find_map(|line| line.strip_prefix("link: ")).expect("it has the link");
+    let summary = json(&["run", link, "--json"]);
+    assert_eq!(summary["title"], "Cassandra at ONE serves a stale read in 3 moves");
+    assert_eq!(summary["problems"]["stale_reads"], 1);
+    assert_eq!(summary["as_saved"], true);
+}
+
+#[test]
 fn finding_nothing_exits_with_zero_and_an_unfinished_depth_with_three() {
     let output = run(&["find", "--system", "etcd", "--depth", "2"]);
     assert_eq!(output.status.code(), Some(0));

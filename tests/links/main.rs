@@ -2,6 +2,8 @@
 //! reproducing the same run.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
+mod challenges;
+mod contents;
 mod hostile;
 mod releases;
 mod replay;

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use netsplit_session::lesson::System;
+use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, link};
 use netsplit_sim::base::SimTime;
-use netsplit_test_support::updates_golden;
+use netsplit_test_support::{root, updates_golden};
 use netsplit_view::playback::changed_run_notice::divergence_notice;
 
 use super::replay::named;
@@ -81,6 +81,28 @@ fn scenario_of(record: &RunRecord) -> String {
     }
 }
 
+/// The scenario that a record carries or names. A family keeps the scenario of its own name in its folder.
+pub(super) fn scenario_to_replay(record: &RunRecord) -> Scenario {
+    match &record.scenario {
+        ScenarioRef::Inline(scenario) => (**scenario).clone(),
+        ScenarioRef::Named(id) => {
+            match fs::read(root().join(format!("crates/families/src/{id}/scenarios/{id}.toml"))) {
+                Ok(source) => {
+                    netsplit_format::parse(&source, id, Some(id)).unwrap_or_else(|problems| panic!("{problems}"))
+                }
+                Err(_) => named(id),
+            }
+        }
+    }
+}
+
+/// The record in the archived link of this name.
+pub(super) fn archived_record(name: &str) -> RunRecord {
+    netsplit_families::install();
+    let kept = ArchivedLink::read(&folder().join(format!("{name}.txt")));
+    link::decode(&kept.link).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
 fn archived_links() -> Vec<ArchivedLink> {
     netsplit_families::install();
     let entries = fs::read_dir(folder()).expect("the folder of links is there");
@@ -134,10 +156,7 @@ fn every_archived_link_reproduces_its_run() {
         let record = link::decode(&kept.link).unwrap_or_else(|error| panic!("{}: {error}", kept.name));
         assert_eq!(scenario_of(&record), kept.scenario, "{}", kept.name);
         assert_eq!((record.seed, record.commands.len()), (kept.seed, kept.commands), "{}", kept.name);
-        let scenario = match &record.scenario {
-            ScenarioRef::Named(id) => named(id),
-            ScenarioRef::Inline(scenario) => (**scenario).clone(),
-        };
+        let scenario = scenario_to_replay(&record);
         assert_eq!(format!("{:016x}", record.hash), kept.hash, "{}", kept.name);
         let mut replay = Replay::new(&scenario, record.clone()).expect("the scenario can run");
         while !replay.advance_lenient(u64::MAX) {}

@@ -6,6 +6,7 @@ mod files;
 mod ladder;
 mod marks;
 mod naive;
+mod saved;
 mod search;
 
 use std::sync::Arc;

@@ -1,5 +1,7 @@
 //! What is saved of an attempt, what earlier releases saved, and the copy for a reviewer.
 
+mod fourth_format;
+
 use netsplit_interview::design::{DesignAttempt, Help, Level, Part};
 use netsplit_interview::{Attempt, InterviewPhase};
 use netsplit_load::application::Harm;
