@@ -69,7 +69,7 @@ impl HistoryFormat {
     }
 
     /// The format's name on the command line.
-    pub(in crate::check) const fn name(self) -> &'static str {
+    pub(crate) const fn name(self) -> &'static str {
         match self {
             Self::Json => "json",
             Self::Edn => "edn",
