@@ -104,7 +104,8 @@ pub(super) fn shapes(shapes: &[Shape]) -> Vec<AnyView> {
             // A figure's name is bold.
             let name: String =
                 text.drain(..text.find(':').filter(|_| class.contains("lead")).map_or(0, |at| at + 1)).collect();
-            view! { <text class=class x=format!("{x:.1}") y=format!("{y:.1}")><tspan class="strong">{name}</tspan>{text}</text> }.into_any()
+            // `dy` centres the text, because with `dominant-baseline`, WebKit and Firefox give the span a baseline of its own.
+            view! { <text class=class x=format!("{x:.1}") y=format!("{y:.1}") dy="0.35em"><tspan class="strong">{name}</tspan>{text}</text> }.into_any()
         }
     };
     shapes.iter().map(draw).collect()

@@ -63,6 +63,8 @@ fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl 
         // Below the smallest size, the letters are condensed instead.
         let (size, length) =
             (fitting.max(MIN_FONT_SIZE), (fitting < MIN_FONT_SIZE).then(|| format!("{:.0}", room.width)));
+        // WebKit ignores `textLength` if a text begins with a span, so a zero-width space comes first.
+        let whose = if whose.is_empty() { "\u{200b}".to_owned() } else { whose };
         let y = room.y + height * (at as f32 + 0.5) + 0.35 * size;
         view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y textLength=length lengthAdjust="spacingAndGlyphs">{whose} {spans(text, shown)}</text> }
     };
