@@ -16,6 +16,9 @@ export const netsplit = () => told("NETSPLIT_CLI");
 /** Stock Firefox. Asked for when a test starts it, so that the others run where there is none. */
 export const firefox = () => told("NETSPLIT_FIREFOX");
 
+/** WebKitGTK's driver, which is asked for in the same way. */
+export const webkitDriver = () => told("NETSPLIT_WEBKIT_DRIVER");
+
 /**
  * Fontconfig files, each with one font for the page's text; browsers start with the first. The page's text has the system's font, so
  * without these a test would say something else on each machine. There are none where browsers know no fontconfig.

@@ -6,8 +6,10 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { pathToFileURL } from "node:url";
 import { dist, launchOptions, netsplit } from "./environment.mjs";
-import { click, expect, test, text } from "./firefox.mjs";
+import { test } from "./firefox.mjs";
+import { expect } from "./page.mjs";
 import { serve, serveText } from "./server.mjs";
+import { click, text } from "./stock.mjs";
 
 function folder() {
   mkdirSync(test.info().outputPath(), { recursive: true });
