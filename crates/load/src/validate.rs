@@ -8,6 +8,9 @@ use crate::{Action, Claim, LOAD_FORMAT, LoadScenario, SAMPLE_INTERVAL, Setting, 
 
 /// The most operations that a run's calls may need, before retries.
 const OPERATIONS_MAX: u64 = 5_000_000;
+/// How often a repeating timer may fire in a second, on all nodes together. A sample can't be interrupted, so more would freeze the
+/// page. Only a link can exceed this: a file's timers last at least 1 ms.
+const FIRINGS_MAX: u64 = 1_000_000;
 
 /// The part of a scenario that has a problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,6 +103,7 @@ impl LoadScenario {
                 operations += u64::from(calls * settings.fan_out);
             }
         }
+        self.check_timers(&settings).map_err(|it| ProblemSource::Key("system").has(it))?;
         operations += needed(&settings, self.until.since(since));
         let message = format!(
             "this run needs {operations} requests, but the limit is {OPERATIONS_MAX}: lower the load or shorten it"
@@ -119,6 +123,34 @@ impl LoadScenario {
         require(!needs_registers, "leaderless shards store counters, which this system's settings don't support")?;
         let problems = self.shard_system().problems(self.settings.nodes as u8);
         problems.first().map_or(Ok(()), |(key, problem)| Err(format!("`{key}`: {problem}")))
+    }
+
+    /// Checks that no repeating timer of the protocol is too short for the number of nodes, including those of added shards.
+    fn check_timers(&self, settings: &Settings) -> Result<(), String> {
+        let timers = match &self.system {
+            System::Raft(it) => {
+                vec![("heartbeat_interval", it.heartbeat_interval), ("election_timeout", it.election_timeout.max)]
+            }
+            System::Backup(it) => {
+                vec![("copy_interval", it.copy_interval), ("failover_timeout", it.failover_timeout.max)]
+            }
+            System::Leaderless(it) => {
+                let always = [
+                    ("handoff_interval", it.handoff_interval),
+                    ("compaction_interval", it.compaction_interval),
+                    ("gossip_interval", it.gossip_interval),
+                ];
+                always.into_iter().chain(it.anti_entropy.as_ref().map(|it| ("anti_entropy", it.interval))).collect()
+            }
+            System::Redlock(_) | System::Clocked(_) | System::Other(_) => Vec::new(),
+        };
+        let nodes = u64::from(settings.shards * settings.nodes);
+        let shortest = SimDuration(nodes * SimDuration::from_secs(1).0 / FIRINGS_MAX);
+        // The protocol accepts 0 only for a timer that it doesn't use.
+        match timers.into_iter().find(|(_, length)| !length.is_zero() && *length < shortest) {
+            Some((key, _)) => Err(format!("`{key}` must be at least {shortest} to simulate {nodes} nodes")),
+            None => Ok(()),
+        }
     }
 
     /// Checks that the settings are compatible with each other and with the protocol.

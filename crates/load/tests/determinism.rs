@@ -2,7 +2,13 @@
 
 use netsplit_load::link::{LinkError, decode, encode};
 use netsplit_load::random::Subject;
+use netsplit_load::settings::Writes;
 use netsplit_load::{Action, LoadScenario, SceneSetup, Setting, Settings, Simulation, SteeredRun, Target, Topic};
+use netsplit_protocols::backup::node::BackupConfig;
+use netsplit_protocols::leaderless::node::LeaderlessConfig;
+use netsplit_protocols::raft::node::RaftConfig;
+use netsplit_session::lesson::System;
+use netsplit_sim::base::SimDuration;
 use netsplit_sim::sim::Command;
 
 use crate::{ms, scenario, second};
@@ -63,6 +69,29 @@ fn a_link_beyond_the_limits_is_refused() {
         let link = encode(&LoadScenario { schedule: vec![(second(1), action)], ..base.clone() }, second(0));
         let error = decode(&format!("#{link}")).and_then(Result::err).expect("it is refused").to_string();
         assert!(error.contains(message), "{error}");
+    }
+}
+
+#[test]
+fn a_link_whose_timers_would_freeze_the_page_is_refused() {
+    let systems = |length: SimDuration| {
+        [
+            ("heartbeat_interval", System::from(RaftConfig { heartbeat_interval: length, ..RaftConfig::default() })),
+            ("copy_interval", System::from(BackupConfig { copy_interval: length, ..BackupConfig::default() })),
+            ("gossip_interval", System::from(LeaderlessConfig { gossip_interval: length, ..Default::default() })),
+        ]
+    };
+    let open = |system: System, shards: u32, nodes: u32| {
+        let settings = Settings { shards, nodes, writes: Writes::Increment, ..Settings::default() };
+        decode(&format!("#{}", encode(&LoadScenario::new(system, settings, second(5)), second(0)))).expect("it is one")
+    };
+    for (key, system) in systems(SimDuration(4)) {
+        let error = open(system.clone(), 50, 3).expect_err("it is refused").to_string();
+        assert!(error.contains(&format!("`{key}` must be at least")), "{error}");
+        open(system, 1, 3).expect("three nodes can be simulated");
+    }
+    for (_, system) in systems(SimDuration::from_millis(1)) {
+        open(system, 50, 9).expect("a file may have this timer in the largest cluster");
     }
 }
 
