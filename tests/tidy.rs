@@ -7,13 +7,14 @@ mod rules;
 
 use rules::source::Source;
 use rules::{broken_in, layers, shape, words};
+use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 /// Every Rust file of the product, its tests and its tasks, in the order of their names.
 fn sources() -> Vec<Source> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     let mut files = Vec::new();
-    for folder in ["src", "crates", "tests", "xtask/src", "benches", "examples"] {
+    for folder in ["src", "crates", "tests", "xtask/src", "benches", "examples", "fuzz/src"] {
         collect(&root.join(folder), &mut files);
     }
     files.sort();
@@ -61,4 +62,21 @@ fn every_file_is_part_of_the_crate() {
     let sources = sources();
     let dead = shape::files_that_no_module_names(&sources);
     assert!(dead.is_empty(), "no `mod` line names {dead:?}");
+}
+
+#[test]
+fn plain_cargo_test_covers_every_crate_with_tests() {
+    let manifest = include_str!("../Cargo.toml");
+    let (_, rest) = manifest.split_once("default-members = [").expect("the manifest lists them");
+    let (listed, _) = rest.split_once(']').expect("the list ends");
+    let sources = sources();
+    let with_tests = sources.iter().filter(|source| source.code.contains("#[test]"));
+    let crates: BTreeSet<&str> =
+        with_tests.filter_map(|source| source.path.strip_prefix("crates/")?.split('/').next()).collect();
+    // The recorder is a workspace of its own.
+    let missing: Vec<&str> = crates
+        .into_iter()
+        .filter(|name| *name != "recorder" && !listed.contains(&format!("\"crates/{name}\"")))
+        .collect();
+    assert!(missing.is_empty(), "add {missing:?} to `default-members` in Cargo.toml");
 }
