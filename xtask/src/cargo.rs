@@ -30,6 +30,21 @@ pub(crate) struct Ignored {
     pub(crate) reason: String,
 }
 
+/// How the reason of a slow test starts.
+const SLOW: &str = "slow: ";
+
+impl Ignored {
+    pub(crate) fn is_slow(&self) -> bool {
+        self.reason.starts_with(SLOW)
+    }
+
+    /// Why it can't run, if it can't. A reason is `slow: WHY`, `needs VARIABLE`, or both with a semicolon between them.
+    pub(crate) fn obstacle(&self, is_set: impl Fn(&str) -> bool) -> Option<&str> {
+        let is_met = |part: &str| part.starts_with(SLOW) || part.strip_prefix("needs ").is_some_and(&is_set);
+        self.reason.split("; ").find(|part| !is_met(part))
+    }
+}
+
 /// Runs `cargo test` and counts the tests by the lines that it prints. A test that it ignores counts as skipped.
 pub(crate) fn test(command: &mut Command, count: &mut Count) -> Outcome {
     let what = describe(command);
@@ -71,6 +86,17 @@ mod tests {
         let bad = "test result: FAILED. 3 passed; 2 failed; 0 ignored; 0 measured; 0 filtered out";
         assert_eq!(read_result(bad), Some(Count::of(3, 2)));
         assert_eq!(read_result("test results are in"), None);
+    }
+
+    #[test]
+    fn an_ignored_test_runs_only_if_it_is_merely_slow_or_has_what_it_needs() {
+        let obstacle = |reason: &str| {
+            let test = Ignored { name: String::new(), reason: reason.to_owned() };
+            test.obstacle(|variable| variable == "SET").map(str::to_owned)
+        };
+        assert_eq!(["slow: many seeds", "needs SET", "slow: many seeds; needs SET"].map(obstacle), [None, None, None]);
+        assert_eq!(obstacle("slow: many seeds; needs UNSET").as_deref(), Some("needs UNSET"));
+        assert_eq!(obstacle("broken").as_deref(), Some("broken"));
     }
 
     #[test]

@@ -4,7 +4,7 @@ use crate::digest::fnv1a;
 use crate::paths;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::sync::{Mutex, PoisonError};
 use std::time::UNIX_EPOCH;
 
@@ -13,9 +13,18 @@ use std::time::UNIX_EPOCH;
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Inputs {
     pub(crate) within: &'static [&'static str],
-    /// What is left out below those folders. `*` stands for one name.
+    /// What is left out below those folders. `*` stands for one name, and `*.rs` for every file with that extension.
     pub(crate) except: &'static [&'static str],
 }
+
+/// The root, as a path from itself.
+const ROOT: &str = "";
+
+/// The files for people to read.
+pub(crate) const DOCUMENTS: Inputs = Inputs::of(&["docs", "ARCHITECTURE.md", "CONTRIBUTING.md", "README.md"]);
+
+/// Every file of the project.
+pub(crate) const CHECKOUT: Inputs = Inputs::all_but(&[]);
 
 /// How every crate is compiled.
 pub(crate) const MANIFESTS: Inputs = Inputs::of(&["Cargo.toml", "Cargo.lock", ".cargo"]);
@@ -61,6 +70,12 @@ impl Inputs {
     pub(crate) const fn of(within: &'static [&'static str]) -> Inputs {
         Inputs { within, except: &[] }
     }
+
+    /// Every file of the project, with exceptions. It is the safest way to declare inputs: a file that nobody has thought of
+    /// repeats a check instead of skipping it.
+    pub(crate) const fn all_but(except: &'static [&'static str]) -> Inputs {
+        Inputs { within: &[ROOT, ".cargo", ".ci", ".github", ".gitattributes", ".gitignore"], except }
+    }
 }
 
 /// The files of several sets.
@@ -73,14 +88,14 @@ pub(crate) fn files(sets: &[Inputs]) -> BTreeSet<String> {
 }
 
 /// Adds a file, or every file below a folder.
-pub(crate) fn collect(path: &str, except: &[&str], files: &mut BTreeSet<String>) {
+fn collect(path: &str, except: &[&str], files: &mut BTreeSet<String>) {
     let Ok(entries) = fs::read_dir(paths::root().join(path)) else {
         files.insert(path.to_owned());
         return;
     };
     for entry in entries.flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let below = format!("{path}/{name}");
+        let below = if path == ROOT { name.clone() } else { format!("{path}/{name}") };
         if is_stray(&name) || except.iter().any(|pattern| matches(pattern, &below)) {
             continue;
         }
@@ -96,10 +111,13 @@ pub(crate) fn collect(path: &str, except: &[&str], files: &mut BTreeSet<String>)
 fn is_stray(name: &str) -> bool {
     name.starts_with(['.', '#'])
         || name.ends_with('~')
-        || ["node_modules", "target", "test-results", "Thumbs.db", "__pycache__"].contains(&name)
+        || ["dist", "node_modules", "target", "test-results", "Thumbs.db", "__pycache__"].contains(&name)
 }
 
 fn matches(pattern: &str, path: &str) -> bool {
+    if let Some(ending) = pattern.strip_prefix('*').filter(|rest| rest.starts_with('.')) {
+        return path.ends_with(ending);
+    }
     let mut names = path.split('/');
     pattern.split('/').all(|wanted| names.next().is_some_and(|name| wanted == "*" || wanted == name))
         && names.next().is_none()
@@ -149,37 +167,18 @@ pub(crate) fn version_of(file: &Path) -> Option<Version> {
     Some((data.len(), data.modified().ok()?.duration_since(UNIX_EPOCH).ok()?.as_nanos()))
 }
 
-/// The files that a test's source names in its string literals, which are the ones that it may read when it runs. A path with a
-/// placeholder stands for its whole folder. Paths may start at the source's folder, at its `package` or at the root.
-pub(crate) fn named_in(source: &str, package: &str) -> BTreeSet<String> {
-    let text = fs::read_to_string(paths::root().join(source)).unwrap_or_default();
-    let folder = source.rsplit_once('/').map_or("", |(folder, _)| folder);
-    let code = text.lines().filter(|line| !line.trim_start().starts_with("//"));
-    let literals: BTreeSet<&str> = code.flat_map(|line| line.split(['"', '`'])).filter_map(path_in).collect();
-    let mut files = BTreeSet::new();
-    for literal in literals {
-        for start in [folder, package, ""] {
-            let path = if start.is_empty() { literal.to_owned() } else { format!("{start}/{literal}") };
-            if paths::root().join(&path).exists() {
-                // Only the tests that name the packed page depend on it.
-                collect(&path, &["assets/page.tgz"], &mut files);
-            }
+/// The version of every file below a folder outside the checkout.
+pub(crate) fn versions_below(folder: &Path) -> BTreeMap<PathBuf, Option<Version>> {
+    let mut versions = BTreeMap::new();
+    for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
+        let path = entry.path();
+        if entry.file_type().is_ok_and(|kind| kind.is_dir()) {
+            versions.extend(versions_below(&path));
+        } else {
+            versions.insert(path.clone(), version_of(&path));
         }
     }
-    files
-}
-
-/// The path that a string literal may be, without whatever leads up to the root.
-fn path_in(literal: &str) -> Option<&str> {
-    let path = literal.trim_start_matches("{}").trim_start_matches(['.', '/']);
-    let path = match path.split_once(['{', '$']) {
-        Some((fixed, _)) if fixed.contains(' ') => return None,
-        Some((fixed, _)) => fixed.rsplit_once('/')?.0,
-        None => path.trim_end_matches('/'),
-    };
-    let is_plain = !path.is_empty() && path.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"_-./".contains(&byte));
-    let is_built = path.split('/').any(|name| is_stray(name) || name == "dist");
-    (is_plain && !is_built).then_some(path)
+    versions
 }
 
 #[cfg(test)]
@@ -200,7 +199,8 @@ mod tests {
         let read = |source: &String| fs::read_to_string(paths::root().join(source)).expect("a source can be read");
         let texts: Vec<String> = engine.iter().filter(|file| file.ends_with(".rs")).map(read).collect();
         let arguments = texts.iter().flat_map(|text| text.split("!(\"../").skip(1));
-        let embedded: Vec<&str> = arguments.filter_map(|rest| path_in(rest.split('"').next()?)).collect();
+        let embedded: Vec<&str> =
+            arguments.filter_map(|rest| Some(rest.split_once('"')?.0.trim_start_matches("../"))).collect();
         assert!(embedded.len() >= 4, "{embedded:?}");
         for file in embedded {
             assert!(engine.iter().any(|input| input.ends_with(file)), "add {file} to ENGINE");
@@ -218,17 +218,11 @@ mod tests {
     }
 
     #[test]
-    fn literals_name_files_and_folders_however_they_lead_to_the_root() {
-        assert_eq!(path_in("a/b.md"), Some("a/b.md"));
-        assert_eq!(path_in("{}/../../a/b/{id}.toml"), Some("a/b"));
-        assert_eq!(path_in("../../a/format-${format}/index.bin"), Some("a"));
-        assert_eq!(["./", "..", "{id}.md", "a/b.md lacks {word}", "target/tmp"].map(path_in), [None; 5]);
-    }
-
-    #[test]
-    fn a_test_depends_on_the_documents_that_it_names_and_on_no_others() {
-        let named = named_in("crates/format/tests/load.rs", "crates/format");
-        let documents: Vec<&String> = named.iter().filter(|file| file.starts_with("docs/")).collect();
-        assert_eq!(documents, ["docs/load-reference.md"]);
+    fn the_checkout_has_hidden_settings_and_nothing_that_is_built() {
+        let all = files(&[CHECKOUT]);
+        assert!(["Cargo.toml", ".cargo/config.toml", ".ci/run", "docs/load.md"].iter().all(|file| all.contains(*file)));
+        assert!(!all.iter().any(|file| file.starts_with("target/") || file.starts_with(".git/")));
+        let data = files(&[Inputs::all_but(&["*.rs", "docs"])]);
+        assert!(data.contains("Cargo.toml") && !data.contains("src/lib.rs") && !data.contains("docs/load.md"));
     }
 }

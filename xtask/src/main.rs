@@ -3,6 +3,9 @@
 //! This crate has no dependencies: it is compiled before anything else can start, so on a fresh machine, everything would wait
 //! for them.
 
+// These macros panic on a closed pipe. `report` has functions that don't.
+#![warn(clippy::print_stdout, clippy::print_stderr)]
+
 mod app;
 mod args;
 mod cargo;
@@ -13,6 +16,7 @@ mod inputs;
 mod locked;
 mod nearest;
 mod pack;
+mod page_cache;
 mod passes;
 mod paths;
 mod process;

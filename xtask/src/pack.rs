@@ -24,6 +24,9 @@ pub(crate) const PAGE: Inputs = Inputs {
         "xtask/src/dist.rs",
         "xtask/src/split.rs",
         "xtask/src/split_loader.js",
+        "xtask/src/tasks/build.rs",
+        "xtask/src/tools/optimisers.rs",
+        "xtask/src/tools/page_tools.rs",
     ],
     except: &[
         "src/cli",
@@ -55,7 +58,7 @@ impl Sources {
         Sources {
             program: inputs::digest(&[PAGE, ENGINE, MANIFESTS]),
             styles: inputs::digest(&[Inputs::of(&["style", "xtask/src/styles.rs"])]),
-            content: inputs::digest(&[CONTENT, COMMAND_LINE]),
+            content: inputs::digest(&[CONTENT, COMMAND_LINE, Inputs::of(&["xtask/src/tasks/compiled.rs"])]),
         }
     }
 
@@ -98,7 +101,7 @@ pub(crate) fn read(name: &str) -> Option<String> {
     String::from_utf8(tar.output().ok().filter(|output| output.status.success())?.stdout).ok()
 }
 
-/// Unpacks a packed page into an emptied folder. Its digests are left out, because the caller may go on to change it.
+/// Unpacks a stored page into an emptied folder. Its digests are left out, because the caller may go on to change it.
 pub(crate) fn unpack(pack: &Path, folder: &Path) -> Outcome {
     let _ = fs::remove_dir_all(folder);
     fs::create_dir_all(folder).map_err(report::cannot("make", folder))?;
@@ -128,10 +131,5 @@ mod tests {
         let assets = inputs::files(&[Inputs::of(&["assets"])]);
         let others: Vec<&String> = assets.iter().filter(|it| program.contains(*it) == content.contains(*it)).collect();
         assert_eq!(others, ["assets/page.tgz", "assets/scenario.schema.json"]);
-    }
-
-    #[test]
-    fn the_pack_names_its_sources() {
-        assert!(Sources::of_pack().is_some(), "`cargo xtask pack` writes them");
     }
 }

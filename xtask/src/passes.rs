@@ -5,7 +5,7 @@ use crate::digest::fnv1a;
 use crate::environment;
 use crate::report::Outcome;
 use crate::stage::Count;
-use crate::{paths, process};
+use crate::{inputs, paths, process};
 use std::fmt::Debug;
 use std::fs;
 use std::path::PathBuf;
@@ -46,7 +46,10 @@ impl Passes {
     /// A test may depend on more than a digest can see, so each clone runs it at least once.
     pub(crate) fn of_tests(again: bool) -> Passes {
         let variables = environment::starting_with(&["RUSTFLAGS", "NETSPLIT_", "PROPTEST_", "UPDATE_GOLDEN"]);
-        Passes { folder: paths::target().join(FOLDER), surroundings: format!("{} {variables:?}", *COMPILER), again }
+        let oracles = environment::variable("NETSPLIT_ORACLES").map(|folder| inputs::versions_below(folder.as_ref()));
+        let oracles = fnv1a(format!("{oracles:?}").as_bytes());
+        let surroundings = format!("{} {variables:?} {oracles}", *COMPILER);
+        Passes { folder: paths::target().join(FOLDER), surroundings, again }
     }
 
     /// The record for a check, which may not exist yet.

@@ -2,7 +2,7 @@
 //! for.
 
 use std::fmt;
-use std::io;
+use std::io::{self, Write};
 use std::path::Path;
 use std::time::Duration;
 
@@ -44,19 +44,29 @@ pub(crate) fn cannot(verb: &str, path: &Path) -> impl Fn(io::Error) -> Failure +
     move |error| Failure::Step(format!("{what}: {error}"))
 }
 
-/// Prints why the program fails.
-pub(crate) fn failure(failure: &Failure) {
-    eprintln!("\nerror: {failure}");
+/// Prints a line of a task's result. Unlike `println!`, it doesn't panic when the reader, such as `head`, has closed the pipe.
+pub(crate) fn result(text: impl fmt::Display) {
+    let _ = writeln!(io::stdout(), "{text}");
 }
 
-/// Prints one line of progress.
+/// Like [`result`], for stderr.
+pub(crate) fn progress(text: impl fmt::Display) {
+    let _ = writeln!(io::stderr(), "{text}");
+}
+
+/// Prints why the program fails.
+pub(crate) fn failure(failure: &Failure) {
+    progress(format!("\nerror: {failure}"));
+}
+
+/// Prints one indented line of progress.
 pub(crate) fn note(text: impl fmt::Display) {
-    eprintln!("   {text}");
+    progress(format!("   {text}"));
 }
 
 /// Prints the heading of a stage.
 pub(crate) fn heading(text: impl fmt::Display) {
-    eprintln!("\n== {text}");
+    progress(format!("\n== {text}"));
 }
 
 /// A duration for people: "59.9 s", "2 min 45 s".

@@ -121,17 +121,17 @@ impl Stages {
         let mut total = Count::default();
         let mut time = Duration::ZERO;
         let print = |name: &str, time: &str, [passed, failed, unchanged, skipped]: [&dyn Display; 4]| {
-            println!("{name:<14} {time:>12} {passed:>8} {failed:>8} {unchanged:>10} {skipped:>8}");
+            report::result(format!("{name:<14} {time:>12} {passed:>8} {failed:>8} {unchanged:>10} {skipped:>8}"));
         };
-        println!();
+        report::result("");
         print("stage", "time", [&"passed", &"failed", &"unchanged", &"skipped"]);
         for Row { name, time: own, count, .. } in &self.rows {
             total.add(count.clone());
             time += *own;
             print(name, &report::seconds(*own), [&count.passed, &count.failed, &count.unchanged, &count.skipped.len()]);
         }
-        println!("{:<14} {:>12}\n", "total", report::seconds(time));
-        println!("{}", total.summary());
+        report::result(format!("{:<14} {:>12}\n", "total", report::seconds(time)));
+        report::result(total.summary());
         let failed: Vec<&str> = self.rows.iter().filter(|row| row.failure.is_some()).map(|row| row.name).collect();
         if failed.is_empty() { Ok(()) } else { Err(Failure::Step(format!("failed: {}", failed.join(", ")))) }
     }

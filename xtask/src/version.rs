@@ -1,8 +1,10 @@
 //! The project's version, which links record and which each packed page raises.
 
+use crate::pack::Sources;
 use crate::report::{Failure, Outcome, cannot};
-use crate::{locked, pack, paths};
+use crate::{locked, paths};
 use std::fs;
+use std::path::PathBuf;
 
 /// What precedes the version in the npm package's manifest.
 const IN_PACKAGE: &str = "\"version\": \"";
@@ -19,9 +21,32 @@ pub(crate) fn current() -> Outcome<String> {
     locked::version_of("netsplit")
 }
 
-/// The version of the packed page.
-pub(crate) fn of_pack() -> Option<String> {
-    Some(pack::read("package.json")?.split_once(IN_PACKAGE)?.1.split('"').next()?.to_owned())
+/// The list of packed pages. It is separate from the pack, so that restoring an earlier pack doesn't free a version.
+fn packs_file() -> PathBuf {
+    paths::root().join("xtask/packs.tsv")
+}
+
+fn packs() -> Outcome<String> {
+    fs::read_to_string(packs_file()).map_err(cannot("read", &packs_file()))
+}
+
+fn versions_in(packs: &str) -> Vec<&str> {
+    packs.lines().filter_map(|line| Some(line.split_once('\t')?.0)).collect()
+}
+
+fn line_of_pack(version: &str, sources: Sources) -> String {
+    format!("{version}\t{:016x}", sources.program)
+}
+
+/// Whether a page has already been packed with the current version.
+pub(crate) fn is_taken() -> Outcome<bool> {
+    Ok(versions_in(&packs()?).contains(&current()?.as_str()))
+}
+
+/// Records that the current version has been packed from these sources.
+pub(crate) fn record_pack(sources: Sources) -> Outcome {
+    let text = format!("{}{}\n", packs()?, line_of_pack(&current()?, sources));
+    fs::write(packs_file(), text).map_err(cannot("write", &packs_file()))
 }
 
 /// Raises the last number of the version everywhere, and returns the new version.
@@ -56,6 +81,21 @@ fn rewritten(old: &str, new: &str) -> Outcome<Vec<(&'static str, String)>> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::pack;
+    use std::collections::BTreeSet;
+
+    #[test]
+    fn the_packed_program_has_a_version_of_its_own() {
+        let advice = "pack with `cargo xtask pack`, and keep the version that it chooses";
+        let manifest = pack::read("package.json").expect("the pack is an npm package");
+        let version =
+            manifest.split_once(IN_PACKAGE).and_then(|(_, rest)| rest.split('"').next()).expect("it has a version");
+        let sources = Sources::of_pack().expect("the pack names its sources");
+        let packs = packs().expect("the list is committed");
+        assert_eq!(packs.lines().last(), Some(line_of_pack(version, sources).as_str()), "{advice}");
+        let versions = versions_in(&packs);
+        assert_eq!(versions.iter().collect::<BTreeSet<_>>().len(), versions.len(), "{advice}");
+    }
 
     #[test]
     fn the_last_number_is_raised() {

@@ -18,11 +18,11 @@ pub(super) fn run(args: &Args) -> Outcome {
     if !args.has("--figures") {
         report::heading("criterion, native");
         let filter = args.last("--filter").map_or_else(Vec::new, |words| vec!["--", words]);
-        let benches = ["bench", "--bench", "kernel", "--bench", "checkers"];
+        let benches = ["bench", "--package=netsplit", "--bench", "kernel", "--bench", "checkers"];
         cargo::run(&mut cargo(benches.into_iter().chain(filter)))?;
     }
     report::heading("figures, native");
-    cargo::run(&mut cargo(["bench", "--bench", "figures"]))?;
+    cargo::run(&mut cargo(["bench", "--package=netsplit", "--bench", "figures"]))?;
     report::heading("figures, Chromium");
     browser(&tools)
 }

@@ -1,33 +1,30 @@
-//! Tests the built page in headless Chromium, and with a smoke test in Firefox, through Playwright and under the content security
+//! Tests the built page in headless Chromium, and with a smoke test in Firefox and WebKit, through Playwright and under the content security
 //! policy that it ships with.
 
 use super::build::Page;
 use super::cli;
 use crate::args::Args;
-use crate::inputs::{self, COMMAND_LINE, Inputs};
+use crate::inputs::{self, Inputs};
 use crate::pack::Sources;
 use crate::passes::{Passes, Record};
 use crate::report::{self, Failure, Outcome};
 use crate::stage::Count;
 use crate::tools::{self, Need, browser, fonts};
 use crate::{paths, process};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::process::Command;
-use std::{env, fs, mem};
+use std::{env, mem};
 
 const FOLDER: &str = "tests/browser";
 
-/// What every file of tests depends on, besides the page and what it imports.
-const RUNNER: Inputs = Inputs::of(&[
-    "tests/browser/package-lock.json",
-    "tests/browser/playwright.config.mjs",
-    "tests/browser/file-reporter.mjs",
-    "xtask/src/tasks/browser_test.rs",
-    "xtask/src/tools/fonts.rs",
-]);
+/// What any file of tests may read, besides the page and the files of tests. The page's digests cover the command line's code.
+const SHARED: [Inputs; 2] = [
+    Inputs::all_but(&["*.rs", "*.spec.mjs", "ARCHITECTURE.md", "CONTRIBUTING.md", "README.md", "docs"]),
+    Inputs::of(&["xtask/src/tasks/browser_test.rs", "xtask/src/tools/browser.rs", "xtask/src/tools/fonts.rs"]),
+];
 
 /// The tools for these tests, besides those for the page's build.
-pub(super) const NEEDS: [Need; 4] = [Need::Node, Need::Browser, Need::Fonts, Need::Firefox];
+pub(super) const NEEDS: [Need; 5] = [Need::Node, Need::Browser, Need::Fonts, Need::Firefox, Need::WebKit];
 
 /// The tools for scripts of the tests' folder that use only Chromium.
 pub(super) const CHROMIUM: [Need; 3] = [Need::Node, Need::Browser, Need::Fonts];
@@ -50,19 +47,13 @@ pub(super) fn check(page: Page, filter: [&str; 2], passes: &Passes, count: &mut 
     let sources = Sources::of_page(&page.folder()).filter(|_| page.is_current());
     let sources =
         sources.ok_or_else(|| Failure::Step("the page is out of date: run the stage that builds it".to_owned()))?;
-    let version = |browser| process::first_line(Command::new(browser).arg("--version"));
-    let firefox = browser::firefox().filter(|_| filter == ["--grep", RARE]);
-    let common = (
-        page,
-        sources,
-        filter,
-        [browser::chromium_for_tests(), firefox].map(|it| version(it?)),
-        inputs::digest(&[RUNNER]),
-    );
+    let common = (page, sources, filter, browser_versions(filter == ["--grep", RARE]), inputs::digest(&SHARED));
     let specs = inputs::files(&[Inputs::of(&[FOLDER])]);
     let specs = specs.iter().filter_map(|file| file.strip_prefix(FOLDER)?[1..].strip_suffix(".spec.mjs"));
-    let record =
-        |spec| (spec, passes.record(&format!("browser-{spec}"), &(&common, inputs::digest_of(&read_by(spec)))));
+    let record = |spec| {
+        let own = inputs::content_digest(&format!("{FOLDER}/{spec}.spec.mjs"));
+        (spec, passes.record(&format!("browser-{spec}"), &(&common, own)))
+    };
     let mut left: BTreeMap<&str, Record> = specs.map(record).filter(|(_, record)| !record.reuse(count)).collect();
     if left.is_empty() {
         return Ok(());
@@ -87,18 +78,16 @@ pub(super) fn check(page: Page, filter: [&str; 2], passes: &Passes, count: &mut 
     Ok(())
 }
 
-/// A file of tests, the scripts that it imports, and everything that these name or run.
-fn read_by(spec: &str) -> BTreeSet<String> {
-    let (mut files, mut scripts) = (BTreeSet::new(), vec![format!("{FOLDER}/{spec}.spec.mjs")]);
-    files.extend(scripts.clone());
-    while let Some(script) = scripts.pop() {
-        if fs::read_to_string(paths::root().join(&script)).is_ok_and(|text| text.contains("netsplit()")) {
-            files.extend(inputs::files(&[COMMAND_LINE, Inputs::of(&["assets/page.tgz"])]));
-        }
-        let new = inputs::named_in(&script, FOLDER).into_iter().filter(|file| files.insert(file.clone()));
-        scripts.extend(new.filter(|file| file.ends_with(".mjs")));
+/// Tells the browsers' versions apart. Only the rare tests use other browsers than Chromium.
+fn browser_versions(with_others: bool) -> String {
+    let version = |browser| process::first_line(Command::new(browser).arg("--version"));
+    let chromium = browser::chromium_for_tests().and_then(version);
+    if !with_others {
+        return format!("{chromium:?}");
     }
-    files
+    // WebKit's driver can't print its version.
+    let webkit = browser::webkit_driver().and_then(|driver| inputs::version_of(&driver));
+    format!("{chromium:?} {:?} {webkit:?}", browser::firefox().and_then(version))
 }
 
 /// Playwright's own runner.
@@ -133,6 +122,9 @@ pub(super) fn script(name: &str) -> Outcome<Command> {
     if let Some(firefox) = browser::firefox() {
         command.env("NETSPLIT_FIREFOX", firefox);
     }
+    if let Some(driver) = browser::webkit_driver() {
+        command.env("NETSPLIT_WEBKIT_DRIVER", driver);
+    }
     Ok(command)
 }
 
@@ -157,10 +149,9 @@ mod tests {
     }
 
     #[test]
-    fn a_file_of_tests_depends_on_what_it_imports_and_runs() {
-        let reads = |spec: &str, file: &str| read_by(spec).contains(&format!("{FOLDER}/{file}.mjs"));
-        assert!(reads("run", "native") && reads("run", "server") && !reads("run", "host"));
-        let runs_the_command_line = |spec: &str| read_by(spec).iter().any(|file| file.ends_with("cli/main.rs"));
-        assert!(runs_the_command_line("run") && !runs_the_command_line("split"));
+    fn every_file_of_tests_depends_on_helpers_and_fixtures_but_not_on_other_tests() {
+        let shared = inputs::files(&SHARED);
+        assert!(shared.contains("tests/browser/server.mjs") && shared.contains("tests/links/scenarios-0.2.0.tsv"));
+        assert!(!shared.contains("tests/browser/run.spec.mjs"));
     }
 }

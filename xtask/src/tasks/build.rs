@@ -6,6 +6,7 @@ use crate::cargo::{self, PAGE, cargo};
 use crate::digest::{self, Effort};
 use crate::environment::variable;
 use crate::pack::{self, Sources};
+use crate::page_cache::{self, PageCache, StoredPage};
 use crate::report::{self, Failure, Outcome};
 use crate::tools::{self, Need, Toolbox, WASM_TARGET};
 use crate::{dist, paths, process, split, styles};
@@ -20,7 +21,8 @@ use std::thread;
 pub(super) enum Page {
     /// The page that ships: split into modules, as small as fat LTO, `wasm-opt` and brotli can make it, which takes minutes.
     Release,
-    /// The page for tests: optimised, but in one module, compiled incrementally and without those three.
+    /// The page for tests: optimised, but in one module, compiled incrementally and without those three. If a release page with the
+    /// same program is stored, it is that page with today's styles.
     Test,
 }
 
@@ -42,9 +44,19 @@ pub(super) fn tools_while_compiling(needs: &[Need], profile: &str) -> Outcome<To
 }
 
 impl Page {
-    /// The page for browser tests: the packed one as long as its program is current, because that needn't be compiled.
+    /// The page for browser tests: the one that ships if that needn't be compiled.
     pub(super) fn for_tests() -> Page {
-        if packed_with(Sources::of_checkout()).is_some() { Page::Release } else { Page::Test }
+        if Page::Release.stored(Sources::of_checkout()).is_some() { Page::Release } else { Page::Test }
+    }
+
+    /// A stored page from which this one can be made without compiling its program.
+    pub(super) fn stored(self, wanted: Sources) -> Option<StoredPage> {
+        let mut releases = page_cache::with_program(Page::Release.profile(), wanted).into_iter();
+        match self {
+            // Some of its styles are part of its later modules. Replacing them would move them all into the first load.
+            Page::Release => releases.find(|page| page.sources.styles == wanted.styles),
+            Page::Test => releases.chain(page_cache::with_program(self.profile(), wanted)).next(),
+        }
     }
 
     /// The tools for compiling it.
@@ -60,7 +72,7 @@ impl Page {
     /// Its profile in `Cargo.toml`.
     pub(super) fn profile(self) -> &'static str {
         match self {
-            Page::Release => "page",
+            Page::Release => page_cache::RELEASE_PROFILE,
             Page::Test => "page-test",
         }
     }
@@ -83,32 +95,35 @@ impl Page {
         let (folder, sources) = (self.folder(), Sources::of_checkout());
         if !self.is_current() {
             tools::ensure(&[Need::Node])?;
-            match packed_with(sources).filter(|_| self == Page::Release) {
-                Some(packed) => self.take_from_pack(packed, sources)?,
-                None => self.compile()?,
+            match self.stored(sources) {
+                Some(stored) => self.take_from(&stored, sources)?,
+                None => {
+                    self.compile()?;
+                    ensure_unchanged(sources)?;
+                    PageCache::of(self.profile()).add(&folder, sources);
+                }
             }
             let policy = dist::finish(&folder)?;
             digest::compress(&folder, if self == Page::Release { Effort::Smallest } else { Effort::Quick })?;
             report::note(format!("policy (in _headers, nginx.conf and Caddyfile): {policy}"));
-            if Sources::of_checkout() != sources {
-                return Err(Failure::Step(
-                    "a source of the page changed while it was being built: try again".to_owned(),
-                ));
-            }
+            ensure_unchanged(sources)?;
             sources.write(&folder)?;
         }
         size::print(&size::measure(&folder)?);
         Ok(())
     }
 
-    fn take_from_pack(self, packed: Sources, sources: Sources) -> Outcome {
-        report::note("the program's sources are unchanged since it was packed, so it is taken from assets/page.tgz");
+    fn take_from(self, stored: &StoredPage, sources: Sources) -> Outcome {
+        report::note(format!(
+            "this program has been compiled before, so it is taken from {}",
+            stored.archive.display()
+        ));
         let folder = self.folder();
-        pack::unpack(&pack::file(), &folder)?;
-        if packed.styles != sources.styles {
+        pack::unpack(&stored.archive, &folder)?;
+        if stored.sources.styles != sources.styles {
             styles::replace_in(&folder)?;
         }
-        if packed.content != sources.content {
+        if stored.sources.content != sources.content {
             compiled::update()?;
             compiled::replace_in(&folder)?;
         }
@@ -133,9 +148,12 @@ impl Page {
     }
 }
 
-/// The sources of the packed page, if its program is the one that these would give.
-pub(super) fn packed_with(sources: Sources) -> Option<Sources> {
-    Sources::of_pack().filter(|packed| packed.program == sources.program)
+/// A page that was built while a file was saved may have either version of it.
+fn ensure_unchanged(sources: Sources) -> Outcome {
+    if Sources::of_checkout() == sources {
+        return Ok(());
+    }
+    Err(Failure::Step("a source of the page changed while it was being built: try again".to_owned()))
 }
 
 /// Flags that keep this machine's folders out of the messages of panics.

@@ -3,9 +3,23 @@
 use crate::args::Args;
 use crate::report::{self, Failure, Outcome};
 use crate::tools::dependencies;
-use crate::{passes, paths};
+use crate::{page_cache, passes, paths};
 use std::fs;
 use std::io::ErrorKind;
+
+/// How the names of the tasks' entries start.
+const OURS: [&str; 10] = [
+    "trunk-",
+    "wasm-bindgen-cli-",
+    "wasm_split_cli_support-",
+    "cargo-deny-",
+    "page-tools-",
+    "binaryen-",
+    "esbuild-",
+    dependencies::PREFIX,
+    page_cache::PREFIX,
+    passes::FOLDER,
+];
 
 /// The task `clean-cache`. It removes only what the tasks have created, since `NETSPLIT_CACHE` may be a folder with other things
 /// in it.
@@ -23,9 +37,7 @@ pub(super) fn run(_: &Args) -> Outcome {
     for entry in entries {
         let entry = entry.map_err(failed)?;
         let name = entry.file_name();
-        let ours = ["trunk-", "wasm-bindgen-cli-", "page-tools-", "binaryen-", dependencies::PREFIX, passes::FOLDER]
-            .iter()
-            .any(|start| name.to_string_lossy().starts_with(start));
+        let ours = OURS.iter().any(|start| name.to_string_lossy().starts_with(start));
         if ours {
             let path = entry.path();
             report::note(format!("removing {}", path.display()));

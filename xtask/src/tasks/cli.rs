@@ -21,9 +21,16 @@ pub(super) fn path() -> PathBuf {
     paths::target().join("debug").join(format!("netsplit{EXE_SUFFIX}"))
 }
 
-/// Builds the command line as it ships, and returns its path. The build takes minutes, but it runs seeds several times as fast.
-pub(super) fn build_release(target: Option<&str>) -> Outcome<PathBuf> {
-    let mut command = cargo(["build", "--quiet", "--locked", "--release", "--bin", "netsplit"]);
+/// The profile that `cargo install` uses.
+pub(super) const INSTALLED: &str = "release";
+
+/// The profile of a release's binaries.
+pub(super) const DISTRIBUTED: &str = "dist";
+
+/// Builds the command line with one of those profiles, and returns its path. The build takes minutes, but it runs seeds several
+/// times as fast.
+pub(super) fn build_optimised(profile: &str, target: Option<&str>) -> Outcome<PathBuf> {
+    let mut command = cargo(["build", "--quiet", "--locked", "--profile", profile, "--bin", "netsplit"]);
     cargo::run(command.args(target.map(|target| format!("--target={target}"))))?;
-    Ok(paths::target().join(target.unwrap_or_default()).join("release").join(format!("netsplit{EXE_SUFFIX}")))
+    Ok(paths::target().join(target.unwrap_or_default()).join(profile).join(format!("netsplit{EXE_SUFFIX}")))
 }

@@ -1,53 +1,37 @@
-//! Formatting, linters and documentation.
+//! Formatting, linters, documentation and licences.
 
-use super::recordings;
+use super::{fuzz, recordings};
 use crate::args::Args;
 use crate::cargo::{self, cargo};
-use crate::inputs::{COMMAND_LINE, ENGINE, Inputs, MANIFESTS};
-use crate::paths;
+use crate::inputs::Inputs;
 use crate::report::Outcome;
 use crate::tools::{self, Need, WASM_TARGET};
+use crate::{paths, process};
 
 const DENY: [&str; 3] = ["--", "-D", "warnings"];
 
-/// What [`check`] reads.
-pub(super) const LINTED: [Inputs; 2] = [
-    Inputs {
-        within: &[
-            "assets",
-            "benches",
-            "crates",
-            "examples",
-            "src",
-            "style",
-            "tests",
-            "xtask",
-            "biome.jsonc",
-            "clippy.toml",
-        ],
-        except: &["assets/page.tgz", "assets/challenges", "assets/interviews", "assets/lessons", "crates/recorder"],
-    },
-    MANIFESTS,
+/// What [`check`] and [`docs`] may read.
+pub(super) const LINTED: Inputs = Inputs::all_but(&["ARCHITECTURE.md", "CONTRIBUTING.md", "README.md", "docs"]);
+
+/// What [`licences`] may read: the manifests, their lock files and the list of allowed licences.
+pub(super) const LICENSED: [Inputs; 2] = [
+    Inputs::all_but(&["*.md", "*.mjs", "*.rs", "assets", "docs", "style"]),
+    Inputs::of(&["xtask/src/tasks/lint.rs", "xtask/src/tools/mod.rs"]),
 ];
 
-/// What [`docs`] reads.
-pub(super) const DOCUMENTED: [Inputs; 4] = [
-    Inputs::of(&["crates/test-assets", "crates/test-support", "xtask/src/tasks/lint.rs"]),
-    ENGINE,
-    COMMAND_LINE,
-    MANIFESTS,
-];
+/// The workspaces besides the main one.
+const OTHER_MANIFESTS: [&str; 2] = [recordings::MANIFEST, fuzz::MANIFEST];
 
 /// The task `fmt`: formats all of the code.
 pub(super) fn format(_: &Args) -> Outcome {
     cargo::run(&mut cargo(["fmt", "--all"]))?;
-    cargo::run(&mut cargo(["fmt", recordings::MANIFEST]))
+    OTHER_MANIFESTS.into_iter().try_for_each(|manifest| cargo::run(&mut cargo(["fmt", manifest])))
 }
 
 /// Fails when `fmt` would change something.
 pub(super) fn format_check() -> Outcome {
     cargo::run(&mut cargo(["fmt", "--all", "--check"]))?;
-    cargo::run(&mut cargo(["fmt", recordings::MANIFEST, "--check"]))
+    OTHER_MANIFESTS.into_iter().try_for_each(|manifest| cargo::run(&mut cargo(["fmt", manifest, "--check"])))
 }
 
 /// The task `lint`.
@@ -66,7 +50,17 @@ pub(super) fn check() -> Outcome {
 
 /// Runs clippy on the tests that exist only for WebAssembly.
 pub(super) fn web_tests() -> Outcome {
-    let words = ["clippy", "--target", WASM_TARGET, "--no-default-features", "--test", "web", "--test", "figures_web"];
+    let words = [
+        "clippy",
+        "--package=netsplit",
+        "--target",
+        WASM_TARGET,
+        "--no-default-features",
+        "--test",
+        "web",
+        "--test",
+        "figures_web",
+    ];
     cargo::run(&mut cargo(words.into_iter().chain(DENY)))
 }
 
@@ -74,4 +68,14 @@ pub(super) fn web_tests() -> Outcome {
 pub(super) fn docs() -> Outcome {
     let mut command = cargo(["doc", "--workspace", "--exclude", "xtask", "--no-deps"]);
     cargo::run(command.env("RUSTDOCFLAGS", "-D warnings"))
+}
+
+/// Checks the licence of every dependency of the page, the command line and the recorder against `deny.toml`.
+pub(super) fn licences() -> Outcome {
+    let tools = tools::ensure(&[Need::CargoDeny])?;
+    ["--manifest-path=Cargo.toml", recordings::MANIFEST].into_iter().try_for_each(|manifest| {
+        let mut deny = tools.command("cargo-deny");
+        deny.args([manifest, "--locked", "--all-features", "--exclude-dev", "check", "licenses", "--config"]);
+        process::run(deny.arg(paths::root().join("deny.toml")), "cargo-deny")
+    })
 }

@@ -8,6 +8,7 @@ mod build;
 mod cache;
 mod cli;
 mod compiled;
+mod fuzz;
 mod lint;
 mod native;
 mod recordings;
@@ -22,7 +23,7 @@ mod web_test;
 use crate::args::{Accepts, Args};
 use crate::nearest::nearest;
 use crate::paths;
-use crate::report::{Failure, Outcome};
+use crate::report::{self, Failure, Outcome};
 use crate::tools::{dependencies, fonts};
 
 /// One task of `cargo xtask`.
@@ -34,11 +35,11 @@ struct Task {
     run: fn(&Args) -> Outcome,
 }
 
-const TASKS: [Task; 18] = [
+const TASKS: [Task; 19] = [
     Task {
         name: "serve",
         usage: "[--port N] [--open] [--release]",
-        summary: "Serve the packed page on loopback at once, and rebuild and reload whatever differs from it",
+        summary: "Serve a stored page on loopback at once, and rebuild and reload whatever differs from it",
         accepts: Accepts { flags: &["--open", "--release"], options: &["--port"] },
         run: serve::run,
     },
@@ -59,7 +60,7 @@ const TASKS: [Task; 18] = [
     Task {
         name: "pack",
         usage: "",
-        summary: "Raise the version, and build the release page into assets/page.tgz, which the command line carries",
+        summary: "For a release: raise the version, and build the release page into assets/page.tgz, which the command line carries",
         accepts: Accepts::NOTHING,
         run: release::pack,
     },
@@ -84,6 +85,13 @@ const TASKS: [Task; 18] = [
         accepts: Accepts { flags: &[], options: &["--only"] },
         run: recordings::run,
     },
+    Task {
+        name: "fuzz",
+        usage: "[--only TARGET] [--seconds N]",
+        summary: "Fuzz the parsers, each target for a minute or N seconds, and print the inputs that fail",
+        accepts: Accepts { flags: &[], options: &["--only", "--seconds"] },
+        run: fuzz::run,
+    },
     Task { name: "fmt", usage: "", summary: "Format the code", accepts: Accepts::NOTHING, run: lint::format },
     Task {
         name: "lint",
@@ -102,7 +110,7 @@ const TASKS: [Task; 18] = [
     Task {
         name: "browser-test",
         usage: "[--grep WORDS] [--release]",
-        summary: "Run all browser tests, on the packed page if its program is current and else on the test page; or on the release page",
+        summary: "Run all browser tests, on the release page if it is stored and else on the test page; with --release always on the former",
         accepts: Accepts { flags: &["--release"], options: &["--grep"] },
         run: browser_test::run,
     },
@@ -144,15 +152,16 @@ const TASKS: [Task; 18] = [
     Task {
         name: "clean-cache",
         usage: "",
-        summary: "Remove the per-user cache of tools, compiled dependencies and results of linters",
+        summary: "Remove the per-user cache of tools, compiled dependencies, built pages and results of linters",
         accepts: Accepts::NOTHING,
         run: cache::run,
     },
     Task { name: "help", usage: "", summary: "Print this text", accepts: Accepts::NOTHING, run: |_| help() },
 ];
 
-/// The tasks that needn't wait for the cached dependencies. `serve` asks for them once it has something to compile.
-const NOT_COMPILING: [&str; 5] = ["serve", "fmt", "size", "clean-cache", "help"];
+/// The tasks that needn't wait for the cached dependencies. `serve` asks for them once it has something to compile, and `fuzz`
+/// has its own.
+const NOT_COMPILING: [&str; 6] = ["serve", "fuzz", "fmt", "size", "clean-cache", "help"];
 
 /// Runs the task that the arguments name.
 pub(crate) fn dispatch(words: &[String]) -> Outcome {
@@ -180,20 +189,20 @@ fn unknown(name: &str) -> Failure {
 }
 
 fn help() -> Outcome {
-    println!("Usage: cargo xtask TASK\n\nTasks:");
+    report::result("Usage: cargo xtask TASK\n\nTasks:");
     for task in &TASKS {
-        println!("  {}\n      {}", format!("{} {}", task.name, task.usage).trim_end(), task.summary);
+        report::result(format!("  {}\n      {}", format!("{} {}", task.name, task.usage).trim_end(), task.summary));
     }
-    println!("\nStages of test: {}", test::stage_names().join(", "));
-    println!(
+    report::result(format!("\nStages of test: {}", test::stage_names().join(", ")));
+    report::result(format!(
         "\nTools are taken from PATH when the right version is there, else installed once per user in\n{}",
         paths::cache().display()
-    );
-    println!(
-        "\nEnvironment: NETSPLIT_CACHE (that folder), NETSPLIT_CHROMIUM, CHROMEDRIVER and NETSPLIT_FIREFOX (browsers for tests), \
-         NETSPLIT_FONT (their font: {})",
+    ));
+    report::result(format!(
+        "\nEnvironment: NETSPLIT_CACHE (that folder), NETSPLIT_CHROMIUM, CHROMEDRIVER, NETSPLIT_FIREFOX and \
+         NETSPLIT_WEBKIT_DRIVER (browsers for tests), NETSPLIT_FONT (their font: {}), CI (use sudo without asking)",
         fonts::names().join(", ")
-    );
+    ));
     Ok(())
 }
 

@@ -1,28 +1,22 @@
-//! Runs the native tests of every crate, program by program.
+//! Runs the native tests of every crate, program by program. The tests of a program share the scenarios that they parse and
+//! compile, which nextest, with a process for each test, would repeat.
+
+mod reads;
 
 use super::cli;
 use crate::cargo::{self, Ignored, cargo};
 use crate::environment::variable;
-use crate::inputs::{self, Inputs, Version};
+use crate::inputs::{self, Version};
 use crate::passes::Passes;
 use crate::report::{self, Failure, Outcome};
 use crate::stage::{Clock, Count};
 use crate::{paths, process, tools};
-use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::{Mutex, PoisonError};
 use std::{fs, thread};
 
 const ANKI: &str = "NETSPLIT_ANKI";
-
-/// A test whose own name starts with this runs only with `--all`.
-const SLOW: &str = "::slow_";
-
-/// The test programs. They are chosen by target, because choosing packages would change the features of shared dependencies and
-/// compile them again.
-const TARGETS: [&str; 7] =
-    ["--lib", "--test=integration", "--test=all", "--test=sources", "--test=released_api", "--bin=xtask", "--examples"];
 
 /// Which of a program's tests run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -68,16 +62,19 @@ pub(super) fn check(tests: Tests, passes: &Passes, count: &mut Count) -> Outcome
 
 /// Runs the unit tests in `src/ui`, for which Leptos has to be compiled natively.
 pub(super) fn check_ui(count: &mut Count) -> Outcome {
-    cargo::test(&mut cargo(["test", "--lib", "--features", "ui"]), count)
+    cargo::test(&mut cargo(["test", "--package=netsplit", "--lib", "--features", "ui"]), count)
 }
 
 /// Compiles the test programs, and returns them with the largest last.
 fn build() -> Outcome<Vec<Program>> {
-    let mut command = cargo(["test", "--workspace", "--no-run", "--message-format=json-render-diagnostics"]);
-    let messages = process::output(command.args(TARGETS), "compiling the tests")?;
+    let mut command = cargo(["test", "--no-run", "--message-format=json-render-diagnostics"]);
+    let messages = process::output(&mut command, "compiling the tests")?;
     let mut programs: Vec<Program> = messages.lines().filter_map(|line| Program::read(line, &paths::root())).collect();
-    if programs.len() < TARGETS.len() {
-        return Err(Failure::Step(format!("Cargo's messages name only {} test programs", programs.len())));
+    let names: Vec<String> = programs.iter().map(Program::name).collect();
+    if let Some(name) = reads::unknown_name(&names) {
+        return Err(Failure::Step(format!(
+            "inputs are declared for the test program `{name}`, which Cargo didn't build"
+        )));
     }
     programs.sort_by_key(|program| inputs::version_of(&program.file));
     Ok(programs)
@@ -102,50 +99,44 @@ impl Program {
     fn inputs(&self) -> ([Option<Version>; 2], u64) {
         let description = fs::read_to_string(self.file.with_extension("d")).unwrap_or_default();
         let runs_the_command_line = description.contains("CARGO_BIN_EXE_netsplit");
-        let mut files = self.files_read(&description);
-        if runs_the_command_line {
-            files.extend(inputs::files(&[inputs::CONTENT]));
-        }
         let command_line = inputs::version_of(&cli::path()).filter(|_| runs_the_command_line);
-        ([inputs::version_of(&self.file), command_line], inputs::digest_of(&files))
+        ([inputs::version_of(&self.file), command_line], inputs::digest_of(&reads::of(&self.name())))
     }
 
-    /// The files that its sources name. The compiler's `description` lists those sources.
-    fn files_read(&self, description: &str) -> BTreeSet<String> {
-        const HELPERS: &str = "crates/test-assets";
-        let sources = description.lines().filter_map(|line| line.strip_suffix(".rs:"));
-        let mut files = inputs::files(&[Inputs::of(&["xtask/src/tasks/native.rs"])]);
-        let mut uses_helpers = false;
-        for source in sources.map(|stem| format!("{}.rs", stem.replace('\\', "/"))) {
-            files.extend(inputs::named_in(&source, &self.package));
-            uses_helpers |=
-                fs::read_to_string(paths::root().join(source)).is_ok_and(|it| it.contains("netsplit_test_assets"));
-        }
-        if uses_helpers {
-            files.extend(inputs::named_in(&format!("{HELPERS}/src/lib.rs"), HELPERS));
-        }
-        files
-    }
-
-    /// A test that needs something from outside the project is ignored with the reason `needs VARIABLE`: it runs in a second pass
-    /// if that variable is set, and counts as skipped if it isn't.
+    /// Runs the quick or the slow tests. One that needs something from outside the project runs if its variable is set, and counts
+    /// as skipped if it isn't.
     fn run(&self, tests: Tests, anki: Option<&Path>, count: &mut Count) -> Outcome {
         let clock = Clock::start();
-        let filter: &[&str] = if tests == Tests::Slow { &[SLOW] } else { &["--skip", SLOW] };
-        let (ignored, mut outcome) = self.pass(filter, anki, count);
+        let (ignored, mut outcome) = match tests {
+            Tests::Quick => self.pass(&[], anki, count),
+            Tests::Slow => (self.ignored_tests()?, Ok(())),
+        };
         let is_set = |name: &str| variable(name).is_some() || (name == ANKI && anki.is_some());
-        let (runnable, skipped): (Vec<Ignored>, Vec<Ignored>) =
-            ignored.into_iter().partition(|test| test.reason.strip_prefix("needs ").is_some_and(is_set));
-        count.skipped.extend(skipped.into_iter().map(|test| test.reason));
+        let mut runnable = Vec::new();
+        for test in ignored.iter().filter(|test| test.is_slow() == (tests == Tests::Slow)) {
+            match test.obstacle(is_set) {
+                Some(reason) => count.skipped.push(reason.to_owned()),
+                None => runnable.push(test.name.as_str()),
+            }
+        }
         if !runnable.is_empty() {
-            let names = runnable.iter().map(|test| test.name.as_str());
-            let words: Vec<&str> = ["--ignored", "--exact"].into_iter().chain(names).collect();
-            outcome = outcome.and(self.pass(&words, anki, count).1);
+            outcome = outcome.and(self.pass(&[&["--ignored", "--exact"], &runnable[..]].concat(), anki, count).1);
         }
         if count.passed + count.failed > 0 {
             report::note(format!("{}: {} ok, {} not ok, in {}", self.name(), count.passed, count.failed, clock.read()));
         }
         outcome
+    }
+
+    /// Finds the ignored tests without running any. A list has no reasons, so the program is then asked to run just those.
+    fn ignored_tests(&self) -> Outcome<Vec<Ignored>> {
+        let list = process::output(Command::new(&self.file).args(["--list", "--ignored"]), &self.name())?;
+        let names: Vec<&str> = list.lines().filter_map(|line| line.strip_suffix(": test")).collect();
+        if names.is_empty() {
+            return Ok(Vec::new());
+        }
+        let (ignored, outcome) = self.pass(&[&["--exact"], &names[..]].concat(), None, &mut Count::default());
+        outcome.map(|()| ignored)
     }
 
     /// Runs the program once, as Cargo would. Its output is shown only if it fails, so that two programs' lines don't mix.
@@ -160,7 +151,7 @@ impl Program {
         let check = |(status, output): (_, String)| {
             let failures = output.lines().filter(|line| !line.ends_with(" ... ok"));
             process::check(status, &self.name())
-                .inspect_err(|_| println!("{}", failures.collect::<Vec<_>>().join("\n")))
+                .inspect_err(|_| report::result(failures.collect::<Vec<_>>().join("\n")))
         };
         (ignored, result.and_then(check))
     }
@@ -184,13 +175,5 @@ mod tests {
             ("crates/sim integration", Some("/t/integration-1"))
         );
         assert_eq!(Program::read(&message(false), Path::new("/a b")), None);
-    }
-
-    #[test]
-    fn a_program_that_uses_the_bundled_lessons_depends_on_them() {
-        let program = Program { package: "crates/session".to_owned(), target: String::new(), file: PathBuf::new() };
-        let reads_lessons =
-            |source: &str| program.files_read(&format!("{source}:")).iter().any(|file| file.ends_with("the-cut.md"));
-        assert!(reads_lessons("crates/session/tests/lessons.rs") && !reads_lessons("crates/session/src/lib.rs"));
     }
 }

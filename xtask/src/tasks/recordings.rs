@@ -16,8 +16,15 @@ use std::process::Command;
 pub(super) const MANIFEST: &str = "--manifest-path=crates/recorder/Cargo.toml";
 
 /// What the recorder is built and checked from.
-pub(super) const RECORDER: Inputs =
-    Inputs::of(&["crates/recorder", "crates/recording", "Cargo.toml", "clippy.toml", "xtask/src/tasks/recordings.rs"]);
+pub(super) const RECORDER: Inputs = Inputs::of(&[
+    "crates/recorder",
+    "crates/recording",
+    "Cargo.toml",
+    ".cargo",
+    "clippy.toml",
+    "xtask/src/tools/servers.rs",
+    "xtask/src/tasks/recordings.rs",
+]);
 
 /// The system that tests record. It is small, and its failover has the least randomness.
 const TESTED: &str = "redis";

@@ -17,7 +17,7 @@ pub(super) fn pack(_: &Args) -> Outcome {
         report::note("assets/page.tgz was built from these sources already");
         return Ok(());
     }
-    if version::of_pack() == Some(version::current()?) {
+    while version::is_taken()? {
         report::note(format!("raised the version to {}", version::raise()?));
     }
     Page::Release.build()?;
@@ -26,8 +26,9 @@ pub(super) fn pack(_: &Args) -> Outcome {
     npm.args(["pack", "--silent", "--pack-destination"]).arg(paths::target()).current_dir(paths::dist());
     let name = process::output(&mut npm, "npm pack")?;
     copy(&paths::target().join(name.trim()), &pack::file())?;
+    version::record_pack(Sources::of_checkout())?;
     report::note(
-        "commit assets/page.tgz with the new version: `netsplit serve` and `netsplit page` have this page now",
+        "commit assets/page.tgz with xtask/packs.tsv and the new version: `netsplit serve` and `netsplit page` have this page now",
     );
     Ok(())
 }
@@ -56,7 +57,7 @@ pub(super) fn run(args: &Args) -> Outcome {
     let version = version::current()?;
     let _ = fs::remove_dir_all(&out);
     fs::create_dir_all(&out).map_err(|error| Failure::Step(format!("cannot make {}: {error}", out.display())))?;
-    let binary = cli::build_release(args.last("--target"))?;
+    let binary = cli::build_optimised(cli::DISTRIBUTED, args.last("--target"))?;
     let target = args.last("--target").map_or_else(host_target, |target| Ok(target.to_owned()))?;
     archive(&binary, &format!("netsplit-{version}-{target}"), &out)?;
     if is_whole {
@@ -68,7 +69,7 @@ pub(super) fn run(args: &Args) -> Outcome {
             "zip",
         )?;
     }
-    print!("{}", digest::checksums(&out)?);
+    report::result(digest::checksums(&out)?.trim_end());
     report::note(format!("the release is in {}", out.display()));
     Ok(())
 }

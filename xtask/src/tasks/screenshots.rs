@@ -5,7 +5,7 @@ use super::build::Page;
 use crate::args::Args;
 use crate::paths;
 use crate::process;
-use crate::report::Outcome;
+use crate::report::{self, Outcome};
 use crate::tools;
 
 /// The task `screenshots`.
@@ -15,6 +15,6 @@ pub(super) fn run(_: &Args) -> Outcome {
     tools::ensure(&browser_test::CHROMIUM)?;
     let mut playwright = browser_test::playwright(&["--config", "screenshots.config.mjs"])?;
     process::run(playwright.env("NETSPLIT_DIST", page.folder()), "playwright")?;
-    println!("{}", paths::target().join("screenshots").display());
+    report::result(paths::target().join("screenshots").display());
     Ok(())
 }

@@ -1,4 +1,4 @@
-//! Serves the page during development. It starts with the packed page, and compiles only what differs from that.
+//! Serves the page during development. It starts with a stored page, and compiles only what differs from that.
 
 mod server;
 
@@ -6,6 +6,7 @@ use super::build::{self, Page};
 use super::compiled;
 use crate::args::Args;
 use crate::pack::{self, Sources};
+use crate::page_cache::StoredPage;
 use crate::report::{self, Failure, Outcome};
 use crate::stage::Clock;
 use crate::tools::{self, Need, dependencies};
@@ -33,8 +34,8 @@ struct Served {
     work: PathBuf,
     /// Whether the program is compiled like the one that ships.
     is_release: bool,
-    /// Whether the program comes from the pack.
-    is_packed: bool,
+    /// Whether the program comes from the pack or the cache.
+    is_stored: bool,
     /// The sources of the pack, and those of the page, whose styles and content may be newer.
     packed: Sources,
     sources: Sources,
@@ -46,16 +47,17 @@ struct Served {
 pub(super) fn run(args: &Args) -> Outcome {
     let port = free_port(args)?;
     tools::ensure(&[Need::Node])?;
+    let packed = StoredPage::packed();
     let mut page = Served {
         work: paths::target().join("serve").join(port.to_string()),
         is_release: args.has("--release"),
-        is_packed: true,
-        packed: Sources::default(),
+        is_stored: true,
+        packed: packed.sources,
         sources: Sources::default(),
         problems: String::new(),
     };
-    page.unpack()?;
     let mut wanted = Sources::of_checkout();
+    page.unpack(&page.stored(wanted).unwrap_or(packed))?;
     let mut server = Server::start(port, &page.status(wanted))?;
     let address = format!("http://127.0.0.1:{port}/");
     report::heading(format!("Netsplit is at {address} (Ctrl-C stops)"));
@@ -63,7 +65,7 @@ pub(super) fn run(args: &Args) -> Outcome {
         open(&address);
     }
     if wanted == page.sources {
-        report::note("the sources match the packed page, so nothing is compiled until you save a change");
+        report::note("this page has been built before, so nothing is compiled until you save a change");
     }
     loop {
         if wanted != page.sources {
@@ -83,7 +85,7 @@ pub(super) fn run(args: &Args) -> Outcome {
 
 impl Served {
     fn folder(&self) -> PathBuf {
-        self.work.join(if self.is_packed { "packed" } else { "built" })
+        self.work.join(if self.is_stored { "stored" } else { "built" })
     }
 
     fn status(&self, wanted: Sources) -> Status {
@@ -102,10 +104,14 @@ impl Served {
         }
     }
 
-    fn unpack(&mut self) -> Outcome {
-        pack::unpack(&pack::file(), &self.work.join("packed"))?;
-        self.packed = Sources::of_pack().unwrap_or_default();
-        (self.is_packed, self.sources) = (true, self.packed);
+    /// A stored page with the wanted program.
+    fn stored(&self, wanted: Sources) -> Option<StoredPage> {
+        if self.is_release { Page::Release.stored(wanted) } else { Page::Test.stored(wanted) }
+    }
+
+    fn unpack(&mut self, page: &StoredPage) -> Outcome {
+        pack::unpack(&page.archive, &self.work.join("stored"))?;
+        (self.is_stored, self.sources) = (true, page.sources);
         Ok(())
     }
 
@@ -130,8 +136,8 @@ impl Served {
 
     fn update(&mut self, wanted: Sources) -> Outcome {
         if wanted.program != self.sources.program {
-            match build::packed_with(wanted) {
-                Some(_) => self.unpack()?,
+            match self.stored(wanted) {
+                Some(page) => self.unpack(&page)?,
                 None => self.compile(wanted)?,
             }
         }
@@ -156,14 +162,14 @@ impl Served {
         trunk.args(["build", "--cargo-profile", profile, "--dist"]).arg(self.work.join("built"));
         trunk.args(self.is_release.then_some("--release"));
         self.run(trunk, "trunk build")?;
-        (self.is_packed, self.sources) = (false, wanted);
+        (self.is_stored, self.sources) = (false, wanted);
         Ok(())
     }
 
     /// Runs a command with its output on the terminal, and keeps that for the page if the command fails.
     fn run(&mut self, mut command: Command, what: &str) -> Outcome {
         command.env("NO_COLOR", "true").env("CARGO_TERM_COLOR", "never");
-        let (status, output) = process::captured(command, |line| eprintln!("{line}"))?;
+        let (status, output) = process::captured(command, |line| report::progress(line))?;
         process::check(status, what).inspect_err(|_| self.problems = without_progress(&output))
     }
 }
@@ -216,7 +222,7 @@ mod tests {
         let mut page = Served {
             work: PathBuf::new(),
             is_release: false,
-            is_packed: true,
+            is_stored: true,
             packed: sources,
             sources,
             problems: String::new(),

@@ -1,4 +1,4 @@
-//! Tests the command line as it ships: with many more seeds than the tests have, and with the sources that only it embeds.
+//! Tests the command line as it is installed: with many more seeds than the tests have, and with the sources that only it embeds.
 
 use super::cli;
 use crate::inputs::{self, COMMAND_LINE, CONTENT, ENGINE, Inputs, MANIFESTS};
@@ -10,8 +10,7 @@ use std::env;
 use std::path::PathBuf;
 use std::process::Command;
 
-const SWARMS: [Inputs; 4] =
-    [Inputs::of(&["assets/load", "xtask/src/tasks/shipped_cli.rs"]), COMMAND_LINE, ENGINE, MANIFESTS];
+const SWARMS: [Inputs; 5] = [Inputs::of(&["xtask/src/tasks/shipped_cli.rs"]), CONTENT, COMMAND_LINE, ENGINE, MANIFESTS];
 
 /// The stage `swarms`: every protocol family with all classes of faults. A family has the name of its folder.
 pub(super) fn check(passes: &Passes, count: &mut Count) -> Outcome {
@@ -24,13 +23,12 @@ pub(super) fn check(passes: &Passes, count: &mut Count) -> Outcome {
         outcome =
             outcome.and(passes.unless_unchanged(&format!("swarm-{family}"), || inputs::digest(&SWARMS), count, run));
     }
-    // What could break the embedding is code, or a new kind of file. Editing a lesson isn't worth a release build.
-    let embedded = || (inputs::digest(&SWARMS), inputs::files(&[CONTENT]));
+    let embedded = || inputs::digest(&SWARMS);
     outcome.and(passes.unless_unchanged("embedded", embedded, count, |count| count.one(compare_built_in_sources())))
 }
 
 fn swarm(family: &str) -> Outcome {
-    let mut command = Command::new(cli::build_release(None)?);
+    let mut command = Command::new(cli::build_optimised(cli::INSTALLED, None)?);
     process::run(command.args(["swarm", "--seeds", "3000", "--system", family]), &format!("the swarm of {family}"))
 }
 
@@ -39,7 +37,7 @@ fn compare_built_in_sources() -> Outcome {
     let list = |netsplit: PathBuf| {
         process::output(Command::new(netsplit).args(["list", "--json"]).current_dir(env::temp_dir()), "netsplit list")
     };
-    match list(cli::build_release(None)?)? == list(cli::build()?)? {
+    match list(cli::build_optimised(cli::INSTALLED, None)?)? == list(cli::build()?)? {
         true => Ok(()),
         false => {
             Err(Failure::Step("`netsplit list --json` differs between the release and the debug build".to_owned()))

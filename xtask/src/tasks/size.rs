@@ -18,7 +18,7 @@ fn budget_file() -> PathBuf {
 }
 
 /// The task `size`: compares a built page with its budget. With `--accept`, it writes a new budget for the test page, with a margin
-/// of 1 % because incremental builds vary. The budget of the page that ships is only ever lowered, by hand.
+/// of 1 % because incremental builds vary. The budget of the page that ships is changed by hand.
 pub(super) fn run(args: &Args) -> Outcome {
     let page = if args.has("--test") || args.has("--accept") { Page::Test } else { Page::Release };
     let sizes = measure(&page.folder())?;
@@ -83,9 +83,10 @@ pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
 
 /// Prints a line for each file, and the totals.
 pub(super) fn print(sizes: &[Sizes]) {
-    println!("\n{:<48} {:>10} {:>10} {:>10}", "first load, bytes", "raw", "gzip", "brotli");
+    report::result(format!("\n{:<48} {:>10} {:>10} {:>10}", "first load, bytes", "raw", "gzip", "brotli"));
     let line = |name: &str, raw, gzip, brotli| {
-        println!("{name:<48} {:>10} {:>10} {:>10}", report::bytes(raw), report::bytes(gzip), report::bytes(brotli));
+        let [raw, gzip, brotli] = [raw, gzip, brotli].map(report::bytes);
+        report::result(format!("{name:<48} {raw:>10} {gzip:>10} {brotli:>10}"));
     };
     for size in sizes {
         line(&size.name, size.raw, size.gzip, size.brotli);

@@ -2,11 +2,11 @@
 
 use super::build::Page;
 use super::native::Tests;
-use super::{browser_test, lint, native, recordings, shipped_cli, size, web_test};
+use super::{browser_test, fuzz, lint, native, recordings, shipped_cli, size, web_test};
 use crate::args::Args;
 use crate::inputs::{self, COMMAND_LINE, ENGINE, Inputs, MANIFESTS};
 use crate::nearest::nearest;
-use crate::pack::{self, Sources};
+use crate::pack::Sources;
 use crate::passes::Passes;
 use crate::paths;
 use crate::process::{self, Behind};
@@ -31,11 +31,12 @@ struct Stage {
 
 /// Quick stages come first, so that a slip is reported soon; the page is built before the stages that test it; stages that take
 /// long and seldom fail alone come last.
-const STAGES: [Stage; 15] = [
+const STAGES: [Stage; 17] = [
     Stage { run: |_, count| count.one(lint::format_check()), ..stage("format") },
-    Stage { needs: &[Need::Node], run: |_, count| count.one(lint::check()), ..linter("lint", &lint::LINTED) },
+    Stage { needs: &[Need::Node], run: |_, count| count.one(lint::check()), ..linter("lint", &[lint::LINTED]) },
     Stage { run: |_, count| recordings::lint(count), ..linter("recorder", &[recordings::RECORDER]) },
-    Stage { run: |_, count| count.one(lint::docs()), ..linter("docs", &lint::DOCUMENTED) },
+    Stage { run: |_, count| count.one(lint::docs()), ..linter("docs", &[lint::LINTED]) },
+    Stage { run: |_, count| count.one(lint::licences()), ..linter("licences", &lint::LICENSED) },
     Stage { run: |passes, count| native::check(Tests::Quick, passes, count), ..stage("native") },
     Stage { run: |_, count| build(Page::for_tests(), count), ..stage("page") },
     Stage { after: Some("page"), run: |_, count| count.one(size::check(Page::for_tests())), ..stage("size") },
@@ -58,11 +59,12 @@ const STAGES: [Stage; 15] = [
         run: |passes, count| browser_test::check(Page::Release, ["--grep", browser_test::RARE], passes, count),
         ..rare("matrix")
     },
-    Stage { inputs: &[pack::PAGE, ENGINE, MANIFESTS], run: |_, count| native::check_ui(count), ..rare("ui-units") },
+    Stage { inputs: &[lint::LINTED], run: |_, count| native::check_ui(count), ..rare("ui-units") },
     Stage { inputs: &web_test::INPUTS, run: |_, count| web_test::check(count), ..rare("wasm") },
+    Stage { inputs: &[lint::LINTED], run: |_, count| fuzz::check(count), ..rare("fuzz") },
     Stage { run: shipped_cli::check, ..rare("swarms") },
     Stage {
-        inputs: &[recordings::RECORDER, Inputs::of(&["assets/recordings"]), COMMAND_LINE, ENGINE, MANIFESTS],
+        inputs: &[recordings::RECORDER, Inputs::of(&["assets"]), COMMAND_LINE, ENGINE, MANIFESTS],
         run: |_, count| recordings::check(count),
         ..rare("real-database")
     },
@@ -101,7 +103,9 @@ pub(super) fn stage_names() -> Vec<&'static str> {
 pub(super) fn run(args: &Args) -> Outcome {
     let chosen = choose(&args.all("--only"), &args.all("--skip"), args.has("--all"))?;
     let is_chosen = |name: &&str| chosen.iter().any(|stage| stage.name == *name);
-    let must_compile = Page::for_tests() == Page::Test && !Page::Test.is_current();
+    let must_compile = Page::for_tests() == Page::Test
+        && !Page::Test.is_current()
+        && Page::Test.stored(Sources::of_checkout()).is_none();
     let mut page = (must_compile && ["native", "page"].iter().all(is_chosen)).then(page_behind).transpose()?;
     let (mut stages, mut failed) = (Stages::default(), Vec::new());
     for stage in &chosen {
@@ -131,8 +135,8 @@ fn page_behind() -> Outcome<Behind> {
 
 /// Builds a page. Merely unpacking it doesn't count as a check.
 fn build(page: Page, count: &mut Count) -> Outcome {
-    let is_packed = page == Page::Release && Sources::of_pack() == Some(Sources::of_checkout());
-    if is_packed || page.is_current() {
+    let sources = Sources::of_checkout();
+    if page.stored(sources).is_some_and(|stored| stored.sources == sources) || page.is_current() {
         return page.build().inspect(|()| count.unchanged += 1);
     }
     count.one(page.build())

@@ -17,12 +17,15 @@ pub(super) const INPUTS: [Inputs; 3] = [
     Inputs::of(&[
         "benches/kernel",
         "clippy.toml",
+        "src/cli/build.rs",
         "src/lib.rs",
         "tests/load_scenarios.tsv",
         "tests/support",
         "tests/trace_hashes.tsv",
         "tests/web.rs",
         "webdriver.json",
+        "xtask/src/tasks/lint.rs",
+        "xtask/src/tasks/web_test.rs",
     ]),
     ENGINE,
     MANIFESTS,
@@ -44,7 +47,7 @@ pub(super) fn check(count: &mut Count) -> Outcome {
 /// as natively.
 pub(super) fn command(tools: &Toolbox, words: &[&str]) -> Outcome<Command> {
     let driver = browser::driver().ok_or_else(|| Failure::Missing("chromedriver is gone".to_owned()))?;
-    let mut command = cargo(["test", "--target", WASM_TARGET, "--no-default-features"]);
+    let mut command = cargo(["test", "--package=netsplit", "--target", WASM_TARGET, "--no-default-features"]);
     command.args(words).env("PATH", tools.path()).env("CHROMEDRIVER", driver);
     command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", "wasm-bindgen-test-runner");
     Ok(command)

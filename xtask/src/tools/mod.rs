@@ -10,6 +10,7 @@ pub(crate) mod fonts;
 mod install;
 mod node;
 mod optimisers;
+mod page_tools;
 pub(crate) mod python;
 pub(crate) mod servers;
 mod wasm_target;
@@ -19,7 +20,6 @@ pub(crate) use node::{npm_ci, npm_run};
 pub(crate) use wasm_target::TARGET as WASM_TARGET;
 
 use crate::environment::variable;
-use crate::locked;
 use crate::report::{self, Outcome};
 use std::env;
 use std::ffi::OsString;
@@ -39,21 +39,19 @@ pub(crate) enum Need {
     WasmSplit,
     /// `wasm-opt` and esbuild, which make release pages small.
     Optimisers,
+    /// `cargo-deny`, which checks the licences of dependencies.
+    CargoDeny,
     /// Node.js with npm.
     Node,
     /// Chromium and its driver.
     Browser,
     /// Stock Firefox.
     Firefox,
+    /// WebKitGTK and its driver, on systems that can have them.
+    WebKit,
     /// The fonts that tests name.
     Fonts,
 }
-
-/// Trunk's version. 0.22 needs a newer Rust than this project's.
-const TRUNK: &str = "0.21.14";
-
-/// The splitter's version. `split.rs` depends on the names of its files and imports.
-const WASM_SPLIT: &str = "0.2.4";
 
 /// Installs what is missing, and returns where the tools are.
 pub(crate) fn ensure(needs: &[Need]) -> Outcome<Toolbox> {
@@ -70,6 +68,9 @@ pub(crate) fn ensure(needs: &[Need]) -> Outcome<Toolbox> {
     if needs.contains(&Need::Firefox) {
         browser::ensure_firefox()?;
     }
+    if needs.contains(&Need::WebKit) {
+        browser::ensure_webkit()?;
+    }
     if needs.contains(&Need::Fonts) {
         fonts::ensure()?;
     }
@@ -82,44 +83,28 @@ pub(crate) fn ensure(needs: &[Need]) -> Outcome<Toolbox> {
 
 fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
     let mut tools = Vec::new();
-    if needs.contains(&Need::Trunk) {
-        tools.push(CargoTool {
-            package: "trunk",
-            programs: &["trunk"],
-            version: TRUNK.to_owned(),
-            is_on_conda_forge: true,
-            optimised: &[],
-            features: "",
-            reports_version: true,
-        });
-    }
-    if needs.contains(&Need::WasmBindgen) {
-        let version = locked::version_of("wasm-bindgen")?;
-        let programs = &["wasm-bindgen", "wasm-bindgen-test-runner"];
-        // It runs after every edit, and takes half a minute each time unless these are optimised.
-        let optimised = &["walrus", "wasmparser", "wasm-encoder", "wasm-bindgen-cli-support", "leb128", "leb128fmt"];
-        tools.push(CargoTool {
-            package: "wasm-bindgen-cli",
-            programs,
-            version,
-            is_on_conda_forge: false,
-            optimised,
-            features: "",
-            reports_version: true,
-        });
-    }
-    if needs.contains(&Need::WasmSplit) {
-        tools.push(CargoTool {
-            package: "wasm_split_cli_support",
-            programs: &["wasm-split-cli"],
-            version: WASM_SPLIT.to_owned(),
-            is_on_conda_forge: false,
-            optimised: &[],
-            features: "build-binary",
-            reports_version: false,
-        });
+    for need in needs {
+        match need {
+            Need::Trunk => tools.push(page_tools::trunk()),
+            Need::WasmBindgen => tools.push(page_tools::wasm_bindgen()?),
+            Need::WasmSplit => tools.push(page_tools::wasm_split()),
+            Need::CargoDeny => tools.push(cargo_deny()),
+            _ => {}
+        }
     }
     Ok(tools)
+}
+
+fn cargo_deny() -> CargoTool {
+    CargoTool {
+        package: "cargo-deny",
+        programs: &["cargo-deny"],
+        version: "0.19.0".to_owned(),
+        is_on_conda_forge: true,
+        optimised: &[],
+        features: "",
+        reports_version: true,
+    }
 }
 
 /// The folders of the tools that are not on the caller's own `PATH`.
