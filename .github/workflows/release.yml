@@ -16,7 +16,11 @@ env:
   RUSTUP_TOOLCHAIN: "1.95"
 
 jobs:
+  test:
+    uses: ./.github/workflows/ci.yml
+
   build:
+    needs: test
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
