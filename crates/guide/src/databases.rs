@@ -12,7 +12,7 @@ use netsplit_view::text::describe::format_duration;
 use crate::settings::with_system;
 
 /// The warning for a name that finds this database but belongs to a product that replicates differently, such as
-/// Redpanda. It is the limit of the model that starts with that name.
+/// Redpanda. It is the limit of the model that starts with that name, and is found by the words "isn't modelled:".
 #[must_use]
 pub fn alias_warning(known: &KnownSystem, word: &str) -> Option<String> {
     let is_about =

@@ -1,6 +1,9 @@
 //! Questions in which the candidate builds a design. A *design* has an option for each of the question's *choices*. A
 //! *trial* is a load with some faults, and a *requirement* limits the harm in one trial. In a *round*, the candidate
 //! predicts a trial's outcome and repairs the design. Verdicts, levels and pictures are all derived from runs.
+//!
+//! Everything asks for runs through `Runs`, which on the page answers `Pending` until a run has been simulated. An attempt stores
+//! answers, not verdicts. `guessers` tries to earn a level without understanding.
 
 mod attempt;
 pub mod board;

@@ -1,5 +1,8 @@
 //! Lessons whose runs are under load: format 2 of compiled lessons. They are stored by position, so new fields and
 //! variants go at the end.
+//!
+//! Such a lesson is converted to an ordinary one on reading. Each step then changes to a `LoadScene`, with its run, controls and
+//! claims, so the walk, the prover, homework and the player are those of every lesson.
 
 mod convert;
 

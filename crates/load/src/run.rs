@@ -21,6 +21,9 @@ const CHECKPOINTS_MAX: usize = 7;
 const QUEUED_IN_CHECKPOINTS_MAX: usize = 150_000;
 
 /// A simulation under load that a session steers. It goes on past its scenario's end if it is asked to.
+///
+/// One event is one sample, and an action changes the scenario. The page shows the past from the samples, and reschedules the
+/// session's actions when the user changes it.
 #[derive(Clone, Debug)]
 pub struct SteeredRun {
     setup: Arc<SceneSetup>,

@@ -1,5 +1,8 @@
 //! The moments at which a run with a shared counter pauses by itself, because the next request would change what it has
 //! to show, and those at which its clock holds for an animation.
+//!
+//! A merge or a read of siblings is shown only at the instant of its pause. For a step-down, the clock holds at each beat, and
+//! pauses a microsecond before entries are discarded, while the old log can still be read.
 
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_sim::sim::Command;

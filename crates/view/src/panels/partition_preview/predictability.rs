@@ -18,7 +18,9 @@ const HEAVY_LOSS_PPM: u32 = 100_000;
 const LONG_DELAY: SimDuration = SimDuration::from_millis(200);
 
 /// Whether the family has rules for forecasts, no safety rule is off, no wipe has undone a decision, no link is unreliable or
-/// holds its messages, and the nodes agree on the members.
+/// holds its messages, and the nodes agree on the members. Otherwise a side's size says nothing, so the playground drops its
+/// forecasts and the sides' tallies. After such a wipe, for example, a Raft leader's commit index can lie beyond its log, and
+/// it acknowledges an add without a quorum.
 #[must_use]
 pub fn is_predictable(playback: &Playback) -> bool {
     let system = &playback.session().scenario().system;

@@ -1,4 +1,7 @@
 //! The colour of each node's value over time. A value has its own colour while it conflicts with others.
+//!
+//! A counter's colours follow its adds, because the trace index records whose sum each node holds. Under Raft with clocks, and in
+//! runs without a counter, colours are inferred from the messages and the partitions.
 
 use std::collections::BTreeMap;
 
