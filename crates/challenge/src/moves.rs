@@ -100,6 +100,8 @@ impl Move {
     pub fn to_text(self, scenario: &Scenario) -> String {
         let (verb, objects): (_, Vec<Endpoint>) = match self {
             Self::Partition(side) => {
+                // A partition of all nodes has an empty smaller side, which couldn't be read again.
+                let side = if side.is_empty() { NodeSet::first(scenario.world.nodes) } else { side };
                 (if side.len() == 1 { "isolate" } else { "partition" }, side.iter().map(Endpoint::Node).collect())
             }
             Self::Heal => ("heal", Vec::new()),

@@ -61,6 +61,13 @@ fn a_wrong_solution_or_par_fails_its_proof() {
 }
 
 #[test]
+fn a_partition_of_all_nodes_is_refused_as_it_was_written() {
+    let text = source("redis").replacen("\"isolate n1\"", "\"partition n1 n2 n3\"", 1);
+    let why = parse(text.as_bytes(), "own.toml", None).expect("it parses").prove().expect_err("it can't be played");
+    assert!(why.ends_with("“partition n1 n2 n3” can’t be played. A partition needs a node on each side"), "{why}");
+}
+
+#[test]
 fn the_example_in_the_manual_is_a_proven_challenge() {
     let manual = fs::read_to_string(root().join("docs/challenges.md")).expect("it is there");
     let example =
