@@ -1,6 +1,6 @@
 //! Every safety rule is necessary: with the rule disabled, a committed scenario violates an invariant, and with it
 //! enabled the same run does not. The same goes for the assumptions about disks and clocks. `docs/assumptions.md` is
-//! generated from these runs; `UPDATE_GOLDEN=1 cargo test --workspace` regenerates it.
+//! generated from these runs; `UPDATE_GOLDEN=1 cargo test` regenerates it.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeMap;
@@ -263,7 +263,7 @@ fn faults_table(shown: &[FaultyRun]) -> String {
 #[test]
 #[expect(clippy::disallowed_methods, reason = "a person asks for new files through the environment")]
 fn the_assumptions_document_is_current() {
-    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
+    const BEGIN: &str = "<!-- generated from here: UPDATE_GOLDEN=1 cargo test -->\n";
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/assumptions.md");
     let text = fs::read_to_string(&path).expect("the document can be read");
     let (by_hand, _) = text.split_once(BEGIN).expect("the document has its generated part");

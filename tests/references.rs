@@ -1,6 +1,6 @@
 //! The reference tables in `docs` are current. Each file format describes all of its tables, including those that it shares with
 //! others, and the library exports that text. The documents say each table once, so they are generated together, here.
-//! `UPDATE_GOLDEN=1 cargo test --workspace` rewrites them.
+//! `UPDATE_GOLDEN=1 cargo test` rewrites them.
 
 mod once;
 mod section;
@@ -12,7 +12,7 @@ use netsplit_test_support::{assert_golden, root};
 use self::section::{Part, Section};
 
 /// Precedes each generated part of a page.
-const MARKER: &str = "<!-- generated up to the next section: UPDATE_GOLDEN=1 cargo test --workspace -->\n";
+const MARKER: &str = "<!-- generated up to the next section: UPDATE_GOLDEN=1 cargo test -->\n";
 
 /// The generated parts. A table is printed in the first part that has it, so basic and current formats come first.
 const PARTS: [Part; 7] = [

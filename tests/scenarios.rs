@@ -1,5 +1,5 @@
 //! The built-in scenarios: each one parses, its claims hold with its own seed, and the JSON Schema is current.
-//! `UPDATE_GOLDEN=1 cargo test --workspace` regenerates it.
+//! `UPDATE_GOLDEN=1 cargo test` regenerates it.
 #![cfg(all(feature = "cli", not(target_arch = "wasm32")))]
 
 use std::collections::BTreeSet;

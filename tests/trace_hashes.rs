@@ -1,5 +1,5 @@
 //! The same seed gives the same trace on every platform: these runs must have the committed hashes, and `tests/gap_filler_path.rs`
-//! checks the same in a browser. `UPDATE_GOLDEN=1 cargo test --workspace` regenerates the hashes, which is right
+//! checks the same in a browser. `UPDATE_GOLDEN=1 cargo test` regenerates the hashes, which is right
 //! only after a deliberate change to the simulation's behaviour.
 #![cfg(not(target_arch = "wasm32"))]
 

@@ -1,5 +1,5 @@
 //! Share links from every release must keep decoding and replaying to their recorded hash. Files are only ever added:
-//! `UPDATE_GOLDEN=1 cargo test --workspace` writes the links that this version encodes differently, and never overwrites any.
+//! `UPDATE_GOLDEN=1 cargo test` writes the links that this version encodes differently, and never overwrites any.
 
 use std::collections::BTreeSet;
 use std::fs;

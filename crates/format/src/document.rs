@@ -149,7 +149,7 @@ pub(super) struct ScenarioMetadata {
 
 /// Reads a scenario's `id`, `title` and `summary`, and validates the id.
 pub(super) fn read_metadata(form: &mut Form<'_, '_>) -> Option<ScenarioMetadata> {
-    let doc = "Its name in links: lower-case words with hyphens. In `assets/scenarios` it must match the file name.";
+    let doc = "Its name in links: lower-case words with hyphens. In a built-in file, it must match the file name.";
     let id = form.required("id", Text { min: 1, max: 60 }, doc);
     if let Some(id) = &id {
         check_id(form, id, "toml");

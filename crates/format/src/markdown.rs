@@ -67,7 +67,10 @@ fn render_field(field: &FieldDef, groups: &[KeyGroup]) -> String {
     let presence = match &field.presence {
         Presence::Required => "required".to_owned(),
         Presence::Optional => "none".to_owned(),
-        Presence::Default(shown) if shown.is_empty() => "see there".to_owned(),
+        Presence::Default(shown) if shown.is_empty() => match field.value_type {
+            SchemaType::Text { .. } => "none".to_owned(),
+            _ => "see there".to_owned(),
+        },
         Presence::Default(shown) => format!("`{shown}`"),
         Presence::OneOf(number) => match groups.get(*number) {
             Some(KeyGroup { what, is_required: true, .. }) => format!("exactly one: {what}"),

@@ -1,5 +1,5 @@
 //! Lessons: every built-in lesson parses and its claims hold, every validation rule has a fixture with the exact error
-//! message, and every way of walking through a lesson reaches the same state. `UPDATE_GOLDEN=1 cargo test --workspace`
+//! message, and every way of walking through a lesson reaches the same state. `UPDATE_GOLDEN=1 cargo test`
 //! regenerates the expected files; review them before committing.
 
 use std::fs;

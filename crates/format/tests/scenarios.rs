@@ -1,5 +1,5 @@
 //! The scenario file format: the exact error messages for bad files, coverage of every key and variant, and robustness
-//! against arbitrary input. `UPDATE_GOLDEN=1 cargo test --workspace` regenerates the expected messages; review them before
+//! against arbitrary input. `UPDATE_GOLDEN=1 cargo test` regenerates the expected messages; review them before
 //! committing.
 
 mod coverage;

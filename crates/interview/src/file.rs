@@ -55,7 +55,7 @@ pub(crate) const POINT: TableDef<RubricPoint> = TableDef {
     form: |form| {
         const LEVEL: Keywords<usize> = Keywords {
             what: "a level",
-            words: &[("mid", 0, LEVELS[0]), ("senior", 1, LEVELS[1]), ("staff", 2, LEVELS[2])],
+            words: &[("mid", 0, "Mid-level"), ("senior", 1, LEVELS[1]), ("staff", 2, LEVELS[2])],
         };
         let say = form.required("say", SENTENCE, "The point.");
         let level = form.with_default("level", LEVEL, "The lowest level at which it is expected.", 0);

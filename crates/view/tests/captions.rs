@@ -1,5 +1,5 @@
 //! The captions of whole runs are short, never empty, and omit nothing important. Five runs are compared with golden
-//! files. `UPDATE_GOLDEN=1 cargo test --workspace` regenerates those; review them before committing.
+//! files. `UPDATE_GOLDEN=1 cargo test` regenerates those; review them before committing.
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

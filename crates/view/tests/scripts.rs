@@ -1,5 +1,5 @@
 //! Golden scripts, in the style of etcd's interaction tests. Each file in `tests/golden` explains a run in prose,
-//! drives it with commands, and holds the resulting transcript. `UPDATE_GOLDEN=1 cargo test --workspace` regenerates the
+//! drives it with commands, and holds the resulting transcript. `UPDATE_GOLDEN=1 cargo test` regenerates the
 //! files; before committing, read every changed line and understand why it is right.
 
 mod script;
