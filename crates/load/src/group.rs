@@ -27,6 +27,8 @@ pub(crate) const NEVER: SimTime = SimTime(u64::MAX);
 const WARM_UP_STEP: SimDuration = SimDuration::from_millis(100);
 /// The time at which a new replica group stops waiting for its first leader.
 const WARM_UP_MAX: SimTime = SimTime::from_secs(120);
+/// Nor does it last more election timeouts than this. A file's are at least 1 ms, but a link's could take hours to simulate.
+const WARM_UP_TIMEOUTS_MAX: u64 = 120_000;
 
 /// The network endpoint of a site's router, which the nodes see as a client.
 pub(crate) const fn router(site: u8) -> Endpoint {
@@ -114,15 +116,25 @@ pub(crate) fn start(layout: &Layout, settings: &Settings, seed: u32, now: SimTim
         clients: vec![ClientConfig::default(); layout.sites],
         ..WorldConfig::default()
     };
-    let settle = layout.settle;
+    let timeouts = layout.system.as_raft().map(|it| it.election_timeout.max.0.saturating_mul(WARM_UP_TIMEOUTS_MAX));
+    let plan = WarmUp { deadline: timeouts.map_or(WARM_UP_MAX, SimTime).min(WARM_UP_MAX), settle: layout.settle };
     match &layout.system {
-        System::Raft(it) => Hosted::<Raft>::warm_up(World::new(&world, &it.clone().into(), seed), settle, now),
-        System::Backup(it) => Hosted::<Backup>::warm_up(World::new(&world, &it.clone().into(), seed), settle, now),
-        System::Leaderless(config) => Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), settle, now),
+        System::Raft(it) => Hosted::<Raft>::warm_up(World::new(&world, &it.clone().into(), seed), plan, now),
+        System::Backup(it) => Hosted::<Backup>::warm_up(World::new(&world, &it.clone().into(), seed), plan, now),
+        System::Leaderless(config) => Hosted::<Leaderless>::warm_up(World::new(&world, config, seed), plan, now),
         System::Redlock(_) | System::Clocked(_) | System::Other(_) => {
             unreachable!("a valid scenario has no such shards")
         }
     }
+}
+
+/// How long a new group runs before the simulation uses it.
+#[derive(Clone, Copy)]
+struct WarmUp {
+    /// When it stops waiting for a node that can serve requests.
+    deadline: SimTime,
+    /// How long it goes on once there is such a node.
+    settle: SimDuration,
 }
 
 /// The `Group` for protocol `P`: a simulator (`World`) that hands arriving messages to the load simulation instead of
@@ -144,15 +156,14 @@ impl<P: ShardProtocol> Hosted<P>
 where
     Self: Send + Sync,
 {
-    /// Runs a new world until a node can serve requests (or until `WARM_UP_MAX`), and for `settle` beyond that. Returns
-    /// it as a group whose clock then reads `now`.
-    fn warm_up(mut world: World<P>, settle: SimDuration, now: SimTime) -> Box<dyn Group> {
+    /// Runs a new world until a node can serve requests. Returns it as a group whose clock then reads `now`.
+    fn warm_up(mut world: World<P>, WarmUp { deadline, settle }: WarmUp, now: SimTime) -> Box<dyn Group> {
         world.start_hosting();
         let mut group =
             Self { world, log_history: LogHistory::default(), offset: 0, held: Vec::new(), free_tickets: Vec::new() };
         let (mut time, mut was_ready) = (SimTime::ZERO, false);
         // One more step after the election lets the leader commit its first entry.
-        while !was_ready && time < WARM_UP_MAX {
+        while !was_ready && time < deadline {
             let can_serve = |seen: Observation| matches!(seen.role, Role::Leader | Role::Replica);
             was_ready = group.world.nodes().filter_map(|(node, _)| group.observe(node)).any(can_serve);
             time += WARM_UP_STEP + if was_ready { settle } else { SimDuration::ZERO };

@@ -8,7 +8,7 @@ use netsplit_protocols::backup::node::BackupConfig;
 use netsplit_protocols::leaderless::node::LeaderlessConfig;
 use netsplit_protocols::raft::node::RaftConfig;
 use netsplit_session::lesson::System;
-use netsplit_sim::base::SimDuration;
+use netsplit_sim::base::{SimDuration, TimeSpan};
 use netsplit_sim::sim::Command;
 
 use crate::{ms, scenario, second};
@@ -93,6 +93,16 @@ fn a_link_whose_timers_would_freeze_the_page_is_refused() {
     for (_, system) in systems(SimDuration::from_millis(1)) {
         open(system, 50, 9).expect("a file may have this timer in the largest cluster");
     }
+}
+
+#[test]
+fn a_shard_that_can_never_elect_a_leader_still_starts() {
+    let election_timeout = TimeSpan { min: SimDuration(8), max: SimDuration(10) };
+    let system = System::from(RaftConfig { election_timeout, ..RaftConfig::default() });
+    let scenario = LoadScenario::new(system, Settings::default(), second(5));
+    scenario.validate_run().expect("a link may hold it");
+    // Waiting two minutes for an election would take 200 million events.
+    assert!(Simulation::new(scenario).tick());
 }
 
 #[test]
