@@ -13,6 +13,10 @@ use crate::process::{self, Behind};
 use crate::report::{self, Failure, Outcome};
 use crate::stage::{Count, Stages};
 use crate::tools::{self, Need};
+use std::sync::LazyLock;
+
+/// The page of the default stages. It is chosen once, because another clone may add a page to the cache between two of them.
+static TESTED_PAGE: LazyLock<Page> = LazyLock::new(Page::for_tests);
 
 /// A stage: its name, the stage that must pass first, and what it runs.
 struct Stage {
@@ -38,14 +42,12 @@ const STAGES: [Stage; 17] = [
     Stage { run: |_, count| count.one(lint::docs()), ..linter("docs", &[lint::LINTED]) },
     Stage { run: |_, count| count.one(lint::licences()), ..linter("licences", &lint::LICENSED) },
     Stage { run: |passes, count| native::check(Tests::Quick, passes, count), ..stage("native") },
-    Stage { run: |_, count| build(Page::for_tests(), count), ..stage("page") },
-    Stage { after: Some("page"), run: |_, count| count.one(size::check(Page::for_tests())), ..stage("size") },
+    Stage { run: |_, count| build(*TESTED_PAGE, count), ..stage("page") },
+    Stage { after: Some("page"), run: |_, count| count.one(size::check(*TESTED_PAGE)), ..stage("size") },
     Stage {
         needs: &browser_test::CHROMIUM,
         after: Some("page"),
-        run: |passes, count| {
-            browser_test::check(Page::for_tests(), ["--grep-invert", browser_test::RARE], passes, count)
-        },
+        run: |passes, count| browser_test::check(*TESTED_PAGE, ["--grep-invert", browser_test::RARE], passes, count),
         ..stage("browser")
     },
     Stage { run: |passes, count| native::check(Tests::Slow, passes, count), ..rare("slow") },
@@ -103,9 +105,8 @@ pub(super) fn stage_names() -> Vec<&'static str> {
 pub(super) fn run(args: &Args) -> Outcome {
     let chosen = choose(&args.all("--only"), &args.all("--skip"), args.has("--all"))?;
     let is_chosen = |name: &&str| chosen.iter().any(|stage| stage.name == *name);
-    let must_compile = Page::for_tests() == Page::Test
-        && !Page::Test.is_current()
-        && Page::Test.stored(Sources::of_checkout()).is_none();
+    let must_compile =
+        *TESTED_PAGE == Page::Test && !Page::Test.is_current() && Page::Test.stored(Sources::of_checkout()).is_none();
     let mut page = (must_compile && ["native", "page"].iter().all(is_chosen)).then(page_behind).transpose()?;
     let (mut stages, mut failed) = (Stages::default(), Vec::new());
     for stage in &chosen {
