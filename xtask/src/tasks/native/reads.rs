@@ -17,13 +17,11 @@ const DATA: Inputs = Inputs::all_but(&[
 ]);
 
 /// The programs that read more than [`DATA`], by name.
-const FURTHER: [(&str, &[Inputs]); 8] = [
+const FURTHER: [(&str, &[Inputs]); 6] = [
     ("all", &[DOCUMENTS, Inputs::of(&["assets/page.tgz"])]),
     ("crates/challenge integration", &[DOCUMENTS]),
     ("crates/families integration", &[DOCUMENTS, Inputs::of(&["crates/families"])]),
     ("crates/format integration", &[DOCUMENTS]),
-    ("crates/guide integration", &[DOCUMENTS]),
-    ("crates/interview integration", &[DOCUMENTS]),
     ("sources", &[CHECKOUT]),
     ("xtask xtask", &[CHECKOUT]),
 ];
