@@ -22,9 +22,6 @@ async function commit(page, id, changes) {
 test.use({ contextOptions: { reducedMotion: "reduce" }, allowed: ["/icon-"] });
 test.describe.configure({ timeout: 120_000 });
 
-// The browser may keep it for the next page otherwise.
-test.afterEach(async ({ context }) => context.setOffline(false));
-
 // `sweep.spec.mjs` does this with every question.
 test("a guesser with the model design of global-stock gets no level", async ({ page }) => {
   await finishQuestion(page, named("global-stock"));

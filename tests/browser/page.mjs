@@ -41,6 +41,8 @@ export const test = base.extend({
       });
     });
     await use(page);
+    // The next test of this worker gets the same context, which would stay offline.
+    await page.context().setOffline(false);
     const unexpected = errors.filter((error) => !allowed.some((text) => error.includes(text)));
     expect(unexpected, "errors in the console, and violations of the policy").toEqual([]);
   },

@@ -45,6 +45,7 @@ test("what is measured can be wrong: each kind of fault is found", { tag: "@rare
   await watchCanvases(page);
   await show(page, "split-brain", [1280, 720]);
   expect(await faults(page)).toEqual([]);
+  // Callers poll, because the page may redraw an element between the change and its measurement.
   const spoilt = async (selector, change) => {
     await page.evaluate(([selector, change]) => Object.assign(document.querySelector(selector).style, change), [selector, change]);
     const list = await faults(page);
@@ -52,16 +53,16 @@ test("what is measured can be wrong: each kind of fault is found", { tag: "@rare
     await page.evaluate(([selector, undone]) => Object.assign(document.querySelector(selector).style, undone), [selector, undone]);
     return list.join("\n");
   };
-  expect(await spoilt(".client-card .told", { fontSize: "11px" })).toContain("small: ");
-  expect(await spoilt(".ground > svg", { transform: "scale(0.6)" }), "a transform counts").toContain("small: ");
-  expect(await spoilt(".matters", { position: "relative", top: "3.5rem", zIndex: "5" }), "the sentence over a tally").toMatch(/overlap: .*quorum-tally/);
-  expect(await spoilt(".client-card", { transform: "translateX(150px)" }), "a card over a node").toMatch(/overlap: n1 \(disc\) and Alice/);
-  expect(await spoilt(".quorum-tally", { marginTop: "130px" }), "a tally over a card").toMatch(/overlap: .*\(face\).*quorum-tally/);
-  expect(await spoilt(".pin.role", { marginTop: "3px" }), "a role deep in its disc").toMatch(/overlap: .*\(disc\).*\(pin\)/);
-  expect(await spoilt(".node .value", { fontSize: "160px" }), "a value out of its disc").toMatch(/sticks out: "/);
-  expect(await spoilt(".rivalry-stamp .strong", { fontSize: "60px" }), "words out of their card").toMatch(/sticks out: ".*of its card/);
-  expect(await spoilt("h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap", textOverflow: "clip" }), "a text cut off").toMatch(/cut off: /);
-  expect(await spoilt("body", { minWidth: "1400px" }), "wider than the window").toContain("sticks out: the page");
+  await expect.poll(() => spoilt(".client-card .told", { fontSize: "11px" })).toContain("small: ");
+  await expect.poll(() => spoilt(".ground > svg", { transform: "scale(0.6)" }), "a transform counts").toContain("small: ");
+  await expect.poll(() => spoilt(".matters", { position: "relative", top: "3.5rem", zIndex: "5" }), "the sentence over a tally").toMatch(/overlap: .*quorum-tally/);
+  await expect.poll(() => spoilt(".client-card", { transform: "translateX(150px)" }), "a card over a node").toMatch(/overlap: n1 \(disc\) and Alice/);
+  await expect.poll(() => spoilt(".quorum-tally", { marginTop: "130px" }), "a tally over a card").toMatch(/overlap: .*\(face\).*quorum-tally/);
+  await expect.poll(() => spoilt(".pin.role", { marginTop: "3px" }), "a role deep in its disc").toMatch(/overlap: .*\(disc\).*\(pin\)/);
+  await expect.poll(() => spoilt(".node .value", { fontSize: "160px" }), "a value out of its disc").toMatch(/sticks out: "/);
+  await expect.poll(() => spoilt(".rivalry-stamp .strong", { fontSize: "60px" }), "words out of their card").toMatch(/sticks out: ".*of its card/);
+  await expect.poll(() => spoilt("h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap", textOverflow: "clip" }), "a text cut off").toMatch(/cut off: /);
+  await expect.poll(() => spoilt("body", { minWidth: "1400px" }), "wider than the window").toContain("sticks out: the page");
   const canvas = await page.evaluate(() => {
     const pen = document.querySelector("canvas").getContext("2d");
     pen.font = "5px sans-serif";
