@@ -1,5 +1,5 @@
 //! The memory limits hold: runs of every shape are played until they stop, and an allocator counts what they used.
-//! `cargo test -p netsplit-view memory:: -- --nocapture` prints the figures.
+//! `cargo test memory:: -- --ignored --nocapture` prints the figures.
 #![expect(clippy::disallowed_types, reason = "the count of bytes for each thread is no part of any run")]
 
 use std::alloc::{GlobalAlloc, Layout, System};

@@ -33,7 +33,7 @@ const OPTIONS: [&str; 10] = [
     "--format text",
 ];
 
-/// The steps after which a search gives up. A few operations can take a search very long, which is no bug.
+/// The checker's budget of steps. Even a short history can need a very long search, which isn't a bug.
 const BUDGET: &str = "2000";
 
 /// A history in each syntax, and for each kind of object. The repository has none as files.

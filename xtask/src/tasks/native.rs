@@ -1,5 +1,4 @@
-//! Runs the native tests of every crate, program by program. The tests of a program share the scenarios that they parse and
-//! compile, which nextest, with a process for each test, would repeat.
+//! Runs the native tests of every crate, program by program. nextest is no faster: see `docs/benchmarks.md`.
 
 mod reads;
 
