@@ -141,9 +141,9 @@ test.describe("by touch", () => {
     expect(await page.evaluate(() => scrollY), "the page stays where it is").toBe(0);
   });
 
-  test("both hints find room on the home page", { tag: "@rare" }, async ({ page }) => {
+  test("all hints find room on the home page", { tag: "@rare" }, async ({ page }) => {
     await open(page);
-    await expect(page.locator(".gesture-hint")).toHaveText(["Swipe to cut", "Drag a node"]);
+    await expect(page.locator(".gesture-hint")).toHaveText(["Swipe to cut", "Drag a node", /^Replicas\s*of a counter$/]);
   });
 
   test("a tap near a link cuts it, and a tap on a node opens its menu", async ({ page }) => {

@@ -17,6 +17,7 @@ mod actions;
 mod challenges;
 mod comparison;
 mod digest;
+mod following;
 mod future;
 mod heals;
 mod majorities;
@@ -197,8 +198,6 @@ fn in_every_database_the_motion_agrees_with_the_run() {
     let mut failures = Vec::new();
     for (at, known) in netsplit_test_assets::known_systems().iter().enumerate() {
         let (mut visitor, mut checks) = (Visitor::new(), Checks::default());
-        // A backup that hides uncommitted adds is drawn with one as soon as its client is acknowledged, before it hears of that.
-        checks.known.extend(known.system.capabilities().has_primary().then_some(motion::RULES[1]));
         for action in [Action::Database(at as u8), Action::CutForMe, Action::HealAll] {
             assert!(visitor.act(&action, &mut Checks::of_rule("")).is_ok());
             let verdict = motion::watch(&mut visitor.playback, 900, &mut checks);

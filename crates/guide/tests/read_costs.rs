@@ -144,7 +144,7 @@ fn pa_el_shows_a_fast_stale_read_and_then_pc_ec_a_slow_fresh_one() {
     page.change(Change::Class(PC_EC));
     assert_eq!(
         page.text(),
-        "PC/EC: the same requests, but both must wait. Alice waits for a quorum. Bob’s read waits for the leader in \
+        "PC/EC: both requests must wait. Alice waits for a quorum. Bob’s read waits for the leader in \
          Virginia, which checks with a quorum."
     );
     assert_eq!(page.wait(150).rows().expect("it is shown"), ["PA/EL 1 ms got 5, stale", "PC/EC 80 ms"]);

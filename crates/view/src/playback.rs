@@ -8,6 +8,7 @@ pub mod caption;
 pub mod decisive_moment;
 pub mod demo_start;
 pub(crate) mod deposed;
+mod following;
 pub mod halt_notice;
 mod interventions;
 mod loader;
@@ -210,6 +211,9 @@ impl Playback {
 
     /// Starts or resumes playback, unless the run has halted.
     pub fn play(&mut self) {
+        if self.end_of_followed().is_some_and(|end| end <= self.session.now().time) {
+            self.restart_pace();
+        }
         self.is_playing = self.session.cluster().halted().is_none();
     }
 
@@ -293,11 +297,25 @@ impl Playback {
         self.pace.hold_at(self.screen).filter(|(time, _)| *time == self.session.now().time).map(|(_, passed)| passed)
     }
 
+    /// The seconds on screen since a simulated time that has passed. What happened before the last seek is long ago.
+    #[must_use]
+    pub fn seconds_since(&self, time: SimTime) -> f32 {
+        if time < self.pace.start() {
+            return f32::INFINITY;
+        }
+        self.screen.0.saturating_sub(self.pace.screen_at(time).0) as f32 / 1e6
+    }
+
+    /// Whether playback is too fast for single requests to be followed.
+    #[must_use]
+    pub fn is_blurred(&self) -> bool {
+        self.pace.followed().is_none() && matches!(self.speed, Speed::Fixed(rate) if rate >= Rate::BLURRED)
+    }
+
     /// The screen time to advance to after `passed_us` microseconds, limited to how far playback could be planned.
     fn target_screen_time(&mut self, passed_us: u64) -> ScreenTime {
         let wanted = ScreenTime(self.screen.0 + passed_us.min(TICK_MAX));
-        let lookahead =
-            if matches!(self.speed, Speed::Story { .. } | Speed::Requests) { PLAN_AHEAD } else { ScreenTime(0) };
+        let lookahead = if matches!(self.pace.speed(), Speed::Fixed(_)) { ScreenTime(0) } else { PLAN_AHEAD };
         self.plan(ScreenTime(wanted.0 + lookahead.0));
         let (planned, _) = self.pace.planned_through();
         wanted.min(planned)
@@ -325,6 +343,7 @@ impl Playback {
             .into_iter()
             .chain(self.first_pause_from(from))
             .chain(self.stop_at)
+            .chain(self.end_of_followed().filter(|end| *end >= from))
             .chain(self.diagram_end())
             .chain([Scenario::UNTIL_MAX])
             .min()

@@ -389,6 +389,18 @@ impl RunState {
         self.animation.start(move |passed_us| self.tick(passed_us));
     }
 
+    /// Selects a request, and replays it slowly.
+    pub(crate) fn follow(self, op: OpId) {
+        self.selected.set(Some(Selected::Operation(op)));
+        self.update(|playback| playback.follow(op));
+        self.play();
+    }
+
+    /// Whether a request can be replayed by itself. Two runs side by side must keep one pace.
+    pub(crate) fn can_follow(self) -> bool {
+        self.allows(lesson::Tool::Timeline) && self.main().comparison.read().is_none() && !self.is_drawn()
+    }
+
     pub(crate) fn pause(self) {
         self.other_run().inspect(|run| run.pause());
         self.update(Playback::pause);

@@ -2,11 +2,11 @@
 //! its content changes; the playhead moves with the clock.
 
 mod picture;
+mod presses;
 mod scrubber;
 
 use crate::ui::playground::run_state::Selected;
 use std::sync::Arc;
-use web_sys::PointerEvent;
 
 use leptos::prelude::*;
 use netsplit_view::panels::timeline::{
@@ -21,6 +21,7 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 use crate::ui::playground::side_by_side::run_label;
 use crate::ui::playground::space_time::{Part, diagram_or};
 pub(crate) use picture::{Chip, response_chip};
+use presses::Presses;
 pub(crate) use scrubber::{Slider, Viewport};
 
 /// The minimum time between two redraws of the timeline while the run plays, in milliseconds.
@@ -165,16 +166,7 @@ fn TimelineView() -> impl IntoView {
     let is_short = Memo::new(
         move |_| matches!(&timelines.read()[..], [only] if only.window.is_some() && only.has_label_at(playhead.get() - shift.get())),
     );
-    let press = move |event: PointerEvent| {
-        let (x, y) = slider.pointer_position(&event);
-        let heal = timelines.read_untracked().first().and_then(|it| it.heal_at(x - shift.get_untracked(), y));
-        let shows_merge = |heal| {
-            untrack(|| slider.is_enabled()) && run_state.update(|it| it.seek_to_merge(heal, false)) == Some(true)
-        };
-        if !heal.is_some_and(shows_merge) {
-            slider.on_pointer_down(&event);
-        }
-    };
+    let presses = Presses { run_state, slider, timelines, shift, pressed_bar: StoredValue::new(None) };
     view! {
         <div class="row-names" class:of-runs={move || count.get() > 1} aria-hidden="true">{move || names().collect_view()}</div>
         <div
@@ -189,7 +181,8 @@ fn TimelineView() -> impl IntoView {
             aria-valuetext=move || slider.aria.read().text.clone()
             aria-disabled=move || (!slider.is_enabled()).then_some("true")
             on:keydown=move |event| slider.on_key_down(&event)
-            on:pointerdown=press
+            on:pointerdown=move |event| presses.on_pointer_down(&event)
+            on:pointerup=move |event| presses.on_pointer_up(&event)
             on:pointermove=move |event| slider.on_pointer_move(&event)
         >
             {picture::by_index(count.into(), Arc::new(draw))}

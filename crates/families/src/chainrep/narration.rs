@@ -114,6 +114,10 @@ fn lacks_master(world: &World<Chain>, tail: NodeId) -> Option<Headline> {
 }
 
 fn lacks_lease(world: &World<Chain>, tail: NodeId) -> Option<Headline> {
+    if world.node(tail).and_then(|slot| slot.process()).is_some_and(|it| !it.is_tail()) {
+        let detail = "It serves reads once it has heard that, and has a lease.";
+        return Some(say(format!("The master has made {tail} the tail."), detail));
+    }
     let detail =
         "It serves reads only while it has a lease, which is the master’s promise not to replace it for a while.";
     (!serves_reads(world, tail)).then(|| say(format!("The tail, {tail}, has no lease."), detail))

@@ -88,6 +88,7 @@ impl Demo {
             end: scenario.until,
             database_milestones: None,
             demo: Some(demo),
+            may_merge: false,
         })
     }
 }

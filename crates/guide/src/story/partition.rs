@@ -1,5 +1,6 @@
 //! What to say while the network is partitioned: what each side can do, and what it has done.
 
+use netsplit_session::lesson;
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{ClientId, NodeId, NodeSet, SimDuration, SimTime};
 use netsplit_sim::protocol::{OnPartition, Otherwise};
@@ -252,6 +253,20 @@ impl Situation<'_> {
     /// A statement about a partition, together with what the shared counter's majority does about having no leader.
     fn with_election(&self, statement: Statement, majority: &Side) -> Vec<Statement> {
         let own = || self.frame.nodes.iter().filter(|it| majority.running_voters.contains(it.id));
+        let index = self.playback.trace_index();
+        let is_by_votes =
+            index.election() == lesson::Election::Votes && !self.scenario().system.capabilities().has_primary();
+        let is_new = |it: &&NodeFrame| {
+            let mut spans = index.leadership_spans().iter().rev();
+            let own = spans.find(|span| span.node == it.id && span.from.record.0 < self.playback.records_at_cursor());
+            it.role == DisplayRole::Leader
+                && it.lease_end.is_none()
+                && own.is_some_and(|span| span.from.at > self.cut_at)
+        };
+        let winner = own().find(is_new).filter(|it| reaches_majority(self.frame, it.id));
+        if let Some(winner) = winner.filter(|_| is_by_votes && self.frame.has_counter && self.is_only_cut) {
+            return vec![Statement::Campaigns { node: winner.id, has_won: true }];
+        }
         let is_led = own().any(|it| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader));
         if !self.frame.has_counter || is_led || Election::of(self.frame) != Election::Certain {
             return vec![statement];
@@ -264,7 +279,7 @@ impl Situation<'_> {
                 .rposition(|it| matches!(it.kind, KeyEventKind::ElectionTimeout { node: own } if own == node.id))
         };
         match (own().filter(|it| it.role == DisplayRole::Candidate).min_by_key(timed_out), timer) {
-            (Some(first), _) if self.scenario().system.as_raft().is_some() => vec![Statement::AsksForVotes(first.id)],
+            (Some(first), _) if is_by_votes => vec![Statement::Campaigns { node: first.id, has_won: false }],
             (None, Some(timer)) => {
                 let nodes =
                     own().filter(|it| it.countdown.is_some_and(|it| it.name == timer)).map(|it| it.id).collect();

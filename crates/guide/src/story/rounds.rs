@@ -3,7 +3,6 @@
 
 use std::sync::Arc;
 
-use netsplit_protocols::raft::node::ReadPath;
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{ClientId, NodeId};
 use netsplit_sim::protocol::{Class, Otherwise};
@@ -69,16 +68,13 @@ impl Situation<'_> {
             return (is_alone && has_all).then_some(Route::OneReplica { is_nearest });
         }
         let leader = self.frame.nodes.iter().find(|node| node.role == DisplayRole::Leader)?.id;
-        match system.as_raft() {
-            Some(raft) if class == strict => {
-                let asks_leader = raft.reads == ReadPath::ReadIndex && !raft.follower_reads.may_be_stale();
-                let place = place_name(&map.site(leader.into())?.name).to_owned();
-                asks_leader.then_some(Route::ThroughLeader(place))
-            }
-            Some(_) if class == fast_reads => {
-                (clients[Rhythm::READER.slot()].contact != leader).then_some(Route::LocalRead)
-            }
-            _ => (class == available && system.capabilities().has_primary()).then_some(Route::ThroughPrimary),
+        let capabilities = system.capabilities();
+        if class == strict && capabilities.confirms_each_read() {
+            Some(Route::ThroughLeader(place_name(&map.site(leader.into())?.name).to_owned()))
+        } else if class == fast_reads && capabilities.follower_reads().is_some_and(|it| it.may_be_stale()) {
+            (clients[Rhythm::READER.slot()].contact != leader).then_some(Route::LocalRead)
+        } else {
+            (class == available && capabilities.has_primary()).then_some(Route::ThroughPrimary)
         }
     }
 

@@ -27,11 +27,16 @@ pub struct StorySchedule {
     pub database_milestones: Option<[SimTime; 3]>,
     /// Which demonstration the run is, if any.
     pub demo: Option<Demo>,
+    /// Whether its replicas merge concurrent writes, for which the clock holds.
+    pub may_merge: bool,
 }
 
 /// The maximum screen time for the part of a narrated run up to the user's prediction, and for the part after it, not
 /// counting 1.5 s in which the rest is skipped.
 const PART_SCREEN_TIME: ScreenTime = ScreenTime(9_000_000);
+
+/// The same for the part after a prediction if a merge may be worked out in it, which takes time of its own.
+const MERGING_PART_SCREEN_TIME: ScreenTime = ScreenTime(6_500_000);
 
 /// How much of a run is searched for an anomaly if neither its scheduled faults nor its scenario's assertions say where
 /// to look.
@@ -84,6 +89,7 @@ impl StorySchedule {
         };
         let part = |until, within| TimedSegment { until, budget: within, is_constant_rate: false };
         let later = match self.prediction_at {
+            Some(bet) if self.may_merge => vec![part(bet, PART_SCREEN_TIME), part(self.end, MERGING_PART_SCREEN_TIME)],
             Some(bet) => vec![part(bet, PART_SCREEN_TIME), part(self.end, PART_SCREEN_TIME)],
             None if self.end.since(self.main_event) <= MAX_STORY_LENGTH => {
                 vec![part(self.end, ScreenTime(2 * PART_SCREEN_TIME.0))]
@@ -192,6 +198,7 @@ impl MainEventSearch {
             end,
             database_milestones: find_database_milestones(scenario),
             demo: None,
+            may_merge: scenario.system.capabilities().merges_writes(),
         })
     }
 }

@@ -70,8 +70,8 @@ pub enum Statement {
     JustSplit { state: ClusterState, quorum: u8, voters: u8, has_primary: bool },
     /// These nodes of the majority have no leader, and wait for their timers of this name to expire.
     TimersRunDown { nodes: NodeSet, timer: &'static str },
-    /// This node of a majority without a leader asks for votes. It is the first whose timer ran out.
-    AsksForVotes(NodeId),
+    /// The first node of a majority whose timer ran out asks for votes, or a node has just won them.
+    Campaigns { node: NodeId, has_won: bool },
     /// No node reaches a quorum, which every write needs.
     NoSideHasQuorum { quorum: u8, voters: u8 },
     /// No node reaches the majority that elects a primary. Writes may need fewer nodes.

@@ -103,7 +103,7 @@ impl<'a> Wording<'a> {
                 partitions::just_split(*state, *quorum, *voters, *has_primary)
             }
             TimersRunDown { nodes, timer } => self.timers_run_down(*nodes, timer),
-            AsksForVotes(node) => partitions::asks_for_votes(*node),
+            Campaigns { node, has_won } => partitions::campaign(*node, *has_won),
             NoSideHasQuorum { quorum, voters } => partitions::no_quorum(*quorum, *voters),
             NoSideCanElect { quorum, voters } => partitions::no_election(*quorum, *voters),
             MajorityCommits { minority_waits } => partitions::majority_commits(*minority_waits),

@@ -35,6 +35,9 @@ pub(super) const RULES: [&str; 12] = [
     "no card covers a node or a client",
 ];
 
+/// Where the tokens of a frame are.
+type Positions = BTreeMap<RecordId, Point>;
+
 /// What the stage shows in one frame.
 #[derive(Clone)]
 struct Shot {
@@ -62,7 +65,7 @@ impl Shot {
         Self { time: playback.session().now().time, records, frame, input, layout, motion }
     }
 
-    fn positions(&self) -> BTreeMap<RecordId, Point> {
+    fn positions(&self) -> Positions {
         self.motion.positions(&self.layout).into_iter().collect()
     }
 }
@@ -97,11 +100,19 @@ pub(super) fn watch(playback: &mut Playback, frames: u32, checks: &mut Checks) -
             twin.tick(12 * FRAME_US);
             let other = Shot::of(&twin, None);
             let is_same = (other.time, &other.motion) == (shot.time, &shot.motion);
-            checks.expect(RULES[9], is_same, || format!("{:?}\n  {:?}", shot.motion, other.motion))?;
+            checks.expect(RULES[9], is_same, || difference(&shot, &other))?;
         }
         before = shot;
     }
     Ok(())
+}
+
+/// The first token in which two frames differ, or else all that moves in them.
+fn difference(one: &Shot, other: &Shot) -> String {
+    match one.motion.tokens.iter().zip(&other.motion.tokens).find(|(one, other)| one != other) {
+        Some(tokens) => format!("at {} and {}: {tokens:?}", one.time, other.time),
+        None => format!("{:?}\n  {:?}", one.motion, other.motion),
+    }
 }
 
 fn check_cards((before, shot): (&Shot, &Shot), checks: &mut Checks) -> Verdict {
@@ -161,6 +172,7 @@ fn check_values(playback: &Playback, (before, shot): (&Shot, &Shot), checks: &mu
         // A busy node handles a message some time after it has arrived.
         let is_visible = shot.motion.tokens.iter().any(has_landed)
             || new.is_slow
+            || old.countdown.is_some_and(|it| it.ends_at <= shot.time)
             || has_local_cause(playback, (before, shot), new.id);
         checks.expect(RULES[1], is_visible, || {
             let arrived = playback.trace_index().messages().iter().filter(|it| it.to == new.id.into());
@@ -269,12 +281,28 @@ fn check_flights(
                 .expect(RULES[6], old.distance(*at) <= 15.0, || format!("{} px {}", old.distance(*at), evidence()))?;
         }
     }
+    check_falls(shot, (&old_positions, &positions), checks)?;
     for token in before.motion.in_flight().filter(|token| is_followed(playback, token)) {
         let span = playback.trace_index().message(token.message).expect("it was sent");
         if span.sent_at > start && span.end.is_some_and(|end| end.record.0 < shot.records) {
             let frames = flown.remove(&token.message).unwrap_or(0);
             checks.expect(RULES[7], frames >= 15, || format!("{frames} frames: {token:?}"))?;
         }
+    }
+    Ok(())
+}
+
+/// A token that is dropped doesn't fall onto another side than its sender's.
+fn check_falls(shot: &Shot, (before, now): (&Positions, &Positions), checks: &mut Checks) -> Verdict {
+    for token in shot.motion.tokens.iter().filter(|it| matches!(it.phase, Phase::Dropped { age, .. } if age > 0.8)) {
+        let places = before.get(&token.message).zip(now.get(&token.message));
+        let (Some((old, at)), Some(from)) = (places, token.from.node()) else { continue };
+        // It is tested at the end of its fall, since a tooth of the other side may lie in its way.
+        let end = at.plus(Point::new(0.0, 5.0));
+        let is_elsewhere =
+            [*at, end].iter().all(|at| shot.layout.side_at(*at).is_some_and(|side| !side.contains(from)));
+        let is_falling = (1.0..3.0).contains(&(at.y - old.y));
+        checks.expect(RULES[8], !(is_falling && is_elsewhere), || format!("at {}: {token:?}", shot.time))?;
     }
     Ok(())
 }

@@ -167,7 +167,7 @@ fn holds(page: &Page<'_>, statement: &Statement) -> bool {
             state_holds(page, *state) && partitions::needs_majority(page, *quorum, *voters, !has_primary)
         }
         TimersRunDown { nodes, .. } => nodes.iter().all(|it| awaits_leader(page, it)),
-        AsksForVotes(node) => awaits_leader(page, *node),
+        Campaigns { node, has_won } => campaign_holds(page, *node, *has_won),
         NoSideHasQuorum { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, true),
         NoSideCanElect { quorum, voters } => partitions::lacks_majority(page, *quorum, *voters, false),
         MajorityCommits { .. } => partitions::majority_commits(page),
@@ -223,6 +223,11 @@ fn awaits_leader(page: &Page<'_>, node: NodeId) -> bool {
     let truth = &page.truth;
     let mut leaders = truth.running().iter().filter(|it| truth.leads_in(*it).is_some());
     truth.reaches_majority(node) && leaders.all(|leader| leader != node && !truth.is_linked(leader, node))
+}
+
+fn campaign_holds(page: &Page<'_>, node: NodeId, has_won: bool) -> bool {
+    let leads = page.truth.leads_in(node).is_some() && page.truth.reaches_majority(node);
+    if has_won { leads } else { awaits_leader(page, node) }
 }
 
 /// Whether the merge card has these versions, and their node is about to get an input.

@@ -101,7 +101,8 @@ fn check_strand_hues(page: &Page<'_>, colours: &StrandColours, checks: &mut Chec
     for node in page.frame.nodes.iter().filter(|node| node.is_running()) {
         let Some(hue) = settled_hue(page, colours, node.id).filter(is_own) else { continue };
         let evidence = || format!("{}: {hue:?} beside {:?}", node.id, node.disc);
-        let is_on_rim = node.disc.pending.as_ref().is_some_and(|it| it.hue == hue);
+        // Adds of several clients wait as one grey token.
+        let is_on_rim = node.disc.pending.as_ref().is_some_and(|it| it.hue == hue || it.hue == Hue::Neutral);
         let is_alike = node.disc.hue == hue || is_on_rim || !is_own(&node.disc.hue);
         checks.expect("a node and its strand have one colour", is_alike, evidence)?;
         checks.expect("an empty node's strand has no colour", !node.disc.items.is_empty(), evidence)?;

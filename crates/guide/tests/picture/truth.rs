@@ -130,12 +130,7 @@ impl Truth<'_> {
             && !config.shows_unconfirmed
             && it.store().next().is_some())
         .then_some(())?;
-        // Its own commit index lags, and a restart resets it.
-        let acknowledged = (1..)
-            .zip(it.log().iter())
-            .filter(|(_, it)| it.request.is_some_and(|it| self.request(it.op).is_acknowledged()));
-        let committed = it.commit_index().max(acknowledged.last().map_or(0, |it| it.0));
-        let adds = it.log().iter().take(committed as usize).filter_map(|entry| match entry.content {
+        let adds = it.log().iter().take(it.commit_index() as usize).filter_map(|entry| match entry.content {
             EntryContent::Operation(Operation { update: Update::Add(amount), .. }) => Some(amount),
             _ => None,
         });
@@ -265,7 +260,10 @@ impl Truth<'_> {
             let logged = self.requests.iter().filter(|it| self.is_in_raft_log(NodeSet::EMPTY.with(node), it.op));
             Some(vec![Value::Int(self.counter_start()? + logged.map(Request::amount).sum::<i64>())])
         };
-        self.requests.iter().any(is_missed) && near.iter().all(|node| total_of_log(node).as_deref() == read.returned())
+        // A flapping link can leave a client without any node just after its read was answered.
+        !near.is_empty()
+            && self.requests.iter().any(is_missed)
+            && near.iter().all(|node| total_of_log(node).as_deref() == read.returned())
     }
 
     /// How many acknowledged adds the newest primary lacks. `None` unless there is one that reaches a majority.

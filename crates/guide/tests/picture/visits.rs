@@ -366,9 +366,12 @@ fn a_replaced_primary_shows_nothing_that_it_cannot_acknowledge() {
     let fenced = [database("mysql"), Action::Change(Change::Fencing(true)), CutForMe, Watch(40), Watch(40)];
     assert!(expect_no_contradiction(&fenced).1.has_seen("a fenced primary isn't said to acknowledge"));
     let cut = [database("kafka"), Watch(8), CutForMe, Watch(40), Watch(40)];
-    let total =
-        |then: &[Action]| expect_no_contradiction(&[&cut, then].concat()).0.frame().nodes[0].disc.items[0].text.clone();
-    assert_eq!(total(&[]), total(&[ToggleCrash(0), ToggleCrash(0), Watch(10)]));
+    let total = |then: &[Action]| -> i64 {
+        let frame = expect_no_contradiction(&[&cut, then].concat()).0.frame();
+        frame.nodes[0].disc.items[0].text.parse().expect("it is a sum")
+    };
+    // A restart makes it forget its commit index, but never shows the adds beyond that.
+    assert!(total(&[ToggleCrash(0), ToggleCrash(0), Watch(10)]) <= total(&[]));
 }
 
 #[test]

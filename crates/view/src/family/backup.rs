@@ -66,8 +66,13 @@ impl FamilyView for Backup {
     }
 
     fn replication(config: &BackupConfig) -> Replication {
-        let needs_majority = elects_by_majority(config);
-        Replication { is_primary_backup: true, needs_majority, infers_entries: true, ..Replication::default() }
+        Replication {
+            is_primary_backup: true,
+            hides_uncommitted: hides_uncommitted(config) && is_synchronous(config),
+            needs_majority: elects_by_majority(config),
+            infers_entries: true,
+            ..Replication::default()
+        }
     }
 
     fn wait(wait: WaitId) -> Option<WaitFor> {
@@ -237,8 +242,7 @@ impl FamilyView for Backup {
     }
 
     fn hidden_entries(&self) -> Option<Vec<TracedEntry>> {
-        let config = self.config();
-        let hides = self.leadership().is_none() && config.reads == ReadRouting::Primary && !config.shows_unconfirmed;
+        let hides = self.leadership().is_none() && hides_uncommitted(self.config());
         let uncommitted = self.log().len().saturating_sub(known_commit_index(self) as usize);
         hides.then(|| self.log_tail(uncommitted).0.into_iter().rev().collect())
     }
@@ -271,6 +275,11 @@ pub(crate) fn known_commit_index(node: &Backup) -> u64 {
     } else {
         node.log().len() as u64
     }
+}
+
+/// Whether no read can see what a backup has applied before it is committed.
+fn hides_uncommitted(config: &BackupConfig) -> bool {
+    config.reads == ReadRouting::Primary && !config.shows_unconfirmed
 }
 
 fn is_synchronous(config: &BackupConfig) -> bool {

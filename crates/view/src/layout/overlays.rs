@@ -5,7 +5,7 @@ use netsplit_sim::base::{NodeId, NodeSet};
 
 use super::free_space::nearest_free;
 use super::geometry::{Point, Rect};
-use super::{Layout, LinkLayout, NodeLayout};
+use super::{CubicBezier, Layout, LinkLayout, NodeLayout};
 
 /// The room for the count of cut links on a tear.
 const COUNT_SIZE: (f32, f32) = (116.0, 30.0);
@@ -90,7 +90,8 @@ impl Layout {
         let place = self.node(node)?;
         let top = Rect::around(place.centre.minus(Point::new(0.0, place.ring_radius() - 1.0)), place.radius, 2.0);
         let pill = self.role(node).map_or(top, |pill| pill.rect);
-        let above = Point::new(place.centre.x, pill.y.min(top.y) - 3.0 - height / 2.0);
+        let above =
+            Point::new(place.centre.x, pill.y.min(top.y) - if self.is_upright { 1.0 } else { 3.0 } - height / 2.0);
         let below = Point::new(place.centre.x, place.disc_rect().bottom() + 3.0 + height / 2.0);
         let shifts = [0.0, 0.25, -0.25, 0.5, -0.5].map(|share| Point::new(share * width, 0.0));
         let beside =
@@ -101,6 +102,7 @@ impl Layout {
         let blocked = self.occupied_with(|_| Rect::default());
         let is_free = |rect: &Rect| {
             !blocked.iter().chain(taken).any(|other| other.overlaps(*rect))
+                && self.side_at(rect.centre()).is_none_or(|side| side.contains(node))
                 && self.nodes.iter().all(|it| rect.clamp(it.centre).distance(it.centre) >= it.radius)
         };
         spots.chain(beside(place.disc_rect())).map(|at| Rect::around(centres.clamp(at), width, height)).find(is_free)
@@ -130,7 +132,31 @@ impl Layout {
             let rect = self.free_rect_on(side, corner, size, taken)?;
             Some((rect.centre().distance(corner) + if at < 2 { 0.0 } else { 60.0 }, rect))
         };
-        corners.into_iter().enumerate().filter_map(near_corner).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, rect)| rect)
+        let best = corners.into_iter().enumerate().filter_map(near_corner).min_by(|a, b| a.0.total_cmp(&b.0));
+        best.map(|(_, rect)| rect).or_else(|| self.rect_between_tears(side, size, taken))
+    }
+
+    /// A free place on a side that has no corner: at the top or bottom of its paper, or else next to one of its nodes.
+    fn rect_between_tears(&self, side: NodeSet, size: (f32, f32), taken: &[Rect]) -> Option<Rect> {
+        let centres = || self.nodes.iter().filter(|it| side.contains(it.node)).map(|it| it.centre);
+        let edges = centres().flat_map(|at| [0.0, self.size.height].map(|y| Point::new(at.x, y)));
+        let wishes = || edges.clone().chain(centres());
+        // On a narrow strip of paper it may cover the teeth of a tear, as long as its middle is on the right side.
+        let over_teeth =
+            |wish: Point| self.free_rect(wish, size, taken).filter(|it| self.side_at(it.centre()) == Some(side));
+        wishes().find_map(|wish| self.free_rect_on(side, wish, size, taken)).or_else(|| wishes().find_map(over_teeth))
+    }
+
+    /// Small rectangles along the links that are intact and the clients' connections, which a bare text shouldn't cross.
+    #[must_use]
+    pub fn line_rects(&self) -> Vec<Rect> {
+        let intact = self.links.iter().filter(|link| !link.is_hidden && link.loose_ends().is_none());
+        let curves = intact.flat_map(|link| link.halves).chain(self.clients.iter().filter_map(|client| client.curve));
+        let along = |curve: CubicBezier| {
+            let steps = (curve.length() / 16.0).ceil().max(1.0);
+            (0..=steps as u16).map(move |step| Rect::around(curve.point_at(f32::from(step) / steps), 2.0, 2.0))
+        };
+        curves.flat_map(along).collect()
     }
 
     /// The place of a stamp: on the first tear, or in the middle of whole paper.

@@ -179,6 +179,14 @@ impl Timeline {
         self.notes.iter().filter(is_hit).find_map(|note| note.heal)
     }
 
+    /// The request whose bar is at a point. Of several, it is the one on top.
+    #[must_use]
+    pub fn request_at(&self, x: f64, y: f64) -> Option<OpId> {
+        let is_hit =
+            |bar: &&RequestBar| (bar.left..=bar.right).contains(&x) && (bar.top..=bar.top + bar.height).contains(&y);
+        self.bars.iter().rfind(is_hit).map(|bar| bar.op)
+    }
+
     /// Whether a line at `x` would cross a label beside a bar, or come between the two.
     #[must_use]
     pub fn has_label_at(&self, x: f64) -> bool {

@@ -16,7 +16,7 @@ mod requests;
 
 use std::fmt;
 
-use netsplit_sim::base::{SimDuration, SimTime};
+use netsplit_sim::base::{OpId, SimDuration, SimTime};
 
 use crate::trace::index::{MessageSpan, TraceIndex};
 use curve::Curve;
@@ -141,11 +141,23 @@ impl Pace {
             curve: Curve::new(from),
             holds: Holds::default(),
             story_planner: StoryPlanner::new(from, skips),
-            request_planner: requests::RequestPlanner::new(from),
+            request_planner: requests::RequestPlanner::new(from, None),
             known_through: from,
             segments: Vec::new(),
             segment_start: ScreenTime(0),
         }
+    }
+
+    /// A plan that gives time to one request alone, from its call at `from`.
+    pub(super) fn following(op: OpId, from: SimTime) -> Self {
+        let request_planner = requests::RequestPlanner::new(from, Some(op));
+        Self { request_planner, ..Self::new(Speed::Requests, from) }
+    }
+
+    /// The only request that gets time, if there is one.
+    #[must_use]
+    pub fn followed(&self) -> Option<OpId> {
+        self.request_planner.followed()
     }
 
     /// Plays each of these consecutive segments within its screen-time budget.
@@ -213,7 +225,7 @@ impl Pace {
     fn begin_segment(&mut self, time: SimTime) {
         self.segment_start = self.curve.end().0;
         self.story_planner = StoryPlanner::new(time, matches!(self.speed, Speed::Story { skip_quiet: true }));
-        self.request_planner = requests::RequestPlanner::new(time);
+        self.request_planner = requests::RequestPlanner::new(time, None);
     }
 
     #[must_use]

@@ -3,7 +3,6 @@
 use netsplit_protocols::leaderless::node::{SiblingValue, Versions};
 use netsplit_sim::base::{NodeId, OpId};
 use netsplit_sim::protocol::{Operation, Update, Value};
-use netsplit_sim::sim::Outcome;
 
 use super::values_on_discs::displayed_key;
 use super::{PendingAdds, client_hue};
@@ -68,7 +67,6 @@ pub(super) fn pending_adds(playback: &Playback, node: NodeId, latest: OpId) -> O
         let (last, committed) = view.log_tail(node, 1)?;
         Some(last.last()?.index.saturating_sub(committed) as usize)
     };
-    // The disc already includes a hidden entry whose client has been acknowledged.
     let count = hidden_adds(playback, node).map(|hidden| hidden.len()).or_else(beyond_commit).unwrap_or(1);
     let entries = view.log_tail(node, count).map(|(entries, _)| entries).unwrap_or_default();
     let mut adds: Vec<OpId> = entries.iter().filter_map(|entry| Some(entry.request?.op)).collect();
@@ -110,15 +108,10 @@ fn stored_add(playback: &Playback, node: NodeId) -> Option<OpId> {
 
 /// The amount of each entry that a node has applied, although reads don't see it until it commits.
 pub(super) fn hidden_adds(playback: &Playback, node: NodeId) -> Option<Vec<i64>> {
-    // It hears of a commit only with a later message, but must not seem to lack an acknowledged add until then.
-    let is_acknowledged = |entry: &TracedEntry| {
-        let end = entry.request.and_then(|it| playback.trace_index().operation(it.op)?.ended.as_ref());
-        matches!(end, Some((end, Outcome::Ok { .. })) if end.record.0 < playback.records_at_cursor())
-    };
     let amount = |entry: TracedEntry| match entry.content {
         TracedCommand::Operation(Operation { update: Update::Add(amount), .. }) => amount,
         _ => 0,
     };
     let entries = view_of(playback.session().cluster()).hidden_entries(node)?;
-    Some(entries.into_iter().take_while(|entry| !is_acknowledged(entry)).map(amount).collect())
+    Some(entries.into_iter().map(amount).collect())
 }

@@ -22,7 +22,7 @@ use netsplit_sim::base::SimTime;
 
 use crate::facts::SeenBy;
 use crate::playback::Playback;
-use crate::playback::pace::{Rate, ScreenTime, Speed};
+use crate::playback::pace::{ScreenTime, Speed};
 use crate::stage::StageFrame;
 
 /// From this many nodes, only one token of a broadcast is labelled, and only overdue timers have rings.
@@ -110,16 +110,11 @@ impl Scene<'_> {
         self.playback.session().now().time
     }
 
-    /// The seconds on screen since a time that has passed. What happened before the last seek is long ago.
     fn age(&self, time: SimTime) -> f32 {
-        let pace = self.playback.pace();
-        if time < pace.start() {
-            return f32::INFINITY;
-        }
-        self.playback.screen().0.saturating_sub(pace.screen_at(time).0) as f32 / 1e6
+        self.playback.seconds_since(time)
     }
 
-    /// The same for an effect, which is drawn finished while playback is paused. A run often stops at the very event.
+    /// The age of an effect, which is drawn finished while playback is paused. A run often stops at the very event.
     fn effect_age(&self, time: SimTime) -> f32 {
         if self.playback.is_playing() || self.held_for().is_some() { self.age(time) } else { f32::INFINITY }
     }
@@ -136,7 +131,7 @@ impl Scene<'_> {
 
     /// Whether the user has chosen a speed at which single requests can't be followed.
     fn is_blurred(&self) -> bool {
-        self.playback.is_playing() && matches!(self.playback.speed(), Speed::Fixed(rate) if rate >= Rate::BLURRED)
+        self.playback.is_playing() && self.playback.is_blurred()
     }
 
     fn is_crowded(&self) -> bool {

@@ -1,5 +1,6 @@
 //! The last step of a frame: the nodes' accessible names and the summary, in the words of the database that is running.
 
+use crate::facts::{QuorumProgress, QuorumResponse};
 use crate::stage::mechanisms::{Mechanisms, SideNote};
 use crate::stage::nodes::SeenNode;
 use crate::stage::partition_preview::Forecast;
@@ -32,6 +33,19 @@ pub(super) fn with_words(frame: StageFrame, wording: &Wording<'_>) -> StageFrame
     StageFrame { nodes, summary, mechanisms: Mechanisms { side_notes, ..frame.mechanisms }, ..frame }
 }
 
+/// What a node is counting. If its pips are about another request or an election, they decide.
+fn quorum_progress(frame: &StageFrame, node: &NodeFrame) -> Option<QuorumProgress> {
+    let own = node.quorum_progress?;
+    match frame.counts.iter().map(|it| &it.tally).find(|it| it.node == node.id) {
+        Some(tally) if tally.op.is_some() => {
+            let received = (tally.counted.len() + tally.late.len()) as u8;
+            Some(QuorumProgress::of_request(own.counted, received, tally.members, tally.needed))
+        }
+        Some(_) if own.counted == QuorumResponse::Stored => None,
+        _ => Some(own),
+    }
+}
+
 /// "n1, leader, term 2, x = 5, 2 of 4 links cut".
 fn accessible_name(frame: &StageFrame, node: &NodeFrame, seen: &SeenNode, own_values: &[OwnValue]) -> String {
     let mut clauses = vec![node.id.to_string()];
@@ -41,7 +55,7 @@ fn accessible_name(frame: &StageFrame, node: &NodeFrame, seen: &SeenNode, own_va
         _ => {
             clauses.push(node.role_label.clone());
             clauses.extend(seen.facts.state.iter().cloned());
-            clauses.extend(node.quorum_progress.map(|it| it.label()));
+            clauses.extend(quorum_progress(frame, node).map(|it| it.label()));
         }
     }
     clauses.extend(seen.cut_links.map(|(cut, all)| format!("{cut} of {all} links cut")));

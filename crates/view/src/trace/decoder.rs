@@ -13,6 +13,8 @@ use crate::trace::index::VersionTracking;
 pub struct Replication {
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.
     pub is_primary_backup: bool,
+    /// Whether a backup hides an entry until a message from its primary says that it is committed.
+    pub hides_uncommitted: bool,
     /// Whether decisions need a majority of the nodes, so that losing one is worth reporting.
     pub needs_majority: bool,
     pub election: Election,

@@ -199,7 +199,8 @@ impl TraceIndex {
         if self.is_primary_backup { "epoch" } else { self.election.term_name() }
     }
 
-    pub(crate) fn election(&self) -> Election {
+    #[must_use]
+    pub fn election(&self) -> Election {
         self.election
     }
 

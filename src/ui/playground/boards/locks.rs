@@ -21,7 +21,6 @@ pub(crate) fn LockBoard() -> impl IntoView {
     let run_state = use_run_state();
     let lock = Memo::new(move |_| run_state.frame.read().lock.clone());
     let is_there = Memo::new(move |_| lock.read().is_some());
-    // Redraw each part only when it changes, because redrawing restarts its animation.
     let holders = Memo::new(move |_| lock.read().as_ref().map(|it| (it.contenders.clone(), it.terms)));
     let service = Memo::new(move |_| lock.read().as_ref().and_then(|it| Some((it.service.clone()?, it.terms))));
     let storage = Memo::new(move |_| lock.read().as_ref().and_then(|it| Some((it.storage.clone()?, it.terms))));
@@ -35,7 +34,7 @@ pub(crate) fn LockBoard() -> impl IntoView {
                     <p class="nobody">"No client believes that it holds the lock."</p>
                 </div>
                 {move || service.get().map(|(it, terms)| lock_service(run_state, it, terms))}
-                {move || storage.get().map(|(it, terms)| storage_view(&it, terms))}
+                {move || storage.get().map(|(it, terms)| storage_view(run_state, &it, terms))}
             </div>
         </Show>
     }
@@ -101,7 +100,7 @@ fn saved_write_badge(save: Saved, fate: &'static str) -> impl IntoView {
 
 /// The storage server's card in the lock panel: whether it checks fencing tokens, the write that it holds, and any
 /// rejected or lost write.
-fn storage_view(storage: &StorageFrame, terms: LockPolicy) -> impl IntoView + use<> {
+fn storage_view(run_state: RunState, storage: &StorageFrame, terms: LockPolicy) -> impl IntoView + use<> {
     let checks = terms.storage == StorageMode::Checks;
     let does = match checks {
         _ if storage.is_down => "is down",
@@ -114,8 +113,14 @@ fn storage_view(storage: &StorageFrame, terms: LockPolicy) -> impl IntoView + us
         Some(StaleSave::Overwrote(lost)) => (None, Some(fate(lost, "replaced", "lost"))),
         None => (None, None),
     };
+    // The style sheet draws a stale save's arrival as a function of the screen time since then.
+    let arrived_at = storage.stale_save_at;
+    let age = move || {
+        let at = arrived_at.filter(|_| run_state.status.read().is_playing)?;
+        run_state.with_playback(|it| it.seconds_since(at)).filter(|age| *age < 1.0).map(|age| format!("{age:.2}s"))
+    };
     view! {
-        <div class="storage">
+        <div class="storage" style=("--age", age)>
             <p><span class="whose">"Storage "</span><b>{does}</b></p>
             <p class="files">
                 {before}

@@ -27,7 +27,7 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
         Some(view! {
             <div class="board logs partition-log" role="group" aria-label="The log of each broker" tabindex="0">
                 <table>
-                    <thead><tr><th scope="col">"Log offset"</th><th scope="col"><div>{offsets}</div></th></tr></thead>
+                    <thead><tr><th scope="col">"Offset"</th><th scope="col"><div>{offsets}</div></th></tr></thead>
                     <tbody>{brokers.iter().map(broker_row).collect_view()}</tbody>
                 </table>
                 {sets.collect_view()}

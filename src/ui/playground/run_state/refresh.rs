@@ -6,7 +6,7 @@ use leptos::prelude::*;
 use netsplit_view::facts::SeenBy;
 use netsplit_view::playback::caption::{Caption, Rank};
 use netsplit_view::playback::halt_notice::halt_notice;
-use netsplit_view::playback::pace::{Rate, Skip, Speed};
+use netsplit_view::playback::pace::{Rate, Skip};
 use netsplit_view::playback::{Playback, progress_counts};
 use netsplit_view::stage::StageFrame;
 use netsplit_view::stage::motion::{Motion, Token};
@@ -140,7 +140,7 @@ impl RunState {
 
     /// Whether the run is too fast for an eye to follow a message.
     pub(crate) fn is_too_fast_to_follow(self) -> bool {
-        matches!(self.speed.get_untracked(), Speed::Fixed(rate) if rate >= Rate::BLURRED)
+        self.with_playback(Playback::is_blurred) == Some(true)
     }
 
     /// When the next animation frame is wanted: at once, unless the run is too fast to follow and no message stays in

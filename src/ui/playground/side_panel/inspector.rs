@@ -75,6 +75,7 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
             </div>
             {move || node.get().map(|node| view! { <NodeSummary node /> })}
             {move || stale_read_note(run_state)}
+            {move || follow_button(run_state)}
             {move || perspective_of(run_state.selected.get()?).map(switch)}
             {names}
         </Show>
@@ -101,6 +102,14 @@ fn stale_read_note(run_state: RunState) -> Option<impl IntoView> {
     let Selected::Operation(op) = run_state.selected.get()? else { return None };
     let is_stale = run_state.seen_by.get() == SeenBy::Observer && run_state.anomalous_ops.read().contains(&op);
     is_stale.then(|| view! { <p>{STALE_READ_NOTE}</p> })
+}
+
+/// The button that replays the selected request slowly.
+fn follow_button(run_state: RunState) -> Option<impl IntoView> {
+    let Selected::Operation(op) = run_state.selected.get().filter(|_| run_state.can_follow())? else { return None };
+    Some(
+        view! { <p><button type="button" class="go quiet" on:click=move |_| run_state.follow(op)>"Follow this request"</button></p> },
+    )
 }
 
 /// Explains the story's names for keys: the stage's "price" may be `x` to the nodes.

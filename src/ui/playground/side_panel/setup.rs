@@ -172,7 +172,7 @@ pub(crate) fn ClientControls() -> impl IntoView {
         let setup = current_setup(run_state).filter(|_| can_change_clients(run_state))?;
         let add_client = move |_| change_setup(run_state, Change::AddClient);
         let note = format!(
-            "A node now needs {SERVICE_TIME} per message. Once its queue outlasts the timeout, no reply arrives in time. Where writes replace a value, they can overtake each other, so a higher one isn’t always newer. Changing the load replays the run."
+            "Click a request on the timeline to follow it slowly. A node now needs {SERVICE_TIME} per message. Once its queue outlasts the timeout, no reply arrives in time. Where writes replace a value, they can overtake each other, so a higher one isn’t always newer. Changing the load replays the run."
         );
         Some(view! {
             <div class="setup-row">

@@ -42,7 +42,13 @@ pub(crate) fn Mechanisms() -> impl IntoView {
         // On a tall stage, the seam ends above the cards.
         let cards = layout.clients.iter().filter(|_| layout.is_tall && !layout.is_upright);
         let seam_end = format!("{:.0}", cards.map(|client| client.card.y).fold(layout.size.height, f32::min).max(0.0));
-        let placed = shown.place(&layout, torn.and_then(|torn| torn.tear_top()), &measure);
+        let mut placed = shown.place(&layout, torn.and_then(|torn| torn.tear_top()), &measure);
+        if let Some((rect, Overlay::Merge(card, place))) = placed.first_mut()
+            && has_timeline_below(run_state, &layout)
+            && let Some(below) = card.place_below(*place, &layout, &measure)
+        {
+            (*rect, *place) = below;
+        }
         let overlays: Vec<AnyView> = placed.iter().map(|(rect, overlay)| overlay_view(*rect, overlay)).collect();
         Some(view! {
             <p class="unseen">{run_state.reword(&shown.summary())}</p>
@@ -52,6 +58,13 @@ pub(crate) fn Mechanisms() -> impl IntoView {
     // The style sheets draw a merge and a step-down as functions of the time for which the clock has held.
     let held = move || run_state.held_for.get().map(|seconds| format!("{seconds:.3}"));
     view! { <div class="mechanisms" style=("--held", held)>{content}</div> }
+}
+
+/// Whether this is the playground on a tall phone, whose timeline can make way for a card. `small-windows.css` has the same sizes.
+fn has_timeline_below(run_state: RunState, layout: &Layout) -> bool {
+    let phone = window().match_media("(max-width: 47.99rem) and (min-height: 47rem)");
+    let is_alone = run_state.is_home.get() && !is_embedded() && run_state.main().comparison.read().is_none();
+    layout.is_upright && is_alone && phone.ok().flatten().is_some_and(|query| query.matches())
 }
 
 /// The frame's mechanisms, without any that would answer an open question, or the logs that a lesson's board shows.

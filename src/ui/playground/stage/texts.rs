@@ -2,7 +2,7 @@
 //! its holders. When versions merge, the letters from both sides slide into place one by one, like a zip closing.
 
 use leptos::prelude::*;
-use netsplit_sim::base::NodeSet;
+use netsplit_sim::base::{NodeSet, SimTime};
 use netsplit_sim::data::LetterId;
 use netsplit_view::facts::Hue;
 use netsplit_view::layout::Rect;
@@ -12,25 +12,23 @@ use netsplit_view::text::describe::list;
 
 use super::layout_state::LayoutState;
 use crate::ui::kit::text_width::Ruler;
-use crate::ui::kit::time_slice;
 use crate::ui::playground::run_state::use_run_state;
 
 /// The minimum height of a line of the replicated text in the cluster diagram, in pixels.
 const MIN_LINE_HEIGHT: f32 = 15.0;
 
-/// How long letters take to slide into place when two versions of the replicated text merge.
-const MERGE_ANIMATION_MS: f64 = 1_200.0;
-/// How long letters keep their side's colour after two versions of the replicated text merge.
-const MERGE_HIGHLIGHT_MS: f64 = 6_000.0;
+/// The time between the first and the last letter of a merge, and how long each takes to slide into place, in seconds.
+const ZIP: (f32, f32) = (1.2, 0.5);
+/// How long a merge's letters keep their side's colour.
+const HIGHLIGHT: f32 = 6.0;
 
-/// The current versions of the replicated text, and the state of the animation of their latest merge.
+/// The current versions of the replicated text, and their latest merge.
 #[derive(Clone, Default, PartialEq)]
 struct TextAnimation {
     texts: Vec<TextVersion>,
     /// The letters that the latest merge interleaved, with their hues.
     merged_letters: Vec<(LetterId, Hue)>,
-    /// When the merge animation started, so that redrawn lines continue from where it is.
-    merge_started_ms: f64,
+    merged_at: SimTime,
 }
 
 /// Draws the replicated text on each side of a partition, and animates the merging of its versions.
@@ -41,17 +39,27 @@ pub(super) fn Texts() -> impl IntoView {
         let (texts, before) = (run_state.frame.read().texts.clone(), before.cloned().unwrap_or_default());
         match newly_merged_chars(&before.texts, &texts) {
             teeth if teeth.is_empty() => TextAnimation { texts, ..before },
-            teeth => TextAnimation { texts, merged_letters: teeth, merge_started_ms: time_slice::now() },
+            teeth => TextAnimation { texts, merged_letters: teeth, merged_at: run_state.status.read_untracked().time },
         }
     });
+    // The seconds on screen since the merge, while it is highlighted. A picture that stands still has every letter in place.
+    let age = Memo::new(move |_| {
+        let merged_at = Some(texts.read()).filter(|it| !it.merged_letters.is_empty())?.merged_at;
+        let status = run_state.status.get();
+        let age = run_state.with_playback(|it| it.seconds_since(merged_at)).filter(|_| merged_at <= status.time)?;
+        Some(if status.is_playing { age } else { age.max(ZIP.0 + ZIP.1) }).filter(|age| *age < HIGHLIGHT)
+    });
+    let is_merging = Memo::new(move |_| age.read().is_some());
     let all = move || {
-        placing.layout.read().text_areas.iter().map(|place| version_lines(&texts.read(), *place)).collect_view()
+        let lines = |place: &(NodeSet, Rect)| version_lines(&texts.read(), is_merging.get(), *place);
+        placing.layout.read().text_areas.iter().map(lines).collect_view()
     };
-    view! { <g class="sheet-text" aria-hidden="true">{all}</g> }
+    let age = move || age.get().map(|age| format!("{age:.2}s"));
+    view! { <g class="sheet-text" aria-hidden="true" style=("--age", age)>{all}</g> }
 }
 
 /// Draws a line in `room` for each version of the replicated text that the nodes in `piece` hold, as far as they fit.
-fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl IntoView + use<> {
+fn version_lines(shown: &TextAnimation, is_merging: bool, (piece, room): (NodeSet, Rect)) -> impl IntoView + use<> {
     let own: Vec<&TextVersion> = shown.texts.iter().filter(|it| !it.nodes.intersection(piece).is_empty()).collect();
     let count = own.len().min((room.height / MIN_LINE_HEIGHT) as usize);
     let height = room.height / count.max(1) as f32;
@@ -67,26 +75,24 @@ fn version_lines(shown: &TextAnimation, (piece, room): (NodeSet, Rect)) -> impl 
         // WebKit ignores `textLength` if a text begins with a span, so a zero-width space comes first.
         let whose = if whose.is_empty() { "\u{200b}".to_owned() } else { whose };
         let y = room.y + height * (at as f32 + 0.5) + 0.35 * size;
-        view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y textLength=length lengthAdjust="spacingAndGlyphs">{whose} {spans(text, shown)}</text> }
+        view! { <text style=("font-size", format!("{size:.1}px")) x=room.centre().x y=y textLength=length lengthAdjust="spacingAndGlyphs">{whose} {spans(text, if is_merging { &shown.merged_letters } else { &[] })}</text> }
     };
     own.iter().take(count).enumerate().map(line).collect_view()
 }
 
-/// One version of the replicated text as coloured SVG spans, or as single letters while a merge is animated.
-fn spans(text: &TextVersion, shown: &TextAnimation) -> impl IntoView + use<> {
-    let age = time_slice::now() - shown.merge_started_ms;
+/// One version of the replicated text as coloured SVG spans, or as single letters if it has the `merged` ones.
+fn spans(text: &TextVersion, merged: &[(LetterId, Hue)]) -> impl IntoView + use<> {
     let span = |words: String, hue: Hue, tooth: Option<usize>| {
-        let delay = tooth
-            .map(|at| format!("{:.0}ms", MERGE_ANIMATION_MS * at as f64 / shown.merged_letters.len() as f64 - age));
+        let turn = tooth.map(|at| format!("{:.2}s", ZIP.0 * at as f32 / merged.len() as f32));
         let class = format!("{}{}", hue.class(), if tooth.is_some() { " tooth" } else { "" });
-        view! { <tspan class=class style:animation-delay=delay>{words}</tspan> }
+        view! { <tspan class=class style=("--turn", turn)>{words}</tspan> }
     };
-    if age > MERGE_HIGHLIGHT_MS || !text.contains_both_sides(&shown.merged_letters) {
+    if !text.contains_both_sides(merged) {
         return text.runs.iter().map(|(run, hue)| span(run.clone(), *hue, None)).collect::<Vec<_>>();
     }
     let letter = |(letter, hue, id): (char, Hue, Option<LetterId>)| {
-        let tooth = shown.merged_letters.iter().position(|(tooth, _)| Some(*tooth) == id);
-        span(letter.to_string(), tooth.map_or(hue, |at| shown.merged_letters[at].1), tooth)
+        let tooth = merged.iter().position(|(tooth, _)| Some(*tooth) == id);
+        span(letter.to_string(), tooth.map_or(hue, |at| merged[at].1), tooth)
     };
     text.chars().map(letter).collect()
 }

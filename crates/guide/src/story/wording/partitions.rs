@@ -71,7 +71,13 @@ pub(super) fn class_in_partition(class: Class, does: InPartition) -> Words {
     Words::headline(&format!("{class}: {does}."))
 }
 
-pub(super) fn asks_for_votes(node: NodeId) -> Words {
+pub(super) fn campaign(node: NodeId, has_won: bool) -> Words {
+    if has_won {
+        return Words::new(
+            &format!("{node} is elected leader."),
+            "A majority has voted for it, so that side can commit writes again.",
+        );
+    }
     let detail = format!("{node} asks the others for their votes, and needs a majority to win.");
     Words::new(&format!("{node}’s timer ran out."), &detail)
 }

@@ -15,7 +15,7 @@ impl Wording<'_> {
             Route::OneReplica { is_nearest: true } => "each request uses the nearest replica",
             Route::OneReplica { is_nearest: false } => "each request uses only one replica",
             Route::LocalRead => "adds wait for a quorum, but reads don’t",
-            Route::ThroughLeader(_) => "the same requests, but both must wait",
+            Route::ThroughLeader(_) => "both requests must wait",
             Route::ThroughPrimary => "both requests go to the primary",
         };
         let detail = if let Route::ThroughLeader(place) = route {

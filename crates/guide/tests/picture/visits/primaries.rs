@@ -85,11 +85,11 @@ fn a_kafka_leader_is_said_to_wait_for_a_follower_that_is_cut_off() {
 }
 
 #[test]
-fn a_synchronous_standby_shows_an_add_once_it_is_acknowledged() {
+fn a_synchronous_standby_shows_an_add_once_it_hears_of_the_commit() {
     use Action::{Auto, Send, Watch};
     let map = Action::Change(Change::Mode(Mode::Pacelc));
     let actions =
-        [database("postgresql-synchronous"), map, Auto(0, false), Auto(1, false), Watch(20), Send(0, 1), Watch(2)];
+        [database("postgresql-synchronous"), map, Auto(0, false), Auto(1, false), Watch(20), Send(0, 1), Watch(5)];
     let nodes = expect_no_contradiction(&actions).0.frame().nodes;
     assert_eq!(nodes[1].disc, nodes[0].disc);
 }

@@ -4,7 +4,7 @@ use netsplit_protocols::backup::node::ReadRouting;
 use netsplit_protocols::backup::node::Terminology;
 use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
-use netsplit_protocols::raft::node::{Break, FollowerReads};
+use netsplit_protocols::raft::node::{Break, FollowerReads, ReadPath};
 use netsplit_protocols::redlock::node::RedlockConfig;
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Key, StorageMode};
@@ -104,6 +104,11 @@ pub trait Capabilities {
         None
     }
 
+    /// Whether every read waits until the leader has confirmed with a quorum that it still leads, without a log entry.
+    fn confirms_each_read(&self) -> bool {
+        false
+    }
+
     /// Whether a follower forwards a write to the leader instead of redirecting its client.
     fn forwards_requests(&self) -> bool {
         false
@@ -187,6 +192,10 @@ impl Capabilities for RaftSettings {
 
     fn follower_reads(&self) -> Option<FollowerReads> {
         Some(self.follower_reads)
+    }
+
+    fn confirms_each_read(&self) -> bool {
+        self.reads == ReadPath::ReadIndex && !self.follower_reads.may_be_stale()
     }
 
     fn forwards_requests(&self) -> bool {

@@ -30,11 +30,13 @@ fn has_unusual_quorums(config: &BackupConfig, nodes: u8) -> bool {
         && (config.witness.is_some() || config.arbiters > 0 || is_other_quorum && config.semi_sync_timeout.is_none())
 }
 
-/// Whether the newest primary is handing over, is about to hear of a later epoch, or has a minority as its in-sync set.
+/// Whether the newest primary is handing over, is about to hear of a later epoch, or has a minority as its in-sync set, as far as any
+/// node knows.
 fn has_unusual_primary(world: &World<Backup>) -> bool {
     let Some((primary, id)) = newest_primary(world).and_then(|it| Some((it, it.primary()?))) else { return false };
     let mut near = world.nodes().filter(|(node, _)| *node != id && world.passes((*node).into(), id.into()));
+    let is_minority = |it: &Backup| 2 * it.in_sync().len() <= usize::from(world.config().nodes);
     primary.leadership().is_some_and(|it| it.successor().is_some())
         || near.any(|(_, slot)| slot.process().is_some_and(|it| it.epoch() > primary.epoch()))
-        || world.protocol().has_in_sync_set() && 2 * primary.in_sync().len() <= usize::from(world.config().nodes)
+        || world.protocol().has_in_sync_set() && world.nodes().filter_map(|(_, slot)| slot.process()).any(is_minority)
 }

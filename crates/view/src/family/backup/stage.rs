@@ -2,7 +2,7 @@
 
 use netsplit_check::Facts;
 use netsplit_protocols::backup::node::{
-    Backup, BackupRole, Break, Candidacy, Entry, EntryContent, FAILOVER_TIMER, Failover, Lease,
+    Backup, BackupRole, Break, Candidacy, Entry, EntryContent, FAILOVER_TIMER, Failover, Lease, SYNC_TIMER,
 };
 use netsplit_sim::base::{Monotonic, NodeId, SimTime};
 use netsplit_sim::sim::{NodeSlot, NodeStatus, World};
@@ -190,7 +190,7 @@ pub(super) fn node_facts(node: &RunningNode<'_, Backup>) -> NodeFacts {
     }
 }
 
-/// A primary's lease, or else the time until a backup tries to take over.
+/// A primary's lease or else its wait for backups, or the time until a backup tries to take over.
 fn countdown(node: &RunningNode<'_, Backup>) -> Option<Countdown> {
     let (config, local) = (node.process.config(), node.clock().monotonic);
     match node.process.lease(local) {
@@ -202,9 +202,17 @@ fn countdown(node: &RunningNode<'_, Backup>) -> Option<Countdown> {
             renewed_every: config.copy_interval + config.copy_interval,
         }),
         Lease::Expired | Lease::NotNeeded | Lease::None => {
-            node.countdown(FAILOVER_TIMER, "Failover timeout", config.copy_interval)
+            node.countdown(FAILOVER_TIMER, "Failover timeout", config.copy_interval).or_else(|| sync_countdown(node))
         }
     }
+}
+
+/// The time until a primary stops waiting for its backups, once a write has waited for longer than a heartbeat.
+fn sync_countdown(node: &RunningNode<'_, Backup>) -> Option<Countdown> {
+    let (primary, interval) = (node.process, node.process.config().copy_interval);
+    let is_waiting = !primary.leadership()?.is_async_fallback() && primary.commit_index() < primary.log().len() as u64;
+    let countdown = node.countdown(SYNC_TIMER, "Semi-sync timeout", interval).filter(|_| is_waiting)?;
+    (node.world.now().time + countdown.length >= countdown.ends_at + interval).then_some(countdown)
 }
 
 /// Why a primary takes no writes, as far as it knows itself.

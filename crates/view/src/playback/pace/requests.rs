@@ -4,7 +4,7 @@
 mod demands;
 mod recovery;
 
-use netsplit_sim::base::{RecordId, SimDuration, SimTime};
+use netsplit_sim::base::{OpId, RecordId, SimDuration, SimTime};
 
 use self::demands::{Demand, Demands, MAP_RATE};
 use super::ScreenTime;
@@ -30,9 +30,13 @@ pub(super) struct RequestPlanner {
 }
 
 impl RequestPlanner {
-    /// A planner that starts planning at the simulated time `from`.
-    pub(super) fn new(from: SimTime) -> Self {
-        Self { planned_through: from, demands: Demands::new(from) }
+    /// A planner that starts planning at the simulated time `from`. If a request is `followed`, no other gets time.
+    pub(super) fn new(from: SimTime, followed: Option<OpId>) -> Self {
+        Self { planned_through: from, demands: Demands::new(from, followed) }
+    }
+
+    pub(super) fn followed(&self) -> Option<OpId> {
+        self.demands.followed
     }
 
     /// Extends `curve`, the mapping from screen time to simulated time, until it reaches `screen` or too little is known of what

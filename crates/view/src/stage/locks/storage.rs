@@ -1,6 +1,6 @@
 //! The storage server that a lock protects, as shown on the stage and in the inspector.
 
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::storage::Saved;
 
 use super::active_key;
@@ -19,6 +19,8 @@ pub struct StorageFrame {
     pub min_token: Option<u64>,
     /// The last save by a client that no longer held the lock, until another save follows.
     pub stale_save: Option<StaleSave>,
+    /// When that arrived.
+    pub stale_save_at: Option<SimTime>,
 }
 
 /// The outcome of a save by a client that no longer held the lock.
@@ -47,20 +49,15 @@ impl StorageFrame {
             .take(EVENTS_SEARCHED);
         let mut late = passed.filter_map(|event| match event.kind {
             KeyEventKind::Lock(LockEvent::Fenced { save, .. }) => {
-                Some(holds.is_none_or(|it| it.by.op < save.by.op).then_some(StaleSave::Rejected(save)))
+                Some(holds.is_none_or(|it| it.by.op < save.by.op).then_some((StaleSave::Rejected(save), event.when.at)))
             }
             KeyEventKind::Lock(LockEvent::Overwritten { save, lost }) => {
-                Some((holds == Some(save)).then_some(StaleSave::Overwrote(lost)))
+                Some((holds == Some(save)).then_some((StaleSave::Overwrote(lost), event.when.at)))
             }
             _ => None,
         });
         let fence = of_file.and_then(|(storage, file)| storage.fence(file));
-        Self {
-            node,
-            is_down: storage.is_none(),
-            current_save: holds,
-            min_token: fence,
-            stale_save: late.next().flatten(),
-        }
+        let (stale_save, stale_save_at) = late.next().flatten().unzip();
+        Self { node, is_down: storage.is_none(), current_save: holds, min_token: fence, stale_save, stale_save_at }
     }
 }

@@ -53,9 +53,15 @@ struct Labels<'a> {
 }
 
 impl Labels<'_> {
-    /// Whether a label fits at `rect`: the layout has room there, and it overlaps nothing in `taken`.
+    /// Whether the layout has room at `rect`, and that overlaps nothing in `taken`.
     fn is_free(&self, rect: Rect) -> bool {
         self.layout.has_room_at(rect) && !self.taken.iter().any(|other| other.overlaps(rect))
+    }
+
+    /// Whether the place of a label around `centre` is free, and `margin` away from other labels.
+    fn fits(&self, label: &MapLabel, centre: Point, margin: f32) -> bool {
+        let rect = Rect::around(centre, label.rect.width, label.rect.height);
+        self.is_free(rect) && self.placed.iter().all(|other| !other.rect.grown(margin, margin).overlaps(rect))
     }
 
     /// Whether a client's connection runs through a rectangle. A time there would seem to be the connection's.
@@ -66,9 +72,8 @@ impl Labels<'_> {
 
     /// Adds a label at the first of the `centres` that is free, and `margin` away from other labels.
     fn add(&mut self, label: MapLabel, centres: &[Point], margin: f32) {
-        let rects = centres.iter().map(|centre| Rect::around(*centre, label.rect.width, label.rect.height));
-        let is_apart = |rect: &Rect| self.placed.iter().all(|other| !other.rect.grown(margin, margin).overlaps(*rect));
-        let free: Vec<Rect> = rects.filter(|rect| self.is_free(*rect) && is_apart(rect)).collect();
+        let free = centres.iter().filter(|centre| self.fits(&label, **centre, margin));
+        let free: Vec<Rect> = free.map(|centre| Rect::around(*centre, label.rect.width, label.rect.height)).collect();
         let is_off_links = |rect: &&Rect| {
             let [a, b, c, d] = rect.corners();
             // A round-trip time lies on its own link.
@@ -131,6 +136,9 @@ impl MapFrame {
                 let note = lag.filter(|_| !layout.is_tall).map(|lag| format!(" ≥ {} behind", format_whole_ms(lag)));
                 let label = unplaced(LabelKind::Used, name.to_owned(), note.unwrap_or_default(), width);
                 let centres = around(thing, label.rect);
+                // The place above a leader is for its pips.
+                let (above, others): (Vec<_>, Vec<_>) = centres.into_iter().partition(|at| has_role && at.y < thing.y);
+                let centres = if others.iter().any(|at| labels.fits(&label, *at, 2.0)) { others } else { above };
                 labels.add(label, &centres, 2.0);
             }
         }

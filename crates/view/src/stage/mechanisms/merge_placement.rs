@@ -14,10 +14,17 @@ const POINTS_ACROSS: f32 = 400.0;
 /// The room that a token takes beside a node.
 const TOKEN_ROOM: f32 = 34.0;
 
+/// The height of a card without a title, and the room on its left for a phone's playback buttons.
+const LOW_CARD: (f32, f32) = (72.0, 84.0);
+
 /// How much of a merge card is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CardForm {
     Full,
+    /// The full working without its title.
+    Low,
+    /// The same under the stage, in the place of a phone's timeline.
+    Below,
     /// The lines of [`MergeCard::brief`].
     Brief,
     /// The same without the title.
@@ -45,12 +52,35 @@ impl MergeCard {
             // A brief card keeps its distance, or it would seem to belong to what it touches.
             layout.middle_rect((width + 28.0, height + 20.0), &[]).map(|rect| rect.grown(-4.0, -4.0))
         };
-        let (rect, form) = nearest_room(layout, node.centre, self.size(measure))
-            .map(|rect| (rect, CardForm::Full))
+        let full = nearest_room(layout, node.centre, self.size(measure));
+        let covers_links = full.is_some_and(|rect| among_nodes(layout).contains(rect.centre()));
+        let low = covers_links.then(|| self.low_room(layout, node, measure)).flatten();
+        let (rect, form) = low
+            .map(|rect| (rect, CardForm::Low))
+            .or(full.map(|rect| (rect, CardForm::Full)))
             .or_else(|| Some((brief(&self.brief())?, CardForm::Brief)))
             .or_else(|| Some((brief(&self.brief()[1..])?, CardForm::Untitled)))?;
         let tip = node.centre.plus(rect.clamp(node.centre).minus(node.centre).unit().times(node.radius + 3.0));
         Some((rect, MergePlace { form, node: node.centre, tip, chip_width: self.chip_width(measure) }))
+    }
+
+    /// A place for two versions without a title, just above or below their node and clear of all links.
+    fn low_room(&self, layout: &Layout, node: &NodeLayout, measure: Measure<'_>) -> Option<Rect> {
+        matches!(self.rule, MergeRule::Lww { .. } | MergeRule::Siblings).then_some(())?;
+        let (size, lines) = ((self.working_size(measure).0, LOW_CARD.0), layout.line_rects());
+        let mut places =
+            layout.sheet().corners().into_iter().filter_map(|corner| layout.free_rect(corner, size, &lines));
+        places.find(|rect| rect.clamp(node.centre).distance(node.centre) <= node.radius + 2.0 * TOKEN_ROOM)
+    }
+
+    /// Its place under the stage, if that shows more of it than `place` on the stage does.
+    #[must_use]
+    pub fn place_below(&self, place: MergePlace, layout: &Layout, measure: Measure<'_>) -> Option<(Rect, MergePlace)> {
+        let rect = Rect::new(LOW_CARD.1, layout.size.height + 2.0, layout.size.width - LOW_CARD.1, LOW_CARD.0);
+        let fits = !matches!(place.form, CardForm::Full | CardForm::Low)
+            && self.working_size(measure).0 <= rect.width + PADDING / 2.0;
+        let tip = place.node.plus(Point::new(0.0, place.node.distance(place.tip)));
+        fits.then_some((rect, MergePlace { form: CardForm::Below, tip, ..place }))
     }
 
     fn chip_width(&self, measure: Measure<'_>) -> f32 {
@@ -60,6 +90,12 @@ impl MergeCard {
 
     /// The size in which its full form has room for all its texts.
     fn size(&self, measure: Measure<'_>) -> (f32, f32) {
+        let (width, height) = self.working_size(measure);
+        (width.max(measure(&self.title(), 13.0, true).ceil() + PADDING), height)
+    }
+
+    /// The same without regard to the title.
+    fn working_size(&self, measure: Measure<'_>) -> (f32, f32) {
         let column = |it: &MergeColumn| {
             measure(&self.heading(it), 12.0, false).max(measure(&it.cells[2].to_string(), 15.0, true) + 12.0)
         };
@@ -75,14 +111,18 @@ impl MergeCard {
             MergeRule::Set { .. } => (count * (cell + 6.0), HEIGHTS.1),
             MergeRule::Lww { .. } | MergeRule::Siblings => (row(0).max(row(1)), HEIGHTS.0),
         };
-        ((self.chip_width(measure) + body).max(measure(&self.title(), 13.0, true)).ceil() + PADDING, height)
+        ((self.chip_width(measure) + body).ceil() + PADDING, height)
     }
+}
+
+/// The bounds of the nodes' centres.
+fn among_nodes(layout: &Layout) -> Rect {
+    layout.nodes.iter().map(|it| Rect::around(it.centre, 1.0, 1.0)).reduce(Rect::union).unwrap_or_default()
 }
 
 /// The free place of this size that is nearest to a node, preferably in a corner.
 fn nearest_room(layout: &Layout, node: Point, size: (f32, f32)) -> Option<Rect> {
-    let centres = layout.nodes.iter().map(|it| Rect::around(it.centre, 1.0, 1.0));
-    let among_nodes = centres.reduce(Rect::union)?;
+    let among_nodes = among_nodes(layout);
     let cost = |rect: &Rect| {
         let penalty = if among_nodes.contains(rect.centre()) { COVERS_LINKS } else { 0.0 };
         let edge = rect.clamp(node);

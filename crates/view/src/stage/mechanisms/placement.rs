@@ -159,13 +159,18 @@ impl<'a> Placer<'a, '_> {
     /// is short. `is_split` says whether the verdict is split brain.
     fn add_stamp(&mut self, name: &'static str, reason: &'static str, is_split: bool) {
         let width = (self.measure)(name, if is_split { 20.0 } else { 15.0 }, true) + 26.0;
-        let full = self.layout.stamp_rect((width.max(138.0), if is_split { 80.0 } else { 72.0 }), &self.taken);
-        if !self.add(
-            full.filter(|_| !self.layout.is_tall && !self.layout.is_small()),
-            Overlay::Stamp(name, reason, is_split),
-        ) {
-            let size = ((self.measure)(name, 14.0, true) + 22.0, 28.0);
-            self.add(self.layout.stamp_rect(size, &self.taken), Overlay::Stamp(name, "", is_split));
+        let has_room = !self.layout.is_tall && !self.layout.is_small();
+        let full = has_room.then_some(((width.max(138.0), if is_split { 80.0 } else { 72.0 }), reason));
+        let small = (((self.measure)(name, 14.0, true) + 22.0, 28.0), "");
+        // Tokens travel on the links that are intact, so it covers one only if it must.
+        let off_links = [self.layout.line_rects(), self.taken.clone()].concat();
+        let clear = full
+            .into_iter()
+            .chain([small])
+            .find_map(|(size, reason)| Some((self.layout.stamp_rect(size, &off_links)?, reason)));
+        let anywhere = || Some((self.layout.stamp_rect(small.0, &self.taken)?, ""));
+        if let Some((rect, reason)) = clear.or_else(anywhere) {
+            self.add(Some(rect), Overlay::Stamp(name, reason, is_split));
         }
     }
 
@@ -266,15 +271,17 @@ impl<'a> Placer<'a, '_> {
     /// all.
     fn add_note(&mut self, note: &'a SideNote) {
         let long = (!self.layout.is_small()).then_some((note.strong.as_str(), note.text.as_str()));
-        for (strong, text) in long.into_iter().chain(note.short.as_ref().map(|(strong, text)| (strong.as_str(), *text)))
-        {
-            let size = ((self.measure)(strong, 13.0, true) + (self.measure)(text, 13.0, false), 19.0);
-            // A line across most of a phone's stage belongs to no side.
-            if size.0 > 0.5 * self.layout.size.width {
-                continue;
-            }
-            if self.add(self.layout.label_rect(note.nodes, size, &self.taken), Overlay::Note(note, strong, text)) {
-                return;
+        let forms = || long.into_iter().chain(note.short.as_ref().map(|(strong, text)| (strong.as_str(), *text)));
+        let size = |strong, text| ((self.measure)(strong, 13.0, true) + (self.measure)(text, 13.0, false), 19.0);
+        // A line across most of a phone's stage belongs to no side.
+        let sized = forms().map(|(strong, text)| (strong, text, size(strong, text)));
+        let forms: Vec<_> = sized.filter(|(.., size)| size.0 <= 0.5 * self.layout.size.width).collect();
+        // It crosses a link only if no wording has room elsewhere.
+        for taken in [[self.layout.line_rects(), self.taken.clone()].concat(), self.taken.clone()] {
+            for (strong, text, size) in forms.iter().copied() {
+                if self.add(self.layout.label_rect(note.nodes, size, &taken), Overlay::Note(note, strong, text)) {
+                    return;
+                }
             }
         }
         // On a crowded side, the short form takes two lines.

@@ -26,10 +26,14 @@ pub struct SideNote {
 pub(super) fn side_hues(now: &Now<'_>) -> Vec<(NodeSet, Hue)> {
     let hue = |side: &Side| {
         let mut writes = now.acknowledged_writes(side.nodes, now.cut_off_at(side.nodes)?);
-        // A leaderless counter's versions have their clients' colours, and the side must not change with each of them.
+        // A leaderless counter's versions have their clients' colours, so a side on which several write has none.
         let is_by_client = now.frame.has_counter && now.index.leadership_spans().is_empty();
         if is_by_client {
-            return Some((side.nodes, client_hue(writes.next()?.client)));
+            let first = writes.next()?.client;
+            return Some((
+                side.nodes,
+                if writes.all(|it| it.client == first) { client_hue(first) } else { Hue::Neutral },
+            ));
         }
         let write = writes.next_back()?;
         let hue = now.frame.write_colours.hue_of(write.op);

@@ -88,7 +88,8 @@ impl SideTally {
             _ if let Some(node) = self.best_linked => format!("{node} reaches {count}"),
             (true, true) => format!("{count}: quorum"),
             (true, false) => format!("{count}: no quorum"),
-            (false, _) => format!("{count}, needs {}", self.needed),
+            (false, true) => format!("{count}: enough to write"),
+            (false, false) => format!("{count}, needs {}", self.needed),
         };
         let is_stuck = self.has_leader && !has_quorum;
         let detail = match self.values[..] {

@@ -136,7 +136,9 @@ pub(super) fn current_rounds<'a>(now: &Now<'a>, rivalry: Option<Rivalry>) -> Vec
                 && round_tally(now, round).is_some_and(|it| it.state == TallyState::Reached && it.is_short())
         }
     };
-    all.iter().rev().take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect()
+    let followed = now.playback.pace().followed();
+    let rounds = all.iter().rev().filter(|it| followed.is_none_or(|op| it.request.op == op));
+    rounds.take(ROUNDS_FOLLOWED).filter(|it| is_current(now, it) && !is_moot(it)).collect()
 }
 
 /// Whether a primary waits for other in-sync replicas. A write that it took before it knew its in-sync set has a round that

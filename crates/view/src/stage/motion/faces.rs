@@ -82,6 +82,13 @@ impl Scene<'_> {
         let hollow = |text| Face::new(Form::Hollow, text, hue);
         let is_commit = matches!(span.effect, ArrivalEffect::Commits(_));
         match (span.kind, request) {
+            // Beside the winner, a refusal of another candidate would look like a vote against it.
+            (MessageKind::Vote | MessageKind::PreVote, _)
+                if span.is_rejection && !self.playback.pace().follows(span) =>
+            {
+                Face::new(Form::Pulse, "", None)
+            }
+            (MessageKind::AppendAck, _) if span.is_rejection => Face::new(Form::Rejection, "rejected", None),
             _ if span.is_rejection => Face::new(Form::Rejection, "no", None),
             (MessageKind::Reset, _) => Face::new(Form::Rejection, "reset", None),
             (MessageKind::Reply, _) => self.reply_face(span, request),

@@ -53,7 +53,8 @@ impl Motion {
             self.pips.iter().filter(|_| setting.shows_pips).flat_map(|pips| nodes::pips(pips, setting, &mut taken)),
         );
         // A token that arrives disappears behind the entry that it has become, or has committed.
-        shapes.extend(placed.iter().flat_map(|token| token.shapes(self, setting)));
+        let (faded, whole): (Vec<_>, Vec<_>) = placed.iter().partition(|it| it.token.opacity < 1.0);
+        shapes.extend(faded.into_iter().chain(whole).flat_map(|token| token.shapes(self, setting)));
         shapes.extend(self.waiting.iter().filter_map(|entry| nodes::waiting_entry(entry, setting)).map(Shape::Badge));
         shapes.extend(self.accents.iter().flat_map(|accent| accents::shapes(*accent, setting.layout)));
         drop_covered_texts(&mut shapes);

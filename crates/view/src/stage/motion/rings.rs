@@ -40,6 +40,8 @@ pub(super) fn rings(scene: &Scene<'_>) -> Vec<Ring> {
     let ring = |node: &NodeFrame| {
         // A paused process notices nothing, even when its time is up.
         let countdown = node.countdown.filter(|_| !node.is_paused && scene.frame.diagram.is_none())?;
+        // A lease ends without an event, so the frame may still have it.
+        let countdown = Some(countdown).filter(|it| it.ends_at >= scene.now())?;
         let (left, overdue) = (countdown.share_left(scene.now()), countdown.overdue(scene.now()));
         let spares_name = node.disc.items.len() > 1 || node.disc.items.iter().any(|it| it.text.len() > SHORT_VALUE);
         (shows_healthy || overdue > 0.0).then_some(Ring { node: node.id, left, overdue, sharpness, spares_name })

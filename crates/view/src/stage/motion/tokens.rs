@@ -23,6 +23,9 @@ const SURPLUS_FADE: (f32, f32) = (0.25, 0.45);
 /// How long other tokens take to fade while a merge is worked out, and the opacity that they keep.
 const DIMMED: (f32, f32) = (0.3, 0.3);
 
+/// The opacity of other tokens while one request is followed.
+const BYSTANDER: f32 = 0.2;
+
 /// The fraction of a message's path that a node or client can see: the start for messages that it sends, and the end
 /// for those that it receives.
 const VISIBLE_FRACTION: f32 = 0.3;
@@ -199,6 +202,10 @@ impl Scene<'_> {
         let (phase, progress) = match end.how {
             // Its flight was too fast to see, and the next ones would pile up on it.
             MessageOutcome::Dropped(_) if span.sets_pace() && !self.playback.pace().follows(span) => return None,
+            // At such a speed, only a lost write is worth the clutter.
+            MessageOutcome::Dropped(_) if self.is_blurred() && span.write_count == 0 && span.sets_pace() => {
+                return None;
+            }
             // Half-faded tokens would clutter a picture that stands still.
             MessageOutcome::Dropped(_)
                 if self.age(end.at) >= if self.playback.is_playing() { FALL } else { FALL / 2.0 } =>
@@ -247,7 +254,13 @@ impl Scene<'_> {
         if self.is_crowded() && matches!(face.form, Form::Solid | Form::Hollow) && self.repeats_broadcast(span) {
             face.text.clear();
         }
+        let is_bystander = self.playback.pace().followed().is_some_and(|op| span.subject() != Some(op));
+        if is_bystander {
+            face.text.clear();
+            face.form = if matches!(face.form, Form::Success | Form::Rejection) { Form::Hollow } else { face.form };
+        }
         let opacity = match span.effect {
+            _ if is_bystander => BYSTANDER,
             ArrivalEffect::Surplus(since) if since <= self.now() && self.seen_by == SeenBy::Observer => {
                 let faded = if since <= span.sent_at { 1.0 } else { smooth(self.effect_age(since) / SURPLUS_FADE.0) };
                 super::mix(1.0, SURPLUS_FADE.1, faded)

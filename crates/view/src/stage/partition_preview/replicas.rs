@@ -164,7 +164,7 @@ pub(super) fn describe_sides(sides: &[(NodeSet, SideAvailability)]) -> String {
             );
         }
         return format!(
-            "{all} sides stay available: each can acknowledge writes and serve reads without hearing from the {rest}."
+            "{all} sides stay available: each can acknowledge writes and serve reads without waiting for the {rest}."
         );
     }
     let sentence = |(running, able): &(NodeSet, SideAvailability)| {

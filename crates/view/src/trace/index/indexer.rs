@@ -52,6 +52,10 @@ pub(super) struct Indexer {
     initial_members: NodeSet,
     /// Whether the nodes are a primary and its backups.
     pub(super) is_primary_backup: bool,
+    /// Whether a backup shows an entry only once it has heard of its commit, which no note reports.
+    pub(super) hides_uncommitted: bool,
+    /// The sender's commit index in each message to such a backup that is in flight.
+    pub(super) commits_in_flight: SharedMap<RecordId, u64>,
     is_write_once: bool,
     /// The sizes of quorums, if each request gathers its own.
     pub(super) quorums: Option<Quorums>,
@@ -71,6 +75,8 @@ pub(super) struct IndexedNode {
     pub(super) in_snapshot: AppliedRequests,
     /// The latest add that it has applied.
     pub(super) applied_add: Option<OpId>,
+    /// The highest index that it knows to be committed, if it is a primary or a backup.
+    pub(super) known_commit: u64,
     pub(super) term: u64,
     /// Whether a message or note has revealed the term since the process started.
     pub(super) is_term_known: bool,
@@ -131,6 +137,7 @@ impl Indexer {
             voters: members,
             initial_members: members,
             is_primary_backup: replication.is_primary_backup,
+            hides_uncommitted: replication.hides_uncommitted,
             is_write_once: replication.is_write_once,
             states_entries: !replication.infers_entries,
             committed: preloaded,
@@ -312,6 +319,7 @@ impl Indexer {
         let state = self.node(node);
         state.is_term_known = false;
         state.is_wiping = false;
+        state.known_commit = 0;
         (state.last_write, state.last_durable_write) = Default::default();
         let index = state.in_snapshot.index;
         self.record_applied_sum(node, if self.states_entries { index } else { 0 }, when, tables);

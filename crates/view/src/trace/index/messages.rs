@@ -126,6 +126,10 @@ impl Indexer {
         match summary.content {
             MessageContent::Entries(entries) => {
                 self.on_heartbeat_sent(from, when, tables);
+                if self.hides_uncommitted {
+                    let committed = self.node(from).known_commit;
+                    self.commits_in_flight.insert(when.record, committed);
+                }
                 if let (Some(first), Some(last)) = (entries.first(), entries.last()) {
                     let asked = self.waits.ack_waits(from, first.index, last.index);
                     self.waits.on_request_sent(from, asked, to);
@@ -193,6 +197,9 @@ impl Indexer {
         if let Some(carried) = self.entries_in_flight.get(&first.message).cloned() {
             self.entries_in_flight.insert(when.record, carried);
         }
+        if let Some(committed) = self.commits_in_flight.get(&first.message).copied() {
+            self.commits_in_flight.insert(when.record, committed);
+        }
         if let Some(reply) = self.replies_in_flight.get(&first.message).copied() {
             self.replies_in_flight.insert(when.record, reply);
         }
@@ -216,6 +223,7 @@ impl Indexer {
         let (from, to, kind) = (tables.messages[at].from, tables.messages[at].to, tables.messages[at].kind);
         let Some(receiver) = to.node() else { return };
         self.versions.tell(|it| it.on_delivered(tables.messages[at].message, receiver, when, tables));
+        self.note_commit_at_backup(receiver, &mut tables.messages[at]);
         if self.states_entries {
             self.entries_in_flight.remove(&tables.messages[at].message);
         } else if matches!(kind, MessageKind::Append | MessageKind::Heartbeat | MessageKind::Snapshot) {
@@ -251,6 +259,7 @@ impl Indexer {
         span.finish(message_end(when, MessageOutcome::Dropped(why)));
         let (message, kind, from, to) = (span.message, span.kind, span.from, span.to);
         self.versions.tell(|it| it.on_dropped(message, when, tables));
+        self.commits_in_flight.remove(&message);
         let carried = self.entries_in_flight.remove(&message);
         let reply = self.replies_in_flight.remove(&message);
         if let Some(reply) = reply {

@@ -242,7 +242,9 @@ impl Indexer {
     fn on_truncated(&mut self, node: NodeId, first: u64, when: TracePoint, tables: &mut Tables) {
         self.promote_to_foreground(when, tables);
         self.check_truncation(node, first, when, tables);
-        let dropped = self.node(node).log.truncate(first);
+        let state = self.node(node);
+        state.known_commit = state.known_commit.min(first.saturating_sub(1));
+        let dropped = state.log.truncate(first);
         self.record_backup_sum(node, when, tables);
         self.record_dropped(node, dropped, when, tables);
     }
@@ -327,6 +329,7 @@ impl Indexer {
         self.note_commit(node, index, is_leader, tables);
         let state = self.node(node);
         state.applied.advance(&state.log, index);
+        state.known_commit = index;
         self.record_applied_sum(node, index, when, tables);
         // A follower that is ahead of its leader has applied an entry too early. Backups report no commits.
         if !(is_leader || self.is_primary_backup) {

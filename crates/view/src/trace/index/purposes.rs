@@ -133,6 +133,22 @@ impl Indexer {
         }
     }
 
+    /// Notes the commit index that a message brings to a backup. It counts as far as the backup's log matches its sender's.
+    pub(super) fn note_commit_at_backup(&mut self, backup: NodeId, span: &mut MessageSpan) {
+        let Some((committed, primary)) = self.commits_in_flight.remove(&span.message).zip(span.from.node()) else {
+            return;
+        };
+        let (own, sender) = (&self.nodes[backup.slot()], &self.nodes[primary.slot()]);
+        let matches = |index: &u64| own.log.term_at(*index) == sender.log.term_at(*index);
+        let through = committed.min(own.log.base().0 + own.log.entries().len() as u64);
+        let Some(through) = (own.known_commit + 1..=through).rev().take(ENTRIES_SEARCHED).find(matches) else { return };
+        let newly_committed = (own.known_commit + 1..=through).rev().take(ENTRIES_SEARCHED);
+        if let Some(op) = newly_committed.filter_map(|index| own.log.get(index)).find_map(|it| write_in(it)) {
+            span.effect = ArrivalEffect::Commits(op);
+        }
+        self.node(backup).known_commit = through;
+    }
+
     /// Marks the reply at this place in the message table if its receiver no longer waits for it, or never did.
     pub(super) fn mark_if_surplus(&mut self, at: usize, reply: InFlightReply, tables: &mut Tables) {
         let MessageSpan { to, kind, sent_at, serves, .. } = tables.messages[at];

@@ -16,10 +16,10 @@ const TAIL: f32 = 9.0;
 /// The classes and the content of a card at `rect`.
 pub(super) fn card(card: &MergeCard, place: MergePlace, rect: Rect) -> (String, Vec<AnyView>) {
     let (kind, parts) = match (place.form, &card.rule) {
-        (CardForm::Full, MergeRule::Lww { .. } | MergeRule::Siblings) => ("pair", pair(card)),
-        (CardForm::Full, MergeRule::Counter { .. }) => ("table", table(card, true)),
-        (CardForm::Full, MergeRule::Set { .. }) => ("table set", table(card, false)),
-        (form, _) => ("brief", brief(card, form == CardForm::Brief)),
+        (CardForm::Brief | CardForm::Untitled, _) => ("brief", brief(card, place.form == CardForm::Brief)),
+        (_, MergeRule::Lww { .. } | MergeRule::Siblings) => ("pair", pair(card)),
+        (_, MergeRule::Counter { .. }) => ("table", table(card, true)),
+        (_, MergeRule::Set { .. }) => ("table set", table(card, false)),
     };
     let origin = Point::new(rect.x, rect.y);
     let (node, tip) = (place.node.minus(origin), place.tip.minus(origin));
@@ -38,8 +38,13 @@ pub(super) fn card(card: &MergeCard, place: MergePlace, rect: Rect) -> (String, 
         </div>
     };
     let working = if card.progress == MergeProgress::Working { " working" } else { "" };
+    let low = match place.form {
+        CardForm::Low => " low",
+        CardForm::Below => " low below",
+        CardForm::Full | CardForm::Brief | CardForm::Untitled => "",
+    };
     (
-        format!("merge-card {kind}{working}"),
+        format!("merge-card {kind}{low}{working}"),
         vec![pointer(Rect::new(0.0, 0.0, rect.width, rect.height), tip), inside.into_any()],
     )
 }

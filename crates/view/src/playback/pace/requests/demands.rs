@@ -74,6 +74,8 @@ impl Demand {
 pub(super) struct Demands {
     /// Where the plan begins.
     start: SimTime,
+    /// The only request that gets time, if the user has picked one.
+    pub(super) followed: Option<OpId>,
     open: Vec<Demand>,
     /// The places of the first message and the first key event that haven't been read.
     next_message: usize,
@@ -92,9 +94,10 @@ pub(super) struct Demands {
 }
 
 impl Demands {
-    pub(super) fn new(start: SimTime) -> Self {
+    pub(super) fn new(start: SimTime, followed: Option<OpId>) -> Self {
         Self {
             start,
+            followed,
             open: Vec::new(),
             next_message: 0,
             next_event: None,
@@ -174,6 +177,9 @@ impl Demands {
 
     /// Whether a token gets its full time, or half of that. `None` if it gets none.
     fn attention(&mut self, index: &TraceIndex, span: &MessageSpan, is_lost: bool) -> Option<bool> {
+        if self.followed.is_some() {
+            return (span.subject() == self.followed).then_some(true);
+        }
         let request = span.subject().and_then(|op| index.operation(op));
         if request.is_none_or(|it| !it.is_scheduled) && is_recovering(index, sending(span)) {
             let is_shown = match request {
@@ -225,6 +231,10 @@ impl Demands {
             _ => Some(if self.is_first_request(index, op) { HOLD_US } else { HOLD_US / 2 }),
         };
         let screen_us = match &event.kind {
+            KeyEventKind::Committed { request: Some(request), .. } if self.followed == Some(request.op) => {
+                Some(HOLD_US)
+            }
+            _ if self.followed.is_some() => None,
             KeyEventKind::Command(command) if command.cuts_links() => Some(HOLD_US),
             KeyEventKind::Command(Command::HealAll | Command::HealMany(_)) => Some(HOLD_US),
             KeyEventKind::Committed { request: Some(request), .. } if !index.is_on_map() => for_request(request.op),

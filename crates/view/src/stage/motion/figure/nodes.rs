@@ -10,6 +10,8 @@ use crate::stage::motion::{Face, Form, Pips, Ring, WaitingEntry, ease_out, mix, 
 const PIP_SIZES: (f32, f32) = (14.0, 10.0);
 const PIP_GAP: f32 = 3.0;
 const PIP_MARGIN: f32 = 6.0;
+/// A longer row of large pips would be much wider than its node.
+const MOST_LARGE_PIPS: u8 = 6;
 /// The room for the line after the last pip that is needed.
 const QUORUM_LINE: f32 = 7.0;
 
@@ -34,9 +36,12 @@ pub(super) fn ring(ring: &Ring, layout: &Layout) -> Vec<Shape> {
 /// The pips of a node, if there is room for them. That room is then `taken`.
 pub(super) fn pips(pips: &Pips, setting: &Setting<'_>, taken: &mut Vec<Rect>) -> Vec<Shape> {
     let width = |pip: f32| f32::from(pips.members) * (pip + PIP_GAP) - PIP_GAP + QUORUM_LINE + 2.0 * PIP_MARGIN;
-    let sizes = [PIP_SIZES.0, PIP_SIZES.1].into_iter().skip(usize::from(setting.is_compact()));
+    let sizes = [PIP_SIZES.0, PIP_SIZES.1]
+        .into_iter()
+        .skip(usize::from(setting.is_compact() || pips.members > MOST_LARGE_PIPS));
+    let height = |pip: f32| pip + if setting.is_compact() { 6.0 } else { 10.0 };
     let mut places =
-        sizes.filter_map(|pip| Some((pip, setting.layout.pips_rect(pips.node, (width(pip), pip + 10.0), taken)?)));
+        sizes.filter_map(|pip| Some((pip, setting.layout.pips_rect(pips.node, (width(pip), height(pip)), taken)?)));
     let Some((size, rect)) = places.next() else { return Vec::new() };
     taken.push(rect);
     let (opacity, y, [fill, _, edge]) = (pips.opacity, rect.centre().y, paints(pips.hue));
@@ -68,8 +73,8 @@ pub(super) fn pips(pips: &Pips, setting: &Setting<'_>, taken: &mut Vec<Rect>) ->
 pub(super) fn waiting_entry(entry: &WaitingEntry, setting: &Setting<'_>) -> Option<Badge> {
     let (layout, place) = (setting.layout, setting.layout.node(entry.node)?);
     let inwards = layout.sheet().centre().minus(place.centre).unit();
-    let port = entry.from.and_then(|from| layout.port(entry.node, from));
-    let port = port.unwrap_or_else(|| place.centre.plus(inwards.times(place.port_radius())));
+    let inner_port = place.centre.plus(inwards.times(place.port_radius()));
+    let port = entry.from.and_then(|from| layout.port(entry.node, from)).unwrap_or(inner_port);
     let Some(sunk) = entry.sunk else {
         let dashed = Badge {
             edge: Some((Paint::Text(entry.hue), 1.5)),
@@ -79,7 +84,14 @@ pub(super) fn waiting_entry(entry: &WaitingEntry, setting: &Setting<'_>) -> Opti
         };
         let is_small = setting.is_compact() || entry.text.chars().count() > 4;
         let badge = dashed.with_text(&entry.text, if is_small { (12.0, 20.0) } else { (14.0, 24.0) }, setting);
-        return Some(Badge { centre: clear_of_node(layout, entry, &badge), ..badge });
+        let at = |centre: Point| Badge {
+            centre: clear_of_node(layout, entry, &Badge { centre, ..badge.clone() }),
+            ..badge.clone()
+        };
+        let covers_card = |it: &Badge| {
+            layout.clients.iter().any(|client| client.card.overlaps(Rect::around(it.centre, it.width, it.height)))
+        };
+        return Some(Some(at(port)).filter(|it| !covers_card(it)).unwrap_or_else(|| at(inner_port)));
     };
     let face = Face { form: Form::Solid, text: entry.text.clone(), hue: Some(entry.hue) };
     let badge = Badge::of_face(&face, port.towards(place.centre, 0.75 * ease_out(sunk)), setting);

@@ -36,6 +36,8 @@ pub(super) struct Placed<'a> {
     target: Option<Point>,
     /// Less than 1 while it is too fast to follow.
     sharpness: f32,
+    /// Whether it would fall onto another side, and seem to have crossed. It then sinks into the tear where it is.
+    is_above_other_side: bool,
 }
 
 /// The tokens that have a route on this layout.
@@ -47,9 +49,10 @@ pub(super) fn place<'a>(motion: &'a Motion, layout: &Layout) -> Vec<Placed<'a>> 
         }
         let cargo = if token.face.form == Form::Solid { Cargo::Write } else { Cargo::Read };
         let mut route = layout.route(token.from, token.to, cargo)?;
-        let passes = |other: &Token| (other.to, other.from, other.kind) == (token.from, token.to, token.kind);
-        if token.face.form == Form::Solid && motion.tokens.iter().any(passes) {
-            route = route.bowed(SWERVE);
+        let passes = |other: &&Token| (other.to, other.from, other.kind) == (token.from, token.to, token.kind);
+        let swerve = motion.tokens.iter().filter(passes).map(presence).fold(0.0, f32::max);
+        if token.face.form == Form::Solid && swerve > 0.0 {
+            route = route.bowed(swerve * SWERVE);
         }
         let start = route.point_at(0.0);
         let roll = token.from.node().zip(token.came_from).and_then(|(node, from)| layout.roll(node, from, start));
@@ -60,9 +63,30 @@ pub(super) fn place<'a>(motion: &'a Motion, layout: &Layout) -> Vec<Placed<'a>> 
         let blur = smooth((speed - BLURRING_SPEEDS.0) / (BLURRING_SPEEDS.1 - BLURRING_SPEEDS.0));
         let sharpness = if token.sets_pace { 1.0 } else { 1.0 - blur };
         let target = token.to.node().and_then(|node| layout.node(node)).map(|node| node.centre);
-        (sharpness > 0.0).then_some(Placed { token, route, roll: rolled, travelled, target, sharpness })
+        let below = || layout.side_at(route.point_at(travelled).plus(Point::new(0.0, FALL_HEIGHT)));
+        let is_above_other_side = matches!(token.phase, Phase::Dropped { .. })
+            && below().zip(token.from.node()).is_some_and(|(side, from)| !side.contains(from));
+        (sharpness > 0.0).then_some(Placed {
+            token,
+            route,
+            roll: rolled,
+            travelled,
+            target,
+            sharpness,
+            is_above_other_side,
+        })
     };
     motion.tokens.iter().filter_map(place).collect()
+}
+
+/// How much a token is in the way of one that comes towards it, from 0 to 1. It changes gradually, so that the other doesn't jump.
+fn presence(token: &Token) -> f32 {
+    match token.phase {
+        Phase::Flying => smooth(4.0 * token.progress),
+        Phase::Arrived { age, .. } | Phase::Discarded { age } | Phase::Dropped { age, .. } => {
+            smooth(4.0 * token.progress) * (1.0 - smooth(age / TRAIL_FADE))
+        }
+    }
 }
 
 /// How far a token has got along its route. On a cut link, the first half of its flight takes it to the tear.
@@ -86,7 +110,7 @@ impl Placed<'_> {
     pub(super) fn position(&self) -> Point {
         let on_route = self.route.point_at(self.travelled);
         match (self.token.phase, self.target) {
-            (Phase::Dropped { age, .. }, _) if self.token.face.form != Form::Pulse => {
+            (Phase::Dropped { age, .. }, _) if self.token.face.form != Form::Pulse && !self.is_above_other_side => {
                 on_route.plus(Point::new(0.0, FALL_HEIGHT * (age / FALL) * (age / FALL)))
             }
             (Phase::Discarded { age }, _) => self.route.point_at(self.travelled - REBOUND * ease_out(age / 0.25)),
@@ -167,7 +191,8 @@ impl Placed<'_> {
             }
             Phase::Discarded { age } => Badge { opacity: opacity * (1.0 - smooth((age / FALL - 0.6) / 0.4)), ..badge },
             Phase::Arrived { lives_on: true, .. } => return None,
-            Phase::Arrived { .. } if face.form == Form::Pulse => return None,
+            // A reply would cover the result that it has just brought to a client's card.
+            Phase::Arrived { .. } if face.form == Form::Pulse || self.target.is_none() => return None,
             Phase::Arrived { age, .. } => {
                 Badge { opacity: opacity * (1.0 - age / ABSORB), scale: 1.0 - 2.5 * age, ..badge }
             }
@@ -178,8 +203,11 @@ impl Placed<'_> {
                 let fallen = age / FALL;
                 let grey = Face { hue: Some(Hue::Stale), ..face.clone() };
                 let badge = if fallen > 0.3 { Badge::of_face(&grey, badge.centre, setting) } else { badge };
-                let turn = 70.0_f32.copysign(self.heading().x) * smooth(fallen);
-                Badge { turn, opacity: opacity * (1.0 - smooth((fallen - 0.45) / 0.55)), ..badge }
+                // On its side, a tick in a circle looks like a clock.
+                let angle: f32 = if face.form == Form::Tick { 0.0 } else { 70.0 };
+                let turn = angle.copysign(self.heading().x) * smooth(fallen);
+                let scale = if self.is_above_other_side { 1.0 - smooth(fallen) } else { 1.0 };
+                Badge { turn, scale, opacity: opacity * (1.0 - smooth((fallen - 0.45) / 0.55)), ..badge }
             }
         })
     }
