@@ -65,7 +65,7 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
 /// changes.
 fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline>> {
     let timelines = RwSignal::new(Vec::<Timeline>::new());
-    let drawn = StoredValue::new((f64::MIN, (0_u32, 0_u32)));
+    let drawn = StoredValue::new((f64::MIN, (0_u32, 0_u32, None)));
     let made_of = StoredValue::new(None);
     Effect::new(move |_| {
         let (clock, width) = (run_state.status.get(), slider.width.get());
@@ -85,7 +85,9 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         if width < 1.0 {
             return;
         }
-        let changes = (clock.revision, run_state.headline_count.get());
+        // While requests can be followed, a bar must end together with the result on its client's card.
+        let events = run_state.with_playback(|it| if it.is_blurred() { 0 } else { it.events_before_cursor() });
+        let changes = (clock.revision, run_state.headline_count.get(), events);
         slider.update(&clock, |playback, sight| {
             let (at, turn) = drawn.get_value();
             let is_due = !clock.is_playing || is_other || turn != changes || now() - at >= REDRAW_INTERVAL_MS;

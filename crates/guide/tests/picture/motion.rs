@@ -268,11 +268,9 @@ fn check_flights(
             if is_torn
                 && shot.frame.link(token.from, token.to).is_some_and(|it| !it.passes_forward && !it.passes_backward)
             {
-                checks.expect(
-                    RULES[8],
-                    shot.layout.side_at(behind).is_none_or(|side| side.contains(from)),
-                    evidence,
-                )?;
+                checks.expect(RULES[8], shot.layout.side_at(behind).is_none_or(|side| side.contains(from)), || {
+                    format!("{at:?} from {:?} {}", shot.layout.node(from), evidence())
+                })?;
             }
         }
         if let Some(old) = old_positions.get(&token.message).filter(|_| is_same_layout && is_followed(playback, token))

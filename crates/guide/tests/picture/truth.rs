@@ -121,9 +121,14 @@ impl Truth<'_> {
         self.world.values(node, &self.key).filter(|_| self.status(node) != Some(NodeStatus::Down)).unwrap_or_default()
     }
 
-    /// The counter by the committed part of a synchronous backup's log, where reads see nothing else.
+    /// The counter by the committed part of a synchronously replicated log, where reads see nothing else.
     fn committed_total(&self, node: NodeId) -> Option<i64> {
-        let it = self.world.downcast::<Backup>()?.node(node)?.process().filter(|it| it.leadership().is_none())?;
+        let it = self
+            .world
+            .downcast::<Backup>()?
+            .node(node)?
+            .process()
+            .filter(|it| it.config().has_failover() || it.leadership().is_none())?;
         let (config, start) = (it.config(), self.counter_start().filter(|_| self.has_counter)?);
         (self.waits_for_backups()
             && config.reads == ReadRouting::Primary

@@ -29,7 +29,7 @@ use crate::family::backup::stage::newest_primary;
 use crate::text::terms::Terms;
 use crate::trace::decoder::Replication;
 use crate::trace::fact::{Fact, MessageSummary, WaitFor};
-use crate::trace::index::TracedEntry;
+use crate::trace::index::{TracedCommand, TracedEntry};
 use crate::trace::prefix::RunPrefix;
 
 /// How many of a log's last entries are searched. A log that has diverged hardly grows.
@@ -242,9 +242,18 @@ impl FamilyView for Backup {
     }
 
     fn hidden_entries(&self) -> Option<Vec<TracedEntry>> {
-        let hides = self.leadership().is_none() && hides_uncommitted(self.config());
-        let uncommitted = self.log().len().saturating_sub(known_commit_index(self) as usize);
-        hides.then(|| self.log_tail(uncommitted).0.into_iter().rev().collect())
+        if !hides_uncommitted(self.config()) {
+            return None;
+        }
+        let (mut uncommitted, _) = self.log_tail(self.log().len().saturating_sub(known_commit_index(self) as usize));
+        if self.leadership().is_some() {
+            // A new primary has applied what it inherited, up to the no-op of its epoch, and nothing since.
+            let is_opening = |it: &TracedEntry| it.content == TracedCommand::Noop && it.term == self.epoch();
+            let opening = uncommitted.iter().position(is_opening).filter(|_| is_synchronous(self.config()))?;
+            uncommitted[opening..].iter_mut().for_each(|entry| entry.content = TracedCommand::Noop);
+        }
+        uncommitted.reverse();
+        Some(uncommitted)
     }
 
     fn offset_after(&self, entries: u64) -> Option<u64> {

@@ -69,7 +69,7 @@ pub struct Score {
     pub writes_at_risk: usize,
     /// The median or mean latency. A request that timed out counts with its wait, and a rejected one doesn't count.
     pub latency: Option<SimDuration>,
-    /// Whether more requests timed out than were answered, so that the latency is only how long clients waited.
+    /// Whether more requests ended without a result than were answered, so that the latency is only a lower bound.
     pub is_timed_out: bool,
     /// Whether the latency is a mean, as it is on a map. There, local reads and distant writes are so far apart that a
     /// median would ignore one of them.

@@ -75,11 +75,8 @@ fn figures(run_state: RunState, score: Memo<Score>) -> AnyView {
             })}
             {part("", |it| {
                 let latency = it.latency.map_or_else(|| "– ms".to_owned(), format_duration);
-                match (it.is_timed_out, it.is_mean) {
-                    (true, _) => (format!(">{latency}"), "Most\ntimed out", None),
-                    (_, true) => (latency, "Mean\nlatency", None),
-                    _ => (latency, "Median\nlatency", None),
-                }
+                let bound = if it.is_timed_out { ">" } else { "" };
+                (format!("{bound}{latency}"), if it.is_mean { "Mean\nlatency" } else { "Median\nlatency" }, None)
             })}
         </div>
     }

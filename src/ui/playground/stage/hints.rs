@@ -83,7 +83,10 @@ impl Hints {
         let Some([from, by, to]) = suggested_stroke(layout) else { return };
         let (wish, words) = match layout.is_tall {
             true if layout.is_upright => (from.plus(Point::new(40.0, -8.0)), ("knife", "Swipe to cut", "")),
-            true => (to.plus(Point::new(-36.0, 14.0)), ("knife", "Swipe to cut", "")),
+            true => (
+                to.plus(Point::new(-36.0, 14.0)),
+                ("knife", if is_touch_device() { "Swipe to cut" } else { "Drag to cut" }, ""),
+            ),
             false => (from.plus(Point::new(-60.0, -18.0)), ("knife", "Drag across links", "to cut them")),
         };
         if self.add(layout, taken, (wish, MAX_SHIFT), words) {

@@ -15,7 +15,10 @@ pub(super) fn predictability(world: &World<Backup>, past: Past) -> Predictabilit
     };
     if world.nodes().any(is_back) {
         Predictability::None
-    } else if has_unusual_quorums(world.protocol(), world.config().nodes) || has_unusual_primary(world) {
+    } else if has_unusual_quorums(world.protocol(), world.config().nodes)
+        || has_unusual_primary(world)
+        || has_small_in_sync_set(world)
+    {
         Predictability::Majorities
     } else {
         Predictability::Full
@@ -30,13 +33,16 @@ fn has_unusual_quorums(config: &BackupConfig, nodes: u8) -> bool {
         && (config.witness.is_some() || config.arbiters > 0 || is_other_quorum && config.semi_sync_timeout.is_none())
 }
 
-/// Whether the newest primary is handing over, is about to hear of a later epoch, or has a minority as its in-sync set, as far as any
-/// node knows.
+/// Whether the newest primary is handing over, or is about to hear of a later epoch.
 fn has_unusual_primary(world: &World<Backup>) -> bool {
     let Some((primary, id)) = newest_primary(world).and_then(|it| Some((it, it.primary()?))) else { return false };
     let mut near = world.nodes().filter(|(node, _)| *node != id && world.passes((*node).into(), id.into()));
-    let is_minority = |it: &Backup| 2 * it.in_sync().len() <= usize::from(world.config().nodes);
     primary.leadership().is_some_and(|it| it.successor().is_some())
         || near.any(|(_, slot)| slot.process().is_some_and(|it| it.epoch() > primary.epoch()))
-        || world.protocol().has_in_sync_set() && world.nodes().filter_map(|(_, slot)| slot.process()).any(is_minority)
+}
+
+/// Whether the in-sync set is a minority, as far as any node knows. A majority may then have nobody to elect.
+fn has_small_in_sync_set(world: &World<Backup>) -> bool {
+    let is_minority = |it: &Backup| 2 * it.in_sync().len() <= usize::from(world.config().nodes);
+    world.protocol().has_in_sync_set() && world.nodes().filter_map(|(_, slot)| slot.process()).any(is_minority)
 }

@@ -1,5 +1,6 @@
 //! The table that compares a selected node's log with the other nodes' logs, and a sentence about the difference.
 
+use netsplit_session::lesson::Capabilities;
 use netsplit_session::lesson::Election;
 use netsplit_sim::base::NodeId;
 
@@ -133,7 +134,7 @@ impl LogTable {
         };
         let shown = frame.nodes.iter().filter(|node| !node.is_hidden && node.role != DisplayRole::Storage);
         let rows = shown.map(row).collect();
-        let mut note = note(&logs, frame, selected, (has_primary, numbering));
+        let mut note = note(&logs, frame, selected, (playback.session().scenario().system.capabilities(), numbering));
         let commits = playback.trace_index().commits();
         let is_skipped = |entry: &&LogCell| {
             let mut passed = commits.iter().filter(|it| it.when.record.0 < playback.records_at_cursor());
@@ -196,8 +197,13 @@ fn role(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> String {
 }
 
 /// Says which of a node's entries conflict with the newest leader's or aren't committed, or else how far behind it is.
-fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, numbering): (bool, Numbering)) -> String {
-    let own = entries_of(logs, node);
+fn note(
+    logs: &[NodeLog],
+    frame: &StageFrame,
+    node: NodeId,
+    (system, numbering): (&dyn Capabilities, Numbering),
+) -> String {
+    let (own, has_primary) = (entries_of(logs, node), system.has_primary());
     let Some(last) = own.last().map(|entry| entry.index) else { return String::new() };
     let leads = |it: &&NodeFrame| matches!(it.role, DisplayRole::Leader | DisplayRole::StaleLeader);
     let newest = frame.nodes.iter().filter(leads).max_by_key(|it| it.term).map_or(node, |it| it.id);
@@ -234,6 +240,11 @@ fn note(logs: &[NodeLog], frame: &StageFrame, node: NodeId, (has_primary, number
         }
         0 if logs.iter().any(|log| log.entries.last().map(|it| it.term) > own.last().map(|it| it.term)) => {
             format!("{node} considers its log committed, but another node has a newer one.")
+        }
+        0 if system.acknowledges_one_copy() => {
+            format!(
+                "No {one} in {node}’s log is pending. One replica can be enough to acknowledge a write, so the latest may not be safe."
+            )
         }
         0 => format!("Every {one} in {node}’s log is committed."),
         1 => format!("{node} is one {one} behind {leader}."),

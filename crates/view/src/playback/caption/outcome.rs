@@ -154,7 +154,7 @@ impl CaptionWriter<'_> {
         let ended = op_span.attempts.last().and_then(|last| last.ended).map(|(_, end)| end);
         let why = match (self.last_decision(op_span, when), ended) {
             (Some(KeyEventKind::Committed { .. }), _) if !op_span.operation.update.is_read() => {
-                "the write was committed, but the reply did not arrive".to_owned()
+                "the write was committed, but no reply arrived".to_owned()
             }
             (Some(KeyEventKind::TooFewAcks { tally, .. }), _) => {
                 let QuorumTally { have, need, .. } = tally;

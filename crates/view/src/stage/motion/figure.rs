@@ -48,13 +48,14 @@ impl Motion {
         let has_room = setting.layout.size.width * setting.layout.size.height >= MIN_STAGE_AREA;
         let placed = if has_room { tokens::place(self, setting.layout) } else { Vec::new() };
         shapes.extend(placed.iter().filter_map(|token| token.trail(setting)));
+        // A token that arrives disappears behind the entry that it has become, or has committed.
+        let (faded, whole): (Vec<_>, Vec<_>) = placed.iter().partition(|it| it.token.opacity < 1.0);
+        shapes.extend(faded.into_iter().chain(whole).flat_map(|token| token.shapes(self, setting)));
+        // In front of the pips, a tick would look like one more.
         let mut taken = setting.taken.to_vec();
         shapes.extend(
             self.pips.iter().filter(|_| setting.shows_pips).flat_map(|pips| nodes::pips(pips, setting, &mut taken)),
         );
-        // A token that arrives disappears behind the entry that it has become, or has committed.
-        let (faded, whole): (Vec<_>, Vec<_>) = placed.iter().partition(|it| it.token.opacity < 1.0);
-        shapes.extend(faded.into_iter().chain(whole).flat_map(|token| token.shapes(self, setting)));
         shapes.extend(self.waiting.iter().filter_map(|entry| nodes::waiting_entry(entry, setting)).map(Shape::Badge));
         shapes.extend(self.accents.iter().flat_map(|accent| accents::shapes(*accent, setting.layout)));
         drop_covered_texts(&mut shapes);

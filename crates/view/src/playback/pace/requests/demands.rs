@@ -19,6 +19,8 @@ const TOKEN_SPEED: u64 = 450;
 const MAX_TOKEN_SPEED: u64 = 850;
 /// How much longer than the straight line a route may be, as when a token first rolls round its sender, in pixels.
 const ROLL_DISTANCE: u64 = 100;
+/// The same for a request that is forwarded, which may have to go halfway round.
+const FORWARD_ROLL_DISTANCE: u64 = 135;
 
 /// The rate on a map, at which 100 ms take 1.05 s, in nanoseconds per second.
 pub(super) const MAP_RATE: u64 = 95_000_000;
@@ -169,7 +171,11 @@ impl Demands {
             (false, false) => CLIENT_HOP_US,
         };
         // A client's route bends, and goes on to a button of its card.
-        let roll = if span.kind.is_reply() && is_between_nodes { 0 } else { ROLL_DISTANCE };
+        let roll = match span.kind {
+            MessageKind::Forward => FORWARD_ROLL_DISTANCE,
+            kind if kind.is_reply() && is_between_nodes => 0,
+            _ => ROLL_DISTANCE,
+        };
         let least = MIN_FLIGHT_US.max((distance + roll) * 1_000_000 / MAX_TOKEN_SPEED);
         let screen_us = if is_full { full } else { full / 2 }.max(least);
         self.open.push(Demand::Rate { from: span.sent_at, until: end, rate: rate_for(length, screen_us) });

@@ -1,5 +1,6 @@
 //! Puts each token on its route, and draws it with its trail.
 
+use netsplit_sim::base::NodeSet;
 use netsplit_sim::sim::DropReason;
 
 use super::shapes::paints;
@@ -101,6 +102,11 @@ fn distance_travelled(token: &Token, (route, roll): (&Route, f32), layout: &Layo
     };
     if !(is_cut && is_doomed) {
         return token.progress * route.length();
+    }
+    // Between two nodes that almost touch, the route may begin beyond the tear.
+    let is_elsewhere = |side: NodeSet| token.from.node().is_some_and(|from| !side.contains(from));
+    if !layout.pieces.is_empty() && layout.side_at(route.point_at(0.0)).is_none_or(is_elsewhere) {
+        return 0.0;
     }
     let end = layout.distance_to_tear(route).map_or(roll.midpoint(route.length()), |far| (far - 4.0).max(0.0));
     (2.0 * token.progress).min(1.0) * end
