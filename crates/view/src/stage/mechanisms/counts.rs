@@ -27,8 +27,12 @@ impl Count {
         }
         let rounds = current_rounds(now, shown.rivalry);
         let of_node = |node: &NodeFrame| {
-            let own = rounds.iter().copied().filter(|round| round.node == node.id);
-            of_request(now, own).or_else(|| of_election(now, node))
+            let own = || rounds.iter().copied().filter(|round| round.node == node.id);
+            // While the words are about a request that is stuck, so are the pips.
+            let stuck = shown.tallies.iter().find(|it| it.node == node.id && it.state == TallyState::Stuck);
+            let explained =
+                of_request(now, own().filter(|round| stuck.is_some_and(|it| it.op == Some(round.request.op))));
+            explained.or_else(|| of_request(now, own())).or_else(|| of_election(now, node))
         };
         now.frame.nodes.iter().filter_map(of_node).collect()
     }

@@ -54,8 +54,8 @@ pub(super) struct Indexer {
     pub(super) is_primary_backup: bool,
     /// Whether a backup shows an entry only once it has heard of its commit, which no note reports.
     pub(super) hides_uncommitted: bool,
-    /// The sender's commit index in each message to such a backup that is in flight.
-    pub(super) commits_in_flight: SharedMap<RecordId, u64>,
+    /// The sender's epoch and commit index in each message to such a backup that is in flight.
+    pub(super) commits_in_flight: SharedMap<RecordId, (u64, u64)>,
     is_write_once: bool,
     /// The sizes of quorums, if each request gathers its own.
     pub(super) quorums: Option<Quorums>,

@@ -128,7 +128,7 @@ impl Indexer {
                 self.on_heartbeat_sent(from, when, tables);
                 if self.hides_uncommitted {
                     let committed = self.node(from).known_commit;
-                    self.commits_in_flight.insert(when.record, committed);
+                    self.commits_in_flight.insert(when.record, (summary.term.unwrap_or(0), committed));
                 }
                 if let (Some(first), Some(last)) = (entries.first(), entries.last()) {
                     let asked = self.waits.ack_waits(from, first.index, last.index);

@@ -124,10 +124,9 @@ impl Indexer {
         if has_decided {
             self.current_input.serves = Some(op);
             // The acknowledgement of a new leader's no-op commits the writes before it too.
-            message
-                .into_iter()
-                .filter(|span| span.kind.is_reply())
-                .for_each(|span| span.serves = span.serves.or(Some(op)));
+            if let Some(span) = message.filter(|span| span.kind.is_reply()) {
+                (span.serves, span.effect) = (span.serves.or(Some(op)), ArrivalEffect::Usual);
+            }
         } else if let Some(span) = message {
             span.effect = ArrivalEffect::Commits(op);
         }
@@ -135,10 +134,15 @@ impl Indexer {
 
     /// Notes the commit index that a message brings to a backup. It counts as far as the backup's log matches its sender's.
     pub(super) fn note_commit_at_backup(&mut self, backup: NodeId, span: &mut MessageSpan) {
-        let Some((committed, primary)) = self.commits_in_flight.remove(&span.message).zip(span.from.node()) else {
+        let Some(((epoch, committed), primary)) = self.commits_in_flight.remove(&span.message).zip(span.from.node())
+        else {
             return;
         };
         let (own, sender) = (&self.nodes[backup.slot()], &self.nodes[primary.slot()]);
+        // It ignores a primary that has been replaced.
+        if epoch > 0 && epoch < own.term {
+            return;
+        }
         let matches = |index: &u64| own.log.term_at(*index) == sender.log.term_at(*index);
         let through = committed.min(own.log.base().0 + own.log.entries().len() as u64);
         let Some(through) = (own.known_commit + 1..=through).rev().take(ENTRIES_SEARCHED).find(matches) else { return };
