@@ -64,7 +64,7 @@ test("what is measured can be wrong: each kind of fault is found", { tag: "@rare
   await expect.poll(() => spoilt("h1", { overflow: "hidden", width: "120px", whiteSpace: "nowrap", textOverflow: "clip" }), "a text cut off").toMatch(/cut off: /);
   await expect.poll(() => spoilt("body", { minWidth: "1400px" }), "wider than the window").toContain("sticks out: the page");
   const canvas = await page.evaluate(() => {
-    const pen = document.querySelector("canvas").getContext("2d");
+    const pen = document.querySelector("canvas.messages").getContext("2d");
     pen.font = "5px sans-serif";
     pen.fillText("too small", 0, 0);
   });

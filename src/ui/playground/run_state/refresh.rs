@@ -9,7 +9,7 @@ use netsplit_view::playback::halt_notice::halt_notice;
 use netsplit_view::playback::pace::{Rate, Skip};
 use netsplit_view::playback::{Playback, progress_counts};
 use netsplit_view::stage::StageFrame;
-use netsplit_view::stage::motion::{Motion, Token};
+use netsplit_view::stage::motion::{Motion, Ring, Token};
 
 use super::{PlaybackStatus, RunState};
 use crate::ui::kit::animation_loop::NextFrame;
@@ -23,6 +23,9 @@ const PUBLISH_INTERVAL_MS: f64 = 40.0;
 /// The minimum time between updates of all the page's signals, in milliseconds, when the run is too fast to follow
 /// individual messages.
 const FAST_PUBLISH_INTERVAL_MS: f64 = 200.0;
+
+/// The screen time between two updates of what changes slowly, in microseconds.
+const SLOW_TICK_US: u64 = 110_000;
 
 /// About the shortest wait for a requested animation frame, in milliseconds. A page update that is due within that time
 /// counts as due now.
@@ -107,6 +110,7 @@ impl RunState {
             motion = motion.with_reduced_motion();
         }
         let (bands, changes) = (std::mem::take(&mut motion.bands), std::mem::take(&mut motion.changes));
+        self.publish_rings(std::mem::take(&mut motion.rings), is_due);
         let before = self.motion.read_untracked();
         let was_there = |token: &Token| before.tokens.binary_search_by_key(&token.message, |it| it.message).is_ok();
         self.has_trackable_message.set_value(motion.in_flight().any(was_there));
@@ -126,6 +130,24 @@ impl RunState {
         if is_other {
             self.motion.set(motion);
         }
+    }
+
+    /// While the run plays, a pale ring is updated only now and then. One that darkens is what the viewer watches.
+    fn publish_rings(self, rings: Vec<Ring>, is_due: bool) {
+        let tick = self.slow_tick();
+        let is_watched = rings.iter().any(|ring| ring.overdue > 0.0) && !self.is_too_fast_to_follow();
+        let has_others =
+            self.rings.with_untracked(|old| !old.iter().map(|it| it.node).eq(rings.iter().map(|it| it.node)));
+        let is_next = is_due && (tick.is_none() || tick != self.rings_tick.get_value());
+        if (is_watched || has_others || is_next) && *self.rings.read_untracked() != rings {
+            self.rings_tick.set_value(tick);
+            self.rings.set(rings);
+        }
+    }
+
+    /// A number that changes about nine times a second while the run plays. `None` while it doesn't.
+    pub(crate) fn slow_tick(self) -> Option<u64> {
+        self.with_playback(|it| it.is_playing().then(|| it.total_screen_time().0 / SLOW_TICK_US)).flatten()
     }
 
     /// Whether it is time to update all the page's signals during playback, to the nearest animation frame.

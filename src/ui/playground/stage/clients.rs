@@ -4,7 +4,7 @@ mod form;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_sim::base::ClientId;
+use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::sim::Command;
 use netsplit_view::facts::Hue;
 use netsplit_view::layout::Rect;
@@ -263,10 +263,17 @@ fn header(id: ClientId, shown: Memo<Shown>) -> AnyView {
 
 /// A card's text. It changes with every request, so it is updated in place.
 fn lines(shown: Memo<Shown>) -> AnyView {
-    let status = use_run_state().status;
+    let run_state = use_run_state();
+    // Each new figure lays the page out again, so it isn't updated with every step of the clock. On a map, it must match
+    // the card of read costs.
+    let clock = Memo::new(move |before: Option<&(Option<u64>, SimTime)>| {
+        let tick = run_state.slow_tick().filter(|_| run_state.frame.read_untracked().map.is_none());
+        let now = run_state.status.read().time;
+        before.copied().filter(|it| tick.is_some() && it.0 == tick).unwrap_or((tick, now))
+    });
     let waited = Memo::new(move |_| {
         let text = &shown.read().text;
-        text.waiting_since.map_or_else(String::new, |_| text.waited(status.read().time))
+        text.waiting_since.map_or_else(String::new, |_| text.waited(clock.get().1))
     });
     let text = move |part: fn(&CardText) -> String| move || part(&shown.read().text);
     let class = move |at: usize, usual: &'static str, tight: &'static str| {

@@ -1,10 +1,11 @@
-//! Paints what moves on a canvas above the stage, once per animation frame. The view model decides every shape.
+//! Paints what moves on canvases above the stage, once per animation frame. The view model decides every shape.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use leptos::html::Canvas;
 use leptos::prelude::*;
-use netsplit_view::layout::Point;
+use netsplit_view::layout::{Layout, Point};
+use netsplit_view::stage::motion::Motion;
 use netsplit_view::stage::motion::figure::{Badge, Paint, Setting, Shape};
 use web_sys::CanvasRenderingContext2d;
 
@@ -20,12 +21,14 @@ use crate::ui::playground::run_state::use_run_state;
 const MARGIN: f32 = 2.0;
 /// The room that a tick takes beside a text.
 const TICK_WIDTH: f32 = 12.0;
+/// The only font size of the canvas, from which texts are scaled. Setting a font makes the browser recalculate the page's styles.
+const FONT_SIZE: f32 = 16.0;
 
-/// The canvas with the tokens, rings and pips.
+/// The canvases with the rings, and with the tokens and pips. Rings are costly to paint, but change less often.
 #[component]
 pub(super) fn MotionCanvas() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    let (canvas, palette) = (NodeRef::<Canvas>::new(), use_palette());
+    let (rings, tokens, palette) = (NodeRef::<Canvas>::new(), NodeRef::<Canvas>::new(), use_palette());
     let mechanisms = Memo::new(move |_| visible_mechanisms(run_state));
     let taken = Memo::new(move |_| covered_rects(&mechanisms.read(), &placing.layout.read()));
     // The line among the pips would give away a question about the quorum.
@@ -39,16 +42,33 @@ pub(super) fn MotionCanvas() -> impl IntoView {
             hovered: run_state.hovered.get(),
             shows_pips: !hides_pips.get(),
         };
-        let shapes = run_state.motion.read().shapes(&setting);
-        let size = (f64::from(layout.size.width), f64::from(layout.size.height));
-        let Some(pen) = canvas.get().and_then(|canvas| prepare_context(&canvas, size)) else { return };
+        paint_all(tokens, &run_state.motion.read().shapes(&setting), &layout, &palette);
+    });
+    Effect::new(move |_| {
+        let layout = placing.layout.get();
+        let setting = Setting { layout: &layout, measure: &measure, taken: &[], hovered: None, shows_pips: false };
+        let motion = Motion { rings: run_state.rings.get(), ..Motion::default() };
+        paint_all(rings, &motion.shapes(&setting), &layout, &palette.read());
+    });
+    view! {
+        <canvas node_ref=rings class="rings" aria-hidden="true"></canvas>
+        <canvas node_ref=tokens class="messages" aria-hidden="true"></canvas>
+    }
+}
+
+/// Replaces what is on a canvas.
+fn paint_all(canvas: NodeRef<Canvas>, shapes: &[Shape], layout: &Layout, palette: &Palette) {
+    let size = (f64::from(layout.size.width), f64::from(layout.size.height));
+    let Some(pen) = canvas.get().and_then(|canvas| prepare_context(&canvas, size)) else { return };
+    // A canvas forgets these settings when its size changes.
+    if pen.text_align() != "center" {
         pen.set_line_cap("round");
         pen.set_line_join("round");
         pen.set_text_align("center");
-        let painter = Painter { pen, palette: &palette };
-        shapes.iter().for_each(|shape| painter.paint(shape));
-    });
-    view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
+        pen.set_font(&format!("bold {FONT_SIZE}px {}", palette.font));
+    }
+    let painter = Painter { pen, palette };
+    shapes.iter().for_each(|shape| painter.paint(shape));
 }
 
 struct Painter<'a> {
@@ -128,10 +148,10 @@ impl Painter<'_> {
             stroke_through(pen, &tick, 2.0, ink);
         }
         if has_text {
-            pen.set_font(&format!("bold {}px {}", badge.font_size, self.palette.font));
+            let (x, scale) = (if badge.has_tick { TICK_WIDTH / 2.0 } else { 0.0 }, badge.font_size / FONT_SIZE);
+            let _ = pen.scale(f64::from(scale), f64::from(scale));
             pen.set_fill_style_str(ink);
-            let x = if badge.has_tick { TICK_WIDTH / 2.0 } else { 0.0 };
-            let _ = pen.fill_text(&badge.text, f64::from(x), f64::from(0.35 * badge.font_size));
+            let _ = pen.fill_text(&badge.text, f64::from(x / scale), f64::from(0.35 * FONT_SIZE));
         }
     }
 }

@@ -13,6 +13,9 @@ use crate::ui::kit::text_width::measure;
 use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 use crate::ui::playground::stage::highlights::is_marked;
 
+/// In how many steps a disc's colour comes and goes. Each repaints the whole stage.
+const FLASH_STEPS: f32 = 8.0;
+
 /// Draws all nodes of the cluster diagram.
 #[component]
 pub(super) fn Nodes() -> impl IntoView {
@@ -60,7 +63,7 @@ fn Node(id: NodeId) -> impl IntoView {
     // Digits that have rolled in need no further updates while the colour fades.
     let rolled = Memo::new(move |_| change.get().map(|it| it.rolled).filter(|rolled| *rolled < 1.0));
     let flash = Memo::new(move |_| {
-        change.get().filter(|it| it.flash > 0.0).map(|it| (it.hue, (32.0 * it.flash).ceil() / 32.0))
+        change.get().filter(|it| it.flash > 0.0).map(|it| (it.hue, (FLASH_STEPS * it.flash).ceil() / FLASH_STEPS))
     });
     let text_class = move || match flash.get() {
         Some((hue, strength)) if strength > 0.5 => format!("holds flashing {}", hue.class()),
