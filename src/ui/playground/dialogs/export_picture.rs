@@ -66,11 +66,9 @@ pub(crate) fn svg() -> Option<String> {
     let paper = window().get_computed_style(&document().document_element()?).ok().flatten()?;
     let paper = paper.get_property_value("--paper").unwrap_or_default();
     let mut around = String::new();
-    for layer in ["canvas.rings", "canvas.messages"] {
-        let canvas = ground.query_selector(layer).ok().flatten().and_then(|it| it.dyn_into::<HtmlCanvasElement>().ok());
-        if let Some(picture) = canvas.and_then(|canvas| canvas.to_data_url().ok()) {
-            let _ = write!(around, r#"<image width="{width}" height="{height}" href="{picture}"/>"#);
-        }
+    let canvas = ground.query_selector("canvas").ok().flatten().and_then(|it| it.dyn_into::<HtmlCanvasElement>().ok());
+    if let Some(messages) = canvas.and_then(|canvas| canvas.to_data_url().ok()) {
+        let _ = write!(around, r#"<image width="{width}" height="{height}" href="{messages}"/>"#);
     }
     around += &overlays::as_svg(&ground);
     let inside = XmlSerializer::new().ok()?.serialize_to_string(&copy).ok()?;
