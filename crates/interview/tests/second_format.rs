@@ -55,6 +55,8 @@ fn every_design_matches_its_description_and_its_picture() {
 #[ignore = "slow: plays every design of the questions"]
 fn every_run_is_over_within_its_time_on_screen() {
     const FRAME: u64 = 100_000;
+    // The clock holds while a merge is worked out, which a run's time on screen doesn't include. This is enough for two.
+    const MERGES_US: u64 = 8_500_000;
     for question in questions() {
         for id in question.runs() {
             let played = question.play(id);
@@ -65,9 +67,13 @@ fn every_run_is_over_within_its_time_on_screen() {
             playback.set_schedule(played.parts(), Vec::new());
             playback.stop_at(Some(ends));
             playback.play();
-            let frames = (1..=SCREEN_TIME_MAX.0 / FRAME + 2).find(|_| playback.tick(FRAME).has_ended);
+            let (mut moving, mut held) = (1, 0);
+            while !playback.tick(FRAME).has_ended {
+                *(if playback.held_for().is_some() { &mut held } else { &mut moving }) += 1;
+            }
             let place = format!("{}, {}", question.id, question.name_of(id));
-            assert!(frames.is_some_and(|frames| frames >= 15), "{place}: {frames:?} frames");
+            assert!((15..=SCREEN_TIME_MAX.0 / FRAME + 2).contains(&moving), "{place}: {moving} frames");
+            assert!(held * FRAME <= MERGES_US, "{place}: held for {held} frames");
             assert_eq!(playback.session().now().time, ends, "{place}");
         }
     }
