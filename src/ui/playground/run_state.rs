@@ -29,7 +29,7 @@ use netsplit_view::playback::{Playback, SavedView};
 use netsplit_view::space_time::Selection;
 use netsplit_view::stage::StageFrame;
 use netsplit_view::stage::client_cards::ExplanationStep;
-use netsplit_view::stage::motion::{Band, ChangedValue, Motion, Ring};
+use netsplit_view::stage::motion::{Band, ChangedValue, Motion};
 use netsplit_view::text::describe::with_key_labels;
 use netsplit_view::text::terms::Terms;
 
@@ -80,8 +80,8 @@ pub(crate) struct RunState {
     frame_position: StoredValue<(u64, usize)>,
     /// Time of the last full publish, in milliseconds.
     last_publish_ms: StoredValue<f64>,
-    /// The `Self::slow_tick` in which the rings were last published.
-    rings_tick: StoredValue<Option<u64>>,
+    /// The length of the frames that were skipped since the last one. `None` while every frame is needed.
+    skipped_us: StoredValue<Option<u64>>,
     /// Whether events have happened that are not published yet.
     dirty: StoredValue<bool>,
     /// Whether some message in flight was also in the previous frame, so the user may be following it.
@@ -103,10 +103,9 @@ pub(crate) struct RunState {
     pub(crate) scenarios_by_class: StoredValue<Vec<Arc<Scenario>>>,
     /// The stage as of the last event.
     pub(crate) frame: RwSignal<Arc<StageFrame>>,
-    /// What moves on the stage: tokens and pips.
+    /// What moves on the stage: tokens, rings and pips.
     pub(crate) motion: RwSignal<Motion>,
-    /// The rest of it has signals of its own, because it changes less often.
-    pub(crate) rings: RwSignal<Vec<Ring>>,
+    /// The parts of that which are drawn in SVG. They have signals of their own, because they change less often.
     pub(crate) bands: RwSignal<Vec<Band>>,
     pub(crate) changed_values: RwSignal<Vec<ChangedValue>>,
     pub(crate) held_for: RwSignal<Option<f32>>,
@@ -187,8 +186,7 @@ impl RunState {
             scenarios_by_class: StoredValue::new(Vec::new()),
             frame: RwSignal::new(Arc::default()),
             motion: RwSignal::default(),
-            rings: RwSignal::default(),
-            rings_tick: StoredValue::default(),
+            skipped_us: StoredValue::default(),
             bands: RwSignal::default(),
             changed_values: RwSignal::default(),
             held_for: RwSignal::default(),

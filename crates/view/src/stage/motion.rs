@@ -90,6 +90,23 @@ impl Motion {
         }
     }
 
+    /// Whether nothing moves that the eye would follow: only heartbeats, rings, and what fades.
+    #[must_use]
+    pub fn is_calm(&self) -> bool {
+        let is_calm = |token: &Token| match token.phase {
+            _ if token.face.form == Form::Pulse => true,
+            Phase::Flying => token.speed == 0.0,
+            Phase::Arrived { age, .. } => age > tokens::ABSORB,
+            Phase::Discarded { .. } | Phase::Dropped { .. } => false,
+        };
+        self.tokens.iter().all(is_calm)
+            && self.accents.is_empty()
+            && self.held_for.is_none()
+            && self.waiting.iter().all(|entry| entry.sunk.is_none())
+            && self.changes.iter().all(|change| change.rolled == 1.0)
+            && self.rings.iter().all(|ring| ring.overdue == 0.0)
+    }
+
     /// The tokens whose messages are still on their way.
     pub fn in_flight(&self) -> impl Iterator<Item = &Token> {
         self.tokens.iter().filter(|token| token.phase == Phase::Flying)

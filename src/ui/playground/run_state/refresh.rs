@@ -6,10 +6,10 @@ use leptos::prelude::*;
 use netsplit_view::facts::SeenBy;
 use netsplit_view::playback::caption::{Caption, Rank};
 use netsplit_view::playback::halt_notice::halt_notice;
-use netsplit_view::playback::pace::{Rate, Skip};
+use netsplit_view::playback::pace::{Rate, Skip, Speed};
 use netsplit_view::playback::{Playback, progress_counts};
 use netsplit_view::stage::StageFrame;
-use netsplit_view::stage::motion::{Motion, Ring, Token};
+use netsplit_view::stage::motion::{Motion, Token};
 
 use super::{PlaybackStatus, RunState};
 use crate::ui::kit::animation_loop::NextFrame;
@@ -27,6 +27,9 @@ const FAST_PUBLISH_INTERVAL_MS: f64 = 200.0;
 /// The screen time between two updates of what changes slowly, in microseconds.
 const SLOW_TICK_US: u64 = 110_000;
 
+/// While nothing moves that the eye would follow, every other frame is skipped if it is shorter than this.
+const CALM_FRAME_US: u64 = 25_000;
+
 /// About the shortest wait for a requested animation frame, in milliseconds. A page update that is due within that time
 /// counts as due now.
 const FRAME_SLACK_MS: f64 = 5.0;
@@ -38,6 +41,12 @@ impl RunState {
     /// Advances playback by one animation frame, `passed_us` microseconds after the last, and returns when the next is
     /// wanted.
     pub(super) fn tick(self, passed_us: u64) -> NextFrame {
+        let skipped_us = self.skipped_us.try_get_value().flatten();
+        let passed_us = passed_us + skipped_us.unwrap_or(0);
+        if skipped_us == Some(0) && (1..CALM_FRAME_US).contains(&passed_us) {
+            self.skipped_us.set_value(Some(passed_us));
+            return NextFrame::Frame;
+        }
         // All the links that one stroke crosses are cut at the same simulated instant.
         let passed_us = if self.is_blade_down.try_get_value() == Some(true) { 0 } else { passed_us };
         let comparison = self.comparison.try_get_untracked().flatten();
@@ -106,11 +115,13 @@ impl RunState {
         let Some(mut motion) = self.with_playback(|playback| Motion::at_cursor(playback, &frame, seen_by)) else {
             return;
         };
+        let is_alone = self.comparison.read_untracked().is_none();
+        let can_skip = is_alone && self.speed.get_untracked() == Speed::Requests && motion.is_calm();
+        self.skipped_us.set_value(can_skip.then_some(0));
         if prefs::prefers_reduced_motion() {
             motion = motion.with_reduced_motion();
         }
         let (bands, changes) = (std::mem::take(&mut motion.bands), std::mem::take(&mut motion.changes));
-        self.publish_rings(std::mem::take(&mut motion.rings), is_due);
         let before = self.motion.read_untracked();
         let was_there = |token: &Token| before.tokens.binary_search_by_key(&token.message, |it| it.message).is_ok();
         self.has_trackable_message.set_value(motion.in_flight().any(was_there));
@@ -129,19 +140,6 @@ impl RunState {
         }
         if is_other {
             self.motion.set(motion);
-        }
-    }
-
-    /// While the run plays, a pale ring is updated only now and then. One that darkens is what the viewer watches.
-    fn publish_rings(self, rings: Vec<Ring>, is_due: bool) {
-        let tick = self.slow_tick();
-        let is_watched = rings.iter().any(|ring| ring.overdue > 0.0) && !self.is_too_fast_to_follow();
-        let has_others =
-            self.rings.with_untracked(|old| !old.iter().map(|it| it.node).eq(rings.iter().map(|it| it.node)));
-        let is_next = is_due && (tick.is_none() || tick != self.rings_tick.get_value());
-        if (is_watched || has_others || is_next) && *self.rings.read_untracked() != rings {
-            self.rings_tick.set_value(tick);
-            self.rings.set(rings);
         }
     }
 

@@ -1,11 +1,10 @@
-//! Paints what moves on canvases above the stage, once per animation frame. The view model decides every shape.
+//! Paints what moves on a canvas above the stage, once per animation frame. The view model decides every shape.
 
 use std::f64::consts::{FRAC_PI_2, TAU};
 
 use leptos::html::Canvas;
 use leptos::prelude::*;
 use netsplit_view::layout::{Layout, Point};
-use netsplit_view::stage::motion::Motion;
 use netsplit_view::stage::motion::figure::{Badge, Paint, Setting, Shape};
 use web_sys::CanvasRenderingContext2d;
 
@@ -24,11 +23,11 @@ const TICK_WIDTH: f32 = 12.0;
 /// The only font size of the canvas, from which texts are scaled. Setting a font makes the browser recalculate the page's styles.
 const FONT_SIZE: f32 = 16.0;
 
-/// The canvases with the rings, and with the tokens and pips. Rings are costly to paint, but change less often.
+/// The canvas with the tokens, rings and pips.
 #[component]
 pub(super) fn MotionCanvas() -> impl IntoView {
     let (run_state, placing) = (use_run_state(), expect_context::<LayoutState>());
-    let (rings, tokens, palette) = (NodeRef::<Canvas>::new(), NodeRef::<Canvas>::new(), use_palette());
+    let (canvas, palette) = (NodeRef::<Canvas>::new(), use_palette());
     let mechanisms = Memo::new(move |_| visible_mechanisms(run_state));
     let taken = Memo::new(move |_| covered_rects(&mechanisms.read(), &placing.layout.read()));
     // The line among the pips would give away a question about the quorum.
@@ -42,18 +41,9 @@ pub(super) fn MotionCanvas() -> impl IntoView {
             hovered: run_state.hovered.get(),
             shows_pips: !hides_pips.get(),
         };
-        paint_all(tokens, &run_state.motion.read().shapes(&setting), &layout, &palette);
+        paint_all(canvas, &run_state.motion.read().shapes(&setting), &layout, &palette);
     });
-    Effect::new(move |_| {
-        let layout = placing.layout.get();
-        let setting = Setting { layout: &layout, measure: &measure, taken: &[], hovered: None, shows_pips: false };
-        let motion = Motion { rings: run_state.rings.get(), ..Motion::default() };
-        paint_all(rings, &motion.shapes(&setting), &layout, &palette.read());
-    });
-    view! {
-        <canvas node_ref=rings class="rings" aria-hidden="true"></canvas>
-        <canvas node_ref=tokens class="messages" aria-hidden="true"></canvas>
-    }
+    view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
 }
 
 /// Replaces what is on a canvas.

@@ -11,6 +11,8 @@ use crate::trace::index::{ArrivalEffect, MessageEnd, MessageKind, MessageOutcome
 
 /// How long a token's trail stays after it has arrived, in seconds.
 pub(super) const TRAIL_FADE: f32 = 0.45;
+/// How long a token takes to sink into its receiver, and a dropped heartbeat to fade.
+pub(super) const ABSORB: f32 = 0.18;
 /// How long a dropped token falls.
 pub(super) const FALL: f32 = 0.85;
 /// A flight that takes less than this on screen only leaves a band along its link.

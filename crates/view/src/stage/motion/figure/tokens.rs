@@ -8,11 +8,9 @@ use super::{Badge, Paint, Setting, Shape};
 use crate::facts::Hue;
 use crate::layout::{Cargo, Layout, Point, Rect, Route};
 use crate::stage::map::format_whole_ms;
-use crate::stage::motion::tokens::{FALL, TRAIL_FADE};
+use crate::stage::motion::tokens::{ABSORB, FALL, TRAIL_FADE};
 use crate::stage::motion::{Face, Form, Motion, Phase, Token, ease_out, smooth};
 
-/// How long a token takes to sink into its receiver, and a dropped heartbeat to fade, in seconds.
-const ABSORB: f32 = 0.18;
 /// How far a token that is dropped falls, in pixels.
 const FALL_HEIGHT: f32 = 46.0;
 /// How far a version that is discarded bounces back.
