@@ -110,9 +110,26 @@ test("an open prediction hides the counts, and a phone gets a smaller card", { t
   await open(page, "?scenario=lww-concurrent");
   await expect(page.locator("button.bet").first()).toBeVisible(SLOW);
   await expect(drawn(page, ".side-tally").filter({ hasText: /quorum|needs/ })).toHaveCount(0);
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 700 });
   await at(page, "show-lww-merge", 3.29);
   await expect(drawn(page, ".merge-card.brief .loser")).toHaveText("9 at 12:00:01.910");
+});
+
+test("on a tall phone, a merge card takes the timeline's place until the keyboard needs that", { tag: "@rare" }, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await at(page, "show-lww-merge-2", 1);
+  await play(page);
+  const card = drawn(page, ".merge-card.below:not(.working)");
+  await expect(card.locator(".fate")).toHaveText(["Discarded", "Later, wins"], SLOW);
+  await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play", SLOW);
+  const [place, stage, button] = [await card.boundingBox(), await page.locator(".stage").boundingBox(), await page.locator("#play").boundingBox()];
+  expect(place.y).toBeGreaterThanOrEqual(stage.y + stage.height);
+  expect(place.x).toBeGreaterThanOrEqual(button.x + button.width);
+  await expect(page.locator(".cable")).toHaveCSS("opacity", "0");
+  await page.keyboard.press("Tab");
+  await page.locator(".cable").focus();
+  await expect(page.locator(".cable")).toHaveCSS("opacity", "1");
+  await expect(card).toBeHidden();
 });
 
 test("a merge card shows its working before a node changes, and stands still while the run is paused", async ({ page }) => {

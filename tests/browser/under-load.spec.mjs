@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { findings } from "./axe.mjs";
-import { details } from "./desk.mjs";
+import { clock, details, pause, play } from "./desk.mjs";
 import { netsplit } from "./environment.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
@@ -133,6 +133,30 @@ test("the playground's load builds a queue at the leader, and a light one takes 
   await expect(page.locator("#node-n1")).toHaveAttribute("aria-label", /\d+ queued/);
   await load.selectOption("light");
   await expect(queue).toHaveCount(0, SLOW);
+});
+
+test("under load, a click on the timeline replays that request slowly, and stops at its response", async ({ page }) => {
+  await page.goto("./?scenario=playground&start=4000");
+  await details(page, "All settings");
+  await page.getByRole("combobox", { name: "Load" }).selectOption("10");
+  await play(page);
+  const slider = page.locator(".cable");
+  await expect.poll(async () => Number(await slider.getAttribute("aria-valuemax")), SLOW).toBeGreaterThan(7_000);
+  await pause(page);
+  const before = await clock(page);
+  // One path has all the bars of a kind, so find a point inside it.
+  const bar = await slider.locator("path.request.ok").first().evaluate((path) => {
+    const { x, y, width, height } = path.getBBox();
+    const points = Array.from({ length: width }, (_, at) => new DOMPoint(x + width / 2 + at / 2, y + height / 4));
+    const inside = points.find((at) => [-1, 0, 1].every((by) => path.isPointInFill(new DOMPoint(at.x + by, at.y))));
+    return inside.matrixTransform(path.getScreenCTM()).toJSON();
+  });
+  await page.mouse.click(bar.x, bar.y);
+  await expect(page.locator("#play")).toHaveAttribute("aria-label", "Pause");
+  await expect(page.locator("#play")).toHaveAttribute("aria-label", "Play", SLOW);
+  expect(await clock(page)).toBeLessThan(before + 0.2);
+  await page.getByRole("tab", { name: "Inspect" }).click();
+  await expect(page.getByRole("button", { name: "Follow this request" })).toBeVisible();
 });
 
 test("on a phone, the settings are a sheet that leaves the results in view", { tag: "@rare" }, async ({ page }) => {
