@@ -46,7 +46,9 @@ test("with both classes side by side, each has a column, and the better figure i
   const [fresh, stale] = await cells(page, "Stale reads");
   expect(fresh).toMatch(/^none ✓$/);
   expect(stale).toMatch(/^\d+ % \d+ of \d+$/);
-  await expect.poll(() => cells(page, "Behind by")).toEqual(["–", expect.stringMatching(/^\d+ ms worst \d+ ms$/)]);
+  // The clients are behind by very different times, so each has a row. Bob's first is the one under that heading.
+  expect(await cells(page, "Behind by")).toEqual(["", ""]);
+  expect((await cells(page, "Bob")).slice(0, 2)).toEqual(["–", expect.stringMatching(/^\d+ ms worst \d+ ms$/)]);
   expect(await findings(page, "#details")).toEqual([]);
   await page.locator("#details").getByRole("button", { name: "Close the second run" }).click();
   await expect(table(page).getByRole("columnheader")).toHaveCount(0);
