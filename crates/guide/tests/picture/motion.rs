@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, RecordId, SimTime};
 use netsplit_sim::sim::Kind;
-use netsplit_view::facts::SeenBy;
+use netsplit_view::facts::{Hue, SeenBy};
 use netsplit_view::layout::input::LayoutInput;
 use netsplit_view::layout::{Layout, Point};
 use netsplit_view::playback::Playback;
@@ -20,7 +20,7 @@ use super::page::{Checks, Verdict};
 pub(super) const FRAME_US: u64 = 16_667;
 
 /// The rules, all of which a long run must have checked.
-pub(super) const RULES: [&str; 12] = [
+pub(super) const RULES: [&str; 13] = [
     "simulated time and the trace only advance",
     "a value changes only with a visible cause",
     "pips are the node itself and the answers that have reached it",
@@ -33,6 +33,7 @@ pub(super) const RULES: [&str; 12] = [
     "a picture doesn't depend on the frames before it",
     "a merge's result is on its card before any disc",
     "no card covers a node or a client",
+    "a value on its way to a client doesn't take another client's colour",
 ];
 
 /// Where the tokens of a frame are.
@@ -88,6 +89,7 @@ pub(super) fn watch(playback: &mut Playback, frames: u32, checks: &mut Checks) -
         checks.expect(RULES[0], is_later, || format!("{} after {}", shot.time, before.time))?;
         check_cards((&before, &shot), checks)?;
         check_rings(playback, (&before, &shot), checks)?;
+        check_replies((&before, &shot), checks)?;
         // While a leader steps down, the stage shows its term and its log instead of tokens.
         if [&before, &shot].iter().any(|it| it.frame.mechanisms.step_down.is_some()) {
             (start, flown) = (shot.time, BTreeMap::new());
@@ -135,6 +137,17 @@ fn check_cards((before, shot): (&Shot, &Shot), checks: &mut Checks) -> Verdict {
                 shot.layout.nodes.iter().all(|it| rect.clamp(it.centre).distance(it.centre) >= it.radius - 0.5)
                     && shot.layout.clients.iter().all(|it| !it.card.overlaps(rect.grown(-0.5, -0.5)));
             checks.expect(RULES[11], is_clear, || format!("{overlay:?} at {rect:?}"))?;
+        }
+    }
+    Ok(())
+}
+
+fn check_replies((before, shot): (&Shot, &Shot), checks: &mut Checks) -> Verdict {
+    let client_hue = |token: &Token| token.face.hue.filter(|hue| matches!(hue, Hue::First | Hue::Second | Hue::Third));
+    for token in shot.motion.in_flight().filter(|it| it.to.node().is_none() && it.face.form == Form::Solid) {
+        let earlier = before.motion.in_flight().find(|it| it.message == token.message);
+        if let Some((old, new)) = earlier.and_then(client_hue).zip(client_hue(token)) {
+            checks.expect(RULES[12], old == new, || format!("{earlier:?}, then {token:?}"))?;
         }
     }
     Ok(())

@@ -143,13 +143,21 @@ impl Scene<'_> {
     fn values_face(&self, span: &MessageSpan, otherwise: Option<Hue>) -> Option<Face> {
         let MessageContents::Values(values) = self.contents(span)? else { return None };
         let text = values_text(&values);
-        let mut merged = self.frame.mechanisms.merge.iter().flat_map(|card| &card.versions);
-        let on_card = merged.find(|it| it.value == text && self.frame.has_counter).map(|it| it.hue);
-        let sender = span.from.node().and_then(|node| self.frame.node(node));
-        let has_moved_on = sender.and_then(|it| it.number).is_some_and(|it| values != [Value::Int(it)]);
-        let held = Some(self.held_hue(span)).filter(|hue| *hue != Hue::Neutral && !has_moved_on);
-        let hue = held.or(on_card).or(otherwise).unwrap_or_default();
+        let held = Some(self.held_hue(span)).filter(|hue| *hue != Hue::Neutral && !self.has_moved_on(span, &values));
+        let hue = held.or(self.hue_on_card(&text)).or(otherwise).unwrap_or_default();
         (!values.is_empty()).then(|| Face::new(Form::Solid, &text, Some(hue)))
+    }
+
+    /// Whether a message's sender now holds another number than the one in the message.
+    fn has_moved_on(&self, span: &MessageSpan, values: &[Value]) -> bool {
+        let sender = span.from.node().and_then(|node| self.frame.node(node));
+        sender.and_then(|it| it.number).is_some_and(|it| values != [Value::Int(it)])
+    }
+
+    /// The colour that the merge card gives a sum.
+    fn hue_on_card(&self, text: &str) -> Option<Hue> {
+        let mut merged = self.frame.mechanisms.merge.iter().flat_map(|card| &card.versions);
+        merged.find(|it| it.value == text && self.frame.has_counter).map(|it| it.hue)
     }
 
     fn reply_face(&self, span: &MessageSpan, request: Option<&OperationSpan>) -> Face {
@@ -159,7 +167,8 @@ impl Scene<'_> {
         match reply {
             Reply::Done { values, .. } if is_read => {
                 let text = if values.is_empty() { "none".to_owned() } else { values_text(&values) };
-                Face::new(Form::Solid, &text, Some(self.read_hue(span)))
+                let hue = if self.has_moved_on(span, &values) { self.hue_on_card(&text) } else { self.read_hue(span) };
+                Face::new(Form::Solid, &text, Some(hue.unwrap_or_default()))
             }
             Reply::Done { swapped: true, .. } => Face::new(Form::Success, "ok", None),
             Reply::Refused(Refusal::NotLeader { hint: Some(leader) }) => {
@@ -176,12 +185,12 @@ impl Scene<'_> {
         disc.filter(|disc| disc.is_committed && disc.merged_hues.is_none()).map(|disc| disc.hue).unwrap_or_default()
     }
 
-    /// The colour of a value that a read returns: that of its node, or else of the add that has made it. On a map, grey is what
-    /// an old value looks like, so it stays.
-    fn read_hue(&self, span: &MessageSpan) -> Hue {
+    /// The colour of a value that a read returns while its node still holds it: that of the node, or else of the add that has
+    /// made it. On a map, grey is what an old value looks like, so it stays.
+    fn read_hue(&self, span: &MessageSpan) -> Option<Hue> {
         let is_plain = self.frame.has_counter && self.frame.map.is_none() && self.seen_by == SeenBy::Observer;
         let last_add = || self.request_hue(add_behind(self.playback, span.from.node().filter(|_| is_plain)?)?);
-        Some(self.held_hue(span)).filter(|hue| *hue != Hue::Neutral).or_else(last_add).unwrap_or_default()
+        Some(self.held_hue(span)).filter(|hue| *hue != Hue::Neutral).or_else(last_add)
     }
 }
 
