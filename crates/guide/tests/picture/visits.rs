@@ -11,7 +11,7 @@ use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
 use netsplit_test_assets::known_systems;
-use netsplit_view::facts::RivalryKind;
+use netsplit_view::facts::{Hue, RivalryKind};
 
 use super::actions::{Action, LinkFault};
 use super::expect_no_contradiction;
@@ -422,4 +422,29 @@ fn an_add_that_is_forwarded_across_the_partition_is_explained() {
 fn a_side_that_is_a_chain_names_its_best_linked_node() {
     let actions = [Action::CutForMe, Action::Isolate(3), Action::ToggleLink(1, 2), Action::Watch(20)];
     assert!(expect_no_contradiction(&actions).1.has_seen("a partly linked side says whose reach it counts"));
+}
+
+/// A visit in which n1 and n2 are cut off with Alice just after n1, the leader, has stored an add of Bob's.
+fn add_caught_at_the_leader(id: &str) -> Vec<Action> {
+    use Action::{Auto, Cut, Send, Step, Watch};
+    let mut actions = vec![database(id), Auto(0, false), Auto(1, false), Watch(60), Send(1, 5)];
+    while Visitor::unchecked(&actions).frame().nodes[0].disc.pending.is_none() {
+        assert!(actions.len() < 60, "n1 never stores the add");
+        actions.push(Step(1));
+    }
+    [actions, vec![Cut(2, 0)]].concat()
+}
+
+#[test]
+fn a_strand_shows_an_add_that_came_from_a_follower_on_the_other_side() {
+    let (visitor, _) =
+        expect_no_contradiction(&[add_caught_at_the_leader("zookeeper-zab"), vec![Action::Watch(3)]].concat());
+    assert_eq!(visitor.strand_hues()[0], Hue::Second);
+}
+
+#[test]
+fn a_strand_doesnt_take_the_colour_of_an_add_that_its_node_never_stored() {
+    let after_step_down = vec![Action::Watch(40), Action::Send(0, 1), Action::Watch(2)];
+    let (visitor, _) = expect_no_contradiction(&[add_caught_at_the_leader("etcd"), after_step_down].concat());
+    assert_eq!(visitor.strand_hues()[0], Hue::Second);
 }

@@ -130,12 +130,14 @@ impl StrandColours {
         let all = input.trace_index.operations();
         let has_counter = input.window_at.is_some();
         let stage = WriteColours::compute(input.trace_index, input.initial_data, end, has_counter);
-        let is_by_client = has_counter && period.is_partitioned() && input.trace_index.leadership_spans().is_empty();
+        let is_by_client = has_counter && period.is_partitioned();
         let (earlier, later) = all.split_at(all.partition_point(|op_span| op_span.record < period.record));
         // A write that was under way when the partition began may have reached only one side.
         let is_caught = |it: &&OperationSpan| {
             let is_open = it.ended.as_ref().is_none_or(|(point, _)| point.record > period.record);
-            period.is_partitioned() && is_open && stage.hue_of(it.op) != Hue::Neutral
+            let is_stuck =
+                || log_entry(input, it, end).is_some_and(|(round, _)| quorum_reached(input, round).is_none());
+            period.is_partitioned() && is_open && (stage.hue_of(it.op) != Hue::Neutral || has_counter && is_stuck())
         };
         let caught = earlier[earlier.len().saturating_sub(WRITES_FOLLOWED)..].iter().filter(is_caught);
         let made = caught.chain(later.iter().take_while(|op_span| op_span.record.0 < end));
@@ -175,6 +177,13 @@ impl StrandColours {
                 let until = if period.is_partitioned() { input.record_count } else { end };
                 let entry = log_entry(input, op_span, end).or_else(|| log_entry(input, op_span, until));
                 self.follow_write(input, (op_span, entry), (period.groups[side], until), [open_hue, hue]);
+                // A leader on another side may hold it too, from a follower that forwarded it or from before a retry.
+                for entry in log_entries(input, op_span, end) {
+                    let holders = period.groups.iter().find(|group| group.contains(entry.0.node));
+                    if let Some(holders) = holders.filter(|group| **group != period.groups[side]) {
+                        self.follow_write(input, (op_span, Some(entry)), (*holders, end), [open_hue, hue]);
+                    }
+                }
             } else if let Some(from) = acked_at.filter(|_| !is_same) {
                 period.groups[side].iter().for_each(|node| self.paint(node, from, hue, true));
             }
@@ -332,16 +341,23 @@ fn is_rejected(input: &TimelineInput<'_>, message: &MessageSpan) -> bool {
     replies.next().is_some_and(|reply| reply.is_rejection)
 }
 
-/// The round in which a leader or primary replicated a write before the record `end`, and the index of its entry. Of
-/// several attempts, it is the first that reached its quorum, or else the first.
-fn log_entry<'a>(input: &TimelineInput<'a>, write: &OperationSpan, end: u64) -> Option<(&'a QuorumRound, u64)> {
-    let rounds = input.trace_index.rounds();
+/// The rounds in which a leader or primary replicated a write before the record `end`, each with the index of its entry.
+fn log_entries<'a>(
+    input: &TimelineInput<'a>,
+    write: &OperationSpan,
+    end: u64,
+) -> impl Iterator<Item = (&'a QuorumRound, u64)> + use<'a> {
+    let (rounds, op) = (input.trace_index.rounds(), write.op);
     let later = rounds[rounds.partition_point(|round| round.from.record < write.record)..].iter();
-    let own = later.take_while(|round| round.from.record.0 < end).filter_map(|round| match round.kind {
-        RoundKind::Entry(index) if round.request.op == write.op => Some((round, index)),
+    later.take_while(move |round| round.from.record.0 < end).filter_map(move |round| match round.kind {
+        RoundKind::Entry(index) if round.request.op == op => Some((round, index)),
         _ => None,
-    });
-    own.min_by_key(|(round, _)| quorum_reached(input, round).is_none())
+    })
+}
+
+/// The first of a write's `log_entries` that reached its quorum, or else the first.
+fn log_entry<'a>(input: &TimelineInput<'a>, write: &OperationSpan, end: u64) -> Option<(&'a QuorumRound, u64)> {
+    log_entries(input, write, end).min_by_key(|(round, _)| quorum_reached(input, round).is_none())
 }
 
 /// When a round reached its quorum, if that may be shown.
