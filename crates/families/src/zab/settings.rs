@@ -82,7 +82,7 @@ impl Settings for ZabConfig {
     const NAME: &'static str = "Zab";
     const ABOUT: &'static str = "Zab, as ZooKeeper runs it: fast leader election, discovery, synchronization by DIFF, TRUNC or \
         SNAP, and broadcast. Followers forward writes, and every node serves reads from its own state. The defaults are those of \
-        ZooKeeper's sample configuration. Sessions, watches, ephemeral znodes and reconfiguration aren't modelled.";
+        ZooKeeper's sample configuration. Session expiry, watches, ephemeral znodes and reconfiguration aren't modelled.";
     const SECTIONS: &'static [Section<Self>] = &[
         Section {
             name: "Timeouts",
