@@ -4,21 +4,32 @@ use netsplit_view::layout::Point;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// The 2D context of a canvas, cleared and scaled to the screen's pixel ratio. `None` if the browser provides no context.
-pub(crate) fn prepare_context(
-    canvas: &HtmlCanvasElement,
-    (width, height): (f64, f64),
-) -> Option<CanvasRenderingContext2d> {
-    let ratio = leptos::prelude::window().device_pixel_ratio().max(1.0);
-    let (w, h) = ((width * ratio) as u32, (height * ratio) as u32);
-    if canvas.width() != w || canvas.height() != h {
-        canvas.set_width(w);
-        canvas.set_height(h);
+/// How many of the screen's pixels make one of the page's.
+pub(crate) fn pixel_ratio() -> f64 {
+    leptos::prelude::window().device_pixel_ratio().max(1.0)
+}
+
+/// A canvas's 2D context, which draws in the page's pixels.
+pub(crate) struct Surface {
+    pub(crate) pen: CanvasRenderingContext2d,
+    /// The canvas's size in the screen's pixels.
+    pub(crate) size: (u32, u32),
+    pub(crate) ratio: f64,
+}
+
+impl Surface {
+    /// Gives a canvas a size, which also resets it. `None` if the browser provides no context.
+    pub(crate) fn new(canvas: &HtmlCanvasElement, size: (u32, u32), ratio: f64) -> Option<Self> {
+        canvas.set_width(size.0);
+        canvas.set_height(size.1);
+        let pen: CanvasRenderingContext2d = canvas.get_context("2d").ok().flatten()?.unchecked_into();
+        let _ = pen.scale(ratio, ratio);
+        Some(Self { pen, size, ratio })
     }
-    let pen: CanvasRenderingContext2d = canvas.get_context("2d").ok().flatten()?.unchecked_into();
-    let _ = pen.set_transform(ratio, 0.0, 0.0, ratio, 0.0, 0.0);
-    pen.clear_rect(0.0, 0.0, width, height);
-    Some(pen)
+
+    pub(crate) fn clear(&self) {
+        self.pen.clear_rect(0.0, 0.0, f64::from(self.size.0), f64::from(self.size.1));
+    }
 }
 
 /// Draws a line through some points, with round ends. A short, wide one is a dot or a pill.

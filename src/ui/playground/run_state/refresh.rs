@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_sim::base::SimDuration;
 use netsplit_view::facts::SeenBy;
 use netsplit_view::playback::caption::{Caption, Rank};
 use netsplit_view::playback::halt_notice::halt_notice;
@@ -23,6 +24,11 @@ const PUBLISH_INTERVAL_MS: f64 = 40.0;
 /// The minimum time between updates of all the page's signals, in milliseconds, when the run is too fast to follow
 /// individual messages.
 const FAST_PUBLISH_INTERVAL_MS: f64 = 200.0;
+
+/// The time between updates of all the page's signals, in milliseconds, while only the clock changes, and at most at `CRAWL`.
+/// The playhead then moves by about a pixel with each.
+const CRAWLING_PUBLISH_INTERVAL_MS: f64 = 110.0;
+const CRAWL: SimDuration = SimDuration::from_millis(100);
 
 /// The screen time between two updates of what changes slowly, in microseconds.
 const SLOW_TICK_US: u64 = 110_000;
@@ -118,7 +124,9 @@ impl RunState {
         let is_alone = self.comparison.read_untracked().is_none();
         let can_skip = is_alone && self.speed.get_untracked() == Speed::Requests && motion.is_calm();
         self.skipped_us.set_value(can_skip.then_some(0));
-        if prefs::prefers_reduced_motion() {
+        // Asking the browser takes too long for every frame.
+        let is_still = if is_due { prefs::prefers_reduced_motion() } else { self.motion.read_untracked().is_still };
+        if is_still {
             motion = motion.with_reduced_motion();
         }
         let (bands, changes) = (std::mem::take(&mut motion.bands), std::mem::take(&mut motion.changes));
@@ -132,7 +140,8 @@ impl RunState {
         if *self.bands.read_untracked() != bands {
             self.bands.set(bands);
         }
-        if *self.changed_values.read_untracked() != changes {
+        // Each step of a changing value lays the page out again.
+        if is_due && *self.changed_values.read_untracked() != changes {
             self.changed_values.set(changes);
         }
         if self.held_for.get_untracked() != motion.held_for {
@@ -155,7 +164,23 @@ impl RunState {
 
     /// The minimum time between updates of all the page's signals at the current playback speed, in milliseconds.
     fn publish_interval_ms(self) -> f64 {
-        if self.is_too_fast_to_follow() { FAST_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
+        if self.is_too_fast_to_follow() {
+            FAST_PUBLISH_INTERVAL_MS
+        } else if self.is_crawling() {
+            CRAWLING_PUBLISH_INTERVAL_MS
+        } else {
+            PUBLISH_INTERVAL_MS
+        }
+    }
+
+    /// Whether only the clock has changed since the last update, and slowly. Without a counter, the stage may have a text or a
+    /// lock whose effects follow the clock.
+    fn is_crawling(self) -> bool {
+        !self.dirty.get_value()
+            && self.status.read_untracked().rate.is_none_or(|rate| rate.sim_time_per_second() <= CRAWL)
+            && self.changed_values.read_untracked().is_empty()
+            && self.frame.read_untracked().has_counter
+            && self.comparison.read_untracked().is_none()
     }
 
     /// Whether the run is too fast for an eye to follow a message.

@@ -19,13 +19,16 @@ pub(super) fn ring(ring: &Ring, layout: &Layout) -> Vec<Shape> {
     let Some(place) = layout.node(ring.node) else { return Vec::new() };
     let (centre, width) = (place.centre, if place.radius < 34.0 { 2.0 } else { 3.0 });
     let radius = place.ring_radius() + 0.5;
-    let arc = |share, width, paint, opacity| Shape::Arc { centre, radius, share, width, paint, opacity };
-    let pale = Paint::Fill(Hue::Neutral);
-    let mut shapes = vec![arc(1.0, width, pale, mix(0.45, 0.16, ring.sharpness.max(ring.overdue)))];
-    if ring.left > 0.002 {
-        shapes.extend((ring.sharpness > 0.0).then(|| arc(ring.left, width, pale, 0.8 * ring.sharpness)));
-        shapes.extend((ring.overdue > 0.0).then(|| arc(ring.left, width + 1.0, Paint::Ink, ring.overdue)));
-    }
+    let arc = |shares, width, paint, opacity| Shape::Arc { centre, radius, shares, width, paint, opacity };
+    let (pale, track) = (Paint::Fill(Hue::Neutral), mix(0.45, 0.16, ring.sharpness.max(ring.overdue)));
+    let has_time = ring.left > 0.002;
+    // Long arcs are slow to paint without a GPU, so the track doesn't go on under the time that is left.
+    let track_start = if has_time && ring.sharpness > 0.0 { ring.left } else { 0.0 };
+    let mut shapes = vec![arc((track_start, 1.0), width, pale, track)];
+    shapes
+        .extend((track_start > 0.0).then(|| arc((0.0, ring.left), width, pale, mix(track, 1.0, 0.8 * ring.sharpness))));
+    shapes
+        .extend((has_time && ring.overdue > 0.0).then(|| arc((0.0, ring.left), width + 1.0, Paint::Ink, ring.overdue)));
     // The ring is painted over the stage, but belongs behind the node's pill and its name.
     shapes.extend(layout.role(ring.node).map(|pill| Shape::Gap(pill.rect)));
     let name = Rect::around(centre.plus(Point::new(0.0, radius)), 24.0, 12.0);

@@ -37,11 +37,11 @@ pub enum Shape {
         paint: Paint,
         opacity: f32,
     },
-    /// A share of a circle, clockwise from the top.
+    /// The part of a circle between two shares of it, clockwise from the top.
     Arc {
         centre: Point,
         radius: f32,
-        share: f32,
+        shares: (f32, f32),
         width: f32,
         paint: Paint,
         opacity: f32,
