@@ -12,7 +12,7 @@ use crate::stage::client_hue;
 use crate::stage::held_sums::add_behind;
 use crate::stage::values_on_discs::displayed_key;
 use crate::text::values::{short_operation, short_value};
-use crate::trace::index::{ArrivalEffect, MessageKind, MessageSpan, OperationSpan, Prominence};
+use crate::trace::index::{ArrivalEffect, LeadershipRole, MessageKind, MessageSpan, OperationSpan, Prominence};
 
 /// The look of a token.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -84,7 +84,7 @@ impl Scene<'_> {
         match (span.kind, request) {
             // Beside the winner, a refusal of another candidate would look like a vote against it.
             (MessageKind::Vote | MessageKind::PreVote, _)
-                if span.is_rejection && !self.playback.pace().follows(span) =>
+                if span.is_rejection && (!self.playback.pace().follows(span) || self.is_beside_winner(span)) =>
             {
                 Face::new(Form::Pulse, "", None)
             }
@@ -118,6 +118,17 @@ impl Scene<'_> {
             _ if is_commit && span.serves.is_none() => hollow("commit"),
             _ => hollow(""),
         }
+    }
+
+    /// Whether another node wins its election during the round trip that a reply to a candidate ends.
+    fn is_beside_winner(&self, reply: &MessageSpan) -> bool {
+        let Some(end) = reply.end.filter(|end| end.at <= self.now() + EFFECTS_KNOWN) else { return false };
+        let round_trip = 2 * end.at.since(reply.sent_at).0;
+        let spans = self.playback.trace_index().leadership_spans();
+        let earlier = spans[..spans.partition_point(|it| it.from.at <= end.at)].iter().rev();
+        earlier
+            .take_while(|it| end.at.since(it.from.at).0 <= round_trip)
+            .any(|it| it.role == LeadershipRole::Leader && Some(it.node) != reply.to.node())
     }
 
     fn contents(&self, span: &MessageSpan) -> Option<MessageContents> {
