@@ -4,7 +4,7 @@ use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_guide::story::statement::Statement;
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Class;
-use netsplit_view::facts::Obstacle;
+use netsplit_view::facts::{Hue, Obstacle};
 
 use super::{Action, database, expect_no_contradiction};
 
@@ -106,4 +106,18 @@ fn a_semi_synchronous_write_is_said_to_wait_only_until_its_timeout() {
     use Action::{Send, ToggleCrash, Watch};
     let actions = [database("mysql"), ToggleCrash(1), ToggleCrash(2), Send(0, 1), Watch(5)];
     assert!(expect_no_contradiction(&actions).1.has_seen("Quorum"));
+}
+
+#[test]
+fn a_follower_takes_the_colour_of_an_add_only_with_its_sum() {
+    use Action::{Auto, Isolate, Send, Step, Watch};
+    let start =
+        [database("kafka"), Watch(30), Auto(0, false), Auto(1, false), Watch(6), Isolate(0), Watch(80), Watch(80)];
+    let (mut visitor, mut checks) = expect_no_contradiction(&[&start[..], &[Send(0, 1)]].concat());
+    let mut hues = Vec::new();
+    for _ in 0..120 {
+        assert!(visitor.act(&Step(1), &mut checks).is_ok());
+        hues.extend(visitor.frame().nodes.iter().filter(|it| it.disc.pending.is_some()).map(|it| it.disc.hue));
+    }
+    assert!(!hues.is_empty() && !hues.contains(&Hue::First), "{hues:?}");
 }

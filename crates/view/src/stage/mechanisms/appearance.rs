@@ -77,7 +77,9 @@ fn disc_of_counter(now: &Now<'_>, node: &NodeFrame, versions: &[Hue]) -> DiscCon
             let side = shown.side_hues.iter().find(|(nodes, _)| nodes.contains(node.id));
             // A follower takes its side's colour with the value, not before.
             let mut leaders = now.frame.nodes.iter().filter(|it| it.role == DisplayRole::Leader);
-            let lags = leaders.any(|it| side.is_some_and(|side| side.0.contains(it.id)) && it.number != node.number);
+            // A backup's number includes the adds that still wait on its rim.
+            let shown = |node: &NodeFrame| node.disc.items.first().map(|item| item.text.clone());
+            let lags = leaders.any(|it| side.is_some_and(|side| side.0.contains(it.id)) && shown(it) != shown(node));
             side.and_then(|(_, hue)| own.or((!lags).then_some(*hue)))
         }
     };
