@@ -197,7 +197,9 @@ export async function faults(page) {
       if (isSeen(text) && text.textContent) within(text, text.closest(".node").querySelector(".disc"), `"${text.textContent}"`, 2, inkOf(text));
     }
     for (const part of root.querySelectorAll(`.ground :is(.node .disc, .side-note, ${SOLIDS})`)) {
-      if (isSeen(part)) within(part, part.closest(".window"), `${part.textContent.slice(0, 32) || part.getAttribute("class")} of the stage`, 1);
+      // On a phone, a merge card takes the timeline's place.
+      const room = part.closest(part.matches(".merge-card.below") ? ".frame" : ".window");
+      if (isSeen(part)) within(part, room, `${part.textContent.slice(0, 32) || part.getAttribute("class")} of the stage`, 1);
     }
     for (const element of root.querySelectorAll("*")) {
       const { overflowX, textOverflow } = getComputedStyle(element);
@@ -250,7 +252,7 @@ export async function hiddenThings(page) {
         const edge = new DOMRect(x - margin, y - margin, width + 2 * margin, height + 2 * margin);
         // For screen readers only.
         if (overflowX !== "visible" && Math.min(edge.width, edge.height) <= 2) return null;
-        if (around.matches(".window") && leaves(edge, true, true)) return "leaves the sheet";
+        if (around.matches(".window") && !element.closest(".merge-card.below") && leaves(edge, true, true)) return "leaves the sheet";
         if (leaves(edge, overflowX !== "visible", overflowY !== "visible")) return textOverflow === "ellipsis" ? "shortened" : `cut off by ${named(around)}`;
       }
       const { clientWidth, scrollHeight } = document.documentElement;
