@@ -47,6 +47,12 @@ pub(crate) mod cli {
         }
     }
 
+    pub(crate) mod warnings {
+        pub(crate) fn of_recording(_file: &str, recording: &netsplit_recording::Recording) {
+            recording.warnings.iter().for_each(|warning| super::output::print_error(&warning.to_string()));
+        }
+    }
+
     pub(crate) type ModelArg = check::ModelArg;
 
     pub(crate) const CHECK_FAILED: u8 = exit_codes::CHECK_FAILED;
