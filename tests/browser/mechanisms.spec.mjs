@@ -154,3 +154,14 @@ test("a merge card shows its working before a node changes, and stands still whi
   await expect(drawn(page, ".merge-card:not(.working) .fate").first()).toHaveCSS("opacity", "1", SLOW);
   await expect.poll(async () => new Set(await values()).size, SLOW).toBe(1);
 });
+
+test("the stage is painted again when the browser restores its canvas", async ({ page }) => {
+  await at(page, "show-lww-merge-2", 1);
+  const canvas = page.locator("canvas.messages").first();
+  await expect.poll(() => canvas.evaluate((it) => it.getContext("2d").textAlign)).toBe("center");
+  await canvas.evaluate((it) => {
+    it.getContext("2d").reset();
+    it.dispatchEvent(new Event("contextrestored"));
+  });
+  await expect.poll(() => canvas.evaluate((it) => it.getContext("2d").textAlign)).toBe("center");
+});

@@ -26,10 +26,11 @@ pub(super) fn MotionCanvas() -> impl IntoView {
     let taken = Memo::new(move |_| covered_rects(&mechanisms.read(), &placing.layout.read()));
     // The line among the pips would give away a question about the quorum.
     let hides_pips = Memo::new(move |_| run_state.guided.hides_outcomes.get() || run_state.hides_after().is_some());
-    // What was prepared for one size, pixel ratio and palette.
-    let prepared = StoredValue::new_local(None::<(Surface, Sprites)>);
+    // What was prepared for one size, pixel ratio and palette. It is all lost when the browser has to restore its canvases.
+    let (prepared, restored) = (StoredValue::new_local(None::<(Surface, Sprites)>), Trigger::new());
     let palette = Memo::new_with_compare(
         move |_| {
+            restored.track();
             prepared.set_value(None);
             palette.get()
         },
@@ -58,5 +59,6 @@ pub(super) fn MotionCanvas() -> impl IntoView {
             shapes.iter().for_each(|shape| sprites.paint(shape, &painter, ratio));
         });
     });
-    view! { <canvas node_ref=canvas class="messages" aria-hidden="true"></canvas> }
+    let on_restored = move |_: web_sys::Event| restored.notify();
+    view! { <canvas node_ref=canvas class="messages" aria-hidden="true" on:contextrestored=on_restored></canvas> }
 }
