@@ -3,7 +3,7 @@
 /** Notes the texts on canvases: how large each was, and where those are that are there now, in CSS pixels. To be called before the page is opened. */
 export async function watchCanvases(page) {
   await page.addInitScript(() => {
-    const { clearRect, fillText } = CanvasRenderingContext2D.prototype;
+    const { clearRect, drawImage, fillText } = CanvasRenderingContext2D.prototype;
     window.canvasTexts = {};
     window.writtenOn = new Map();
     CanvasRenderingContext2D.prototype.clearRect = function (...rect) {
@@ -13,7 +13,7 @@ export async function watchCanvases(page) {
     CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
       const size = Number.parseFloat(this.font.match(/([\d.]+)px/)?.[1] ?? "0");
       const { a, c, d, e, f } = this.getTransform();
-      const scale = this.canvas.clientHeight / this.canvas.height;
+      const scale = this.canvas.isConnected ? this.canvas.clientHeight / this.canvas.height : 1;
       // What falls also turns; and while a stage changes its size, its canvas follows a frame later.
       const shown = (size * Math.hypot(c, d)) / devicePixelRatio;
       window.canvasTexts[text] = Math.min(shown, window.canvasTexts[text] ?? Infinity);
@@ -21,6 +21,13 @@ export async function watchCanvases(page) {
       const place = { text, from: (a * (x - left) + e) * scale, until: (a * (x + right) + e) * scale, line: (d * y + f) * scale };
       window.writtenOn.set(this.canvas, [...(window.writtenOn.get(this.canvas) ?? []), place]);
       return fillText.call(this, text, x, y);
+    };
+    // Most tokens are copied from a canvas of their own, pixel for pixel.
+    CanvasRenderingContext2D.prototype.drawImage = function (image, x, y, ...size) {
+      const scale = this.canvas.clientHeight / this.canvas.height;
+      const moved = ({ text, from, until, line }) => ({ text, from: x + from * scale, until: x + until * scale, line: y + line * scale });
+      window.writtenOn.set(this.canvas, [...(window.writtenOn.get(this.canvas) ?? []), ...(window.writtenOn.get(image) ?? []).map(moved)]);
+      return drawImage.call(this, image, x, y, ...size);
     };
   });
 }
