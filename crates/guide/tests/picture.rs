@@ -193,6 +193,18 @@ fn a_few_visitors_see_nothing_move_without_a_cause() {
 }
 
 #[test]
+fn a_slow_reply_keeps_its_colour_while_its_node_merges() {
+    use Action::{Auto, CutForMe, DegradeWire, HealAll, Read, Send, Watch};
+    let quiet = [Action::Change(Change::Mode(Mode::Ap)), Auto(0, false), Auto(1, false), Watch(10), CutForMe];
+    let rivals = [Send(1, 5), Watch(5), Send(0, 1), Watch(5)];
+    let read = [DegradeWire(1, actions::LinkFault::DelayMillis(900)), Read(1), Watch(11), HealAll];
+    let (mut visitor, mut checks) = expect_no_contradiction(&[&quiet[..], &rivals, &read].concat());
+    let verdict = motion::watch(&mut visitor.playback, 1_200, &mut checks);
+    assert_eq!(verdict.err().map(|it| it.evidence), None);
+    assert!(checks.has_seen(motion::RULES[12]));
+}
+
+#[test]
 #[ignore = "slow: plays every database frame by frame"]
 fn in_every_database_the_motion_agrees_with_the_run() {
     let mut failures = Vec::new();

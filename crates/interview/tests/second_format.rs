@@ -68,7 +68,7 @@ fn every_run_is_over_within_its_time_on_screen() {
             playback.stop_at(Some(ends));
             playback.play();
             let (mut moving, mut held) = (1, 0);
-            while !playback.tick(FRAME).has_ended {
+            while moving + held <= 2 * (SCREEN_TIME_MAX.0 + MERGES_US) / FRAME && !playback.tick(FRAME).has_ended {
                 *(if playback.held_for().is_some() { &mut held } else { &mut moving }) += 1;
             }
             let place = format!("{}, {}", question.id, question.name_of(id));

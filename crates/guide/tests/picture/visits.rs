@@ -424,15 +424,15 @@ fn a_side_that_is_a_chain_names_its_best_linked_node() {
     assert!(expect_no_contradiction(&actions).1.has_seen("a partly linked side says whose reach it counts"));
 }
 
-/// A visit in which n1 and n2 are cut off with Alice just after n1, the leader, has stored an add of Bob's.
+/// A visit in which n1 and n2 are cut off with Alice just after n1, the leader, has stored an automatic add of Bob's.
 fn add_caught_at_the_leader(id: &str) -> Vec<Action> {
-    use Action::{Auto, Cut, Send, Step, Watch};
-    let mut actions = vec![database(id), Auto(0, false), Auto(1, false), Watch(60), Send(1, 5)];
+    use Action::{Auto, Cut, Step, Watch};
+    let mut actions = vec![database(id), Auto(0, false), Watch(60)];
     while Visitor::unchecked(&actions).frame().nodes[0].disc.pending.is_none() {
-        assert!(actions.len() < 60, "n1 never stores the add");
+        assert!(actions.len() < 600, "n1 never stores the add");
         actions.push(Step(1));
     }
-    [actions, vec![Cut(2, 0)]].concat()
+    [actions, vec![Cut(2, 0), Auto(1, false)]].concat()
 }
 
 #[test]
