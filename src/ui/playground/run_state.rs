@@ -92,6 +92,8 @@ pub(crate) struct RunState {
     last_announcement_ms: StoredValue<f64>,
     /// The caption announced last.
     last_announcement: StoredValue<Option<Caption>>,
+    /// How far the run had got when a summary of it was announced. No caption replaces the summary until it moves on.
+    summarised_position: StoredValue<Option<(u64, usize)>>,
     playback: StoredValue<Option<Playback>, LocalStorage>,
     other_run: StoredValue<Option<Arc<dyn other_run::OtherRun>>>,
     scenario: RwSignal<Option<Arc<Scenario>>>,
@@ -178,6 +180,7 @@ impl RunState {
             crash_report_version: StoredValue::new(None),
             last_announcement_ms: StoredValue::new(f64::MIN),
             last_announcement: StoredValue::new(None),
+            summarised_position: StoredValue::new(None),
             playback: StoredValue::new_local(None),
             other_run: StoredValue::new(None),
             scenario: RwSignal::new(None),
@@ -326,6 +329,7 @@ impl RunState {
         self.hovered.set(None);
         self.recent_move.set(None);
         self.announcement.set(String::new());
+        self.summarised_position.set_value(None);
         self.publish_change();
     }
 

@@ -111,7 +111,7 @@ impl LessonPlayer {
             self.has_diverged.set(true);
             self.phase.set(StepPhase::Ready);
             let words = self.divergence.get_untracked().map(|parting| parting.description);
-            self.run_state.announcement.set(words.unwrap_or_default());
+            self.run_state.announce_summary(words.unwrap_or_default());
             let end = self.next_pair_stop();
             self.run_state.update(|playback| {
                 playback.pause();

@@ -390,7 +390,7 @@ impl LessonPlayer {
         self.update_progress(|done| {
             done.completed_steps.insert(self.step_id(step));
         });
-        self.run_state.announcement.set(self.with_step(step, |step| step.alt.clone()));
+        self.run_state.announce_summary(self.with_step(step, |step| step.alt.clone()));
     }
 
     /// Whether the current step shows two runs side by side.

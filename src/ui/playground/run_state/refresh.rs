@@ -266,6 +266,13 @@ impl RunState {
         self.publish(is_due);
     }
 
+    /// Announces `summary`, which describes the run so far, in place of the captions that are still to be announced.
+    pub(crate) fn announce_summary(self, summary: String) {
+        self.last_announcement_ms.set_value(time_slice::now());
+        self.summarised_position.set_value(self.with_playback(|playback| progress_counts(playback.session())));
+        self.announcement.set(summary);
+    }
+
     /// Announces a new caption to screen readers, at most once per `ANNOUNCEMENT_INTERVAL_MS`. A caption that comes too
     /// soon is announced later, if it is still shown then.
     fn announce_caption(self, caption: Option<&Caption>) {
@@ -273,7 +280,10 @@ impl RunState {
         // Captions tell what the observer knows. From another perspective, they would tell too much.
         // In the playground, its headline is announced instead.
         let sees_all = self.seen_by.get_untracked() == SeenBy::Observer && !self.is_home.get_untracked();
-        let is_due = sees_all && now - self.last_announcement_ms.get_value() >= ANNOUNCEMENT_INTERVAL_MS;
+        let position = self.with_playback(|playback| progress_counts(playback.session()));
+        let is_summarised = self.summarised_position.get_value() == position;
+        let has_waited = now - self.last_announcement_ms.get_value() >= ANNOUNCEMENT_INTERVAL_MS;
+        let is_due = sees_all && has_waited && !is_summarised;
         let is_new = |caption: &&Caption| self.last_announcement.with_value(|said| said.as_ref() != Some(*caption));
         let least = if prefs::preference(choice::ANNOUNCEMENTS) == "outcomes" { Rank::Leader } else { Rank::Minor };
         if let Some(caption) = caption.filter(|caption| is_due && caption.rank > least).filter(is_new) {
