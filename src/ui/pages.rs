@@ -17,6 +17,7 @@ pub(crate) mod recording;
 pub(crate) mod run_pool;
 pub(crate) mod search;
 pub(crate) mod thumbnails;
+pub(crate) mod walkthrough;
 
 use leptos::prelude::*;
 
@@ -30,6 +31,7 @@ use self::interview::{InterviewPage, InterviewPanel};
 use self::lessons::{CataloguePage, HandIn, LessonPage, LessonPanel, TeachersPage};
 use self::load::LoadPage;
 use self::recording::RecordingPage;
+use self::walkthrough::EditorPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
 use crate::ui::kit::url_parameters::{Query, Route};
 use crate::ui::playground::later::{self, LaterCode, LoadError};
@@ -48,7 +50,9 @@ pub(crate) enum OtherPage {
     Load(Query),
     Sweep(Query),
     Embed(Query),
-    /// The whole page at a lesson's address.
+    /// The editor of a walkthrough.
+    Walkthrough(Query),
+    /// The whole page at the address of a lesson or a walkthrough.
     LessonAddress(Query),
     /// The whole page at a challenge's address.
     ChallengeAddress(Query),
@@ -71,6 +75,7 @@ pub(crate) fn are_needed(query: &Query) -> bool {
     query.route() != Route::Main
         || query.is_scene
         || query.lesson.is_some()
+        || query.has_walkthrough()
         || query.challenge.is_some()
         || query.is_interview()
 }
@@ -130,6 +135,7 @@ fn render(page: OtherPage) -> AnyView {
         OtherPage::Load(query) => view! { <LoadPage query is_sweep=false /> }.into_any(),
         OtherPage::Sweep(query) => view! { <LoadPage query is_sweep=true /> }.into_any(),
         OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
+        OtherPage::Walkthrough(query) => view! { <EditorPage query /> }.into_any(),
         OtherPage::LessonAddress(query) => view! { <LessonPage query /> }.into_any(),
         OtherPage::InterviewAddress(query) => view! { <InterviewPage query /> }.into_any(),
     }

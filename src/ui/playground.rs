@@ -12,6 +12,7 @@ pub(crate) mod new_window;
 pub(crate) mod page_layout;
 pub(crate) mod page_panels;
 pub(crate) mod playback;
+pub(crate) mod present;
 pub(crate) mod run_state;
 pub(crate) mod saved_cluster;
 pub(crate) mod show_me;

@@ -4,6 +4,7 @@
 mod follow_on;
 mod front;
 mod outline;
+mod recording;
 mod rules;
 mod script;
 mod step;
@@ -15,7 +16,7 @@ pub mod under_load;
 use std::ops::Range;
 
 use netsplit_session::lesson::text::{Block, before_and_after, words};
-use netsplit_session::lesson::{LESSON_FORMAT, Lesson, LessonStep, Scenario, StepKeyword};
+use netsplit_session::lesson::{LESSON_FORMAT, Lesson, LessonStep, Recording, Scenario, StepKeyword};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use toml::de::DeTable;
@@ -34,6 +35,8 @@ use super::{extension_tables, syntax_problem};
 
 /// The most steps in a lesson.
 const STEPS_MAX: usize = 40;
+/// The same in a lesson that replays a run, where each of a walkthrough's 30 stops may have a prediction.
+const RECORDED_STEPS_MAX: usize = 64;
 
 /// The scenarios and lessons that a lesson may refer to.
 #[derive(Clone, Copy)]
@@ -98,12 +101,15 @@ fn read(
         return Err(Problems::new(file, source, reader.problems));
     };
     let is_named = matches!(scenario, Some(ScenarioSpec::Named(..)));
-    let scenario = scenario.and_then(|spec| resolve_scenario(spec, front.as_ref(), library, &mut reader));
+    let resolved = scenario.and_then(|spec| resolve_scenario(spec, front.as_ref(), library, &mut reader));
+    let (scenario, recording) = resolved.map_or((None, None), |(scenario, recording)| (Some(scenario), recording));
     let run = RunKnowledge { is_under_load: false, is_certain: is_scenario_right && scenario.is_some() };
     if scenario.as_ref().is_some_and(|scenario| scenario.stores.is_some()) {
         reader.problem(front_at.clone(), "this scenario has several stores, but a lesson supports only one");
     }
-    register_names(scenario.as_ref(), &mut reader);
+    if recording.is_none() {
+        register_names(scenario.as_ref(), &mut reader);
+    }
     reader.names.has_borrowed_clients = is_named;
     let (table, named) = (|word| Some(step::table(word)), |step, id, say| LessonStep { id, say, ..step });
     let steps = read_steps(source, outline.steps, front_at, &mut reader, run, table, named).map_err(alone)?;
@@ -119,7 +125,7 @@ fn read(
             course: front.course.clone(),
             position: front.position,
             warnings: Problems::new(file, source, warnings).all,
-            lesson: lesson(front, scenario, steps),
+            lesson: Lesson { recording, ..lesson(front, scenario, steps) },
         }),
         _ => Err(Problems::new(file, source, reader.problems)),
     }
@@ -139,10 +145,11 @@ fn read_steps<S>(
     named: fn(S, String, Vec<Block>) -> S,
 ) -> Result<Option<LocatedSteps<S>>, Problem> {
     let (count, mut steps) = (parts.len(), Vec::new());
-    if count > STEPS_MAX {
-        reader.problem(parts[STEPS_MAX].heading.clone(), format!("too many steps: the limit is {STEPS_MAX}"));
+    let limit = if reader.names.is_recorded { RECORDED_STEPS_MAX } else { STEPS_MAX };
+    if count > limit {
+        reader.problem(parts[limit].heading.clone(), format!("too many steps: the limit is {limit}"));
     }
-    for part in parts.into_iter().take(STEPS_MAX) {
+    for part in parts.into_iter().take(limit) {
         let (heading, id, say) = (part.heading.clone(), part.id.clone(), part.text.clone());
         steps.extend(read_step(source, part, reader, &mut run, table)?.map(|step| (heading, named(step, id, say))));
     }
@@ -159,7 +166,7 @@ fn check_steps(
     reader: &mut FileReader,
 ) -> Vec<Problem> {
     rules::check(steps, minutes, reader);
-    rules::missing_kinds(steps)
+    if reader.names.is_recorded { Vec::new() } else { rules::missing_kinds(steps) }
 }
 
 /// The line of each step's heading, by the step's id: where to report that its proof fails.
@@ -212,14 +219,18 @@ fn read_front_matter<T>(
     })
 }
 
-/// The lesson's scenario: the one in its front matter, or the one loaded by id. Reports an unknown or unreadable one.
+/// The lesson's scenario: the one in its front matter, the one loaded by id, or that of its recording, which it then
+/// returns too. Reports an unknown or unreadable one.
 fn resolve_scenario(
     spec: ScenarioSpec,
     front: Option<&FrontMatter>,
     library: &Library<'_>,
     reader: &mut FileReader,
-) -> Option<Scenario> {
-    match spec {
+) -> Option<(Scenario, Option<Box<Recording>>)> {
+    let scenario = match spec {
+        ScenarioSpec::Recorded(run) => {
+            return recording::resolve(*run, library, reader).map(|it| (it.scenario.clone(), Some(it)));
+        }
         ScenarioSpec::Inline(scenario) => {
             let names = front.map(|front| (front.id.clone(), front.title.clone(), front.summary.clone()));
             let (id, title, summary) = names.unwrap_or_default();
@@ -235,7 +246,8 @@ fn resolve_scenario(
             let read = (library.load)(&id);
             read.map_err(|why| reader.problem(span, format!("the scenario `{id}` cannot be read: {why}"))).ok()
         }
-    }
+    };
+    Some((scenario?, None))
 }
 
 /// Tells the parser which nodes, clients and settings of the scenario a lesson's steps may refer to. Without a
@@ -286,7 +298,10 @@ fn read_step<S>(
         reader.problem(heading.clone(), format!("the step `{id}` needs a `toml` block with its `title` and `alt`"));
     }
     let (before, after) = before_and_after(&say);
-    check_words(words(before), rules::SAY_MAX, said_at.clone(), reader);
+    // The title of a recorded step may say it all.
+    if !(reader.names.is_recorded && before.is_empty()) {
+        check_words(words(before), rules::SAY_MAX, said_at.clone(), reader);
+    }
     if say.contains(&Block::Break) {
         check_words(words(after), rules::SAY_MAX, said_at.clone(), reader);
         if word.is_some_and(|word| !word.advances_run()) {
@@ -348,5 +363,6 @@ fn lesson(front: FrontMatter, scenario: Scenario, steps: Vec<LessonStep>) -> Les
         steps,
         topics,
         seeds,
+        recording: None,
     }
 }

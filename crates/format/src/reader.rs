@@ -40,6 +40,8 @@ pub struct Scope {
     pub(crate) clients: Vec<String>,
     /// Whether a lesson took the clients from a scenario that it names, where they may since have been renamed.
     pub(crate) has_borrowed_clients: bool,
+    /// Whether a lesson replays a recorded run.
+    pub(crate) is_recorded: bool,
     /// The regions that nodes and clients are in.
     pub(crate) regions: Vec<(Endpoint, String)>,
     /// The protocol; `None` until the file names one.
@@ -101,6 +103,7 @@ impl FileReader {
             nodes_at_start: NodeId::MAX,
             clients: Vec::new(),
             has_borrowed_clients: false,
+            is_recorded: false,
             regions: Vec::new(),
             system: None,
             changed_system: None,

@@ -9,3 +9,4 @@ pub mod search;
 pub mod settings;
 pub mod setup;
 pub mod story;
+pub mod walkthrough;

@@ -4,6 +4,7 @@
 
 mod aftermath;
 mod as_it_happens;
+mod caption;
 mod comparison;
 mod demo;
 pub mod first_minute;

@@ -19,3 +19,4 @@ mod show_me;
 mod step_numbers;
 mod story;
 mod teaching;
+mod walkthrough;

@@ -9,7 +9,8 @@
 //! Each kind of statement has a rule in `narration`, and the slow tests fail if a kind was never checked, in free play or else in a
 //! script. Every action is undone and redone on a copy of the run. A failure is reported as a few actions and a link.
 //!
-//! A further set of visitors watches what moves, frame by frame, by the rules in `motion`.
+//! A further set of visitors watches what moves, frame by frame, by the rules in `motion`. In `walkthroughs`, visitors
+//! present their runs.
 //!
 //! `NETSPLIT_PICTURE_SEEDS=FIRST..END` chooses the seeds of the long run, which prints how often each rule was checked.
 
@@ -37,6 +38,7 @@ mod undo;
 mod versions;
 mod visitor;
 mod visits;
+mod walkthroughs;
 
 use std::ops::Range;
 use std::sync::Arc;

@@ -7,6 +7,7 @@ mod claim;
 mod compiled;
 mod defaults;
 mod distance;
+mod duration;
 #[doc(hidden)]
 pub mod editions;
 mod family;
@@ -15,6 +16,7 @@ mod known;
 pub mod needs;
 pub mod packed;
 mod problems;
+mod recording;
 mod regions;
 mod scenario;
 mod step;
@@ -36,10 +38,14 @@ pub use compiled::{
     Citation, GlossaryEntry, LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Level, Section,
 };
 pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
-pub use family::{Election, Family, FamilyConfig, FamilyNode, Part, ReadFreshness, ReplicatedLog, SettingValue};
+pub use duration::estimated_minutes;
+pub use family::{
+    Election, Family, FamilyConfig, FamilyNode, MeasureQuestion, Part, ReadFreshness, ReplicatedLog, SettingValue,
+};
 pub use known::{KnownSystem, MeasuredSystem, MinorityRead, MinorityWrite, PartitionBehaviour, PublishedClass, Remedy};
 #[doc(hidden)]
 pub use known::{Outcomes, Recorded, SystemCard};
+pub use recording::{Counts, NodePosition, Recording, Stop};
 pub use regions::{Region, region, region_links, regions, round_trip};
 pub use scenario::{SCENARIO_FORMAT, Scenario, ScenarioError};
 pub use step::{

@@ -18,6 +18,7 @@ pub mod pace;
 pub(crate) mod pauses;
 mod saved_view;
 mod side_by_side;
+mod stops;
 pub mod undo;
 
 use netsplit_check::InvariantViolation;
@@ -58,6 +59,8 @@ pub struct Playback {
     segments: Vec<TimedSegment>,
     /// The simulated times at which playback pauses automatically.
     pause_points: Vec<SimTime>,
+    /// On the way to a stop, where playback doesn't pause by itself: how fast the pace is played, in percent.
+    tempo_to_stop: Option<u64>,
     /// The time at which playback stops.
     stop_at: Option<SimTime>,
     /// The condition on which playback stops, and the starting point of its time limit.
@@ -137,6 +140,7 @@ impl Playback {
             is_playing: false,
             segments: Vec::new(),
             pause_points: Vec::new(),
+            tempo_to_stop: None,
             stop_at: None,
             stop_when: None,
         };
@@ -314,7 +318,7 @@ impl Playback {
 
     /// The screen time to advance to after `passed_us` microseconds, limited to how far playback could be planned.
     fn target_screen_time(&mut self, passed_us: u64) -> ScreenTime {
-        let wanted = ScreenTime(self.screen.0 + passed_us.min(TICK_MAX));
+        let wanted = ScreenTime(self.screen.0 + passed_us.min(TICK_MAX) * self.tempo_to_stop.unwrap_or(100) / 100);
         let lookahead = if matches!(self.pace.speed(), Speed::Fixed(_)) { ScreenTime(0) } else { PLAN_AHEAD };
         self.plan(ScreenTime(wanted.0 + lookahead.0));
         let (planned, _) = self.pace.planned_through();
@@ -341,7 +345,7 @@ impl Playback {
         let pause_point = self.pause_points.iter().copied().find(|pause_point| *pause_point >= from);
         pause_point
             .into_iter()
-            .chain(self.first_pause_from(from))
+            .chain(self.first_pause_from(from).filter(|_| self.tempo_to_stop.is_none()))
             .chain(self.stop_at)
             .chain(self.end_of_followed().filter(|end| *end >= from))
             .chain(self.diagram_end())

@@ -5,13 +5,16 @@ pub mod editing;
 mod history;
 pub mod layout;
 
-use netsplit_session::lesson::System;
+use netsplit_session::lesson::{StageHighlight, System};
 use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::{Act, MessageId};
 
 use crate::text::headline::Headline;
 
 pub use history::{Fate, History, Step, Transit};
+
+/// Ends the line under the headline of a diagram in which selecting an event shows more. A caption leaves it out.
+pub const SELECTION_HINT: &str = "Select any event to see its past and future.";
 
 /// A run up to its cursor, as a space-time diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -227,6 +230,16 @@ impl SpaceTime {
     #[must_use]
     pub fn find(&self, id: EventId) -> Option<usize> {
         self.events.iter().position(|event| event.id == id)
+    }
+
+    /// The selection that a lesson's highlights stand for: their last event, and the one before it.
+    #[must_use]
+    pub fn selection_of(&self, highlights: &[StageHighlight]) -> Selection {
+        let mut events = highlights.iter().rev().filter_map(|highlight| match highlight {
+            StageHighlight::Event(at) => Some(self.events.get(usize::from(*at))?.id),
+            StageHighlight::End(_) | StageHighlight::Link(_) => None,
+        });
+        Selection { current: events.next(), previous: events.next() }
     }
 
     /// The message that arrives as the event with this index.

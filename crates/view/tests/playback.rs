@@ -170,7 +170,7 @@ fn opening_in_slices_equals_opening_in_one_go() {
 /// Some node is a candidate. That holds so briefly that it falls between two frames at most frame rates.
 fn candidacy() -> WaitUntil {
     let stands = |node| Literal { holds: true, fact: Fact::Role { node: NodeId(node), is: Role::Candidate } };
-    WaitUntil { holds: Some(Predicate::Any((1..=5).map(stands).collect())), limit: SimDuration(u64::MAX) }
+    WaitUntil::condition(Predicate::Any((1..=5).map(stands).collect()), SimDuration(u64::MAX))
 }
 
 #[test]

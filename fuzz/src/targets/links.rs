@@ -1,4 +1,4 @@
-//! Links of every kind: to runs, runs under load, challenges, designs and embeds, and the run that a reload restores.
+//! Links of every kind: to runs, walkthroughs, runs under load, challenges, designs and embeds, and the run that a reload restores.
 //!
 //! A changed letter of a link only breaks its checksum, so the bytes inside are mutated too.
 
@@ -10,6 +10,7 @@ use base64::prelude::BASE64_URL_SAFE_NO_PAD as BASE64;
 use netsplit_challenge::challenge::TaskKind;
 use netsplit_challenge::defence::Changes;
 use netsplit_challenge::{Arena, Attempt, Move};
+use netsplit_guide::walkthrough::{ReplayedRun, lesson_file, link as walkthrough_link};
 use netsplit_interview::design::USUAL_LOAD;
 use netsplit_load::{LoadScenario, link as load_link};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, link};
@@ -28,6 +29,7 @@ pub(super) const PARSERS: &[Parser] = &[
     Parser { name: "load-record", syntax: Syntax::Binary, seeds: load_records, examine: load_record },
     Parser { name: "query", syntax: Syntax::Text, seeds: queries, examine: query },
     Parser { name: "saved-view", syntax: Syntax::Text, seeds: saved_views, examine: saved_view },
+    Parser { name: "walkthrough", syntax: Syntax::Binary, seeds: walkthroughs, examine: walkthrough },
 ];
 
 /// How many moves of a challenge's link are played. Each simulates up to several seconds.
@@ -35,6 +37,9 @@ const MOVES: usize = 4;
 
 /// The length and the checksum that precede the record in a load link.
 const LOAD_HEADER_LEN: usize = 6;
+
+/// The same in a walkthrough's link, with a byte of padding.
+const WALKTHROUGH_HEADER_LEN: usize = 9;
 
 /// The links that releases have written, in every format.
 fn run_links() -> Vec<String> {
@@ -53,7 +58,7 @@ fn decoded(link: &str) -> Vec<u8> {
 }
 
 fn fragments() -> Seeds {
-    let links = run_links().into_iter().chain(load_links().into_iter().take(5));
+    let links = run_links().into_iter().chain(load_links().into_iter().take(5)).chain([walkthrough_fragment()]);
     let forwarded = |link: String| [format!("<https://example.org/?a=1&amp;b=2{}>.", link.replace('#', "%23")), link];
     links.flat_map(forwarded).map(String::into_bytes).collect()
 }
@@ -67,6 +72,8 @@ fn fragment(input: &[u8]) {
             assert_same(&Ok(record.clone()), &link::decode(&link::encode_whole(&record)));
         }
         load_link::decode(text).map(accepted);
+        accepted(walkthrough_link::decode(text));
+        accepted(walkthrough_link::decode_draft(text));
     }
 }
 
@@ -108,6 +115,30 @@ fn load_record(input: &[u8]) {
     let bare = LoadScenario { summary: String::new(), claims: Vec::new(), ..scenario.clone() };
     assert_same(&Ok((bare, time)), &read(&format!("#{}", load_link::encode(&scenario, time))));
     assert_starts_under_load(&scenario);
+}
+
+fn walkthrough_fragment() -> String {
+    bundled::text("crates/guide/tests/format-1/walkthrough.txt").trim().to_owned()
+}
+
+fn walkthroughs() -> Seeds {
+    let fragment = walkthrough_fragment();
+    let (_, steps) = fragment.split_once("&w=").expect("it has steps");
+    vec![decoded(steps)[WALKTHROUGH_HEADER_LEN..].to_vec()]
+}
+
+fn walkthrough(input: &[u8]) {
+    let (length, fragment) = ((input.len() as u32).to_le_bytes(), walkthrough_fragment());
+    let (run, _) = fragment.split_once('&').expect("it has steps");
+    let text = format!("{run}&w=1.{}", BASE64.encode([&length[..], &link::checksum(input), &[0], input].concat()));
+    let Some(mut walkthrough) = accepted(walkthrough_link::decode(&text)).flatten() else { return };
+    assert_same(&Ok(Some(walkthrough.clone())), &walkthrough_link::decode(&walkthrough_link::encode(&walkthrough)));
+    // The later runs are records, which have their own parser, and may be very long.
+    walkthrough.parts.truncate(1);
+    let record = &walkthrough.parts[0].record;
+    let ScenarioRef::Named(id) = &record.scenario else { unreachable!("the seed's first run names its scenario") };
+    let run = ReplayedRun::of_record(&SCENARIOS[id], record).expect("the seed's first run is valid");
+    assert!(lesson_file(&walkthrough.to_lesson(&mut [run]), "").starts_with("+++"));
 }
 
 /// Query strings, with a line for each parameter. The browser splits real ones.

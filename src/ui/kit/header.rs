@@ -20,6 +20,10 @@ const SECTIONS: [(Section, &str, &str); 5] = [
 #[derive(Clone, Copy)]
 pub(crate) struct ShareRun(pub(crate) Callback<(), bool>);
 
+/// Context: opens the page's run in the editor of walkthroughs.
+#[derive(Clone, Copy)]
+pub(crate) struct PresentRun(pub(crate) Callback<()>);
+
 /// Context: replaces the playground's run with a fresh one.
 #[derive(Clone, Copy)]
 pub(crate) struct ResetRun(pub(crate) Callback<()>);
@@ -59,6 +63,9 @@ pub(crate) fn Header() -> impl IntoView {
             <nav aria-label="Sections">{links.into_iter().collect_view()}</nav>
             {use_context::<ResetRun>().map(|ResetRun(reset)| view! {
                 <button type="button" class="go quiet" id="reset" on:click=move |_| reset.run(())>"Reset"</button>
+            })}
+            {use_context::<PresentRun>().map(|PresentRun(present)| view! {
+                <button type="button" class="go quiet" id="present-run" on:click=move |_| present.run(())>"Present this run"</button>
             })}
             <button type="button" class="go quiet" id="share" on:click=share>"Share"</button>
             {move || shares_page.get().then(|| view! { <SharePage is_open=shares_page /> })}

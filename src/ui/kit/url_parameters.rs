@@ -3,6 +3,7 @@
 use js_sys::Array;
 use leptos::prelude::window;
 use netsplit_guide::story::is_home;
+use netsplit_guide::walkthrough::link::has_walkthrough;
 use netsplit_session::session::link::{self, LinkError, query_and_fragment, trim_punctuation};
 use netsplit_sim::base::SimTime;
 use web_sys::UrlSearchParams;
@@ -10,7 +11,8 @@ use web_sys::UrlSearchParams;
 /// The URL's parameters. Unknown ones are ignored, and invalid values are reported where they are used.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
-    /// A part of the page by name: `lessons`, `explore`, `challenges`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`.
+    /// A part of the page by name: `lessons`, `explore`, `challenges`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`,
+    /// `walkthrough`.
     pub(crate) page: Option<String>,
     /// A lesson's id.
     pub(crate) lesson: Option<String>,
@@ -70,6 +72,8 @@ pub(crate) enum Route {
     TeacherPack,
     /// The window from which a teacher presents one.
     Teacher,
+    /// The editor of a walkthrough.
+    Walkthrough,
     /// No page has the name that the address gives.
     NotFound,
 }
@@ -145,6 +149,16 @@ impl Query {
         self.page.as_deref() == Some("interview")
     }
 
+    /// Whether the address holds a walkthrough, which the main page plays as a lesson.
+    pub(crate) fn has_walkthrough(&self) -> bool {
+        self.lesson.is_none() && has_walkthrough(&self.fragment)
+    }
+
+    /// Whether the main page shows a run that is the user's own, as opposed to one that guides them.
+    pub(crate) fn is_free_play(&self) -> bool {
+        self.lesson.is_none() && self.challenge.is_none() && !self.is_interview() && !self.has_walkthrough()
+    }
+
     /// Whether the URL names no page, lesson, scenario or run, so that the home page's intro is shown.
     pub(crate) fn is_home(&self) -> bool {
         !self.names_run() && !self.is_interview() && self.route() == Route::Main
@@ -171,7 +185,7 @@ impl Query {
             Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && !is_home(id)) => {
                 Section::Lessons
             }
-            Route::Main => Section::Playground,
+            Route::Main | Route::Walkthrough => Section::Playground,
         })
     }
 
@@ -190,6 +204,7 @@ impl Query {
             None if self.fragment.starts_with("#load") => Route::Load,
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
+            Some("walkthrough") => Route::Walkthrough,
             _ if self.run => Route::Runs,
             None | Some("" | "interview") => Route::Main,
             Some(_) if self.is_scene || self.names_run() => Route::Main,

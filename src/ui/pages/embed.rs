@@ -91,6 +91,11 @@ impl Scene {
         matches!(self.mode(), EmbedMode::Present | EmbedMode::Projector)
     }
 
+    /// Whether it is a walkthrough on a slide, which has no controls.
+    fn is_talk(self) -> bool {
+        self.mode() == EmbedMode::Present && self.player.get_untracked().is_some_and(LessonPlayer::is_walkthrough)
+    }
+
     /// Whether this is the projector window that a teacher presents a lesson in.
     pub(crate) fn is_projector(self) -> bool {
         self.mode() == EmbedMode::Projector
@@ -229,9 +234,13 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
         LoadState::Challenge => Some(view! { <ChallengePanel /> }.into_any()),
         _ => None,
     };
+    let talk = Memo::new(move |_| scene.player.read().is_some() && scene.is_talk());
+    let scale = talk_scale();
     view! {
         <main
             class="scene"
+            class:talk-slide=talk
+            style=("--talk-scale", move || format!("{:.4}", scale.get()))
             tabindex="-1"
             class:present=scene.is_slide()
             class:wall=scene.is_projector()
@@ -243,7 +252,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             class:alone=move || !has_text()
             class:with-panel=move || has_text() || has_tabs.get()
             id="lab"
-            on:click=move |event| links::handle_click(scene, &event)
+            on:click=move |event| if scene.is_talk() { scene.press_next() } else { links::handle_click(scene, &event) }
         >
             {(!scene.is_slide()).then(|| view! { <Notice /> })}
             {move || (scene.is_slide() && scene.run_state.halt_notice.read().is_some()).then(|| view! { <Notice only_halts=true /> })}
@@ -263,11 +272,27 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
                 {lesson}
                 {move || has_tabs.get().then(|| view! { <Tabs has_log /> })}
             </div>
+            {move || scene.player.get().filter(|_| talk.get()).map(|it| untrack(|| it.talk_view(options.answers != AnswerReveal::Hide)))}
             {scene.is_projector().then(|| view! { <projector::ProjectorOverlay scene /> })}
             <Dialogs />
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
         </main>
     }
+}
+
+/// The size at which a walkthrough's slide is laid out. At 960 by 540, that makes its smallest text 18 px.
+const TALK_SIZE: [f64; 2] = [640.0, 360.0];
+
+/// How much a walkthrough's slide is enlarged to fill the frame.
+fn talk_scale() -> RwSignal<f64> {
+    let measure = || {
+        let [width, height] = [window().inner_width(), window().inner_height()].map(|it| it.ok()?.as_f64());
+        width.zip(height).map_or(1.0, |(width, height)| (width / TALK_SIZE[0]).min(height / TALK_SIZE[1]).max(1.0))
+    };
+    let scale = RwSignal::new(measure());
+    let listener = window_event_listener(leptos::ev::resize, move |_| scale.set(measure()));
+    on_cleanup(move || listener.remove());
+    scale
 }
 
 /// The inspector and the log. They can be hidden again unless the address asks for the log.

@@ -26,6 +26,7 @@ mod shared_run;
 mod snapshots;
 mod state;
 mod steps;
+mod talk;
 mod teacher;
 mod teacher_pack;
 mod thumbnail;

@@ -21,7 +21,7 @@ use super::side_panel::settings::run_again;
 use super::side_panel::setup::{self, SetupRequest};
 use super::space_time::{self, SpaceTimeCode};
 use super::stage::{self, OpenMenu, StageCode};
-use super::{boards, context_menu, dialogs, page_panels, story};
+use super::{boards, context_menu, dialogs, page_panels, present, story};
 
 /// The ways into that code. The splitter moves whatever only this table reaches, so the first screen must not call these
 /// functions by name.
@@ -43,6 +43,7 @@ pub(crate) struct LaterCode {
     pub(crate) switch_to_system: fn(RunState, KnownSystem) -> Task,
     pub(crate) open_scenario: fn(RunState, &'static str) -> Task,
     pub(crate) open_dropped_file: fn(SavedRuns, RunState, File) -> Task,
+    pub(crate) present: fn(RunState, String) -> Task,
     pub(crate) restore_entry: fn(RunState, SavedView) -> Task,
     pub(crate) load_address: fn(RunState, load::Request) -> Loading,
 }
@@ -67,6 +68,7 @@ static CODE: LaterCode = LaterCode {
     switch_to_system: |run_state, known| Box::pin(run_again::switch_to_system(run_state, known)),
     open_scenario: |run_state, id| Box::pin(replace::open_scenario(run_state, id)),
     open_dropped_file: |saved, run_state, file| Box::pin(saved.open_dropped(run_state, file)),
+    present: |run_state, fragment| Box::pin(async move { present::present(run_state, &fragment) }),
     restore_entry: |run_state, saved| Box::pin(replace::restore_entry(run_state, saved)),
     load_address: |run_state, request| Box::pin(load::load_address(run_state, request)),
 };

@@ -1,7 +1,7 @@
 //! The frame of the main page: the header, the headline, the stage with its legend and timeline, and the side panel.
 
 pub(crate) mod load;
-mod loaded_run;
+pub(crate) mod loaded_run;
 pub(crate) mod opened_files;
 pub(crate) mod replace;
 
@@ -18,7 +18,7 @@ use super::page_panels::{PagePanel, guard_links};
 use super::run_state::{Dialog, RunState, use_run_state};
 use super::space_time::{Part, diagram_or};
 use crate::ui::kit::deferred::use_deferred_mount;
-use crate::ui::kit::header::{Header, ShareRun};
+use crate::ui::kit::header::{Header, PresentRun, ShareRun};
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::not_found::{LESSONS, SCENARIOS, message};
 use crate::ui::kit::panic_screen::remove_boot_message;
@@ -40,6 +40,14 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     if query.is_home() {
         run_state.set_home(true);
         provide_context(ResetRun(Callback::new(move |()| show_me::open(run_state, HOME_SCENARIO))));
+    }
+    if query.is_free_play() {
+        // Sharing replaces the address, which may hold a draft.
+        let fragment = query.fragment.clone();
+        provide_context(PresentRun(Callback::new(move |()| {
+            let fragment = fragment.clone();
+            run_state.queue_change(move |code| (code.present)(run_state, fragment));
+        })));
     }
     let loaded = start_loading(run_state, &query);
     let saved = SavedRuns(loaded);

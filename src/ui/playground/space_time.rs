@@ -46,7 +46,7 @@ pub(crate) const CODE: SpaceTimeCode = SpaceTimeCode {
         Part::Panel => parts::panel(),
     },
     narrate: |run_state, told| {
-        if run_state.selected_events.read().current.is_some()
+        if selection(run_state).current.is_some()
             && let Some(diagram) = current(run_state)
         {
             let headline = &diagram.headline;
@@ -70,8 +70,18 @@ pub(crate) fn diagram_or(part: Part, usual: fn() -> AnyView) -> AnyView {
 /// The diagram at the cursor. Tracked.
 fn current(run_state: RunState) -> Option<Arc<SpaceTime>> {
     run_state.status.track();
-    let selection: Selection = run_state.selected_events.get();
+    let selection = selection(run_state);
     run_state.with_playback(|playback| space_time(playback.session().cluster(), selection).map(Arc::new))?
+}
+
+/// The events that the user has selected, or else those that a lesson highlights once they have happened. Tracked.
+fn selection(run_state: RunState) -> Selection {
+    let (selected, highlights) = (run_state.selected_events.get(), run_state.guided.highlights.read());
+    if selected.current.is_some() || highlights.is_empty() {
+        return selected;
+    }
+    let plain = run_state.with_playback(|playback| space_time(playback.session().cluster(), selected)).flatten();
+    plain.map_or(selected, |diagram| diagram.selection_of(&highlights))
 }
 
 /// Asks something of the diagram's editor.

@@ -1,7 +1,7 @@
 //! The guarantees of each order, and what random runs vary.
 
 use netsplit_check::{InvariantInfo, MonitorReport};
-use netsplit_session::lesson::FamilyNode;
+use netsplit_session::lesson::{FamilyNode, MeasureQuestion};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::World;
 use netsplit_view::space_time::History;
@@ -51,6 +51,8 @@ impl FamilyNode for Broadcaster {
         ),
         ("breaks_total_order", "1 if two nodes have delivered two messages in opposite orders, and otherwise 0."),
     ];
+    const QUESTIONS: &'static [MeasureQuestion] =
+        &[MeasureQuestion::number("delivered", "How many messages has {node} delivered after this step?")];
 
     /// How many steps it has checked, and whether all disks were idle then.
     type Monitor = (usize, bool);

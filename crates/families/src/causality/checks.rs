@@ -1,13 +1,13 @@
 //! Checks the clocks against the event graph, which is read from the trace and knows nothing of timestamps.
 
 use netsplit_check::{InvariantInfo, MonitorReport};
-use netsplit_session::lesson::FamilyNode;
+use netsplit_session::lesson::{Configures, FamilyNode, MeasureQuestion, Scenario};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::World;
 use netsplit_view::space_time::{History, Step};
 
 use super::node::{Clock, Happening, Note};
-use super::settings::Kind;
+use super::settings::{ClockConfig, Kind};
 use super::view::show;
 
 const CLOCK_CONDITION: InvariantInfo = InvariantInfo {
@@ -58,11 +58,22 @@ fn consistent_cuts(history: &History<Clock>, nodes: usize) -> u64 {
     (0..cuts).filter(is_consistent).count() as u64
 }
 
+/// The timestamp that the measure `reading` has read as digits.
+fn clock_reading(scenario: &Scenario, value: u64) -> Option<String> {
+    if ClockConfig::of(&scenario.system)?.clock != Kind::Vector {
+        return Some(value.to_string());
+    }
+    let width = usize::from(scenario.world.nodes);
+    let entries: Vec<u32> = format!("{value:0width$}").chars().filter_map(|digit| digit.to_digit(10)).collect();
+    (entries.len() == width).then(|| show(&entries))
+}
+
 impl FamilyNode for Clock {
     const INVARIANTS: &'static [InvariantInfo] = &[CLOCK_CONDITION, STRONG_CLOCK_CONDITION];
     const MEASURES: &'static [(&'static str, &'static str)] = &[
         ("events", "How many events there have been, at a node or in all."),
         ("timestamp", "A node's clock. A vector with entries below 10 is read as digits, so [2,3,1] is 231."),
+        ("reading", "The same as `timestamp`, but it has no value once an entry of the vector is 10 or more."),
         ("timestamp_of_e", "The timestamp of the event named e, read in the same way."),
         ("timestamp_of_f", "The same for the one named f."),
         ("f_is_higher", "1 if f has a higher timestamp than e, and otherwise 0."),
@@ -75,6 +86,11 @@ impl FamilyNode for Clock {
             "At any node: how many consistent cuts the run has, including the empty and the whole one.",
         ),
     ];
+    const QUESTIONS: &'static [MeasureQuestion] = &[MeasureQuestion {
+        measure: "reading",
+        text: "What does {node}’s clock read after this step?",
+        answer: clock_reading,
+    }];
 
     /// How many steps it has checked.
     type Monitor = usize;
@@ -108,6 +124,10 @@ impl FamilyNode for Clock {
         Some(match name {
             "events" => own().count() as u64,
             "timestamp" => digits(&world.node(node?)?.process()?.time),
+            "reading" => {
+                let time = &world.node(node?)?.process()?.time;
+                (time.len() == 1 || time.iter().all(|entry| *entry < 10)).then(|| digits(time))?
+            }
             "timestamp_of_e" => digits(timestamp(&history.steps[named('e')?])),
             "timestamp_of_f" => digits(timestamp(&history.steps[named('f')?])),
             "f_is_higher" => {

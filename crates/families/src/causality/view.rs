@@ -5,8 +5,8 @@ use netsplit_sim::protocol::Act;
 use netsplit_sim::sim::World;
 use netsplit_view::facts::{FamilyView, NodeFacts, RunningNode};
 use netsplit_view::space_time::{
-    Arrow, Event, EventId, Form, History, Relation, Sample, Selection, Shading, SpaceTime, Step, Switch, Table, Tone,
-    Tools,
+    Arrow, Event, EventId, Form, History, Relation, SELECTION_HINT, Sample, Selection, Shading, SpaceTime, Step,
+    Switch, Table, Tone, Tools,
 };
 use netsplit_view::text::describe::{Describe, Names, list};
 use netsplit_view::text::headline::Headline;
@@ -98,14 +98,14 @@ fn frame(world: &World<Clock>) -> SpaceTime {
             "The node’s counter".to_owned(),
             headline(
                 "Each node counts its events.",
-                "On a receipt it first catches up with the sender’s counter. Select any event to see its past and future.",
+                format!("On a receipt it first catches up with the sender’s counter. {SELECTION_HINT}"),
             ),
         ),
         Kind::Vector => (
             format!("Events seen from {}", list(world.initial_members().iter())),
             headline(
                 "Each node counts the events it has seen.",
-                "A message passes on the sender’s counts. Select any event to see its past and future.",
+                format!("A message passes on the sender’s counts. {SELECTION_HINT}"),
             ),
         ),
     };
@@ -214,14 +214,14 @@ fn narrate(selected: Stamped<'_>, other: Option<(Stamped<'_>, Relation)>, relati
         _ => match relations.iter().filter(|it| **it == Relation::Concurrent).count() {
             0 => headline(
                 format!("No event is concurrent with {name}."),
-                "Every other event is in its causal past or future. Select any event to see its own.",
+                format!("Every other event happened before or after it. {SELECTION_HINT}"),
             ),
             count => {
                 let (are, them) = if count == 1 { ("event is", "it") } else { ("events are", "them") };
                 headline(
                     format!("{count} {are} concurrent with {name}."),
                     format!(
-                        "No chain of messages leads from {them} to {name}, or from {name} to {them}. Select any event to see its past and future."
+                        "No chain of messages leads from {them} to {name}, or from {name} to {them}. {SELECTION_HINT}"
                     ),
                 )
             }

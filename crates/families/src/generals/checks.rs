@@ -1,7 +1,7 @@
 //! The little that the generals' protocol does guarantee, and what random runs vary.
 
 use netsplit_check::{InvariantInfo, MonitorReport};
-use netsplit_session::lesson::{FamilyNode, Scenario};
+use netsplit_session::lesson::{FamilyNode, MeasureQuestion, Scenario};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::World;
 use netsplit_view::space_time::History;
@@ -33,6 +33,14 @@ impl FamilyNode for General {
     const MEASURES: &'static [(&'static str, &'static str)] = &[
         ("attackers", "How many generals attack, or 1 if the given one does. It has no value before the deadline."),
         ("arrived", "How many messages have arrived before the deadline."),
+    ];
+    const QUESTIONS: &'static [MeasureQuestion] = &[
+        MeasureQuestion {
+            measure: "attackers",
+            text: "How many generals attack?",
+            answer: |_, count| ["Neither", "One", "Both"].get(count as usize).map(|it| (*it).to_owned()),
+        },
+        MeasureQuestion::number("arrived", "How many messages have arrived after this step?"),
     ];
 
     type Monitor = ();

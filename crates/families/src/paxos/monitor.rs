@@ -1,7 +1,7 @@
 //! The invariants of Paxos, which are checked on the history of votes, and the numbers that lessons can ask about.
 
 use netsplit_check::{InvariantInfo, MonitorReport};
-use netsplit_session::lesson::{FamilyNode, Scenario};
+use netsplit_session::lesson::{FamilyNode, MeasureQuestion, Scenario};
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::sim::World;
 
@@ -57,6 +57,8 @@ impl FamilyNode for Paxos {
         ("accepted", "Paxos: the ballot of a running acceptor's vote, or 0 if it has none."),
         ("dropped", "Paxos: how many messages have been dropped."),
     ];
+    const QUESTIONS: &'static [MeasureQuestion] =
+        &[MeasureQuestion::number("chosen", "How many values have been chosen after this step?")];
     const IS_WRITE_ONCE: bool = true;
 
     fn contact_nodes(config: &PaxosConfig, members: NodeSet) -> NodeSet {

@@ -1,7 +1,7 @@
 //! What a snapshot guarantees, and what random runs vary.
 
 use netsplit_check::{InvariantInfo, MonitorReport};
-use netsplit_session::lesson::FamilyNode;
+use netsplit_session::lesson::{FamilyNode, MeasureQuestion, Scenario};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::World;
 use netsplit_view::space_time::History;
@@ -28,6 +28,10 @@ const MARKERS: InvariantInfo = invariant(
     "No channel carries two markers. Once a snapshot has begun and nothing is in flight, each has carried one.",
 );
 
+fn dollars(_: &Scenario, amount: u64) -> Option<String> {
+    Some(format!("${amount}"))
+}
+
 impl FamilyNode for Branch {
     const INVARIANTS: &'static [InvariantInfo] = &[CONSISTENT_CUT, CHANNEL_STATE, CONSERVATION, MARKERS];
     const MEASURES: &'static [(&'static str, &'static str)] = &[
@@ -35,6 +39,11 @@ impl FamilyNode for Branch {
         ("recorded", "The balance that a node has recorded, or the sum of those recorded so far."),
         ("in_channels", "The money that has been recorded on the channels whose markers have arrived."),
         ("total", "The money in the snapshot. It has no value until the last marker has arrived."),
+    ];
+    const QUESTIONS: &'static [MeasureQuestion] = &[
+        MeasureQuestion { measure: "balance", text: "What is {node}’s balance after this step?", answer: dollars },
+        MeasureQuestion { measure: "recorded", text: "Which balance does {node} record?", answer: dollars },
+        MeasureQuestion { measure: "total", text: "How much money is in the finished snapshot?", answer: dollars },
     ];
 
     /// How many steps it has checked.

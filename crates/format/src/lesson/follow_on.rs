@@ -13,7 +13,7 @@ use crate::nearest::nearest;
 use crate::problem::Problem;
 
 /// The keys of a step that set up its run, in an ordinary lesson.
-const SET_UP_RUN: &[&str] = &["change", "nodes", "system", "known", "data", "start_over", "add_node"];
+const SET_UP_RUN: &[&str] = &["run", "change", "nodes", "system", "known", "data", "start_over", "add_node"];
 /// The same in a lesson under load.
 const SET_UP_LOAD: &[&str] = &["scenario", "start", "until"];
 /// The keys whose values don't refer to the run.

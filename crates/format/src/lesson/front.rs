@@ -6,6 +6,7 @@ use netsplit_session::lesson::text::TextSpan;
 use netsplit_session::lesson::{Citation, GlossaryEntry, Level, Scenario, Section, Topic};
 
 use super::follow_on::{lacks_misspelt_entry, with_verdict};
+use super::recording::{RunSpec, has_run, run_spec};
 use super::text::Paragraph;
 use crate::document::{check_id, is_id, scenario_body};
 use crate::keys::{FieldKind, Form, TableDef, TomlItem};
@@ -41,10 +42,11 @@ pub(super) struct FrontMatter {
     pub(super) seeds: Vec<u32>,
 }
 
-/// The scenario of a lesson: a reference by id, or an inline definition.
+/// The scenario of a lesson: a reference by id, an inline definition, or that of a recorded run.
 pub(super) enum ScenarioSpec {
     Named(String, Range<usize>),
     Inline(Box<Scenario>),
+    Recorded(Box<RunSpec>),
 }
 
 /// The TOML table between the two `+++` lines at the top of a lesson file.
@@ -53,12 +55,45 @@ pub(super) const FRONT_MATTER: TableDef<Header> = TableDef {
     heading: "the front matter",
     doc: "The TOML between the two `+++` lines at the top of a lesson.",
     form: |form| {
+        let is_recorded = has_run(form);
+        form.reader().into_iter().for_each(|reader| reader.names.is_recorded = is_recorded);
         let front = about(form);
-        let doc = "Its scenario: the id of one in `assets/scenarios`, or an inline scenario.";
-        let (scenario, is_scenario_right) = with_verdict(form, |form| form.required("scenario", ScenarioSpecKind, doc));
-        form.table()?.get("scenario").map(|_| Header { front, scenario, is_scenario_right })
+        let (scenario, is_scenario_right) = with_verdict(form, scenario_or_run);
+        (is_recorded || form.table()?.get("scenario").is_some()).then_some(Header {
+            front,
+            scenario,
+            is_scenario_right,
+        })
     },
 };
+
+/// Reads the lesson's `scenario`, or the `run` that takes its place.
+fn scenario_or_run(form: &mut Form<'_, '_>) -> Option<ScenarioSpec> {
+    let doc = "Its scenario: the id of one in `assets/scenarios`, or an inline scenario.";
+    let scenario = required_unless_recorded(form, "scenario", ScenarioSpecKind, doc);
+    let doc = "In place of `scenario`: a recorded run, which the steps replay. `objectives`, `misconceptions` and \
+               `sources` are then optional.";
+    let run = run_spec(form, doc).map(|run| ScenarioSpec::Recorded(Box::new(run)));
+    for key in ["scenario", "seeds"] {
+        if has_run(form) && form.table().is_some_and(|table| table.get(key).is_some()) {
+            form.problem(key, format!("a recorded `run` has its own scenario and seed, so remove `{key}`"));
+        }
+    }
+    run.or(scenario)
+}
+
+/// Reads a key that only a lesson with a recorded run may leave out.
+fn required_unless_recorded<K: FieldKind>(
+    form: &mut Form<'_, '_>,
+    name: &'static str,
+    kind: K,
+    doc: &'static str,
+) -> Option<K::Value> {
+    match form.reader().is_some_and(|reader| reader.names.is_recorded) {
+        true => form.optional(name, kind, doc),
+        false => form.required(name, kind, doc),
+    }
+}
 
 /// Reads the keys of a lesson's front matter, except its scenario.
 pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
@@ -81,9 +116,9 @@ pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let seeds = List { of: Integer { min: 0, max: u32::MAX }, min: 1, max: SEEDS_MAX };
     let seeds = form.optional("seeds", seeds, doc).unwrap_or_default();
     let lines = |max| List { of: Paragraph { words: 30 }, min: 1, max };
-    let objectives = form.required("objectives", lines(5), "What the learner can do afterwards.");
+    let objectives = required_unless_recorded(form, "objectives", lines(5), "What the learner can do afterwards.");
     let doc = "Common misconceptions that the lesson corrects.";
-    let misconceptions = form.required("misconceptions", lines(5), doc);
+    let misconceptions = required_unless_recorded(form, "misconceptions", lines(5), doc);
     let prereqs = List { of: LessonId, min: 0, max: 5 };
     let prereqs = form.optional("prereqs", prereqs, "Prerequisite lessons, by id.").unwrap_or_default();
     if id.as_ref().is_some_and(|id| prereqs.contains(id)) {
@@ -92,7 +127,8 @@ pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let glossary = MapOf { key: "a word", of: Paragraph { words: 40 }, max: 12, key_max: 40 };
     let glossary = form.optional("glossary", glossary, "The terms it introduces, with their definitions.");
     let sources = List { of: SOURCE, min: 1, max: 10 };
-    let sources = form.required("sources", sources, "The papers and manuals it's based on.").unwrap_or_default();
+    let sources =
+        required_unless_recorded(form, "sources", sources, "The papers and manuals it's based on.").unwrap_or_default();
     if !lacks_misspelt_entry(form, "sources")
         && let Some(reader) = form.reader()
     {
@@ -108,8 +144,8 @@ pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
         position,
         minutes: minutes?,
         level: level?,
-        objectives: objectives?,
-        misconceptions: misconceptions?,
+        objectives: objectives.unwrap_or_default(),
+        misconceptions: misconceptions.unwrap_or_default(),
         prereqs,
         glossary: glossary.map(|(word, meaning)| GlossaryEntry { word, meaning }).collect(),
         sources: sources.into_iter().map(|(_, source)| source).collect(),

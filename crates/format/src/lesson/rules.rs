@@ -2,14 +2,11 @@
 
 use std::ops::Range;
 
-use netsplit_session::lesson::text::{words, words_in_line};
-use netsplit_session::lesson::{LessonStep, MultipleChoice, StepActivity, StepKeyword, StepKind};
+use netsplit_session::lesson::{LessonStep, StepKeyword, estimated_minutes};
 
 use crate::problem::Problem;
 use crate::reader::FileReader;
 
-/// The assumed reading speed.
-const WORDS_A_MINUTE: usize = 200;
 /// The most words in the text of a step.
 pub(super) const SAY_MAX: usize = 60;
 
@@ -26,9 +23,8 @@ pub(super) fn check(
     }
     check_order(steps, reader);
     if let Some((minutes, at)) = minutes {
-        let needed = estimated_seconds(steps);
-        if usize::from(minutes) * 60 < needed {
-            let needed = needed.div_ceil(60);
+        let needed = estimated_minutes(steps.iter().map(|(_, step)| step));
+        if usize::from(minutes) < needed {
             reader.problem(
                 at,
                 format!("`minutes` is too low: reading the lesson and doing its steps takes at least {needed}"),
@@ -63,30 +59,4 @@ fn check_order(steps: &[(Range<usize>, LessonStep)], reader: &mut FileReader) {
             reader.problem(heading.clone(), "there is nothing to observe yet: put a `{run}` or `{goal}` step first");
         }
     }
-}
-
-/// How many seconds it takes to read everything and to do the steps.
-fn estimated_seconds(steps: &[(Range<usize>, LessonStep)]) -> usize {
-    let read: usize = steps.iter().map(|(_, step)| step_words(step)).sum();
-    let done: usize = steps.iter().map(|(_, step)| step.kind.word().properties().seconds).sum();
-    (read * 60).div_ceil(WORDS_A_MINUTE) + done
-}
-
-/// How many words a learner reads in a lesson step, for estimating the lesson's duration.
-fn step_words(step: &LessonStep) -> usize {
-    let mut count = words(&step.say) + step.kind.question().map_or(0, question_words);
-    if let StepKind::Explain { question, model } = &step.kind {
-        count += words_in_line(question) + words(model);
-    }
-    if let StepActivity::Compared { runs, .. } = step.kind.activity() {
-        count += runs.iter().map(|run| words_in_line(&run.say)).sum::<usize>();
-    }
-    count
-}
-
-/// The words that a learner reads: the question, all choices, and one explanation (the longest counts).
-fn question_words(question: &MultipleChoice) -> usize {
-    let choices: usize = question.choices.iter().map(|choice| words_in_line(&choice.text)).sum();
-    let why = question.choices.iter().map(|choice| words_in_line(&choice.why)).max().unwrap_or(0);
-    words_in_line(&question.text) + choices + why
 }

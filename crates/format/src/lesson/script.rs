@@ -74,7 +74,7 @@ const ACTION: TableDef<ScriptAction> = TableDef {
         match (wait, holds, command) {
             (Some(length), None, None) => Some(ScriptAction::Wait(length)),
             (None, Some(holds), None) => {
-                Some(ScriptAction::Until(WaitUntil { holds: Some(holds), limit: limit.unwrap_or(DEFAULT_LIMIT) }))
+                Some(ScriptAction::Until(WaitUntil::condition(holds, limit.unwrap_or(DEFAULT_LIMIT))))
             }
             (None, None, Some(command)) => command_action(form, command),
             (None, None, None) => {
@@ -139,10 +139,9 @@ pub(super) fn end_condition(form: &mut Form<'_, '_>) -> Option<WaitUntil> {
     let is_said = |form: &Form<'_, '_>, key: &str| form.table().is_some_and(|table| table.get(key).is_some());
     match (holds, lasts) {
         (Some(raw), None) => {
-            let holds = Some(continuous_predicate(form, "until", raw)?);
-            Some(WaitUntil { holds, limit: limit.unwrap_or(DEFAULT_LIMIT) })
+            Some(WaitUntil::condition(continuous_predicate(form, "until", raw)?, limit.unwrap_or(DEFAULT_LIMIT)))
         }
-        (None, Some(limit)) => Some(WaitUntil { holds: None, limit }),
+        (None, Some(limit)) => Some(WaitUntil::elapsed(limit)),
         (Some(_), Some(_)) => {
             form.problem("for", "`until` and `for` can't both be set: choose one");
             None

@@ -2,18 +2,21 @@
 
 use netsplit_session::lesson::text::Block;
 use netsplit_session::lesson::{
-    AnswerChoice, Claim, DecidingRecord, LessonStep, MultipleChoice, Panel, Reading, StageHighlight, StepKeyword,
-    StepKind, StepSetup, StepView, Tool,
+    AnswerChoice, Claim, DecidingRecord, LessonStep, MultipleChoice, Panel, Reading, ScriptAction, StageHighlight,
+    StepKeyword, StepKind, StepSetup, StepView, Tool, WaitUntil,
 };
 use netsplit_sim::base::{Endpoint, SimDuration};
 use netsplit_sim::sim::DropReason;
 
 use super::follow_on::with_verdict;
+use super::recording::{later_run, stop};
 use super::script::{CHANGE, CLAIMS, SCRIPT, VARIANT, end_condition, final_predicate, set_node_count, start};
 use super::text::{Paragraph, Prose};
 use crate::fact::PREDICATE;
 use crate::keys::{FieldKind, Form, TableDef, TomlItem};
-use crate::kinds::{ClientName, DurationKind, EndpointName, Flag, Keywords, LinkName, List, NodeName, Text, TrueOnly};
+use crate::kinds::{
+    ClientName, DurationKind, EndpointName, Flag, Integer, Keywords, LinkName, List, NodeName, Text, TrueOnly,
+};
 use crate::nearest::help;
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
@@ -41,6 +44,8 @@ pub(super) fn table(word: StepKeyword) -> TableDef<LessonStep> {
 /// Reads the keys that lesson steps share. The caller fills in the kind.
 fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<LessonStep> {
     let title = form.required("title", Text { min: 1, max: 60 }, "Its heading.");
+    // The other keys refer to this run's nodes and clients.
+    let recording = later_run(form);
     let doc = "Alt text: what the stage shows when the step is done.";
     let alt = form.required("alt", Text { min: 20, max: 600 }, doc);
     let view = form.with_default("view", VIEW, "What the page shows besides the stage.", StepView::default());
@@ -49,7 +54,7 @@ fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<LessonStep> {
     let sources = form.optional("sources", sources, "Which of the lesson's sources it's based on.").unwrap_or_default();
     let notes = form.optional("notes", Prose { words: 200 }, "Notes for the teacher.");
     let further = further(form, word);
-    let setup = setup(form);
+    let setup = StepSetup { recording, ..setup(form) };
     let (id, say) = Default::default();
     let (hints, claims, kind) = (Vec::new(), Vec::new(), StepKind::Explore);
     let (title, alt) = (title?, alt?);
@@ -94,8 +99,11 @@ fn setup(form: &mut Form<'_, '_>) -> StepSetup {
         reader.names.changed_system.clone_from(&change.system);
     }
     set_node_count(form, change.nodes);
-    let acts = form.optional("setup", SCRIPT, "Actions that run before the learner sees the step.").unwrap_or_default();
-    StepSetup { start_over, change, acts }
+    let opening = stop(form, "opens_at", "In a lesson with a `run`: the stop at which the step opens, before `setup`.");
+    let script = form.optional("setup", SCRIPT, "Actions that run before the learner sees the step.");
+    let replay = opening.map(|stop| ScriptAction::Until(WaitUntil::replayed_to(stop)));
+    let acts = replay.into_iter().chain(script.unwrap_or_default()).collect();
+    StepSetup { start_over, change, acts, recording: None }
 }
 
 /// Reads a lesson step's `[[claim]]` entries: assertions that must hold while it plays.
@@ -156,7 +164,12 @@ const CHOICE: TableDef<AnswerChoice> = TableDef {
 fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, StepKeyword::Run);
     let script = form.optional("script", SCRIPT, "Actions that run while the learner watches.").unwrap_or_default();
-    let until = end_condition(form);
+    let to = stop(form, "to", "In a lesson with a `run`, instead of `until`: the stop up to which it is replayed.");
+    let has = |form: &Form<'_, '_>, key: &str| form.table().is_some_and(|table| table.get(key).is_some());
+    let until = if has(form, "to") { to.map(WaitUntil::replayed_to) } else { end_condition(form) };
+    if has(form, "to") && has(form, "script") {
+        form.problem("script", "a step that replays the run has its recorded commands, so it can't have a `script`");
+    }
     let claims = claims(form);
     Some(LessonStep { claims, kind: StepKind::Run { script, until: until? }, ..step? })
 }
@@ -308,7 +321,18 @@ impl FieldKind for ToolKind {
     }
 }
 
-/// Parses what a lesson step highlights in the cluster diagram: a node, a client or a link.
+/// The table that highlights an event of a space-time diagram.
+const EVENT: TableDef<StageHighlight> = TableDef {
+    name: "highlighted event",
+    heading: "an event",
+    doc: "An event of a space-time diagram.",
+    form: |form| {
+        let doc = "Which one, counted from 1 in the order in which they happen.";
+        Some(StageHighlight::Event(form.required("event", Integer { min: 1, max: u16::MAX }, doc)? - 1))
+    },
+};
+
+/// Parses what a lesson step highlights: a node, a client, a link or a diagram's event.
 #[derive(Clone, Copy)]
 struct MarkKind;
 
@@ -316,6 +340,9 @@ impl FieldKind for MarkKind {
     type Value = StageHighlight;
 
     fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<StageHighlight> {
+        if item.get_ref().is_table() {
+            return EVENT.read(item, reader);
+        }
         let name = reader.text(item, "expected a node, a client or a link")?;
         if name.contains('-') {
             LinkName.read(item, reader).map(StageHighlight::Link)
@@ -325,7 +352,7 @@ impl FieldKind for MarkKind {
     }
 
     fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
-        SchemaType::Either(vec![EndpointName.describe(schema), LinkName.describe(schema)])
+        SchemaType::Either(vec![EndpointName.describe(schema), LinkName.describe(schema), EVENT.describe(schema)])
     }
 }
 

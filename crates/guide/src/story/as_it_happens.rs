@@ -7,7 +7,8 @@ use netsplit_view::stage::StageFrame;
 use super::narration::Audience;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 
-const YOU_ARE_THE_NETWORK: &str = "You are the network. Pick any waiting message, then deliver it or drop it.";
+pub(super) const YOU_ARE_THE_NETWORK: &str =
+    "You are the network. Pick any waiting message, then deliver it or drop it.";
 
 /// The narration, if this is such a run and no author's story is being told. `news` is what has just happened.
 pub(super) fn narrate(

@@ -124,7 +124,7 @@ impl StoryPanel {
     }
 
     /// The same narration in the words of the database that is running.
-    fn reworded(mut self, frame: &StageFrame) -> Self {
+    pub(super) fn reworded(mut self, frame: &StageFrame) -> Self {
         for text in [&mut self.headline, &mut self.detail, &mut self.gist] {
             *text = frame.terms.reword(text);
         }

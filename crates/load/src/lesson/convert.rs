@@ -43,6 +43,7 @@ impl LoadLesson {
             steps: self.steps.iter().map(|step| self.step_with_scenes(step)).collect(),
             topics: self.topics.clone(),
             seeds: Vec::new(),
+            recording: None,
         }
     }
 
@@ -94,7 +95,7 @@ impl Step {
     pub fn without_scenes(&self) -> LessonStep {
         let Self { id, title, say, alt, sources, notes, scene, task, further, .. } = self.clone();
         let limit = scene.until.since(scene.start);
-        let until = || WaitUntil { holds: None, limit };
+        let until = || WaitUntil::elapsed(limit);
         let choice =
             |Choice { text, why, is_right, shows }| AnswerChoice { text, why, is_right, shows: all_of(&[shows]) };
         let option = |Variant { label, say, .. }| ordinary::Variant {

@@ -6,6 +6,7 @@ use netsplit_sim::sim::{Action, NetworkConfig, Workload};
 use serde::{Deserialize, Serialize};
 
 use super::claim::Predicate;
+use super::recording::Stop;
 use super::scenario::Scenario;
 use super::system::System;
 use super::under_load::UnderLoad;
@@ -78,7 +79,7 @@ pub enum ScriptAction {
     Until(WaitUntil),
 }
 
-/// A wait that ends when a condition holds or a time limit is reached.
+/// A wait that ends when a condition holds, at a time limit, or at a stop of a recorded run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WaitUntil {
@@ -86,4 +87,27 @@ pub struct WaitUntil {
     pub holds: Option<Predicate>,
     /// The most time that may pass.
     pub limit: SimDuration,
+    /// Where it ends in a recorded run. The other fields don't apply then.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub stop: Option<Stop>,
+}
+
+impl WaitUntil {
+    /// Waits for a condition, but no longer than `limit`.
+    #[must_use]
+    pub fn condition(holds: Predicate, limit: SimDuration) -> Self {
+        Self { holds: Some(holds), limit, stop: None }
+    }
+
+    /// Waits for a length of time.
+    #[must_use]
+    pub fn elapsed(limit: SimDuration) -> Self {
+        Self { holds: None, limit, stop: None }
+    }
+
+    /// Replays a recorded run up to a stop.
+    #[must_use]
+    pub fn replayed_to(stop: Stop) -> Self {
+        Self { stop: Some(stop), ..Self::default() }
+    }
 }

@@ -3,8 +3,9 @@
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
+use super::recording::Recording;
 use super::scenario::Scenario;
-use super::step::LessonStep;
+use super::step::{LessonStep, StepKind};
 use super::text::{Block, TextSpan, plain_text};
 use super::topic::Topic;
 
@@ -47,6 +48,9 @@ pub struct Lesson {
     /// scenario's own.
     #[serde(default)]
     pub seeds: Vec<u32>,
+    /// The run that it replays. Its scenario is then the recording's.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub recording: Option<Box<Recording>>,
 }
 
 words! {
@@ -99,6 +103,20 @@ impl Lesson {
     #[must_use]
     pub fn with_seed(&self, seed: u32) -> Self {
         Self { scenario: Scenario { seed, ..self.scenario.clone() }, ..self.clone() }
+    }
+
+    /// The recording that is being replayed in a step, if any.
+    #[must_use]
+    pub fn recording_at(&self, step: usize) -> Option<&Recording> {
+        let last = self.steps.iter().take(step + 1).rfind(|step| step.setup.leaves_the_run());
+        last.and_then(|step| step.setup.recording.as_deref()).or(self.recording.as_deref())
+    }
+
+    /// Whether it only replays a recording from stop to stop, with predictions, until its last step.
+    #[must_use]
+    pub fn is_walkthrough(&self) -> bool {
+        let is_replayed = |step: &LessonStep| step.stop().is_some() || matches!(step.kind, StepKind::Predict(_));
+        self.steps.split_last().is_some_and(|(_, steps)| !steps.is_empty() && steps.iter().all(is_replayed))
     }
 
     /// The index of the step with this id.

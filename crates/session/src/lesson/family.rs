@@ -30,6 +30,9 @@ pub trait FamilyNode: Protocol<Config: Configures> {
     /// The numbers that scenarios and lessons can make claims about, each with its name in files and its meaning.
     const MEASURES: &'static [(&'static str, &'static str)] = &[];
 
+    /// The predictions about those measures that a walkthrough can ask.
+    const QUESTIONS: &'static [MeasureQuestion] = &[];
+
     /// Whether a key can only be set once, by a compare-and-set that expects no value. The page calls that proposing.
     const IS_WRITE_ONCE: bool = false;
 
@@ -85,6 +88,7 @@ pub struct Family {
     pub name: &'static str,
     pub invariants: &'static [InvariantInfo],
     pub measures: &'static [(&'static str, &'static str)],
+    pub questions: &'static [MeasureQuestion],
     pub(crate) is_write_once: bool,
     /// Whether its runs are space-time diagrams.
     pub is_drawn: bool,
@@ -95,6 +99,24 @@ pub struct Family {
     pub(crate) start: fn(&Scenario, u32) -> Box<dyn AnyWorld>,
     pub(super) scenario_problem: fn(&Scenario) -> Option<(&'static str, &'static str)>,
     parts: &'static [Part],
+}
+
+/// A prediction about one of a family's measures, which the author of a walkthrough can ask.
+#[derive(Clone, Copy, Debug)]
+pub struct MeasureQuestion {
+    pub measure: &'static str,
+    /// The question. If it contains `{node}`, it can be asked about each node.
+    pub text: &'static str,
+    /// A value as an answer. `None` if the measure can't have it, or it would be ambiguous.
+    pub answer: fn(&Scenario, u64) -> Option<String>,
+}
+
+impl MeasureQuestion {
+    /// A question whose answer is a plain number.
+    #[must_use]
+    pub const fn number(measure: &'static str, text: &'static str) -> Self {
+        Self { measure, text, answer: |_, value| Some(value.to_string()) }
+    }
 }
 
 static INSTALLED: RwLock<Vec<&'static Family>> = RwLock::new(Vec::new());
@@ -110,6 +132,7 @@ impl Family {
             name,
             invariants: P::INVARIANTS,
             measures: P::MEASURES,
+            questions: P::QUESTIONS,
             is_write_once: P::IS_WRITE_ONCE,
             is_drawn: P::IS_DRAWN,
             replicated_log: |config| P::replicated_log(&config.typed()),

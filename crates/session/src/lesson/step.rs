@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::change::{ScenarioChange, ScriptAction, WaitUntil};
 use super::claim::{Claim, Predicate};
+use super::recording::{Recording, Stop};
 use super::text::{Block, TextSpan};
 
 pub use kinds::{RunMode, StepActivity, StepProperties};
@@ -46,6 +47,14 @@ pub struct LessonStep {
     pub further: Option<Vec<Block>>,
 }
 
+impl LessonStep {
+    /// The stop up to which it replays a recorded run, if that is what it does.
+    #[must_use]
+    pub fn stop(&self) -> Option<Stop> {
+        if let StepKind::Run { until, .. } = &self.kind { until.stop } else { None }
+    }
+}
+
 /// What is done to a lesson's simulation before a step is shown: a restart, changed settings, scripted actions.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
@@ -56,13 +65,16 @@ pub struct StepSetup {
     pub change: ScenarioChange,
     /// The actions that are carried out, in order, before the learner sees the step.
     pub acts: Vec<ScriptAction>,
+    /// Another recorded run, which is replayed from its beginning in place of the one so far.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub recording: Option<Box<Recording>>,
 }
 
 impl StepSetup {
     /// Whether nothing that happened in earlier steps carries over.
     #[must_use]
     pub fn leaves_the_run(&self) -> bool {
-        self.start_over || self.change.load.is_some()
+        self.start_over || self.change.load.is_some() || self.recording.is_some()
     }
 }
 
@@ -84,13 +96,15 @@ pub struct StepView {
     pub speed: Option<SimDuration>,
 }
 
-/// A node, client or link to highlight in the cluster diagram.
+/// Something to highlight on the stage.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum StageHighlight {
     /// A node or client.
     End(Endpoint),
     Link(LinkSpec),
+    /// An event of a space-time diagram, counted from 0 in the order in which they happen.
+    Event(u16),
 }
 
 words! {

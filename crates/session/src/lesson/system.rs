@@ -280,6 +280,12 @@ impl System {
         self.family().map_or(&[], |family| family.measures)
     }
 
+    /// The predictions about those measures that a walkthrough can ask.
+    #[must_use]
+    pub fn questions(&self) -> &'static [super::MeasureQuestion] {
+        self.family().map_or(&[], |family| family.questions)
+    }
+
     /// Whether it has leaders and terms, so that claims can be about them.
     #[must_use]
     pub fn has_leaders(&self) -> bool {

@@ -165,7 +165,8 @@ fn decode_with_trailing_text(letters: &str) -> Option<RunRecord> {
 }
 
 /// The checksum of a record: the low half of its XXH64 hash, lowest byte first.
-fn checksum(record: &[u8]) -> [u8; CHECKSUM_LEN] {
+#[must_use]
+pub fn checksum(record: &[u8]) -> [u8; CHECKSUM_LEN] {
     (xxh64(record, 0) as u32).to_le_bytes()
 }
 

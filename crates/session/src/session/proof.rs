@@ -2,6 +2,7 @@
 //! agree with what happens. Knows nothing of the authors' format.
 
 mod goal;
+mod recording;
 mod seeds;
 mod watch;
 
@@ -81,12 +82,14 @@ impl Prover {
     fn walk(&mut self, goes_on: impl Fn(&Self) -> bool) {
         let lesson = self.lesson.clone();
         self.check_scenario();
+        self.check_recording(lesson.recording.as_deref());
         let mut state = None;
         for (at, step) in lesson.steps.iter().enumerate() {
             if !goes_on(self) {
                 return;
             }
             self.step = Some(step.id.clone());
+            self.check_recording(step.setup.recording.as_deref());
             if let Some(before) = state.as_ref().filter(|_| step.setup.leaves_the_run()) {
                 self.check_main_run(before);
             }
@@ -171,7 +174,10 @@ impl Prover {
     /// and any pending prediction.
     fn check_run_step(&mut self, step: &LessonStep, until: &WaitUntil, mut state: LessonCursor) -> LessonCursor {
         let since = state.since();
-        self.play_and_check(&mut state.trunk, &since, until, &step.claims, "");
+        match until.stop {
+            Some(stop) => self.replay_and_check(&mut state, stop, &step.claims),
+            None => self.play_and_check(&mut state.trunk, &since, until, &step.claims, ""),
+        }
         let asked = self.pending_prediction.take();
         self.check_answers(asked, &state.trunk, &since);
         state
@@ -278,9 +284,12 @@ impl Prover {
         self.check_invariants(session, &name);
     }
 
-    /// Checks that the lesson's main run has not halted or violated an invariant so far.
+    /// Checks that the lesson's main run has not halted or violated an invariant so far. A recording may do both, since
+    /// it shows whatever its author made happen.
     fn check_main_run(&mut self, state: &LessonCursor) {
-        self.check_invariants(&state.trunk, "the lesson's run up to here: ");
+        if self.lesson.recording.is_none() {
+            self.check_invariants(&state.trunk, "the lesson's run up to here: ");
+        }
     }
 
     /// Checks that the run has not halted, fits into the page and, if none of its rules is switched off, violates no invariant.

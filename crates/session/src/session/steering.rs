@@ -6,6 +6,7 @@ mod drawing;
 mod parking;
 mod rehearsal;
 mod seek;
+mod stops;
 mod undo;
 
 use std::sync::Arc;

@@ -184,6 +184,9 @@ impl Walk {
         let mut walk = Self { lesson: lesson.clone(), jobs: VecDeque::new(), place: LessonCursor::at_start(trunk) };
         // Begin with the last step that starts the run over: earlier steps have no effect.
         let first = (0..=step).rev().find(|&at| lesson.steps[at].setup.leaves_the_run()).unwrap_or(0);
+        if !lesson.steps[first].setup.leaves_the_run() {
+            walk.plan_recording(lesson.recording.as_deref());
+        }
         for before in first..step {
             walk.plan_entry(before, false);
             walk.plan_solution(before);
@@ -336,9 +339,7 @@ fn script_progress(script: &[ScriptAction], run: &Session, since: &EntryPoint) -
 pub fn end_condition(step: &LessonStep, option: usize) -> Option<WaitUntil> {
     match step.kind.activity() {
         StepActivity::Watched { until, .. } => Some(until.clone()),
-        StepActivity::Steered { reach, .. } => {
-            Some(WaitUntil { holds: Some(reach.clone()), limit: SimDuration(u64::MAX) })
-        }
+        StepActivity::Steered { reach, .. } => Some(WaitUntil::condition(reach.clone(), SimDuration(u64::MAX))),
         StepActivity::Compared { runs, .. } => runs.get(option).map(|run| run.until.clone()),
         StepActivity::Nothing => None,
     }
@@ -347,6 +348,9 @@ pub fn end_condition(step: &LessonStep, option: usize) -> Option<WaitUntil> {
 /// Whether a run that began at `since` has met the end condition `until`, has run out of time, or is still going.
 #[must_use]
 pub fn progress(until: &WaitUntil, session: &Session, since: &EntryPoint) -> StepProgress {
+    if let Some(stop) = until.stop {
+        return if session.has_reached(stop) { StepProgress::Reached } else { StepProgress::Open };
+    }
     let is_over = session.now().time.since(since.moment.time) >= until.limit;
     match &until.holds {
         Some(holds) if predicate_holds(holds, session, since) => StepProgress::Reached,
@@ -378,6 +382,13 @@ pub fn play(
     to: SimTime,
     events: u64,
 ) -> (bool, StepProgress) {
+    match until.stop {
+        Some(stop) if to < stop.time => return (session.advance_some(to, events), StepProgress::Open),
+        Some(stop) if !session.advance_to_stop(stop, events) => return (false, StepProgress::Open),
+        Some(stop) if session.has_reached(stop) => return (true, StepProgress::Reached),
+        Some(_) => return (true, StepProgress::Overdue),
+        None => {}
+    }
     let to = to.min(since.moment.time + until.limit);
     for _ in 0..events {
         match progress(until, session, since) {

@@ -133,7 +133,7 @@ impl Playback {
     }
 
     /// Simulates ahead until a time, so that the pauses up to there are known.
-    fn look_ahead_to(&mut self, time: SimTime) {
+    pub(super) fn look_ahead_to(&mut self, time: SimTime) {
         while self.lookahead.known_through() <= time && self.lookahead.advance() {}
     }
 

@@ -255,6 +255,7 @@ impl MovesOnStage for Player {
                 let Some(partition) = self.attempt().partition_across(links) else { return false };
                 self.play(Ok(partition));
             }
+            Input::Press(_) => return false,
             Input::Undo => self.undo(),
             Input::Redo => {
                 self.undone.with_value(|it| it.last().copied()).into_iter().for_each(|next| self.play(Ok(next)))

@@ -206,7 +206,7 @@ impl MovesOnStage for Defender {
 
     fn takes(&self, input: Input<'_>) -> bool {
         match input {
-            Input::Stroke(_) => return false,
+            Input::Stroke(_) | Input::Press(_) => return false,
             Input::Undo => self.undo(),
             Input::Play if matches!(*self.verdict.read_untracked(), Verdict::Breached(_)) => {
                 self.game.sequence.replay()

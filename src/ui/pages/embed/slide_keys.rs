@@ -56,6 +56,8 @@ pub(super) fn listen_for_keys(scene: Scene) {
                 event.prevent_default();
                 remote::handle_or_forward(scene, press, &key);
             }
+            // A walkthrough has nothing to close, so the page that presents it may leave it.
+            None if key == "Escape" && scene.is_talk() => send_to_deck(scene, &event),
             _ => {}
         }
     });

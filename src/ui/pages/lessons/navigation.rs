@@ -140,7 +140,14 @@ impl LessonPlayer {
 
     /// Pauses playback, computes the requested lesson step in the background, and shows it.
     fn navigate(self, request: StepRequest) {
-        self.navigate_then(request, || {});
+        self.navigate_then(request, move || self.open_at_stop());
+    }
+
+    /// On a slide, a walkthrough's step that isn't played into opens at its stop, where its caption is.
+    pub(super) fn open_at_stop(self) {
+        if self.is_slide && self.lesson().is_walkthrough() && self.stop().is_some() {
+            self.skip();
+        }
     }
 
     /// Pauses playback, computes the requested lesson step in the background, shows it, and then calls `then`.
@@ -198,6 +205,9 @@ impl LessonPlayer {
                 keep.at_goal = None;
             });
             self.set_speed(place.step);
+            if let Some(recording) = self.lesson().recording_at(place.step) {
+                self.run_state.node_positions.set(recording.positions.iter().map(|it| it.fractions()).collect());
+            }
             if place.sides.len() == 2 {
                 self.show_pair(&place);
             } else {
@@ -340,6 +350,9 @@ impl LessonPlayer {
     /// Sets what a share link contains besides the run: the lesson, the step, and which of its alternative runs
     /// (`option`) is shown.
     pub(super) fn set_share_query(self, step: usize, option: Option<usize>) {
+        if let Some(linked) = self.linked {
+            return self.run_state.guided.lesson_query.set(linked.fragment());
+        }
         let (lesson, id) = (self.lesson.with_value(|lesson| lesson.id.clone()), self.step_id(step));
         let option = option.map(|option| format!("&option={}", option + 1)).unwrap_or_default();
         let homework = if self.is_homework() { "&homework=1" } else { "" };
@@ -349,7 +362,11 @@ impl LessonPlayer {
     /// Points the browser's URL and the share link at this step.
     fn update_url(self, step: usize) {
         self.set_share_query(step, None);
-        put_step_in_address(&self.lesson().id, &self.step_id(step), self.steps_entered.get_untracked() > 1);
+        // A slide that is reloaded must have all of its steps again.
+        if !(self.is_slide && self.linked.is_some()) {
+            let lesson = self.linked.is_none().then(|| self.lesson().id.clone());
+            put_step_in_address(lesson.as_deref(), &self.step_id(step), self.steps_entered.get_untracked() > 1);
+        }
     }
 }
 
@@ -369,8 +386,8 @@ fn open_next_lesson(next: Option<LessonEntry>) {
 }
 
 /// Puts a step into the page's URL, so that it can be bookmarked and reloaded. A step that the learner `has_moved` to is an
-/// entry in the browser's history, except in an embed, whose history is its host's.
-fn put_step_in_address(lesson: &str, step: &str, has_moved: bool) {
+/// entry in the browser's history, except in an embed, whose history is its host's. Without a `lesson`, the fragment holds it.
+fn put_step_in_address(lesson: Option<&str>, step: &str, has_moved: bool) {
     let location = window().location();
     let Ok(words) = UrlSearchParams::new_with_str(&location.search().unwrap_or_default()) else { return };
     // A link whose run cannot be decoded is still a link to a run.
@@ -382,9 +399,10 @@ fn put_step_in_address(lesson: &str, step: &str, has_moved: bool) {
     }
     let is_new_entry = has_moved && !is_there && !Query::read().is_scene;
     words.delete("option");
-    words.set("lesson", lesson);
+    lesson.into_iter().for_each(|lesson| words.set("lesson", lesson));
     words.set("step", step);
-    let address = format!("?{}", String::from(words.to_string()));
+    let fragment = location.hash().ok().filter(|_| lesson.is_none()).unwrap_or_default();
+    let address = format!("?{}{fragment}", String::from(words.to_string()));
     if let Ok(history) = window().history() {
         let record = if is_new_entry { History::push_state_with_url } else { History::replace_state_with_url };
         let _ = record(&history, &JsValue::NULL, "", Some(&address));
@@ -405,10 +423,7 @@ fn lift_restrictions(run_state: RunState, step: &LessonStep) {
         run_state.guided.cued_tool.set(None);
         run_state.guided.step_title.set(None);
         run_state.guided.undo_floor.set(0);
-        run_state.update(|playback: &mut Playback| {
-            playback.stop_at(None);
-            playback.stop_when(None);
-        });
+        run_state.update(|playback: &mut Playback| playback.play_up_to(None));
         run_state.set_perspective(SeenBy::Observer);
     }
 }

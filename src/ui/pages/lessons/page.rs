@@ -11,14 +11,21 @@ use super::fetching::{fetch, first_step};
 use super::under_load::{LoadLessonPage, LoadRuns};
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::pages::embed::ScenePage;
+use crate::ui::pages::walkthrough::LinkedWalkthrough;
 use crate::ui::playground::page_layout::{FetchedLesson, PageLayout};
 
-/// Fetches the lesson that the URL names, and shows it on the page for lessons under load, as an embedded scene, or in
+/// Fetches the lesson that the URL names, or builds that of its walkthrough, and shows it on the page for lessons under load, as an embedded scene, or in
 /// the playground.
 #[component]
 pub(crate) fn LessonPage(query: Query) -> impl IntoView {
     let (fetched, id) = (RwSignal::new(None), query.lesson.clone().unwrap_or_default());
-    spawn_local(async move { fetched.set(Some(fetch(&id).await)) });
+    let linked = query.has_walkthrough().then(|| LinkedWalkthrough::provide(&query.fragment));
+    spawn_local(async move {
+        fetched.set(Some(match linked {
+            Some(linked) => linked.open().await,
+            None => fetch(&id).await,
+        }));
+    });
     move || {
         let query = query.clone();
         let with_runs = |lesson: Arc<Lesson>| {

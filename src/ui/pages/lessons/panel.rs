@@ -27,6 +27,7 @@ use super::unfinished_homework::unless_homework_is_open;
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::pages::embed::{Scene, use_scene};
 use crate::ui::pages::recording::excerpt::excerpt;
+use crate::ui::pages::walkthrough::LinkedWalkthrough;
 use crate::ui::playground::page_layout::SharedRun;
 use crate::ui::playground::run_state::use_run_state;
 use crate::ui::playground::side_panel::details::LessonDetails;
@@ -38,6 +39,10 @@ use crate::ui::playground::story::playground_link::open_in_playground;
 #[component]
 pub(crate) fn LessonPanel(lesson: Arc<Lesson>, step: usize, linked: SharedRun) -> impl IntoView {
     document().set_title(&format!("{} – Netsplit", lesson.title));
+    if let Some(walkthrough) = use_context::<LinkedWalkthrough>() {
+        use_run_state().notice.set(walkthrough.notice());
+        return view! { <GuidedLesson lesson step linked homework=None /> }.into_any();
+    }
     if !Query::read().is_homework {
         let own = lesson.clone();
         let page = move || view! { <GuidedLesson lesson=own.clone() step linked homework=None /> }.into_any();
@@ -95,6 +100,7 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
                 }}
                 {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details().into_any())}
                 <SecondaryActions />
+                {player.linked.map(LinkedWalkthrough::byline)}
             </div>
             <LessonFooter />
         </section>
@@ -192,6 +198,7 @@ fn StepControls(here: usize) -> impl IntoView {
     let is_recap_first = matches!(step.kind, StepKind::Run { .. } | StepKind::Twin { .. });
     let recap = |is_here: bool| is_here.then(|| view! { <PredictionRecap /> });
     let is_about_recording = matches!(step.kind, StepKind::Explain { .. });
+    let has_takeaways = player.is_last(here) && !lesson.objectives.is_empty();
     // A recording would give away the end of a run.
     let is_run = matches!(step.kind, StepKind::Run { .. });
     let is_due = Memo::new(move |_| !is_run || player.phase.get() == StepPhase::Done);
@@ -217,7 +224,7 @@ fn StepControls(here: usize) -> impl IntoView {
             {controls(step)}
             {recap(!is_recap_first)}
             {(!is_about_recording).then_some(recordings)}
-            {move || (player.is_last(here) && player.progress.read().is_finished).then(|| takeaways(&player.lesson()))}
+            {move || (has_takeaways && player.progress.read().is_finished).then(|| takeaways(&player.lesson()))}
             {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
             {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}
         </div>

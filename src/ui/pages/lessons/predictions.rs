@@ -97,7 +97,8 @@ impl LessonPlayer {
         let Some(asked) = relevant_prediction(&lesson, here).filter(|asked| asked.decided_by == here) else { return };
         self.run_state.set_perspective(SeenBy::Observer);
         let step = &lesson.steps[asked.step];
-        if matches!(&step.kind, StepKind::Predict(question) if is_about_requests(question)) {
+        // A walkthrough's author has chosen what to highlight.
+        if self.stop().is_none() && matches!(&step.kind, StepKind::Predict(question) if is_about_requests(question)) {
             self.show_outcome(step.view.see_as);
         }
     }

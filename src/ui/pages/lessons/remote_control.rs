@@ -82,7 +82,9 @@ impl LessonPlayer {
     /// What the Next key of a presentation remote would do, going no further than step `last`; `None` if nothing.
     /// Tracked reactively.
     pub(crate) fn remote_action(self, last: usize) -> Option<RemoteAction> {
-        let (here, phase) = (self.current_step.get(), self.phase.get());
+        let (here, phase, lesson) = (self.current_step.get(), self.phase.get(), self.lesson());
+        // A talk ends at its last stop, without the free exploration.
+        let last = if lesson.is_walkthrough() { last.min(lesson.steps.len() - 2) } else { last };
         match phase {
             StepPhase::Computing => return Some(RemoteAction::Wait),
             StepPhase::Failed(_) => return None,

@@ -4,11 +4,12 @@
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::lessons::goal;
-use netsplit_session::lesson::{StepKeyword, StepKind, Tool, WaitUntil};
+use netsplit_session::lesson::{LessonStep, StepKeyword, StepKind, Stop, Tool, WaitUntil};
 use netsplit_session::session::walk::{self, EntryPoint, LessonCursor, StepProgress};
 use netsplit_session::session::{BranchId, Session};
 use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::{Action, Command};
+use netsplit_view::playback::progress_counts;
 
 use super::compute::{EVENTS_PER_CHECK, StepRequest};
 use super::state::{LessonPlayer, StepPhase};
@@ -32,12 +33,26 @@ impl LessonPlayer {
         let last = end.or((!lets_play).then_some(run.now().time));
         run_state.guided.undo_floor.set(run.applied());
         self.runs.update_value(|keep| keep.command_version = Some(command_version(&run)));
-        let goal = self.goal();
+        let (goal, stop) = (self.goal(), self.stop());
         run_state.load_inline(run, tells_from);
         run_state.update(|playback| {
             playback.stop_at(last);
             playback.stop_when(goal);
+            if stop.is_some() {
+                playback.play_up_to(stop);
+            }
         });
+    }
+
+    /// The stop up to which the current step replays a recorded run, if it does.
+    pub(super) fn stop(self) -> Option<Stop> {
+        self.with_step(self.current_step.get_untracked(), LessonStep::stop)
+    }
+
+    /// Whether everything up to the step's stop has happened. Its time alone doesn't tell, since two stops can share one.
+    fn is_at_stop(self) -> bool {
+        let end = self.runs.with_value(|keep| keep.end.as_ref().map(|end| progress_counts(end.shown())));
+        self.stop().is_none() || self.run_state.with_playback(|playback| progress_counts(playback.session())) >= end
     }
 
     /// The condition that the learner must bring about in this step, and where the run was when it began. `None` if the
@@ -275,7 +290,7 @@ impl LessonPlayer {
             return;
         }
         match self.end_time(0) {
-            Some(end) if clock.time >= end => self.on_run_finished(),
+            Some(end) if clock.time >= end && self.is_at_stop() => self.on_run_finished(),
             Some(_) if clock.is_playing && *phase == StepPhase::Ready => self.phase.set(StepPhase::Running),
             Some(_) | None => {}
         }

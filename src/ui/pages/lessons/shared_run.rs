@@ -19,7 +19,7 @@ impl LessonPlayer {
         let linked = linked.try_update_value(Option::take).flatten().filter(|_| self.under_load.is_none());
         self.compute(StepRequest::Reach(step), move |made| {
             self.show_step(made);
-            let Some((run, option)) = linked else { return };
+            let Some((run, option)) = linked else { return self.open_at_stop() };
             let is_option = |option: &usize| {
                 self.with_step(
                     step,

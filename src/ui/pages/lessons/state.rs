@@ -16,6 +16,8 @@ use super::remote_control::LearnerActivity;
 use super::saved_progress::{self, LessonProgress};
 use super::under_load::LoadRuns;
 use crate::ui::kit::{storage, time_slice};
+use crate::ui::pages::embed::{Scene, use_scene};
+use crate::ui::pages::walkthrough::LinkedWalkthrough;
 use crate::ui::playground::run_state::RunState;
 
 /// The phase of the current lesson step: being computed, ready, playing, done or failed.
@@ -58,6 +60,9 @@ pub(crate) struct LessonPlayer {
     pub(super) runs: StoredValue<StepRuns, LocalStorage>,
     /// The stage of a lesson under load, which shows its runs in place of `run_state`.
     pub(super) under_load: Option<LoadRuns>,
+    /// Set if the lesson was built from the walkthrough in the address. It then has no id that could name it anywhere else.
+    pub(super) linked: Option<LinkedWalkthrough>,
+    pub(super) is_slide: bool,
     /// The current step, from 0.
     pub(super) current_step: RwSignal<usize>,
     pub(super) phase: RwSignal<StepPhase>,
@@ -116,9 +121,12 @@ impl LessonPlayer {
     ) -> LessonPlayer {
         let name = storage_name(&lesson, homework.is_some());
         // What a teacher has answered in this browser must not show on the wall.
-        let progress =
-            RwSignal::new(if storage::is_disabled() { LessonProgress::default() } else { saved_progress::load(&name) });
-        saved_progress::follow(move || progress.set(saved_progress::load(&name)));
+        let linked = use_context::<LinkedWalkthrough>();
+        let is_stored = !storage::is_disabled() && linked.is_none();
+        let progress = RwSignal::new(if is_stored { saved_progress::load(&name) } else { LessonProgress::default() });
+        if linked.is_none() {
+            saved_progress::follow(move || progress.set(saved_progress::load(&name)));
+        }
 
         let keep = StepRuns { entry_states: vec![None; lesson.steps.len()], ..StepRuns::default() };
         let (lesson, homework) = (StoredValue::new(lesson), RwSignal::new(homework));
@@ -129,6 +137,8 @@ impl LessonPlayer {
             lesson,
             runs: StoredValue::new_local(keep),
             under_load: use_context(),
+            linked,
+            is_slide: use_scene().is_some_and(Scene::is_slide),
             current_step: RwSignal::new(step),
             phase: RwSignal::new(StepPhase::Computing),
             progress,
@@ -188,7 +198,7 @@ impl LessonPlayer {
 
     /// Changes the progress, starting from what is stored, which may include another tab's.
     pub(super) fn update_progress(self, change: impl FnOnce(&mut LessonProgress)) {
-        if storage::is_disabled() {
+        if storage::is_disabled() || self.linked.is_some() {
             return self.progress.update(change);
         }
         self.progress.set(saved_progress::update(&storage_name(&self.lesson(), self.is_homework()), change));

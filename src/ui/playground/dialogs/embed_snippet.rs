@@ -13,7 +13,7 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 
 /// The kind of document that an embed snippet is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum EmbedTarget {
+pub(crate) enum EmbedTarget {
     Page,
     Reveal,
     Slidev,
@@ -22,7 +22,7 @@ enum EmbedTarget {
 
 impl EmbedTarget {
     /// Every kind of document to embed a run in, with its label in the drop-down.
-    const ALL: [(Self, &'static str); 4] = [
+    pub(crate) const ALL: [(Self, &'static str); 4] = [
         (Self::Page, "Web page (HTML)"),
         (Self::Reveal, "reveal.js"),
         (Self::Slidev, "Slidev"),
@@ -34,8 +34,20 @@ impl EmbedTarget {
         matches!(self, Self::Reveal | Self::Slidev)
     }
 
+    /// The address with which this kind of document shows the page at `address`.
+    pub(crate) fn address(self, address: &str) -> Result<String, String> {
+        let Ok(address) = Url::new(address) else { return Err("this page has no address".to_owned()) };
+        if self != Self::Markdown {
+            address.search_params().set("embed", "1");
+        }
+        if self.is_slide() {
+            address.search_params().set("mode", "present");
+        }
+        Ok(address.href())
+    }
+
     /// The HTML or Markdown to paste into this kind of document to embed the URL `address`.
-    fn snippet(self, address: &str, title: &str) -> String {
+    pub(crate) fn snippet(self, address: &str, title: &str) -> String {
         let (address, title) = (escape_html(address), escape_html(title));
         match self {
             Self::Page => format!(
@@ -44,11 +56,14 @@ impl EmbedTarget {
             ),
             Self::Reveal => format!(
                 "<section><iframe data-src=\"{address}\" data-preload title=\"Netsplit: {title}\" \
-                 style=\"width: 100%; height: 600px; border: 0\"></iframe></section>"
+                 style=\"width: 100%; height: 600px; border: 0\"></iframe></section>\n\
+                 <!-- Once in the deck, after reveal.js and before Reveal.initialize(): -->\n\
+                 <script src=\"{}\"></script>",
+                escape_html(&deck_script_url())
             ),
             // Slidev's front matter is YAML, so the URL must not be HTML-escaped.
             Self::Slidev => format!("---\nlayout: iframe\nurl: \"{}\"\n---\n", address.replace("&amp;", "&")),
-            Self::Markdown => format!("[{}]({})", title.replace(['[', ']'], " "), address.replace("&amp;", "&")),
+            Self::Markdown => format!("[{}]({})", title.replace(['[', ']', '\\'], " "), address.replace("&amp;", "&")),
         }
     }
 }
@@ -63,14 +78,12 @@ pub(crate) fn escape_html(text: &str) -> String {
 fn embed_url(lab: RunState, place: EmbedTarget) -> Result<String, String> {
     let is_fresh = lab.is_untouched_home() && lab.node_positions.read_untracked().is_empty();
     let address = if is_fresh { page_url() } else { share_url(lab)? };
-    let Ok(address) = Url::new(&address) else { return Err("this page has no address".to_owned()) };
-    if place != EmbedTarget::Markdown {
-        address.search_params().set("embed", "1");
-    }
-    if place.is_slide() {
-        address.search_params().set("mode", "present");
-    }
-    Ok(address.href())
+    place.address(&address)
+}
+
+/// The URL of the script with which a remote steps through a scene on a reveal.js slide.
+fn deck_script_url() -> String {
+    Url::new_with_base("netsplit-deck.js", &page_url()).map(|url| url.href()).unwrap_or_default()
 }
 
 /// The share dialog's Embed tab: a preview, the code to paste, and buttons that save the diagram as PNG or SVG.

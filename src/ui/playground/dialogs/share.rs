@@ -7,6 +7,7 @@ use netsplit_view::playback::encode_positions;
 use super::embed_snippet::EmbedTab;
 use super::file::RunFile;
 use crate::ui::kit::copy_field::CopyField;
+use crate::ui::kit::header::PresentRun;
 use crate::ui::playground::page_layout::load::POSITIONS_PARAMETER;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 
@@ -19,6 +20,10 @@ pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
         return Ok(page_url() + &query);
     }
     let place = run_state.guided.lesson_query.get_untracked();
+    // A walkthrough's link has its own run.
+    if place.starts_with('#') {
+        return Ok(page_url() + &place);
+    }
     if let Some(run) = run_state.other_run() {
         return Ok(page_url() + &if run_state.guided.is_confined.get_untracked() { place } else { run.link() });
     }
@@ -34,7 +39,7 @@ pub(crate) fn share_url(run_state: RunState) -> Result<String, String> {
 }
 
 /// The query string that carries where the user has dragged nodes; empty if none was dragged.
-fn positions_query(run_state: RunState) -> String {
+pub(crate) fn positions_query(run_state: RunState) -> String {
     let positions = run_state.node_positions.read_untracked();
     if positions.is_empty() {
         String::new()
@@ -68,6 +73,12 @@ pub(super) fn Share() -> impl IntoView {
                 <EmbedTab />
             </Show>
         </div>
+        {use_context::<PresentRun>().map(|PresentRun(present)| view! {
+            <p class="to-walkthrough">
+                <span>"For a talk, turn the run into steps with captions."</span>
+                <button type="button" class="go quiet" on:click=move |_| present.run(())>"Present this run"</button>
+            </p>
+        })}
     }
 }
 
@@ -82,6 +93,9 @@ fn ShareLink() -> impl IntoView {
     let has_run = made.as_ref().is_ok_and(|address| address.contains('#'));
     let about = match (is_in_lesson, has_run) {
         _ if let Some((_, about)) = run_state.moves().and_then(|moves| moves.link()) => about,
+        _ if run_state.guided.lesson_query.read_untracked().starts_with('#') => {
+            "Anyone who opens this link sees the whole walkthrough, from its first step."
+        }
         (false, _) => "Anyone who opens this link sees the same run, event for event, at this moment.",
         _ if run_state.guided.is_confined.get_untracked() => {
             "This link leads to the homework. Your run can be shared once you have answered all its questions."

@@ -80,7 +80,7 @@ pub(crate) type Loaded = (Result<LoadState, String>, SavedEntry);
 pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<LoadState> {
     let (loaded, mount) = (RwSignal::new(LoadState::Waiting), use_deferred_mount());
     // Lessons, challenges and interviews keep their own progress.
-    let is_saved = !query.is_scene && query.lesson.is_none() && query.challenge.is_none() && !query.is_interview();
+    let is_saved = !query.is_scene && query.is_free_play();
     let saved = saved_cluster::read().filter(|_| is_saved && saved_cluster::is_return_visit());
     let request = Request { query: query.clone(), saved, lesson: use_context(), linked: SharedRun::new_local(None) };
     let owner = Owner::current();
@@ -142,6 +142,9 @@ async fn load(
 ) -> Result<LoadState, String> {
     if query.challenge.is_some() && lesson.is_none() {
         return Ok(LoadState::Challenge);
+    }
+    if let Some(FetchedLesson(opened)) = lesson.clone().filter(|_| query.has_walkthrough()) {
+        return Ok(opened.map_or_else(LoadState::Unreadable, |(lesson, step)| LoadState::Lesson(lesson, step, linked)));
     }
     let record = match link::decode(&query.fragment) {
         Ok(record) => Some(record),

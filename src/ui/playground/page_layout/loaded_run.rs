@@ -38,23 +38,7 @@ pub(super) async fn replay_fragment(run_state: RunState, fragment: &str) -> Resu
 
 /// Replays a recorded run in time slices, so that the page stays responsive.
 pub(super) async fn replay_record(run_state: RunState, record: RunRecord) -> Result<LoadedRun, String> {
-    let mut reference = record.scenario.clone();
-    let scenario: Scenario = match &record.scenario {
-        ScenarioRef::Named(id) => {
-            let edition = earlier_edition(id, &record.engine);
-            let fetched = match &edition {
-                Some(edition) => catalogue::fetch_file(edition).await,
-                None => catalogue::fetch_scenario(id).await,
-            };
-            let scenario = (*fetched.map_err(|error| error.to_string())?).clone();
-            if edition.is_some() {
-                // In a link made now, the id would mean today's scenario.
-                reference = ScenarioRef::Inline(Box::new(scenario.clone()));
-            }
-            scenario
-        }
-        ScenarioRef::Inline(scenario) => (**scenario).clone(),
-    };
+    let (scenario, reference) = scenario_of(&record).await?;
     let beside = record.of_store(0);
     let mut run = LoadedRun::new(&scenario, record.seed, reference)?;
     run.session = replay_session(run_state, run.session.scenario(), record).await?;
@@ -64,8 +48,37 @@ pub(super) async fn replay_record(run_state: RunState, record: RunRecord) -> Res
     Ok(run)
 }
 
-/// Replays one store's record in time slices, and warns the user if the trace hash differs from the recorded one.
+/// The scenario of a record, and how a link that is made now refers to it.
+pub(crate) async fn scenario_of(record: &RunRecord) -> Result<(Scenario, ScenarioRef), String> {
+    let id = match &record.scenario {
+        ScenarioRef::Named(id) => id,
+        ScenarioRef::Inline(scenario) => return Ok(((**scenario).clone(), record.scenario.clone())),
+    };
+    let edition = earlier_edition(id, &record.engine);
+    let fetched = match &edition {
+        Some(edition) => catalogue::fetch_file(edition).await,
+        None => catalogue::fetch_scenario(id).await,
+    };
+    let scenario = (*fetched.map_err(|error| error.to_string())?).clone();
+    // In a link made now, the id would mean today's scenario.
+    let reference = edition.map_or(record.scenario.clone(), |_| ScenarioRef::Inline(Box::new(scenario.clone())));
+    Ok((scenario, reference))
+}
+
+/// Replays one store's record, and warns the user if it plays differently now.
 async fn replay_session(run_state: RunState, scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
+    let (session, notice) = replay_in_slices(scenario, &record).await?;
+    if notice.is_some() {
+        run_state.notice.set(notice);
+    }
+    Ok(session)
+}
+
+/// Replays one store's record in time slices. Also returns a notice if the trace hash differs from the recorded one.
+pub(crate) async fn replay_in_slices(
+    scenario: &Scenario,
+    record: &RunRecord,
+) -> Result<(Session, Option<String>), String> {
     let mut replay = Replay::new(scenario, record.clone()).map_err(|error| error.to_string())?;
     let mut slice = TimeSlice::start();
     while !replay.advance_lenient(EVENTS_PER_CHECK) {
@@ -76,10 +89,8 @@ async fn replay_session(run_state: RunState, scenario: &Scenario, record: RunRec
     let left_out = replay.skipped_count();
     let session = replay.finish().map_err(|error| error.to_string())?;
     // A run that stops at the memory limit has a notice of its own.
-    if session.trace_hash() != record.hash && !session.cluster().is_out_of_memory() {
-        run_state.notice.set(Some(divergence_notice(scenario, &record, left_out)));
-    }
-    Ok(session)
+    let has_diverged = session.trace_hash() != record.hash && !session.cluster().is_out_of_memory();
+    Ok((session, has_diverged.then(|| divergence_notice(scenario, record, left_out))))
 }
 
 /// Puts a run on the page. One that has already advanced may be long, so it is indexed in time slices.

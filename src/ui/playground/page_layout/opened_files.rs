@@ -2,6 +2,7 @@
 //! before.
 
 use leptos::prelude::*;
+use netsplit_guide::walkthrough;
 use netsplit_session::session::link::{self, LinkError};
 use web_sys::File;
 
@@ -9,6 +10,7 @@ use super::load::LoadState;
 use super::loaded_run::{replay_record, show_run};
 use crate::ui::kit::dropped_files;
 use crate::ui::playground::dialogs::page_url;
+use crate::ui::playground::present;
 use crate::ui::playground::run_state::RunState;
 
 /// The size limit for a saved run, with room for an editor having re-saved it as UTF-16.
@@ -48,6 +50,9 @@ impl SavedRuns {
             LinkError::Damaged => "the run in it is damaged or truncated. Save or copy all of it again".to_owned(),
             error => error.to_string(),
         })?;
+        if let Some(it) = walkthrough::link::decode(text).map_err(|error| error.to_string())? {
+            return present::open(&present::editor_url(&walkthrough::link::encode(&it)));
+        }
         if matches!(self.0.get_untracked(), LoadState::Lesson(..) | LoadState::Interview) {
             // Lessons have runs of their own. The browser's Back key returns to the step.
             let address = format!("{}#{}", page_url(), link::encode_whole(&record));

@@ -1,5 +1,5 @@
-//! A run that is made of numbered moves: a challenge, or a failure that the search has found. Its code is in `pages`, and the stage
-//! asks it wherever such a run differs from others.
+//! A run that is made of numbered moves: a challenge, a failure that the search has found, or a walkthrough in its editor. Its code is
+//! in `pages`, and the stage asks it wherever such a run differs from others.
 
 use std::sync::Arc;
 
@@ -27,6 +27,11 @@ pub(crate) trait MovesOnStage: Send + Sync {
 
     /// Whether clients reach every node despite a partition, and their forms have one row, which chooses the node.
     fn clients_choose_a_node(&self) -> bool {
+        false
+    }
+
+    /// Whether the timeline shows all of the run, even where it would show a window that follows the cursor.
+    fn shows_whole_run(&self) -> bool {
         false
     }
 
@@ -63,6 +68,8 @@ pub(crate) enum Input<'a> {
     Action(&'a Action),
     /// The links that a stroke has crossed, including those that are cut already.
     Stroke(&'a [(Endpoint, Endpoint)]),
+    /// A press on a node, a client or a link.
+    Press(Selected),
     Undo,
     Redo,
     Play,

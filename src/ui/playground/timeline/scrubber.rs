@@ -82,7 +82,11 @@ impl Slider {
         let run_state = self.run_state;
         let (seen_by, hides) = (run_state.seen_by.get_untracked(), run_state.guided.hides_outcomes.get());
         run_state.with_playback(|playback| {
-            let scale = draw(playback, &TimelineInput::from_playback(playback, seen_by, hides));
+            let mut input = TimelineInput::from_playback(playback, seen_by, hides);
+            if run_state.moves().is_some_and(|moves| moves.shows_whole_run()) {
+                input.window_at = None;
+            }
+            let scale = draw(playback, &input);
             self.cursor.set(scale.fraction_at(clock.time));
             let start = scale.window_start();
             self.scale.set_value(scale);

@@ -50,14 +50,14 @@ impl Prover {
         // If the step doesn't allow `play`, time stands still and the learner can't wait.
         if step.allow.contains(&Tool::Play) {
             let limit = (took + limit).min(idle.deadline().since(since.moment.time));
-            let waited = WaitUntil { holds: Some(reach.clone()), limit };
+            let waited = WaitUntil::condition(reach.clone(), limit);
             let (over, _) = play_checking_claims(&mut idle, &since, &waited, &[]);
             let passed = idle.now().time.since(since.moment.time);
             let otherwise = format!("the goal is reached by waiting for {passed}, without doing anything");
             self.record(over != StepProgress::Reached, "waiting does not reach the goal", otherwise);
         }
         let mut again = solved.trunk.fork_at(since.applied, since.moment.time, true);
-        let all = WaitUntil { holds: None, limit: took };
+        let all = WaitUntil::elapsed(took);
         let (_, claims) = play_checking_claims(&mut again, &since, &all, &step.claims);
         self.record_claims(claims, "");
         Ok(solved)
@@ -101,14 +101,14 @@ impl Goal<'_> {
                     run.advance(run.now().time + HANDLING_TIME);
                     continue;
                 }
-                ScriptAction::Wait(limit) => WaitUntil { holds: None, limit: *limit },
+                ScriptAction::Wait(limit) => WaitUntil::elapsed(*limit),
                 ScriptAction::Until(until) => until.clone(),
             };
             if self.wait_for_goal(&mut run, &until, since)? {
                 return Ok(());
             }
         }
-        if self.wait_for_goal(&mut run, &WaitUntil { holds: None, limit: self.limit }, since)? {
+        if self.wait_for_goal(&mut run, &WaitUntil::elapsed(self.limit), since)? {
             return Ok(());
         }
         let why = if writes_otherwise { "the page writes numbers from 101 up, not the solution's value; " } else { "" };

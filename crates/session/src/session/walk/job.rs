@@ -6,8 +6,8 @@ use netsplit_sim::base::{Moment, SimTime};
 use netsplit_sim::sim::Action;
 
 use super::{EntryPoint, LessonCursor, SideRun, StepProgress, Walk, WalkError, play};
-use crate::lesson::{Origin, Scenario, ScenarioChange, ScriptAction, WaitUntil};
-use crate::session::Session;
+use crate::lesson::{Counts, Origin, Recording, Scenario, ScenarioChange, ScriptAction, Stop, WaitUntil};
+use crate::session::{Replay, Session};
 
 /// Which run a job applies to: the lesson's main run, or a comparison run by its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +23,10 @@ pub(super) enum Job {
     Arrive { step: usize },
     /// The lesson's run starts over.
     StartOver,
+    /// A recording takes the place of the lesson's run.
+    OpenRecording(Box<Recording>),
+    /// It is replayed off screen, which checks its commands. The run then rewinds to its start, with them scheduled.
+    CheckRecording(Box<Replay>),
     /// The lesson's run is rebuilt with other settings.
     Change { change: ScenarioChange },
     /// The position of the lesson's run is recorded as the entry of the step.
@@ -57,6 +61,11 @@ impl Walk {
         match job {
             Job::Arrive { step } => self.place.step = step,
             Job::StartOver => self.start_over()?,
+            Job::OpenRecording(recording) => {
+                let replay = Replay::new(&recording.scenario, recording.record)?;
+                return Ok(Some(Job::CheckRecording(Box::new(replay))));
+            }
+            Job::CheckRecording(replay) => return self.check_recording(replay, budget),
             Job::Change { change } => self.change(&change)?,
             Job::RecordEntry { step } => self.place.trail.mark(step, EntryPoint::of(&self.place.trunk)),
             Job::MakeSide { side, variant, from, change, keeps_commands } => {
@@ -85,6 +94,11 @@ impl Walk {
         }
     }
 
+    /// The scenario to which the current step's changes apply.
+    fn base_scenario(&self) -> &Scenario {
+        self.lesson.recording_at(self.place.step).map_or(&self.lesson.scenario, |recording| &recording.scenario)
+    }
+
     /// Replaces the lesson's main run with a fresh one, and forgets where earlier steps were entered.
     fn start_over(&mut self) -> Result<(), WalkError> {
         let LessonCursor { trunk, trail, .. } = &mut self.place;
@@ -93,10 +107,25 @@ impl Walk {
         Ok(())
     }
 
+    /// Replays a slice of a recording. Once that is done, it becomes the lesson's main run, at its start.
+    fn check_recording(&mut self, mut replay: Box<Replay>, budget: &mut u64) -> Result<Option<Job>, WalkError> {
+        if !replay.advance_lenient(*budget) {
+            *budget = 0;
+            return Ok(Some(Job::CheckRecording(replay)));
+        }
+        self.place.missed += replay.skipped_count() as u32;
+        let mut run = replay.finish()?;
+        run.seek_stop(Stop { time: SimTime::ZERO, within: Some(Counts::default()) });
+        run.forget_ahead();
+        self.place.trunk = run;
+        self.place.trail = super::StepEntries::default();
+        Ok(None)
+    }
+
     /// Rebuilds the lesson's run with other settings: same cluster, workload, seed and commands, up to the same time.
     fn change(&mut self, change: &ScenarioChange) -> Result<(), WalkError> {
         let old = &self.place.trunk;
-        let scenario = change.apply(&self.lesson.scenario);
+        let scenario = change.apply(self.base_scenario());
         if let Some(scene) = &change.load {
             self.place.trunk.change_scene(scenario)?;
             self.jobs.push_front(Job::Replay {
@@ -133,11 +162,11 @@ impl Walk {
             Origin::Start => EntryPoint::default(),
             Origin::Step(step) => self.place.trail.entry(step).unwrap_or_default(),
         };
-        let is_same = change.is_nothing() && trunk.scenario() == &self.lesson.scenario;
+        let is_same = change.is_nothing() && trunk.scenario() == self.base_scenario();
         let session = if is_same {
             trunk.fork_at(entry.applied, entry.moment.time, keeps_commands)
         } else {
-            let scenario: Scenario = change.apply(&self.lesson.scenario);
+            let scenario = change.apply(self.base_scenario());
             self.plan_replay(side, entry, keeps_commands, change.starts_over());
             self.place.trunk.start_another(&scenario, self.place.trunk.seed())?
         };

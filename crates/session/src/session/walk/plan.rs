@@ -2,7 +2,7 @@
 
 use super::Walk;
 use super::job::{Job, RunTarget};
-use crate::lesson::{ComparisonStart, ScriptAction, StepActivity, Variant, WaitUntil};
+use crate::lesson::{ComparisonStart, Recording, ScriptAction, StepActivity, Variant, WaitUntil};
 
 impl Walk {
     /// Queues the jobs that set up a lesson step, up to the moment at which the learner sees it. Comparison runs are
@@ -14,6 +14,8 @@ impl Walk {
         if this.setup.start_over {
             self.jobs.push_back(Job::StartOver);
         }
+        let restarted = lesson.recording.as_deref().filter(|_| this.setup.start_over);
+        self.plan_recording(this.setup.recording.as_deref().or(restarted));
         if !this.setup.change.is_nothing() {
             self.jobs.push_back(Job::Change { change: this.setup.change.clone() });
         }
@@ -30,6 +32,11 @@ impl Walk {
         }
     }
 
+    /// Queues a job that makes a recording the lesson's main run.
+    pub(super) fn plan_recording(&mut self, recording: Option<&Recording>) {
+        self.jobs.extend(recording.map(|recording| Job::OpenRecording(Box::new(recording.clone()))));
+    }
+
     /// Queues the jobs that complete a step in the lesson's main run as its author would: play it, or apply its
     /// solution.
     pub(super) fn plan_solution(&mut self, step: usize) {
@@ -38,7 +45,7 @@ impl Walk {
             StepActivity::Watched { until, .. } => self.plan_until(RunTarget::Main, until),
             StepActivity::Steered { reach, solution, limit } => {
                 self.plan_acts(RunTarget::Main, solution);
-                self.plan_until(RunTarget::Main, &WaitUntil { holds: Some(reach.clone()), limit });
+                self.plan_until(RunTarget::Main, &WaitUntil::condition(reach.clone(), limit));
             }
             StepActivity::Nothing | StepActivity::Compared { .. } => {}
         }

@@ -11,6 +11,7 @@ use super::{Gesture, Gestures, Hint, MenuPage, OpenMenu, hit_to_selection};
 use crate::ui::kit::canvas_colours::matches_media;
 use crate::ui::playground::interventions;
 use crate::ui::playground::run_state::Selected;
+use crate::ui::playground::run_state::moves::Input;
 
 /// How long a press must last to open the menu, in milliseconds.
 const LONG_PRESS_MS: u64 = 550;
@@ -55,6 +56,9 @@ impl Gestures {
             if let Some(place) = self.anchor(on) {
                 self.move_to_click(who, place);
             }
+            return;
+        }
+        if self.run_state.moves_take(Input::Press(on)) {
             return;
         }
         let is_new = self.run_state.selected.get_untracked() != Some(on);

@@ -1,0 +1,121 @@
+//! Proposes the steps of a run, with their captions.
+
+use netsplit_session::lesson::{NodePosition, StageHighlight, Stop};
+
+use super::milestones::{Cause, Milestone};
+use super::text::{clean, leading_sentences};
+use super::{Caption, HEADLINE_MAX, Part, ReplayedRun, STEPS_MAX, Step, TITLE_MAX, Walkthrough};
+use crate::story::{StoryPanel, is_playground};
+
+/// Beyond this many steps, the least important events are left out.
+const COMFORTABLE_STEPS: usize = 12;
+
+impl Walkthrough {
+    /// A walkthrough of one run, with the proposed steps.
+    pub fn propose(run: &mut ReplayedRun, positions: Vec<NodePosition>) -> Self {
+        let scenario = run.session().scenario();
+        let title = match is_playground(scenario) {
+            true => format!("A run of {}", scenario.system.title()),
+            false => scenario.title.clone(),
+        };
+        let part = Part { record: run.record.clone(), label: String::new(), steps: run.proposed_steps(STEPS_MAX) };
+        Self { title: clean(&title, TITLE_MAX), parts: vec![part], positions, set_aside: Vec::new() }
+    }
+}
+
+impl ReplayedRun {
+    /// The proposed steps: at most `most`, but at least the start.
+    pub(super) fn proposed_steps(&mut self, most: usize) -> Vec<Step> {
+        let chosen = chosen(&self.milestones, most.max(1));
+        let mut steps: Vec<Step> = chosen.iter().map(|at| self.step_for(*at)).collect();
+        let is_end = chosen.last().is_some_and(|at| self.milestones[*at].cause == Cause::End);
+        let says =
+            |step: &Step, headline: &str| step.caption.headline == headline || step.caption.text.starts_with(headline);
+        if is_end && matches!(&steps[..], [.., before, end] if says(before, &end.caption.headline)) {
+            steps.pop();
+        }
+        steps
+    }
+
+    /// A new step at a stop, with the suggested caption.
+    pub(super) fn step_at(&mut self, stop: Stop) -> Step {
+        match self.milestone_at(stop, &[]) {
+            Some(at) => self.step_for(at),
+            None => Step { stop, caption: self.narration_at(stop, &[]), ..Step::default() },
+        }
+    }
+
+    /// The caption that is suggested for a step.
+    pub(super) fn suggested_caption(&mut self, step: &Step) -> Caption {
+        match self.milestone_at(step.stop, &step.highlights) {
+            Some(at) => self.step_for(at).caption,
+            None => self.narration_at(step.stop, &step.highlights),
+        }
+    }
+
+    /// The index of the milestone at a stop. Of a diagram's simultaneous events, it is the highlighted one.
+    pub(super) fn milestone_at(&self, stop: Stop, highlights: &[StageHighlight]) -> Option<usize> {
+        let here = (0..self.milestones.len()).filter(|at| self.milestones[*at].stop == stop);
+        here.max_by_key(|at| self.own_highlights(*at).iter().any(|own| highlights.contains(own)))
+    }
+
+    /// What a milestone highlights: in a diagram, its event. The start comes before the first of those.
+    pub(super) fn own_highlights(&self, at: usize) -> Vec<StageHighlight> {
+        let is_drawn = matches!(self.milestones[at].cause, Cause::Drawn(_));
+        is_drawn.then(|| StageHighlight::Event(at as u16 - 1)).into_iter().collect()
+    }
+
+    /// The step for the milestone with this index.
+    pub(super) fn step_for(&mut self, at: usize) -> Step {
+        let (Milestone { stop, cause, news }, highlights) = (self.milestones[at].clone(), self.own_highlights(at));
+        let before = at.checked_sub(1).map(|at| (self.milestones[at].stop, self.own_highlights(at)));
+        let before = before.map(|(stop, highlights)| self.narration_at(stop, &highlights));
+        let (narration, frame) = (self.narration_at(stop, &highlights), self.frame_at(stop));
+        let news = frame.terms.reword(&news);
+        // The narration describes a state, which an event may leave as it was, or how a selected event relates to others.
+        let is_repeated = before.is_some_and(|before| before.headline == narration.headline);
+        let is_about_selection = self.diagram(&highlights).is_some_and(|diagram| diagram.selected.is_some());
+        let caption = if (is_repeated || is_about_selection) && !news.is_empty() && news != narration.headline {
+            news_first(&news, narration)
+        } else if is_repeated && cause == Cause::End && frame.has_counter && !frame.has_cuts() {
+            Caption { headline: StoryPanel::of_state(&frame).headline, text: String::new() }
+        } else {
+            narration
+        };
+        Step { stop, caption, highlights, ..Step::default() }
+    }
+}
+
+/// A caption that leads with what has just happened, or with its first clause if that is too long for a headline.
+fn news_first(news: &str, narration: Caption) -> Caption {
+    let fits = |text: &str| text.chars().count() <= HEADLINE_MAX;
+    match news.split_once(", with ").map(|(clause, rest)| (format!("{clause}."), rest)) {
+        _ if fits(news) => Caption { headline: news.to_owned(), text: narration.headline },
+        Some((headline, rest)) if fits(&headline) => {
+            Caption { headline, text: leading_sentences(&format!("With {rest} {}", narration.headline)) }
+        }
+        _ => Caption { text: leading_sentences(news), ..narration },
+    }
+}
+
+/// The indexes of the milestones that become steps.
+fn chosen(all: &[Milestone], most: usize) -> Vec<usize> {
+    let mut kept: Vec<usize> = (0..all.len()).collect();
+    let mut events: Vec<_> = (0..all.len())
+        .filter_map(
+            |at| if let Cause::Event(kind) = all[at].cause { Some((kind, std::cmp::Reverse(at))) } else { None },
+        )
+        .collect();
+    netsplit_sim::base::sort(&mut events);
+    let excess = all.len().saturating_sub(COMFORTABLE_STEPS.min(most));
+    let minor = events.iter().take(excess).filter(|(kind, _)| kind.is_minor() || all.len() > most);
+    let dropped: Vec<usize> = minor.map(|(_, at)| at.0).collect();
+    kept.retain(|at| !dropped.contains(at));
+    while kept.len() > most {
+        // A step that is left out keeps its actions, so this joins the two that are closest in time.
+        let gap = |place: &usize| all[kept[place + 1]].stop.time.since(all[kept[*place]].stop.time);
+        let closest = (1..kept.len() - 1).min_by_key(gap).unwrap_or(kept.len() - 1);
+        kept.remove(closest);
+    }
+    kept
+}
