@@ -17,6 +17,8 @@ test("Embed shows the scene, and gives lines to copy that open it", async ({ pag
   await expect(page.frameLocator(".preview iframe").locator(".link.cut")).toHaveCount(1, { timeout: 20_000 });
   const code = page.locator("#embed-code");
   const copied = {};
+  await page.locator("#embed-for").selectOption("Slidev");
+  await page.locator("#embed-replays").uncheck();
   for (const name of ["Web page (HTML)", "reveal.js", "Slidev", "Markdown (a link)"]) {
     await page.locator("#embed-for").selectOption(name);
     copied[name] = await code.inputValue();
@@ -63,6 +65,7 @@ test("a link and a slide carry the cluster that was built, and the slide's switc
   const link = await page.locator("#share-link").inputValue();
   await page.getByRole("tab", { name: "Embed" }).click();
   await page.locator("#embed-for").selectOption("reveal.js");
+  await page.locator("#embed-replays").uncheck();
   const slide = await host((await page.locator("#embed-code").inputValue()).replace("data-src", "src"));
   await page.goto(slide.url);
   const frame = page.frameLocator("iframe");

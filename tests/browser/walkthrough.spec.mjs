@@ -1,38 +1,14 @@
 // Present this run: the editor, the link that it makes, and the slide.
 import { readFile } from "node:fs/promises";
 import { findings } from "./axe.mjs";
-import { at, choose, node, open, pause } from "./desk.mjs";
+import { choose, node, open, pause } from "./desk.mjs";
 import { faults } from "./measure.mjs";
 import { expect } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 import { joined, pressUntil, test } from "./talk.mjs";
+import { goToStop, headline, present, presentPartition, proposedFor, rows, sharedLink } from "./walkthrough.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
-
-const rows = (/** @type {Page} */ page) => page.locator(".step-row");
-const headline = (/** @type {Page} */ page) => page.getByRole("textbox", { name: "Headline", exact: true });
-
-/** Opens the editor for the page's run. @param {Page} page */
-async function present(page) {
-  await page.locator("#present-run").click();
-  await expect(headline(page)).toBeVisible({ timeout: 20_000 });
-}
-
-/** Partitions the home run, and opens it in the editor. @param {Page} page */
-async function presentPartition(page) {
-  await open(page);
-  await pause(page);
-  await page.locator("#cut-for-me").click();
-  await present(page);
-}
-
-/** The link that the editor shares. @param {Page} page */
-async function sharedLink(page) {
-  await page.locator("#share-or-export").click();
-  const link = await page.locator("#share-link").inputValue();
-  await page.keyboard.press("Escape");
-  return link;
-}
 
 /** The sizes of the texts that a slide shows, in pixels on the screen. @param {Page} page */
 const textSizes = (page) =>
@@ -177,20 +153,33 @@ test("a damaged link says so, and a saved walkthrough opens from its file", asyn
 });
 
 for (const scenario of ["show-zombie-leader-2", "causality", "paxos-crash", "show-lww-merge-2", "snapshot", "minority-cut"]) {
-  const isDefault = ["show-zombie-leader-2", "causality"].includes(scenario);
+  const isDefault = scenario === "show-zombie-leader-2";
   test(`at 960 by 540, nothing on a slide of ${scenario} is under 18 px or overlaps`, rareUnless(isDefault), async ({ page }) => {
-    await at(page, scenario, 0.001);
-    await present(page);
-    const steps = await rows(page).count();
-    const link = await sharedLink(page);
+    test.slow();
+    const { steps, link } = await proposedFor(page, scenario);
     await page.setViewportSize({ width: 960, height: 540 });
     await page.goto(link.replace("#", "?mode=present#"));
     for (let step = 0; step < steps; step++) {
-      if (step > 0) await page.keyboard.press("PageDown");
-      await expect(page.locator(".talk-progress .done")).toHaveCount(step, { timeout: 20_000 });
-      await expect(page.locator(".talk-text h1")).toBeVisible({ timeout: 20_000 });
+      await goToStop(page, step);
       expect((await textSizes(page)).filter(([, size]) => size < 17.99), `step ${step + 1}`).toEqual([]);
       expect(await faults(page), `step ${step + 1}`).toEqual([]);
     }
   });
 }
+
+test("a run that was acted on is embedded in a slide from its start, and a shared run obeys `start`", async ({ page }) => {
+  await open(page);
+  await pause(page);
+  await page.locator("#cut-for-me").click();
+  await page.locator("#share").click();
+  const link = await page.locator("#share-link").inputValue();
+  await page.getByRole("tab", { name: "Embed" }).click();
+  await page.locator("#embed-for").selectOption("reveal.js");
+  await expect(page.frameLocator(".preview iframe").locator(".talk-text h1")).toContainText("Five nodes", { timeout: 20_000 });
+
+  await page.goto(link.replace("#", "?mode=present&start=0&speed=1#"));
+  await expect(node(page, "n1")).toBeVisible({ timeout: 20_000 });
+  await expect(page.locator(".link.cut")).toHaveCount(0);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".link.cut")).not.toHaveCount(0, { timeout: 30_000 });
+});

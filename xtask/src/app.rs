@@ -24,7 +24,7 @@ pub(crate) fn is_own_line(line: &str) -> bool {
 }
 
 /// The folders whose data files are kept. The worker finds the lessons by their list.
-const FOLDERS: [&str; 5] = ["scenarios", "interviews", "challenges", "systems", "recordings"];
+const FOLDERS: [&str; 6] = ["scenarios", "interviews", "challenges", "systems", "recordings", "export"];
 
 /// Writes the application's files into a built page. `hashed` are those of its files that have a hash in their names.
 pub(crate) fn add(dist: &Path, hashed: &[String]) -> Outcome {
@@ -62,7 +62,8 @@ pub(crate) fn add(dist: &Path, hashed: &[String]) -> Outcome {
 fn data_files(dist: &Path, folder: &str) -> io::Result<Vec<String>> {
     let entries = fs::read_dir(dist.join(folder))?.flatten();
     let names = entries.map(|entry| format!("{folder}/{}", entry.file_name().to_string_lossy()));
-    let mut names: Vec<String> = names.filter(|name| name.ends_with(".bin") || name.ends_with(".jsonl")).collect();
+    let mut names: Vec<String> =
+        names.filter(|name| [".bin", ".jsonl", ".js", ".txt"].iter().any(|it| name.ends_with(it))).collect();
     names.sort();
     Ok(names)
 }

@@ -159,6 +159,7 @@ fn headers(policy: &str, hashed: &[String]) -> String {
         "/challenges/*",
         "/systems/*",
         "/recordings/*",
+        "/export/*",
         "/net-split.js",
         "/netsplit-deck.js",
         "/manifest.json",

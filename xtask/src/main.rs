@@ -12,6 +12,7 @@ mod cargo;
 mod digest;
 mod dist;
 mod environment;
+mod exporter;
 mod inputs;
 mod locked;
 mod nearest;

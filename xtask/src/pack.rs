@@ -22,6 +22,7 @@ pub(crate) const PAGE: Inputs = Inputs {
         "xtask/src/404.html",
         "xtask/src/app.rs",
         "xtask/src/dist.rs",
+        "xtask/src/exporter.rs",
         "xtask/src/split.rs",
         "xtask/src/split_loader.js",
         "xtask/src/tasks/build.rs",

@@ -17,7 +17,9 @@ pub(super) fn html(site: &Site) -> String {
     let packed = |bytes: &[u8]| BASE64_STANDARD.encode(gzip(bytes));
     // The program's script asks for its later modules by name, as it does for data.
     let is_data = |name: &str| {
-        [".bin", ".jsonl", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm")
+        let is_exporter = name.starts_with("export/") && name.ends_with(".js");
+        is_exporter
+            || [".bin", ".jsonl", ".txt", ".wasm"].iter().any(|it| name.ends_with(it)) && !name.ends_with("_bg.wasm")
     };
     let data = site.0.iter().filter(|(name, _)| is_data(name));
     let mut files: BTreeMap<&str, String> = data.map(|(name, bytes)| (name.as_str(), packed(bytes))).collect();

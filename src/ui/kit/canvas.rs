@@ -9,6 +9,10 @@ pub(crate) fn pixel_ratio() -> f64 {
     leptos::prelude::window().device_pixel_ratio().max(1.0)
 }
 
+/// Context: how much a CSS transform enlarges the stage. Its canvas needs that many more pixels to stay sharp.
+#[derive(Clone, Copy)]
+pub(crate) struct Enlargement(pub(crate) leptos::prelude::Signal<f64>);
+
 /// A canvas's 2D context, which draws in the page's pixels.
 pub(crate) struct Surface {
     pub(crate) pen: CanvasRenderingContext2d,

@@ -19,6 +19,7 @@ use leptos::prelude::*;
 use netsplit_session::session::Session;
 use netsplit_sim::base::{Moment, SimTime};
 
+use crate::ui::kit::canvas::Enlargement;
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::prefs::{self, Theme, use_theme};
@@ -235,7 +236,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
         _ => None,
     };
     let talk = Memo::new(move |_| scene.player.read().is_some() && scene.is_talk());
-    let scale = talk_scale();
+    let scale = talk_scale(talk);
     view! {
         <main
             class="scene"
@@ -283,8 +284,8 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
 /// The size at which a walkthrough's slide is laid out. At 960 by 540, that makes its smallest text 18 px.
 const TALK_SIZE: [f64; 2] = [640.0, 360.0];
 
-/// How much a walkthrough's slide is enlarged to fill the frame.
-fn talk_scale() -> RwSignal<f64> {
+/// How much a walkthrough's slide is enlarged to fill the frame. The stage is told too.
+fn talk_scale(is_talk: Memo<bool>) -> RwSignal<f64> {
     let measure = || {
         let [width, height] = [window().inner_width(), window().inner_height()].map(|it| it.ok()?.as_f64());
         width.zip(height).map_or(1.0, |(width, height)| (width / TALK_SIZE[0]).min(height / TALK_SIZE[1]).max(1.0))
@@ -292,6 +293,7 @@ fn talk_scale() -> RwSignal<f64> {
     let scale = RwSignal::new(measure());
     let listener = window_event_listener(leptos::ev::resize, move |_| scale.set(measure()));
     on_cleanup(move || listener.remove());
+    provide_context(Enlargement(Signal::derive(move || if is_talk.get() { scale.get() } else { 1.0 })));
     scale
 }
 

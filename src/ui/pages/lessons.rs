@@ -43,4 +43,5 @@ pub(crate) use panel::{LessonPanel, scroll_text_to_top, scroll_to_new_feedback};
 pub(crate) use prose::{blocks, line, line_with_terms};
 pub(crate) use remote_control::LearnerActivity;
 pub(crate) use state::LessonPlayer;
+pub(crate) use talk::Slide;
 pub(crate) use under_load::LoadRuns;

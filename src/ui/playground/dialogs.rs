@@ -1,7 +1,6 @@
 //! The dialogs. They are native `<dialog>` elements: the browser handles focus, Escape and the backdrop.
 
 pub(crate) mod embed_snippet;
-pub(crate) mod export_picture;
 pub(crate) mod file;
 pub(crate) mod keyboard_help;
 pub(crate) mod partition_preview;

@@ -1,8 +1,10 @@
 //! The way from free play to the editor of walkthroughs.
 
 use leptos::prelude::*;
-use netsplit_guide::walkthrough::link::draft_part;
-use netsplit_session::session::{ScenarioRef, link};
+use netsplit_guide::walkthrough::link::{draft_part, encode};
+use netsplit_guide::walkthrough::{ReplayedRun, Walkthrough};
+use netsplit_session::lesson::NodePosition;
+use netsplit_session::session::{ScenarioRef, Session, link};
 
 use super::dialogs::page_url;
 use super::dialogs::share::positions_query;
@@ -19,15 +21,9 @@ pub(crate) fn open(address: &str) -> Result<(), String> {
     window().location().set_href(address).map_err(|_| "this browser stays on the page".to_owned())
 }
 
-/// Opens the run in the editor, as far as it has been played. `opened_with` is the page's first fragment, which holds a
-/// draft if the user came from the editor to change the run.
-pub(crate) fn present(run_state: RunState, opened_with: &str) {
-    let (Some(record), Some(mut session)) = (run_state.record(), run_state.with_playback(|it| it.session().clone()))
-    else {
-        return;
-    };
-    run_state.pause();
-    saved_cluster::save(run_state);
+/// The run as far as it has been played, and how a link refers to its scenario.
+fn played_run(run_state: RunState) -> Option<(Session, ScenarioRef)> {
+    let (record, mut session) = (run_state.record()?, run_state.with_playback(|it| it.session().clone())?);
     session.seek(session.furthest().now().time);
     // Of two data stores, the walkthrough shows the one on the left.
     let scenario = if record.stores.is_empty() {
@@ -35,6 +31,23 @@ pub(crate) fn present(run_state: RunState, opened_with: &str) {
     } else {
         ScenarioRef::Inline(Box::new(session.scenario().clone()))
     };
+    Some((session, scenario))
+}
+
+/// A link to the walkthrough that the editor would propose for the run.
+pub(crate) fn proposed_talk(run_state: RunState) -> Option<String> {
+    let (session, scenario) = played_run(run_state)?;
+    let positions = run_state.node_positions.get_untracked().into_iter().map(NodePosition::from_fractions).collect();
+    let walkthrough = Walkthrough::propose(&mut ReplayedRun::of_session(&session, scenario), positions);
+    Some(format!("{}#{}", page_url(), encode(&walkthrough)))
+}
+
+/// Opens the run in the editor. `opened_with` is the page's first fragment, which holds a draft if the user came from the
+/// editor to change the run.
+pub(crate) fn present(run_state: RunState, opened_with: &str) {
+    let Some((session, scenario)) = played_run(run_state) else { return };
+    run_state.pause();
+    saved_cluster::save(run_state);
     let fragment = link::encode_whole(&session.record(scenario)) + &draft_part(opened_with);
     let address = format!("{}?page=walkthrough{}#{fragment}", page_url(), positions_query(run_state).replace('?', "&"));
     run_state.notice.set(open(&address).err());

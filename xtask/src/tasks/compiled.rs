@@ -1,10 +1,11 @@
-//! Generates what the page loads besides its program: compiled scenarios, lessons, interview questions, challenges and systems, and the styles.
+//! Generates what the page loads besides its program: compiled scenarios, lessons, interview questions, challenges and systems, the styles,
+//! and the exporter.
 
 use super::cli;
 use crate::args::Args;
 use crate::inputs::{self, Inputs};
 use crate::report::{Outcome, cannot};
-use crate::{paths, process, styles};
+use crate::{exporter, paths, process, styles};
 use std::fs;
 use std::path::Path;
 use std::process::Command;
@@ -69,6 +70,7 @@ pub(super) fn update() -> Outcome {
     // `serve` and `test` may both get here.
     let lock = paths::site().join("lock");
     let _held = fs::File::create(&lock).and_then(|file| file.lock().map(|()| file)).map_err(cannot("lock", &lock))?;
+    exporter::bundle()?;
     KINDS.iter().try_for_each(|kind| kind.update(&netsplit))
 }
 

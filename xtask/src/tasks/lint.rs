@@ -6,7 +6,7 @@ use crate::cargo::{self, cargo};
 use crate::inputs::Inputs;
 use crate::report::Outcome;
 use crate::tools::{self, Need, WASM_TARGET};
-use crate::{paths, process};
+use crate::{exporter, paths, process};
 
 const DENY: [&str; 3] = ["--", "-D", "warnings"];
 
@@ -45,7 +45,7 @@ pub(super) fn run(_: &Args) -> Outcome {
 pub(super) fn check() -> Outcome {
     let words = ["clippy", "--workspace", "--all-targets", "--features", "ui"];
     let rust = cargo::run(&mut cargo(words.into_iter().chain(DENY)));
-    rust.and(tools::npm_run(&paths::root().join("tests/browser"), "lint"))
+    rust.and(tools::npm_run(&paths::root().join("tests/browser"), &["lint"])).and(exporter::check_types())
 }
 
 /// Runs clippy on the tests that exist only for WebAssembly.

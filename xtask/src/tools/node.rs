@@ -34,10 +34,10 @@ pub(crate) fn npm_ci(folder: &Path) -> Outcome {
     process::run(npm(&["ci"]).current_dir(folder), "npm ci")
 }
 
-/// Runs a script of a folder's `package.json`, after installing its packages.
-pub(crate) fn npm_run(folder: &Path, script: &str) -> Outcome {
+/// Runs a script of a folder's `package.json`, after installing its packages. `words` are its name and its arguments.
+pub(crate) fn npm_run(folder: &Path, words: &[&str]) -> Outcome {
     npm_ci(folder)?;
-    process::run(npm(&["run", script]).current_dir(folder), &format!("npm run {script}"))
+    process::run(npm(&["run"]).args(words).current_dir(folder), &format!("npm run {}", words.join(" ")))
 }
 
 /// Installs npm packages, each with its exact version, into a folder.

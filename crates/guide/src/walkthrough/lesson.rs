@@ -5,6 +5,7 @@ use netsplit_session::lesson::{
     AnswerChoice, LESSON_FORMAT, Lesson, LessonStep, Level, MultipleChoice, Recording, ScriptAction, StepKind,
     StepSetup, StepView, Stop, Tool, WaitUntil, estimated_minutes,
 };
+use netsplit_view::text::describe::format_time;
 
 use super::text::{clean, file_stem};
 use super::{Choice, ReplayedRun, Step, StepIndex, Walkthrough};
@@ -68,7 +69,7 @@ fn line(text: &str) -> Vec<TextSpan> {
 
 /// What the stage shows at a stop, in as many characters as a lesson needs and allows.
 fn alt(run: &mut ReplayedRun, stop: Stop) -> String {
-    clean(&format!("The run at {}. {}", stop.time, run.description_at(stop)), ALT_MAX)
+    clean(&format!("The run at {}. {}", format_time(stop.time), run.description_at(stop)), ALT_MAX)
 }
 
 /// The lesson step that plays a step. Its text is about the stop, so it appears there.

@@ -2,6 +2,7 @@
 //! command that can't be carried out gets an error reply with the reason.
 
 use leptos::prelude::*;
+use leptos::task::spawn_local;
 use netsplit_session::lesson::editions::renamed_client;
 use netsplit_sim::base::{Endpoint, NodeId, SimTime};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
@@ -13,12 +14,14 @@ use netsplit_view::trace::index::OperationSpan;
 use wasm_bindgen::JsValue;
 
 use super::events_to_host::{self, ErrorCode};
-use super::message::{IncomingMessage, js_array, js_object};
+use super::message::IncomingMessage;
 use super::parameters::EmbedOptions;
 use super::remote::{self, RemotePress};
 use super::{Scene, links, slide_deck};
+use crate::ui::kit::exporter::{Exporter, FigureOptions};
+use crate::ui::kit::js_values::{js_array, js_object};
 use crate::ui::kit::prefs;
-use crate::ui::playground::dialogs::{export_picture, share_url};
+use crate::ui::playground::dialogs::share_url;
 
 /// The result of a command from the embedding page: its return value, or an error code and message.
 pub(super) type CommandResult = Result<JsValue, (ErrorCode, String)>;
@@ -77,6 +80,9 @@ pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
         }
         "fault" => handle_fault(scene, message),
         "op" => handle_operation(scene, message),
+        "get" if message.text("what").as_deref() == Some("svg") => {
+            return spawn_local(async move { reply(scene, stage_as_svg().await, number) });
+        }
         "get" => handle_get(scene, message),
         "subscribe" => {
             scene.subscribed_events.set(message.string_list("events").unwrap_or_default());
@@ -84,6 +90,17 @@ pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
         }
         _ => return,
     };
+    reply(scene, done, number);
+}
+
+/// The answer to `get` with `svg`, which has to wait for the exporter.
+async fn stage_as_svg() -> CommandResult {
+    let svg = Exporter::load().await.and_then(|it| Ok(it.figure_svg(&it.stage_picture()?, &FigureOptions::default())));
+    svg.map(JsValue::from).map_err(|why| (ErrorCode::CommandFailed, format!("There is no picture: {why}")))
+}
+
+/// Sends a command's error, or its result if it has a request number.
+fn reply(scene: Scene, done: CommandResult, number: Option<f64>) {
     match (done, number) {
         (Ok(value), Some(number)) => events_to_host::send_result(scene, number, value),
         (Ok(_), None) => {}
@@ -251,7 +268,7 @@ fn apply_command(scene: Scene, command: &Command) -> CommandResult {
     }
 }
 
-/// Handles the host page's `get` command: returns the playback state, share link, SVG, metrics or history.
+/// Handles the host page's `get` command: returns the playback state, share link, metrics or history.
 fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
     let run_state = scene.run_state;
     let what = message.text("what").unwrap_or_default();
@@ -264,9 +281,6 @@ fn handle_get(scene: Scene, message: &IncomingMessage) -> CommandResult {
     match what.as_str() {
         "state" => Ok(js_object(&events_to_host::state_fields(scene))),
         "share" => share_url(run_state).map(JsValue::from).map_err(|why| (ErrorCode::CommandFailed, why)),
-        "svg" => export_picture::svg()
-            .map(JsValue::from)
-            .ok_or_else(|| (ErrorCode::CommandFailed, "There is no picture yet".to_owned())),
         "metrics" => {
             let [mut ok, mut failed, mut unknown, mut open] =
                 run_state.other_run().map_or([0; 4], |run| run.outcomes());

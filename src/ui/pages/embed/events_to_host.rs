@@ -6,10 +6,10 @@ use netsplit_view::inspection::event_log::{EventLog, LogCategory, LogFilter};
 use wasm_bindgen::JsValue;
 
 use super::Scene;
-use super::message::{js_array, js_object};
 use super::parameters::ResizeProtocol;
 use super::remote::RemotePress;
 use super::slide_deck::ScenePosition;
+use crate::ui::kit::js_values::{js_array, js_object};
 use crate::ui::kit::time_labels;
 use crate::ui::pages::lessons::LearnerActivity;
 use crate::ui::playground::new_window::host_window;

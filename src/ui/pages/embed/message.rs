@@ -1,7 +1,7 @@
 //! Messages between a scene and its host page, as plain JavaScript objects. Incoming ones are untrusted: each field is
 //! read with a type check, and unknown fields are ignored.
 
-use js_sys::{Array, JSON, Object, Reflect};
+use js_sys::{Array, JSON, Reflect};
 use wasm_bindgen::JsValue;
 
 /// An untrusted object received through `postMessage`.
@@ -84,17 +84,4 @@ fn to_strings(list: &JsValue) -> Vec<String> {
         return list.as_string().into_iter().collect();
     }
     Array::from(list).iter().filter_map(|word| word.as_string()).collect()
-}
-
-/// Makes an object of names and values.
-pub(crate) fn js_object(fields: &[(&str, JsValue)]) -> JsValue {
-    let object = Object::new();
-    for (name, value) in fields.iter().filter(|(_, value)| !value.is_undefined()) {
-        let _ = Reflect::set(&object, &(*name).into(), value);
-    }
-    object.into()
-}
-
-pub(super) fn js_array<T: Into<JsValue>>(items: impl IntoIterator<Item = T>) -> JsValue {
-    items.into_iter().map(Into::into).collect::<Array>().into()
 }

@@ -7,7 +7,8 @@ use leptos::prelude::*;
 use wasm_bindgen::JsValue;
 use web_sys::{MessageEvent, Window};
 
-use crate::ui::pages::embed::message::{IncomingMessage, js_object};
+use crate::ui::kit::js_values::js_object;
+use crate::ui::pages::embed::message::IncomingMessage;
 
 /// How far the lesson has advanced on the projector.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! A walkthrough on a slide: its progress, and under the stage either a question or the caption of the stop.
 
 use leptos::prelude::*;
+use netsplit_session::lesson::Lesson;
 use netsplit_session::lesson::text::{Block, plain_text};
-use netsplit_session::lesson::{Lesson, MultipleChoice, StepKind};
 
 use super::questions::{choice_text, correct_choice};
 use super::state::{LessonPlayer, StepPhase};
@@ -29,10 +29,11 @@ impl LessonPlayer {
         };
         let bars = stops.iter().enumerate().map(bar).collect_view();
         let shown = Memo::new(move |_| (self.current_step.get(), self.phase.get()));
-        let text = move || match (&lesson.steps[shown.read().0].kind, shown.get()) {
-            (_, (_, StepPhase::Failed(reason))) => headline(format!("This step can’t be shown: {reason}.")),
-            (StepKind::Predict(question), _) => question_view(question),
-            (_, (here, StepPhase::Done)) => caption_view(&lesson, here, tells_answers),
+        let text = move || match shown.get() {
+            (_, StepPhase::Failed(reason)) => headline(format!("This step can’t be shown: {reason}.")),
+            (here, phase) if phase == StepPhase::Done || lesson.steps[here].kind.question().is_some() => {
+                Slide::of(&lesson, here).view(tells_answers)
+            }
             _ => ().into_any(),
         };
         view! {
@@ -52,21 +53,48 @@ fn letter(choice: usize) -> char {
     char::from(b'A' + choice as u8)
 }
 
-fn question_view(question: &MultipleChoice) -> AnyView {
-    let choices = question.choices.iter().enumerate();
-    let choices = choices.map(|(at, choice)| view! { <span><b>{letter(at)}</b> " " {choice_text(choice)}</span> });
-    view! { {headline(plain_text(&question.text))} <p class="choices">{choices.collect_view()}</p> }.into_any()
+/// What one press of a talk shows: a question with its choices, or the caption of a stop.
+#[derive(Default)]
+pub(crate) struct Slide {
+    pub(crate) headline: String,
+    pub(crate) text: String,
+    pub(crate) choices: Vec<(char, String)>,
+    /// The right choice of the question that this stop has decided.
+    pub(crate) answer: Option<String>,
+    /// What the stage shows, in words.
+    pub(crate) description: String,
 }
 
-/// A step's headline and text, after the answer to the question that the step has decided.
-fn caption_view(lesson: &Lesson, here: usize, tells_answers: bool) -> AnyView {
-    let step = &lesson.steps[here];
-    let question = here.checked_sub(1).and_then(|before| lesson.steps[before].kind.question());
-    let answer = question.filter(|_| tells_answers).and_then(|question| {
-        let right = correct_choice(question)?;
-        let text = format!("{}: {}", letter(right), choice_text(&question.choices[right]));
-        Some(view! { <b class="answer-told"><Icon name="check" /> {text}</b> " " })
-    });
-    let text: Vec<String> = step.say.iter().flat_map(Block::lines).map(plain_text).collect();
-    view! { {headline(step.title.clone())} <p>{answer} <bdi>{text.join(" ")}</bdi></p> }.into_any()
+impl Slide {
+    /// The slides of a walkthrough, which are its steps without the free exploration.
+    pub(crate) fn all(lesson: &Lesson) -> Vec<Self> {
+        (0..lesson.steps.len() - 1).map(|step| Self::of(lesson, step)).collect()
+    }
+
+    fn of(lesson: &Lesson, here: usize) -> Self {
+        let step = &lesson.steps[here];
+        let description = step.alt.clone();
+        if let Some(question) = step.kind.question() {
+            let choices = question.choices.iter().enumerate().map(|(at, it)| (letter(at), choice_text(it))).collect();
+            return Self { headline: plain_text(&question.text), choices, description, ..Self::default() };
+        }
+        let asked = here.checked_sub(1).and_then(|before| lesson.steps[before].kind.question());
+        let answer = asked.and_then(|question| {
+            let right = correct_choice(question)?;
+            Some(format!("{}: {}", letter(right), choice_text(&question.choices[right])))
+        });
+        let text: Vec<String> = step.say.iter().flat_map(Block::lines).map(plain_text).collect();
+        Self { headline: step.title.clone(), text: text.join(" "), choices: Vec::new(), answer, description }
+    }
+
+    fn view(self, tells_answers: bool) -> AnyView {
+        if !self.choices.is_empty() {
+            let choices =
+                self.choices.into_iter().map(|(letter, text)| view! { <span><b>{letter}</b> " " {text}</span> });
+            return view! { {headline(self.headline)} <p class="choices">{choices.collect_view()}</p> }.into_any();
+        }
+        let answer = self.answer.filter(|_| tells_answers);
+        let answer = answer.map(|text| view! { <b class="answer-told"><Icon name="check" /> {text}</b> " " });
+        view! { {headline(self.headline)} <p>{answer} <bdi>{self.text}</bdi></p> }.into_any()
+    }
 }

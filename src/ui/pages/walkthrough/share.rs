@@ -1,10 +1,16 @@
 //! The dialog that shares or exports a walkthrough. Each row has a one-click default, and the selected one shows its
 //! preview and options.
 
+mod choice;
+mod figures;
+mod recordings;
+
 use leptos::prelude::*;
 use netsplit_guide::walkthrough::{file_stem, lesson_file};
 use netsplit_session::session::link::LINK_MAX;
 
+use self::figures::Figures;
+use self::recordings::{Recording, Recordings};
 use super::editor::Editor;
 use crate::ui::kit::copy_field::{CopyField, copy};
 use crate::ui::kit::icon::Icon;
@@ -18,6 +24,8 @@ use crate::ui::playground::present::editor_url;
 enum Destination {
     Link,
     Embed,
+    Recording(Recording),
+    Figure,
     LessonFile,
 }
 
@@ -26,6 +34,8 @@ struct Sharing {
     editor: Editor,
     selected: RwSignal<Destination>,
     embed_target: RwSignal<EmbedTarget>,
+    recordings: Recordings,
+    figures: Figures,
     /// What became of the last click.
     status: RwSignal<String>,
 }
@@ -37,27 +47,35 @@ pub(super) fn dialog(editor: Editor) -> impl IntoView {
         editor,
         selected: RwSignal::new(Destination::Link),
         embed_target: RwSignal::new(EmbedTarget::Reveal),
+        recordings: Recordings::new(),
+        figures: Figures::new(),
         status: RwSignal::default(),
     };
     let holds = match editor.walkthrough.read_untracked().step_count() {
         1 => "Holds the run and its step".to_owned(),
         count => format!("Holds the run and all {count} steps"),
     };
-    let link_action = if sharing.is_too_long() { "Save .txt" } else { "Copy link" };
     let body = view! {
         <div class="share-ways">
             <div class="ways">
                 <h3>"Live"</h3>
-                {sharing.row(Destination::Link, "link", ["Link", &holds, link_action])}
-                {sharing.row(Destination::Embed, "code", ["Embed", "For reveal.js, Slidev or a web page", "Copy code"])}
+                {sharing.row(Destination::Link, "link", "Link", &holds)}
+                {sharing.row(Destination::Embed, "code", "Embed", "For reveal.js, Slidev or a web page")}
+                <h3>"For slides and handouts"</h3>
+                {sharing.row(Destination::Recording(Recording::PowerPoint), "slides", "PowerPoint", "One slide for each step")}
+                {sharing.row(Destination::Recording(Recording::Video), "video", "Video", "MP4 or GIF, with captions")}
+                {sharing.row(Destination::Figure, "figure", "Figure", "The stage alone, or with blanks for an exam")}
                 <h3>"For a course"</h3>
-                {sharing.row(Destination::LessonFile, "manual", ["Lesson file", "To extend, check and set as homework", "Save .md"])}
+                {sharing.row(Destination::LessonFile, "manual", "Lesson file", "To extend, check and set as homework")}
+                {sharing.progress_view()}
                 <p role="status">{sharing.status}</p>
             </div>
             <div class="way-options">
                 {move || match sharing.selected.get() {
                     Destination::Link => untrack(|| sharing.link_options()),
                     Destination::Embed => untrack(|| sharing.embed_options()),
+                    Destination::Recording(what) => untrack(|| sharing.recording_options(what)),
+                    Destination::Figure => untrack(|| sharing.figure_options()),
                     Destination::LessonFile => untrack(|| sharing.file_options()),
                 }}
             </div>
@@ -76,8 +94,13 @@ impl Sharing {
         self.editor.fragment().len() > LINK_MAX
     }
 
+    /// How the names of its files start.
+    fn stem(self) -> String {
+        file_stem(&self.editor.walkthrough.read_untracked().title)
+    }
+
     fn file_name(self, extension: &str) -> String {
-        format!("{}.{extension}", file_stem(&self.editor.walkthrough.read_untracked().title))
+        format!("{}.{extension}", self.stem())
     }
 
     /// The address that the chosen kind of document embeds, and the code for it. Tracked.
@@ -109,6 +132,8 @@ impl Sharing {
             Destination::Link if self.is_too_long() => self.save_as_text(),
             Destination::Link => copy(self.link(), "link"),
             Destination::Embed => copy(untrack(|| self.embed_code()).1, "code"),
+            Destination::Recording(what) => self.record(what),
+            Destination::Figure => self.save_figure(),
             Destination::LessonFile => {
                 self.status.set(save_text(&self.lesson_file(), "text/markdown", &self.file_name("md")))
             }
@@ -123,15 +148,40 @@ impl Sharing {
         }
     }
 
-    fn row(self, destination: Destination, icon: &'static str, texts: [&str; 3]) -> impl IntoView + use<> {
-        let [name, about, action] = texts.map(str::to_owned);
+    /// What a row's button says. Tracked.
+    fn action(self, destination: Destination) -> String {
+        let extension = match destination {
+            Destination::Link if self.is_too_long() => "txt",
+            Destination::Link => return "Copy link".to_owned(),
+            Destination::Embed => return "Copy code".to_owned(),
+            Destination::Recording(Recording::PowerPoint) => "pptx",
+            Destination::Recording(Recording::Video) => self.recordings.video_extension(),
+            Destination::Figure => self.figures.extension(),
+            Destination::LessonFile => "md",
+        };
+        format!("Save .{extension}")
+    }
+
+    fn row(
+        self,
+        destination: Destination,
+        icon: &'static str,
+        name: &'static str,
+        about: &str,
+    ) -> impl IntoView + use<> {
+        let about = about.to_owned();
+        // One recording runs at a time.
+        let is_busy =
+            move || matches!(destination, Destination::Recording(_)) && self.recordings.progress.read().is_some();
         let is_selected = move || self.selected.get() == destination;
         view! {
             <div class="way" class:on=is_selected>
                 <button type="button" aria-pressed=move || is_selected().to_string() on:click=move |_| self.select(destination)>
                     <Icon name=icon /> <span><b>{name}</b> " " {about}</span>
                 </button>
-                <button type="button" class="go" class:quiet=move || !is_selected() on:click=move |_| self.carry_out(destination)>{action}</button>
+                <button type="button" class="go" class:quiet=move || !is_selected() disabled=is_busy on:click=move |_| self.carry_out(destination)>
+                    {move || self.action(destination)}
+                </button>
             </div>
         }
     }

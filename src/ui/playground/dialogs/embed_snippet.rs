@@ -3,12 +3,15 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
+use netsplit_guide::walkthrough::file_stem;
 use web_sys::Url;
 
-use super::file::{save_data_url, save_text};
+use super::file::save_exported;
 use super::share::{page_url, share_url};
 use crate::ui::kit::copy_field::CopyField;
-use crate::ui::playground::dialogs::export_picture;
+use crate::ui::kit::exporter::{ExportedFile, Exporter, FigureOptions};
+use crate::ui::kit::header::PresentRun;
+use crate::ui::playground::present::proposed_talk;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 
 /// The kind of document that an embed snippet is written for.
@@ -69,7 +72,7 @@ impl EmbedTarget {
 }
 
 /// Escapes a text for HTML or XML, as content or in a quoted attribute.
-pub(crate) fn escape_html(text: &str) -> String {
+fn escape_html(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;").replace('>', "&gt;")
 }
 
@@ -86,6 +89,12 @@ fn deck_script_url() -> String {
     Url::new_with_base("netsplit-deck.js", &page_url()).map(|url| url.href()).unwrap_or_default()
 }
 
+/// The stage as it is now, as a file.
+async fn figure(stem: &str, is_png: bool) -> Result<Vec<ExportedFile>, String> {
+    let exporter = Exporter::load().await?;
+    exporter.figure_files(&exporter.stage_picture()?, stem, &FigureOptions { is_png, ..FigureOptions::default() }).await
+}
+
 /// The share dialog's Embed tab: a preview, the code to paste, and buttons that save the diagram as PNG or SVG.
 #[component]
 pub(super) fn EmbedTab() -> impl IntoView {
@@ -93,18 +102,19 @@ pub(super) fn EmbedTab() -> impl IntoView {
     let place = RwSignal::new(EmbedTarget::Page);
     let title = lab.title_and_summary().0;
     let said = RwSignal::new(String::new());
-    let save_svg = move |_| match export_picture::svg() {
-        Some(svg) => said.set(save_text(&svg, "image/svg+xml", "netsplit.svg")),
-        None => said.set("There is no picture yet.".to_owned()),
+    let stem = StoredValue::new(file_stem(&title));
+    let save = move |is_png: bool| {
+        spawn_local(async move { _ = said.try_set(save_exported(figure(&stem.get_value(), is_png).await)) });
     };
-    let save_png = move |_| {
-        spawn_local(async move {
-            said.set(match export_picture::png().await {
-                Ok(address) => save_data_url(&address, "netsplit.png"),
-                Err(why) => format!("No picture: {why}."),
-            });
-        });
-    };
+    // On a slide, a link to the run alone would open where its author left off.
+    let can_replay =
+        use_context::<PresentRun>().is_some() && lab.with_playback(|it| it.session().applied() > 0) == Some(true);
+    let replays = RwSignal::new(can_replay);
+    let address =
+        move || match (place.get().is_slide() && replays.get()).then(|| untrack(|| proposed_talk(lab))).flatten() {
+            Some(link) => place.get().address(&link),
+            None => embed_url(lab, place.get()),
+        };
     let options = EmbedTarget::ALL.map(|(it, words)| {
         view! { <option value=words selected=it == EmbedTarget::Page>{words}</option> }
     });
@@ -115,7 +125,10 @@ pub(super) fn EmbedTab() -> impl IntoView {
     view! {
         <div class="embed-code">
         <label class="address">"For " <select id="embed-for" on:change=choose>{options.into_iter().collect_view()}</select></label>
-        {move || match embed_url(lab, place.get()) {
+        {move || (can_replay && place.get().is_slide()).then(|| view! {
+            <label><input type="checkbox" id="embed-replays" bind:checked=replays /> " Replay the run from its start, one step for each press"</label>
+        })}
+        {move || match address() {
             Err(why) => view! { <p>"This run does not fit into an address: " {why} "."</p> }.into_any(),
             Ok(address) => {
                 let text = place.get().snippet(&address, &title);
@@ -131,8 +144,8 @@ pub(super) fn EmbedTab() -> impl IntoView {
         }}
         <p>"If you can't embed a frame, export a picture of the stage as it is now."</p>
         <div class="run-file">
-            <button type="button" class="go quiet" on:click=save_png>"Save as PNG"</button>
-            <button type="button" class="go quiet" on:click=save_svg>"Save as SVG"</button>
+            <button type="button" class="go quiet" on:click=move |_| save(true)>"Save as PNG"</button>
+            <button type="button" class="go quiet" on:click=move |_| save(false)>"Save as SVG"</button>
             <p role="status">{move || said.get()}</p>
         </div>
         </div>

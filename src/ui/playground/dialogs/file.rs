@@ -9,6 +9,7 @@ use netsplit_session::session::{RunRecord, link};
 use web_sys::{Blob, BlobPropertyBag, Event, HtmlAnchorElement, HtmlInputElement, Url};
 
 use crate::ui::kit::copy_field::CopyField;
+use crate::ui::kit::exporter::ExportedFile;
 use crate::ui::playground::page_layout::SavedRuns;
 use crate::ui::playground::run_state::use_run_state;
 
@@ -69,9 +70,24 @@ pub(crate) fn save_text(text: &str, kind: &str, name: &str) -> String {
     download_status(&download(text, kind, name), name)
 }
 
-/// Downloads the contents of a `data:` URL, and returns a status message.
-pub(super) fn save_data_url(address: &str, name: &str) -> String {
-    download_status(&click_download_link(address, name), name)
+/// Downloads a file, and returns a status message.
+pub(crate) fn save_blob(blob: &Blob, name: &str) -> String {
+    download_status(&download_blob(blob, name), name)
+}
+
+/// Downloads what the exporter has made, and returns a status message.
+pub(crate) fn save_exported(files: Result<Vec<ExportedFile>, String>) -> String {
+    let files = match files {
+        Ok(files) => files,
+        Err(reason) => return export_failure(&reason),
+    };
+    let names: Vec<String> = files.iter().map(ExportedFile::name).collect();
+    download_status(&files.iter().try_for_each(|file| download_blob(&file.blob(), &file.name())), &names.join(" and "))
+}
+
+/// The status message for an export that has failed.
+pub(crate) fn export_failure(reason: &str) -> String {
+    format!("Nothing was saved: {}.", reason.trim_end_matches('.'))
 }
 
 /// The status message for a download. It is hedged, because browsers don't report whether a file was saved.
@@ -82,23 +98,21 @@ fn download_status(done: &Result<(), JsValue>, name: &str) -> String {
     }
 }
 
-/// Starts downloading the URL `address` as the file `name`, by clicking a temporary link.
-fn click_download_link(address: &str, name: &str) -> Result<(), JsValue> {
-    let anchor: HtmlAnchorElement = document().create_element("a")?.dyn_into().map_err(|_| JsValue::NULL)?;
-    anchor.set_href(address);
-    anchor.set_download(name);
-    anchor.click();
-    Ok(())
-}
-
 /// Downloads a text as a file.
 fn download(text: &str, kind: &str, name: &str) -> Result<(), JsValue> {
     let options = BlobPropertyBag::new();
     options.set_type(kind);
     let parts = js_sys::Array::of1(&JsValue::from_str(text));
-    let blob = Blob::new_with_str_sequence_and_options(&parts, &options)?;
-    let address = Url::create_object_url_with_blob(&blob)?;
-    click_download_link(&address, name)?;
+    download_blob(&Blob::new_with_str_sequence_and_options(&parts, &options)?, name)
+}
+
+/// Starts a download by clicking a temporary link.
+fn download_blob(blob: &Blob, name: &str) -> Result<(), JsValue> {
+    let address = Url::create_object_url_with_blob(blob)?;
+    let anchor: HtmlAnchorElement = document().create_element("a")?.unchecked_into();
+    anchor.set_href(&address);
+    anchor.set_download(name);
+    anchor.click();
     set_timeout(move || drop(Url::revoke_object_url(&address)), OBJECT_URL_LIFETIME);
     Ok(())
 }

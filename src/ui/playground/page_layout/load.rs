@@ -182,7 +182,16 @@ async fn load(
         let positions = Query::pairs().into_iter().find(|(name, _)| name == POSITIONS_PARAMETER);
         run_state.node_positions.set(positions.map_or(Vec::new(), |(_, text)| decode_positions(&text)));
         show_run(run_state, run).await;
-        story::resume_demo(run_state);
+        if query.start.is_some() {
+            let start = requested_start(run_state, query);
+            run_state.update(|playback| playback.seek(start.min(playback.session().now().time)));
+            // A remote would otherwise step through the playground's own story instead of playing the shared run.
+            if query.is_scene {
+                run_state.set_home(false);
+            }
+        } else {
+            story::resume_demo(run_state);
+        }
         return Ok(LoadState::Scenario);
     }
     load_scenario(run_state, query).await

@@ -6,11 +6,12 @@ mod sprites;
 use leptos::html::Canvas;
 use leptos::prelude::*;
 use netsplit_view::stage::motion::figure::Setting;
+use wasm_bindgen::JsCast;
 
 use super::hints::covered_rects;
 use super::layout_state::LayoutState;
 use super::mechanisms::visible_mechanisms;
-use crate::ui::kit::canvas::{Surface, pixel_ratio};
+use crate::ui::kit::canvas::{Enlargement, Surface, pixel_ratio};
 use crate::ui::kit::canvas_colours::use_palette;
 use crate::ui::kit::text_width::measure;
 use crate::ui::playground::run_state::use_run_state;
@@ -36,16 +37,20 @@ pub(super) fn MotionCanvas() -> impl IntoView {
         },
         |_, _| true,
     );
-    Effect::new(move |_| {
-        let (layout, taken, palette) = (placing.layout.get(), taken.read(), palette.read());
-        let setting = Setting {
+    let shapes = move || {
+        let (layout, taken) = (placing.layout.get(), taken.read());
+        run_state.motion.read().shapes(&Setting {
             layout: &layout,
             measure: &measure,
             taken: &taken,
             hovered: run_state.hovered.get(),
             shows_pips: !hides_pips.get(),
-        };
-        let (shapes, ratio) = (run_state.motion.read().shapes(&setting), pixel_ratio());
+        })
+    };
+    let enlargement = use_context::<Enlargement>();
+    Effect::new(move |_| {
+        let (layout, palette, shapes) = (placing.layout.get(), palette.read(), shapes());
+        let ratio = pixel_ratio() * enlargement.map_or(1.0, |Enlargement(factor)| factor.get());
         let size = ((f64::from(layout.size.width) * ratio) as u32, (f64::from(layout.size.height) * ratio) as u32);
         prepared.update_value(|prepared| {
             if prepared.as_ref().is_none_or(|(surface, _)| (surface.size, surface.ratio) != (size, ratio)) {
@@ -60,5 +65,13 @@ pub(super) fn MotionCanvas() -> impl IntoView {
         });
     });
     let on_restored = move |_: web_sys::Event| restored.notify();
-    view! { <canvas node_ref=canvas class="messages" aria-hidden="true" on:contextrestored=on_restored></canvas> }
+    // The exporter can't get paths back from pixels, so it asks for the shapes again, with a pen that records them.
+    let on_repaint = move |event: web_sys::Event| {
+        let Ok(pen) = js_sys::Reflect::get(&event, &"detail".into()) else { return };
+        let painter = Painter { pen: pen.unchecked_ref(), palette: &palette.read_untracked() };
+        painter.set_up();
+        untrack(shapes).iter().for_each(|shape| painter.paint(shape));
+        event.prevent_default();
+    };
+    view! { <canvas node_ref=canvas class="messages" aria-hidden="true" on:contextrestored=on_restored on:repaint=on_repaint></canvas> }
 }

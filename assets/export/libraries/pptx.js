@@ -1,0 +1,2 @@
+export { default as Zip } from "jszip";
+export { default as Deck } from "pptxgenjs";
