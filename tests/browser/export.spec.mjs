@@ -90,6 +90,9 @@ test("a figure with blanks has no answers in its file, and comes with its soluti
   expect(wordsOf(solution.bytes)).toEqual(expect.arrayContaining(["Alice", "n1", "quorum", "timed"]));
   expect(wordsOf(blank.bytes)).toEqual(expect.arrayContaining(["Alice", "n1"]));
   expect(wordsOf(blank.bytes).filter((word) => /quorum|timed|got/.test(word))).toEqual([]);
+  const numbersIn = (/** @type {Buffer} */ bytes) => wordsOf(bytes).filter((word) => /^\d+$/.test(word));
+  expect(numbersIn(solution.bytes).length, "each node has a value").toBeGreaterThanOrEqual(5);
+  expect(numbersIn(blank.bytes).length, "only the clients' requests have numbers").toBeLessThanOrEqual(2);
   expect(new Set(blank.bytes.toString().match(/#[0-9a-f]{6}/g))).toEqual(new Set(["#000000", "#ffffff"]));
 
   await button(page, "All 2").click();
@@ -97,6 +100,17 @@ test("a figure with blanks has no answers in its file, and comes with its soluti
   const [archive] = await saved(page, "Save .zip");
   const names = Object.keys((await Zip.loadAsync(archive.bytes)).files);
   expect(names).toEqual(["my-talk-1.png", "my-talk-1-solution.png", "my-talk-2.png", "my-talk-2-solution.png"]);
+});
+
+test("a blank outcome doesn't say that its write was lost", RARE, async ({ page }) => {
+  await proposedFor(page, "show-lww-merge-2");
+  await rows(page).last().click();
+  await page.locator("#share-or-export").click();
+  await button(page, /^Figure/).click();
+  await page.getByLabel("Outcomes").check({ timeout: 30_000 });
+  const [blank, solution] = await saved(page, "Save .svg", 2);
+  expect(wordsOf(solution.bytes)).toContain("lost");
+  expect(wordsOf(blank.bytes)).not.toContain("lost");
 });
 
 test("a deck has a slide for each stop and question, with notes, and what was typed stays text", async ({ page }) => {

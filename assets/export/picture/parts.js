@@ -13,7 +13,7 @@ const PARTS = [
   ["value", ".node .value, .node-card .disc b"],
   ["role", ".stage-labels .role, .node .margin"],
   ["clue", "canvas, .mechanisms, .conflicts, .stage-labels .pin:not(.role), .flash, .spotlight"],
-  ["clue", ".node-cards .heading, .space-time :is(.region, .lead)"],
+  ["clue", ".client-card mark, .node-cards .heading, .space-time :is(.region, .lead)"],
   ["selection", ".space-time .selection"],
   ["status", ".node .disc, .space-time .event:not(.picked)"],
   ["edge", "path.edge"],
