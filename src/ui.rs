@@ -13,8 +13,9 @@ mod playground;
 
 use leptos::prelude::*;
 
+use self::kit::modules::LoadError;
 use self::kit::{panic_screen, url_parameters};
-use self::playground::later;
+use self::playground::later::{self, runs::RunCode};
 
 /// Mounts the page. From here on, a panic is also shown on the page. In a web worker, it serves a sweep's runs instead.
 pub fn mount() {
@@ -27,13 +28,13 @@ pub fn mount() {
         return mount_with(query, None, None);
     }
     wasm_bindgen_futures::spawn_local(async move {
-        let loaded = match pages::are_needed(&query) {
-            true => pages::load().await.map(|pages| (pages.playground, Some(pages))),
-            false => later::load().await.map(|code| (code, None)),
+        let loaded = match pages::Module::of(&query) {
+            Some(module) => module.load().await.map(|page| (page.runs, Some(page))),
+            None => later::runs::load().await.map(|runs| (runs, None)),
         };
         match loaded {
-            Ok((code, pages)) => mount_with(query, Some(code), pages),
-            Err(later::LoadError) => panic_screen::show_error(
+            Ok((runs, page)) => mount_with(query, Some(runs), page),
+            Err(LoadError) => panic_screen::show_error(
                 "Part of its program could not be loaded. Check the connection, then load the page again.",
             ),
         }
@@ -41,14 +42,10 @@ pub fn mount() {
 }
 
 /// Mounts the page with the later modules that its address needs.
-fn mount_with(
-    query: url_parameters::Query,
-    code: Option<&'static later::LaterCode>,
-    pages: Option<pages::PagesModule>,
-) {
+fn mount_with(query: url_parameters::Query, runs: Option<&'static RunCode>, page: Option<pages::PageCode>) {
     mount_to_body(move || {
-        later::Later::provide(code);
-        pages::provide(pages);
-        view! { <app::App query /> }
+        later::Later::provide(runs, page.and_then(|page| page.playground));
+        pages::provide(page);
+        view! { <app::App query page /> }
     });
 }

@@ -2,7 +2,7 @@
 import { figureOf } from "./picture/figure.js";
 import { svgOf } from "./picture/svg.js";
 
-export { figureArchive, figureFiles, stopsOf } from "./formats/figures.js";
+export { figureArchive, figureFiles, firstStopOf } from "./formats/figures.js";
 export { canEncodeMp4 } from "./formats/mp4.js";
 export { powerPointOf } from "./formats/powerpoint.js";
 export { videoOf } from "./formats/video.js";

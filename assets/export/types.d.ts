@@ -82,22 +82,23 @@ interface Inherited {
   skipped: Set<string>;
 }
 
-/** What one press of a talk shows: a question with its choices, or the caption of a stop. */
+/** What a talk shows after one press: a question with its choices, or the text of a step. */
 interface Slide {
   headline: string;
   text: string;
   choices: string[];
-  /** The right choice of the question that this stop has decided, or nothing. */
+  /** The right choice of the question that has just been decided, or nothing. */
   answer: string;
+  /** What the speaker may add. */
+  notes: string[];
   /** What the stage shows, in words. */
   description: string;
-}
-
-interface Talk {
-  /** The address of the walkthrough as a slide. */
-  address: string;
-  title: string;
-  slides: Slide[];
+  isPlaying: boolean;
+  isLast: boolean;
+  /** The index of its step in the lesson, and how many of those are recorded. */
+  step: number;
+  stepCount: number;
+  problem?: string;
 }
 
 /** A long export. */
@@ -133,7 +134,11 @@ interface Libraries {
 
 interface Window {
   /** The page's boot script, in `index.html`. */
-  netsplit: { loadScript<Name extends keyof Libraries>(name: Name): Promise<Libraries[Name]> };
+  netsplit: {
+    loadScript<Name extends keyof Libraries>(name: Name): Promise<Libraries[Name]>;
+    /** Set by the program in a frame that is being recorded. It returns `null` while a run is being prepared. */
+    currentSlide?: () => Slide | null;
+  };
 }
 
 declare module "gifenc" {

@@ -17,6 +17,7 @@ pub(crate) mod icon;
 pub(crate) mod js_values;
 pub(crate) mod misclick_guard;
 pub(crate) mod modal;
+pub(crate) mod modules;
 pub(crate) mod not_found;
 pub(crate) mod panic_screen;
 pub(crate) mod playhead;

@@ -1,5 +1,5 @@
-//! Everything that the playground doesn't need: lessons, challenges, the search for failures, interviews, embeds and the lists. In the release page their code is a
-//! WebAssembly module of its own, which is loaded if the address asks for one of them.
+//! Everything that the playground doesn't need: lessons, challenges, the search for failures, interviews, embeds and the lists. In the
+//! release page their code is in four WebAssembly modules, and an address loads the smallest that has its page.
 
 pub(crate) mod batch_runs;
 pub(crate) mod challenges;
@@ -28,125 +28,167 @@ use self::embed::ScenePage;
 use self::failures::FailuresTab;
 use self::gallery::GalleryPage;
 use self::interview::{InterviewPage, InterviewPanel};
-use self::lessons::{CataloguePage, HandIn, LessonPage, LessonPanel, TeachersPage};
-use self::load::LoadPage;
+use self::lessons::{CataloguePage, HandIn, LessonPage, LessonPanel, LoadLessonCode, TeachersPage};
 use self::recording::RecordingPage;
 use self::walkthrough::EditorPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
+use crate::ui::kit::modules::{LoadError, later_module};
 use crate::ui::kit::url_parameters::{Query, Route};
-use crate::ui::playground::later::{self, LaterCode, LoadError};
+use crate::ui::playground::later::runs::{self, RunCode};
+use crate::ui::playground::later::{self, LaterCode};
 use crate::ui::playground::page_panels::{FetchPanels, PagePanel, RenderPanel};
 
-/// A page other than the playground.
-pub(crate) enum OtherPage {
-    Runs(Query),
-    Catalogue,
-    TeacherPack(Query),
-    Teacher(Query),
-    Gallery,
-    Challenges,
-    Databases,
-    Recording(Query),
-    Load(Query),
-    Sweep(Query),
-    Embed(Query),
-    /// The editor of a walkthrough.
-    Walkthrough(Query),
-    /// The whole page at the address of a lesson or a walkthrough.
-    LessonAddress(Query),
-    /// The whole page at a challenge's address.
-    ChallengeAddress(Query),
-    /// The whole page at an interview's address.
-    InterviewAddress(Query),
+/// The modules. Each includes those before it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Module {
+    /// Lessons, walkthroughs and embeds.
+    Lessons,
+    /// Runs and lessons under load.
+    Load,
+    /// The lists, challenges and the editor, with the whole playground.
+    OtherPages,
+    /// Interviews, and what web workers do.
+    Interviews,
 }
 
-/// Context: the ways into the module. The splitter moves whatever only these functions reach, so nothing may call them by name.
+impl Module {
+    /// The module of an address, or `None` for the playground. Pages change only by loading an address, so this holds for the visit.
+    pub(crate) fn of(query: &Query) -> Option<Self> {
+        match query.route() {
+            Route::NotFound => None,
+            Route::Load => Some(Self::Load),
+            Route::Main if query.lesson.is_some() || query.has_walkthrough() => Some(Self::Lessons),
+            Route::Main if query.challenge.is_some() => Some(Self::OtherPages),
+            Route::Main if query.is_scene => Some(Self::Lessons),
+            Route::Main => query.is_interview().then_some(Self::Interviews),
+            _ => Some(Self::OtherPages),
+        }
+    }
+
+    pub(crate) async fn load(self) -> Result<PageCode, LoadError> {
+        match self {
+            Self::Lessons => load_lessons().await,
+            Self::Load => load_under_load().await.map(|(code, _)| code),
+            Self::OtherPages => load_other_pages().await,
+            Self::Interviews => load_interviews().await.map(|(code, _)| code),
+        }
+    }
+}
+
+/// The ways into a module.
 #[derive(Clone, Copy)]
-pub(crate) struct PagesModule {
-    render: fn(OtherPage) -> AnyView,
+pub(crate) struct PageCode {
+    /// Renders the page of an address that asks for this module.
+    pub(crate) render: fn(Query) -> AnyView,
     render_panel: fn(PagePanel) -> AnyView,
-    serve_runs: fn(),
-    /// The pages need all of the playground.
-    pub(crate) playground: &'static LaterCode,
+    pub(crate) runs: &'static RunCode,
+    pub(crate) playground: Option<&'static LaterCode>,
 }
 
-/// Whether the address asks for anything but the playground. Pages change only by loading an address, so this holds for the visit.
-pub(crate) fn are_needed(query: &Query) -> bool {
-    query.route() != Route::Main
-        || query.is_scene
-        || query.lesson.is_some()
-        || query.has_walkthrough()
-        || query.challenge.is_some()
-        || query.is_interview()
+later_module!(lessons: fn load_lessons() -> PageCode = link_lessons);
+later_module!(load: fn load_under_load() -> (PageCode, &'static LoadLessonCode) = link_under_load);
+later_module!(other_pages: fn load_other_pages() -> PageCode = link_other_pages);
+later_module!(interviews: fn load_interviews() -> (PageCode, fn()) = link_interviews);
+
+fn link_lessons() -> PageCode {
+    PageCode { render: render_lesson, render_panel: lesson_panel, runs: runs::link_with_analysis(), playground: None }
 }
 
-/// Loads the module. The macro makes this function asynchronous.
-#[cfg(feature = "split")]
-#[wasm_split_helpers::wasm_split(other_pages, fallible)]
-pub(crate) fn load() -> Result<PagesModule, LoadError> {
-    Ok(PagesModule { render, render_panel, serve_runs: run_pool::serve, playground: later::link() })
+fn link_under_load() -> (PageCode, &'static LoadLessonCode) {
+    (PageCode { render: render_under_load, ..link_lessons() }, &lessons::UNDER_LOAD)
 }
 
-/// Builds other than the release page have one module, so there is nothing to load.
-#[cfg(not(feature = "split"))]
-pub(crate) async fn load() -> Result<PagesModule, LoadError> {
-    Ok(PagesModule { render, render_panel, serve_runs: run_pool::serve, playground: later::link() })
+fn link_other_pages() -> PageCode {
+    let (code, under_load) = link_under_load();
+    lessons::link_under_load(under_load);
+    PageCode { render: render_other_page, render_panel: other_panel, playground: Some(later::link()), ..code }
+}
+
+fn link_interviews() -> (PageCode, fn()) {
+    (PageCode { render: render_interview, render_panel: any_panel, ..link_other_pages() }, run_pool::serve)
 }
 
 /// What the program does in a web worker.
 pub(crate) async fn work() {
-    match load().await {
-        Ok(module) => (module.serve_runs)(),
+    match load_interviews().await {
+        Ok((_, serve_runs)) => serve_runs(),
         Err(LoadError) => run_pool::decline(),
     }
 }
 
-/// Makes the module's pages and panels available to the components below. Without the module, a panel can still fetch it.
-pub(crate) fn provide(module: Option<PagesModule>) {
-    provide_context(FetchPanels(|| Box::pin(async { load().await.map(|module| RenderPanel(module.render_panel)) })));
-    if let Some(module) = module {
-        provide_context(RenderPanel(module.render_panel));
-        provide_context(module);
+/// Makes a module's panels available to the components below. A panel of a larger module can still fetch that.
+pub(crate) fn provide(code: Option<PageCode>) {
+    provide_context(FetchPanels(|| {
+        Box::pin(async { Module::Interviews.load().await.map(|code| RenderPanel(code.render_panel)) })
+    }));
+    if let Some(code) = code {
+        provide_context(RenderPanel(code.render_panel));
     }
 }
 
-impl OtherPage {
-    /// Renders the page. `mount` has loaded its code, because the address asks for it.
-    pub(crate) fn view(self) -> AnyView {
-        (expect_context::<PagesModule>().render)(self)
+fn render_lesson(query: Query) -> AnyView {
+    match query.lesson.is_some() || query.has_walkthrough() {
+        true => view! { <LessonPage query /> }.into_any(),
+        false => view! { <ScenePage query /> }.into_any(),
     }
 }
 
-/// Renders one of the pages other than the playground.
-fn render(page: OtherPage) -> AnyView {
-    if Query::read().route() != Route::Main {
+fn render_under_load(query: Query) -> AnyView {
+    match query.route() {
+        Route::Load => {
+            embed::leave_keys_to_deck();
+            load::run_page(query)
+        }
+        _ => render_lesson(query),
+    }
+}
+
+fn render_other_page(query: Query) -> AnyView {
+    if !matches!(query.route(), Route::Main | Route::Load) {
         embed::leave_keys_to_deck();
     }
-    match page {
-        OtherPage::Runs(query) => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
-        OtherPage::Catalogue => view! { <RecordingDrop /> <CataloguePage /> }.into_any(),
-        OtherPage::TeacherPack(query) => view! { <TeachersPage query is_pack=true /> }.into_any(),
-        OtherPage::Teacher(query) => view! { <TeachersPage query is_pack=false /> }.into_any(),
-        OtherPage::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),
-        OtherPage::Challenges => view! { <ChallengesPage /> }.into_any(),
-        OtherPage::ChallengeAddress(query) => view! { <ChallengePage query /> }.into_any(),
-        OtherPage::Databases => view! { <RecordingDrop /> <DatabasesPage /> }.into_any(),
-        OtherPage::Recording(query) => view! { <RecordingPage query /> }.into_any(),
-        OtherPage::Load(query) => view! { <LoadPage query is_sweep=false /> }.into_any(),
-        OtherPage::Sweep(query) => view! { <LoadPage query is_sweep=true /> }.into_any(),
-        OtherPage::Embed(query) => view! { <ScenePage query /> }.into_any(),
-        OtherPage::Walkthrough(query) => view! { <EditorPage query /> }.into_any(),
-        OtherPage::LessonAddress(query) => view! { <LessonPage query /> }.into_any(),
-        OtherPage::InterviewAddress(query) => view! { <InterviewPage query /> }.into_any(),
+    match query.route() {
+        Route::Runs => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
+        Route::Catalogue => view! { <RecordingDrop /> <CataloguePage /> }.into_any(),
+        Route::TeacherPack => view! { <TeachersPage query is_pack=true /> }.into_any(),
+        Route::Teacher => view! { <TeachersPage query is_pack=false /> }.into_any(),
+        Route::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),
+        Route::Challenges => view! { <ChallengesPage /> }.into_any(),
+        Route::Databases => view! { <RecordingDrop /> <DatabasesPage /> }.into_any(),
+        Route::Recording => view! { <RecordingPage query /> }.into_any(),
+        Route::Sweep => load::sweep_page(query),
+        Route::Walkthrough => view! { <EditorPage query /> }.into_any(),
+        _ if Module::of(&query) == Some(Module::OtherPages) => view! { <ChallengePage query /> }.into_any(),
+        _ => render_under_load(query),
     }
 }
 
-fn render_panel(panel: PagePanel) -> AnyView {
+fn render_interview(query: Query) -> AnyView {
+    match Module::of(&query) {
+        Some(Module::Interviews) => view! { <InterviewPage query /> }.into_any(),
+        _ => render_other_page(query),
+    }
+}
+
+fn lesson_panel(panel: PagePanel) -> AnyView {
     match panel {
         PagePanel::Lesson(lesson, step, linked) => view! { <LessonPanel lesson step linked /> }.into_any(),
+        PagePanel::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
+        _ => unreachable!("the address of any other panel loads a larger module"),
+    }
+}
+
+fn other_panel(panel: PagePanel) -> AnyView {
+    match panel {
         PagePanel::Challenge => view! { <ChallengePanel /> }.into_any(),
         PagePanel::Failures => view! { <FailuresTab /> }.into_any(),
+        panel => lesson_panel(panel),
+    }
+}
+
+fn any_panel(panel: PagePanel) -> AnyView {
+    match panel {
         PagePanel::Interview => view! { <InterviewPanel /> }.into_any(),
-        PagePanel::HandIn(file, tasks) => view! { <HandIn file=*file tasks /> }.into_any(),
+        panel => other_panel(panel),
     }
 }

@@ -35,7 +35,7 @@ async function shareShortTalk(page) {
   await presentPartition(page);
   while ((await rows(page).count()) > 2) {
     await rows(page).nth(1).click();
-    await page.locator("#remove-step").click();
+    await page.locator(".on > .remove-step").click();
   }
   await rows(page).last().click();
   await page.locator("#walkthrough-title").fill("My talk");
@@ -203,4 +203,28 @@ test("the installed page exports a deck without a network", RARE, async ({ brows
   const [{ bytes }] = await saved(page, "Save .pptx");
   expect((await Zip.loadAsync(bytes)).file(/^ppt\/media\/.*png$/)).toHaveLength(await rows(page).count());
   await context.close();
+});
+
+test("a built-in lesson becomes a deck, with the solution played for its goal", async ({ page }) => {
+  test.slow();
+  await page.goto("./?lesson=two-generals");
+  await page.locator("#next").waitFor({ timeout: 30_000 });
+  await page.locator("#share").click();
+  await button(page, /^PowerPoint/).click();
+  await button(page, "Pictures only").click();
+  const [{ bytes }] = await saved(page, "Save .pptx");
+  const files = (await Zip.loadAsync(bytes)).file(/^ppt\/(slides\/slide|notesSlides\/notesSlide)\d+\.xml$/);
+  const text = (await Promise.all(files.map((file) => file.async("text")))).join();
+  expect(text).toMatch(/The answer is [A-D]: /);
+  expect(text).toContain("If you lose an earlier message, both stay.");
+});
+
+test("homework can't be exported, because that would give its answers away", RARE, async ({ page }) => {
+  await page.goto("./?lesson=the-cut&homework=1");
+  await page.locator(".ask-name input").first().fill("A student");
+  await page.keyboard.press("Enter");
+  await page.locator("#next").waitFor({ timeout: 30_000 });
+  await page.locator("#share").click();
+  await expect(button(page, /^Embed/)).toBeVisible();
+  await expect(button(page, /^(PowerPoint|Video)/)).toHaveCount(0);
 });

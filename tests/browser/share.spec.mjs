@@ -4,29 +4,29 @@ import { at, details, middle, node, open, pause, stroke } from "./desk.mjs";
 import { host } from "./host.mjs";
 import { expect, test } from "./page.mjs";
 
-const share = async (page) => {
+const share = async (page, row = /^Embed/) => {
   await page.locator("#share").click();
-  await page.getByRole("tab", { name: "Embed" }).click();
+  await page.getByRole("button", { name: row }).click();
 };
+const embedIn = (page, name) => page.getByRole("group", { name: "Embed in" }).getByRole("button", { name }).click();
 
 test("Embed shows the scene, and gives lines to copy that open it", async ({ page }) => {
   await at(page, "home", 4, "&seed=7");
   await page.locator("#link-n1-n2").focus();
   await page.keyboard.press("Space");
   await share(page);
-  await expect(page.frameLocator(".preview iframe").locator(".link.cut")).toHaveCount(1, { timeout: 20_000 });
+  await page.locator("#embed-replays").uncheck();
+  await expect(page.frameLocator(".slide-preview iframe").locator(".link.cut")).toHaveCount(1, { timeout: 20_000 });
   const code = page.locator("#embed-code");
   const copied = {};
-  await page.locator("#embed-for").selectOption("Slidev");
-  await page.locator("#embed-replays").uncheck();
-  for (const name of ["Web page (HTML)", "reveal.js", "Slidev", "Markdown (a link)"]) {
-    await page.locator("#embed-for").selectOption(name);
+  for (const name of ["Web page", "reveal.js", "Slidev", "Markdown"]) {
+    await embedIn(page, name);
     copied[name] = await code.inputValue();
   }
   expect(copied["Slidev"]).toMatch(/^---\nlayout: iframe\nurl: "http:.*mode=present.*"\n---\n$/);
-  expect(copied["Markdown (a link)"]).toMatch(/^\[Five copies of one number\]\(http:[^)]*#s=[^)]*\)$/);
+  expect(copied.Markdown).toMatch(/^\[Five copies of one number\]\(http:[^)]*#s=[^)]*\)$/);
   // Pasted into pages of somebody else.
-  const article = await host(copied["Web page (HTML)"]);
+  const article = await host(copied["Web page"]);
   await page.goto(article.url);
   await expect(page.frameLocator("iframe").locator(".link.cut")).toHaveCount(1, { timeout: 20_000 });
   await article.stop();
@@ -63,8 +63,7 @@ test("a link and a slide carry the cluster that was built, and the slide's switc
   await isAsBuilt(page, "AP");
   await page.locator("#share").click();
   const link = await page.locator("#share-link").inputValue();
-  await page.getByRole("tab", { name: "Embed" }).click();
-  await page.locator("#embed-for").selectOption("reveal.js");
+  await page.getByRole("button", { name: /^Embed/ }).click();
   await page.locator("#embed-replays").uncheck();
   const slide = await host((await page.locator("#embed-code").inputValue()).replace("data-src", "src"));
   await page.goto(slide.url);
@@ -81,19 +80,20 @@ test("the first screen is shared with its story", { tag: "@rare" }, async ({ pag
   await open(page);
   await page.locator("#play").click();
   await share(page);
-  await expect(page.frameLocator(".preview iframe").locator("#story")).toContainText("Pull the cable", { timeout: 20_000 });
+  await expect(page.frameLocator(".slide-preview iframe").locator("#story")).toContainText("Pull the cable", { timeout: 20_000 });
 });
 
 test("a still is a picture of its own, as SVG and as PNG", async ({ page }) => {
   await at(page, "home", 4);
-  await share(page);
+  await share(page, /^Figure/);
   const saved = async (name) => {
     const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name }).click()]);
     return readFile(await file.path());
   };
-  const png = await saved("Save as PNG");
+  const svg = (await saved("Save .svg")).toString();
+  await page.getByRole("button", { name: "PNG", exact: true }).click();
+  const png = await saved("Save .png");
   expect(png.subarray(1, 4).toString()).toBe("PNG");
-  const svg = (await saved("Save as SVG")).toString();
   expect(svg, "with the cards, which are HTML on the stage").toContain(">Alice</text>");
   await page.setContent(`<img src="data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}" />`);
   const width = await page.locator("img").evaluate((image) => image.decode().then(() => image.naturalWidth));

@@ -2,7 +2,7 @@
 import { open } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
-const LATER = /netsplit-later-([a-z-]+)-\w+\.wasm$/;
+const LATER = /netsplit-later-([a-z\d-]+)-\w+\.wasm$/;
 
 const checkQuorum = (page) => page.getByRole("switch", { name: /^CheckQuorum/ });
 
@@ -16,14 +16,56 @@ async function holdBack(page) {
   return release;
 }
 
-test("the playground fetches its own later code unasked, and only a lesson that of the other pages", { tag: "@rare" }, async ({ page }) => {
+/** Lets only these modules load: the files of any other fail. Each module's own file is named after it. */
+async function allowOnly(page, modules) {
+  await page.route(LATER, (route) => {
+    const [, name] = route.request().url().match(LATER);
+    return name.startsWith("chunk-") || modules.includes(name) ? route.continue() : route.abort();
+  });
+}
+
+test("the playground fetches its own later code unasked, but not that of other pages", { tag: "@rare" }, async ({ page }) => {
   const fetched = [];
   page.on("request", (request) => fetched.push(...(request.url().match(LATER)?.slice(1) ?? [])));
   await open(page);
-  await expect.poll(() => fetched).toEqual(["shared", "playground"]);
-  await open(page, "?lesson=the-cut");
-  await expect(page.locator("#next")).toBeVisible();
-  expect(fetched.slice(2)).toEqual(["shared", "other-pages"]);
+  await expect.poll(() => fetched.filter((name) => !name.startsWith("chunk-"))).toEqual(["playground"]);
+});
+
+test.describe(() => {
+  test.use({ allowed: ["netsplit-later-", "Failed to fetch"] });
+  const NEEDS = {
+    "?scenario=minority-cut": ["runs"],
+    "?scenario=show-lww-merge-2": ["runs", "leaderless"],
+    "?scenario=backups-behind": ["runs", "library"],
+    "?scenario=zab": ["runs", "consensus"],
+    "?scenario=causality": ["runs", "diagrams"],
+    "?lesson=the-cut": ["lessons"],
+    "?lesson=the-cut&step=both-write": ["lessons", "leaderless"],
+    "?embed=1&mode=present&lesson=zombie-leader&step=3": ["lessons"],
+    "?lesson=retry-storms": ["lessons", "load"],
+    "?page=load&scenario=retry-storm": ["load"],
+  };
+  for (const [address, modules] of Object.entries(NEEDS)) {
+    test(`${address} is shown with the modules ${modules.join(" and ")} alone`, { tag: "@rare" }, async ({ page }) => {
+      await allowOnly(page, modules);
+      await page.goto(`./${address}`);
+      await expect(page.locator("[id^=node-], .space-time svg, .load-stage svg").first()).toBeVisible({ timeout: 30_000 });
+      await expect(page.locator("#trouble")).toBeHidden();
+    });
+  }
+
+  test("a step whose protocol cannot be loaded says so, and opens at the next try", { tag: "@rare" }, async ({ page }) => {
+    await allowOnly(page, ["lessons"]);
+    await open(page, "?lesson=the-cut");
+    await page.evaluate(() => {
+      history.pushState(null, "", "?lesson=the-cut&step=both-write");
+      dispatchEvent(new PopStateEvent("popstate"));
+    });
+    await expect(page.locator(".lesson .trouble")).toContainText("couldn’t be loaded");
+    await page.unroute(LATER);
+    await page.getByRole("button", { name: "Try again" }).click();
+    await expect(page.locator(".lesson .trouble")).toHaveCount(0);
+  });
 });
 
 test("the first partition plays and heals without later code, and a switch to AP waits for it", { tag: "@rare" }, async ({ page }) => {
@@ -111,7 +153,7 @@ test.describe(() => {
     await expect(page.locator(".loading")).toContainText("couldn’t be loaded");
     await page.unroute(LATER);
     await page.getByRole("button", { name: "Share" }).click();
-    await expect(page.getByRole("dialog", { name: "Share this run" })).toBeVisible();
+    await expect(page.getByRole("dialog", { name: "Share or export" })).toBeVisible();
   });
 
   test("a module that an address needs and that cannot be loaded is reported", { tag: "@rare" }, async ({ page }) => {

@@ -29,9 +29,14 @@ export async function sharedLink(page) {
   return link;
 }
 
-/** Opens a scenario in the editor, and returns its number of steps and its link. @param {Page} page @param {string} scenario */
+/**
+ * Opens a scenario in the editor, and returns its number of steps and its link.
+ * @param {Page} page
+ * @param {string} scenario Its id, after `load:` if it is under load.
+ */
 export async function proposedFor(page, scenario) {
-  await page.goto(`?scenario=${scenario}&start=1`);
+  const underLoad = scenario.match(/^load:(.*)/)?.[1];
+  await page.goto(underLoad ? `?page=load&scenario=${underLoad}&start=1000` : `?scenario=${scenario}&start=1`);
   await expect(page.locator("#boot")).toHaveCount(0, { timeout: 30_000 });
   await present(page);
   return { steps: await rows(page).count(), link: await sharedLink(page) };

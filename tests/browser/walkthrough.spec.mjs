@@ -3,27 +3,13 @@ import { readFile } from "node:fs/promises";
 import { findings } from "./axe.mjs";
 import { choose, node, open, pause } from "./desk.mjs";
 import { faults } from "./measure.mjs";
+import { textSizes } from "./text-sizes.mjs";
 import { expect } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 import { joined, pressUntil, test } from "./talk.mjs";
 import { goToStop, headline, present, presentPartition, proposedFor, rows, sharedLink } from "./walkthrough.mjs";
 
 /** @typedef {import("@playwright/test").Page} Page */
-
-/** The sizes of the texts that a slide shows, in pixels on the screen. @param {Page} page */
-const textSizes = (page) =>
-  page.evaluate(() => {
-    const stage = document.querySelector(".stages");
-    const scale = stage.getBoundingClientRect().width / stage.offsetWidth;
-    const walker = document.createTreeWalker(document.querySelector("main"), NodeFilter.SHOW_TEXT);
-    const sizes = [];
-    for (let text = walker.nextNode(); text; text = walker.nextNode()) {
-      const parent = text.parentElement;
-      if (!text.data.trim() || parent.closest(".unseen, title") || !parent.checkVisibility({ visibilityProperty: true })) continue;
-      sizes.push([text.data, Number.parseFloat(getComputedStyle(parent).fontSize) * (stage.contains(parent) ? scale : 1)]);
-    }
-    return sizes;
-  });
 
 test("a speaker's own run becomes a talk with a prediction, which a reveal.js deck steps through", async ({ page, talk }) => {
   await presentPartition(page);
@@ -98,7 +84,7 @@ test("stops are added, moved and removed, and Undo takes each of those back", as
   await expect(pin).not.toHaveAttribute("aria-label", label);
   await page.locator("#add-step").click();
   await expect(rows(page)).toHaveCount(count + 1);
-  await page.locator("#remove-step").click();
+  await page.locator(".on > .remove-step").click();
   await expect(rows(page)).toHaveCount(count);
   await page.getByRole("button", { name: "Undo", exact: true }).click();
   await expect(rows(page)).toHaveCount(count + 1);
@@ -120,7 +106,7 @@ test("a later part replays the same partition under AP, and the link plays it as
   expect(await page.evaluate(() => localStorage.getItem("netsplit.v1.lessons"))).toBeNull();
 });
 
-test("Present shows the slide, and the press after the last step returns to the editor", async ({ page }) => {
+test("Present shows the slide, stays on its last step, and Escape returns to the editor", async ({ page }) => {
   await open(page);
   await pause(page);
   await present(page);
@@ -128,8 +114,13 @@ test("Present shows the slide, and the press after the last step returns to the 
   await expect(page.frameLocator(".presentation iframe").locator(".talk-text h1")).toContainText("Five nodes", { timeout: 20_000 });
   await expect(async () => {
     await page.keyboard.press("ArrowRight");
-    await expect(page.locator(".presentation")).toHaveCount(0, { timeout: 1_000 });
+    const lastBar = page.frameLocator(".presentation iframe").locator(".talk-progress i").last();
+    await expect(lastBar).toHaveClass(/\bon\b/, { timeout: 1_000 });
   }).toPass({ timeout: 20_000 });
+  for (const key of ["ArrowRight", "ArrowRight", "ArrowRight"]) await page.keyboard.press(key);
+  await expect(page.locator(".presentation")).toBeVisible();
+  await page.keyboard.press("Escape");
+  await expect(page.locator(".presentation")).toHaveCount(0);
 });
 
 test("a damaged link says so, and a saved walkthrough opens from its file", async ({ page }) => {
@@ -152,7 +143,7 @@ test("a damaged link says so, and a saved walkthrough opens from its file", asyn
   await expect(page.locator("#walkthrough-title")).toHaveValue("My talk", { timeout: 20_000 });
 });
 
-for (const scenario of ["show-zombie-leader-2", "causality", "paxos-crash", "show-lww-merge-2", "snapshot", "minority-cut"]) {
+for (const scenario of ["show-zombie-leader-2", "causality", "paxos-crash", "show-lww-merge-2", "snapshot", "minority-cut", "load:retry-storm", "load:blast-radius"]) {
   const isDefault = scenario === "show-zombie-leader-2";
   test(`at 960 by 540, nothing on a slide of ${scenario} is under 18 px or overlaps`, rareUnless(isDefault), async ({ page }) => {
     test.slow();
@@ -173,13 +164,38 @@ test("a run that was acted on is embedded in a slide from its start, and a share
   await page.locator("#cut-for-me").click();
   await page.locator("#share").click();
   const link = await page.locator("#share-link").inputValue();
-  await page.getByRole("tab", { name: "Embed" }).click();
-  await page.locator("#embed-for").selectOption("reveal.js");
-  await expect(page.frameLocator(".preview iframe").locator(".talk-text h1")).toContainText("Five nodes", { timeout: 20_000 });
+  await page.getByRole("button", { name: /^Embed/ }).click();
+  await expect(page.frameLocator(".slide-preview iframe").locator(".talk-text h1")).toContainText("Five nodes", { timeout: 20_000 });
 
   await page.goto(link.replace("#", "?mode=present&start=0&speed=1#"));
   await expect(node(page, "n1")).toBeVisible({ timeout: 20_000 });
   await expect(page.locator(".link.cut")).toHaveCount(0);
   await page.keyboard.press("PageDown");
   await expect(page.locator(".link.cut")).not.toHaveCount(0, { timeout: 30_000 });
+});
+
+test("a run under load becomes a talk with a highlighted cell and a prediction, and keeps its draft through a change", async ({ page }) => {
+  test.slow();
+  await proposedFor(page, "load:blast-radius");
+  await rows(page).nth(1).click();
+  await headline(page).fill("One cell is down");
+  await page.locator("#pick").click();
+  await page.locator(".load-stage > button").nth(2).click();
+  await expect(page.getByRole("button", { name: "Stop highlighting Cell 3" })).toBeVisible();
+  await page.locator("#ask").check();
+  expect(await findings(page)).toEqual([]);
+
+  await page.locator("#change-run").click();
+  await expect(page.locator(".replay-panel")).toBeVisible({ timeout: 30_000 });
+  await present(page);
+  await expect(rows(page).nth(1)).toContainText("One cell is down");
+
+  await page.goto((await sharedLink(page)).replace("#", "?embed=1&mode=present#"));
+  await goToStop(page, 0);
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".talk-text .choices")).toContainText(/A .*B /, { timeout: 20_000 });
+  await page.keyboard.press("PageDown");
+  await expect(page.locator(".talk-text h1")).toHaveText("One cell is down", { timeout: 20_000 });
+  await expect(page.locator(".answer-told")).toBeVisible();
+  await expect(page.locator(".load-stage > button").nth(2)).toHaveAttribute("aria-pressed", "true");
 });

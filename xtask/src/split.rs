@@ -7,16 +7,13 @@ use crate::digest::fnv1a;
 use crate::report::{Failure, Outcome, cannot};
 use crate::tools::Toolbox;
 use crate::{paths, process, styles};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 use std::thread;
 
-/// The later modules, as `src/ui/playground/later.rs` and `src/ui/pages.rs` declare them.
-const MODULES: [&str; 2] = ["playground", "other_pages"];
-
-/// The code that both later modules need.
-const SHARED: &str = "shared";
+/// How the splitter names the function that loads a module, before the module's name.
+const ENTRY: &str = "__wasm_split_load_";
 
 /// How the names of the later modules' files start in the built page.
 pub(crate) const LAZY_PREFIX: &str = "netsplit-later-";
@@ -56,22 +53,26 @@ pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> O
         process::run(tools.command("wasm-opt").args(WASM_OPT).arg(from).arg("-o").arg(&to), "wasm-opt")?;
         fs::read(&to).map_err(cannot("read", &to))
     };
-    let sources =
-        [(SHARED, shared_chunk(&work)?)].into_iter().chain(MODULES.map(|name| (name, format!("split_{name}.wasm"))));
+    let loader = work.join("__wasm_split.js");
+    let modules = modules_of(&fs::read_to_string(&loader).map_err(cannot("read", &loader))?);
+    let files: BTreeSet<&str> = modules.values().flatten().map(String::as_str).collect();
     let (first, later) = thread::scope(|scope| {
-        let start = |(name, file): (&'static str, String)| {
-            scope.spawn(move || Ok((name, optimise(file, &format!("{name}.wasm"))?)))
-        };
-        let later: Vec<_> = sources.map(start).collect();
+        let later = scope.spawn(|| {
+            let optimised =
+                files.iter().map(|name| Ok((*name, optimise(format!("{name}.wasm"), &format!("small_{name}.wasm"))?)));
+            optimised.collect::<Outcome<Vec<_>>>()
+        });
         let first = optimise("main_bg.wasm".to_owned(), "first.wasm");
-        let joined = later.into_iter().map(|it| it.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        (first, joined.collect::<Outcome<Vec<_>>>())
+        (first, later.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)))
     });
-    let (mut script, mut first) = (minified_script(tools, &work)?.into_bytes(), first?);
+    let (mut script, mut first) = (minified_script(tools, &work, &modules)?.into_bytes(), first?);
     number_imports([&mut script, &mut first]);
     let mut later = later?;
-    for (_, module) in later.iter_mut().filter(|(name, _)| *name == SHARED) {
-        module.extend(custom_section("styles", styles::split_off_later(dist)?.as_bytes()));
+    for (module, sheet) in styles::split_off_later(dist)? {
+        let file = carrier(&modules, &module)?;
+        for (_, bytes) in later.iter_mut().filter(|(name, _)| *name == file) {
+            bytes.extend(custom_section("styles", sheet.as_bytes()));
+        }
     }
     install(dist, &String::from_utf8_lossy(&script), &first, &later)
 }
@@ -91,17 +92,44 @@ fn custom_section(name: &str, data: &[u8]) -> Vec<u8> {
     [vec![0], with_length(&[&with_length(name.as_bytes())[..], data].concat())].concat()
 }
 
-/// The name of the file in which the splitter has put the code that both later modules need.
-fn shared_chunk(work: &Path) -> Outcome<String> {
-    let names = fs::read_dir(work)
-        .map_err(cannot("list", work))?
-        .flatten()
-        .filter_map(|file| file.file_name().into_string().ok());
-    let chunks: Vec<String> = names.filter(|name| name.starts_with("chunk_")).collect();
-    let [chunk] = &chunks[..] else {
-        return Err(Failure::Step(format!("two later modules share one chunk, but the splitter wrote {chunks:?}")));
+/// The files of each later module.
+pub(crate) type Modules = BTreeMap<String, Vec<String>>;
+
+/// Reads the modules from the splitter's own loader, with its names of their files and without their ending. Code that several need is in a chunk for just those.
+fn modules_of(loader: &str) -> Modules {
+    let entry = |text: &str| {
+        let (name, definition) = text.split_once(' ')?;
+        let words = definition.split(|letter: char| !letter.is_ascii_alphanumeric() && letter != '_');
+        let own = format!("split_{name}");
+        let mut files: Vec<String> = words
+            .filter_map(|word| word.strip_prefix("__"))
+            .filter(|word| word.starts_with("chunk_"))
+            .map(str::to_owned)
+            .collect();
+        files.extend(definition.contains(&own).then_some(own));
+        Some((name.to_owned(), files))
     };
-    Ok(chunk.clone())
+    loader.split(&format!("export const {ENTRY}")).skip(1).filter_map(entry).collect()
+}
+
+/// The file that carries a module's styles: of the chunks that it shares with the modules that include it, the one that the fewest
+/// modules need.
+fn carrier<'m>(modules: &'m Modules, module: &str) -> Outcome<&'m str> {
+    let chunks = modules.get(module).into_iter().flatten().filter(|file| file.starts_with("chunk_"));
+    let users = |file: &&String| modules.values().filter(|files| files.contains(file)).count();
+    let found = chunks.min_by_key(users).map(String::as_str);
+    found.ok_or_else(|| {
+        Failure::Step(format!("style/page.css has sheets for `{module}`, which no other module includes"))
+    })
+}
+
+/// The later modules of a built page with the names of their files, from its script.
+pub(crate) fn modules_in(script: &str) -> Modules {
+    let entry = |text: &str| {
+        let (name, list) = text.split_once(']')?.0.split_once(':')?;
+        Some((name.to_owned(), list.split('"').skip(1).step_by(2).map(str::to_owned).collect()))
+    };
+    script.split(ENTRY).skip(1).filter_map(entry).collect()
 }
 
 /// wasm-bindgen ends the name of each import with a hash of 16 digits, in the script and in the program. Hashes don't
@@ -126,9 +154,9 @@ fn number_imports(files: [&mut [u8]; 2]) {
 }
 
 /// wasm-bindgen's script in the folder `work`, with our loader, and minified.
-fn minified_script(tools: &Toolbox, work: &Path) -> Outcome<String> {
+fn minified_script(tools: &Toolbox, work: &Path, modules: &Modules) -> Outcome<String> {
     let file = work.join("main.js");
-    let script = with_loader(&fs::read_to_string(&file).map_err(cannot("read", &file))?)?;
+    let script = with_loader(&fs::read_to_string(&file).map_err(cannot("read", &file))?, modules)?;
     fs::write(&file, script).map_err(cannot("write", &file))?;
     process::output(tools.command("esbuild").args(["--minify", "--format=esm"]).arg(file), "esbuild")
 }
@@ -148,9 +176,9 @@ fn install(dist: &Path, script: &str, first: &[u8], later: &[(&str, Vec<u8>)]) -
     files.into_iter().chain(later).try_for_each(|(file, bytes)| fs::write(&file, bytes).map_err(cannot("write", &file)))
 }
 
-/// The name of a later module's file.
-fn lazy_name(module: &str, hash: &str) -> String {
-    format!("{LAZY_PREFIX}{}-{hash}.wasm", module.replace('_', "-"))
+/// The name in the built page of one of the splitter's files.
+fn lazy_name(file: &str, hash: &str) -> String {
+    format!("{LAZY_PREFIX}{}-{hash}.wasm", file.trim_start_matches("split_").replace('_', "-"))
 }
 
 /// The hash in the program's name.
@@ -162,16 +190,16 @@ fn program_hash(dist: &Path) -> Outcome<String> {
 }
 
 /// wasm-bindgen's script, with its import of the splitter's loader replaced by ours.
-fn with_loader(script: &str) -> Outcome<String> {
+fn with_loader(script: &str, modules: &Modules) -> Outcome<String> {
     let import = script.lines().find(|line| line.starts_with("import * as ") && line.contains("__wasm_split.js"));
     let (import, name) = import
         .and_then(|line| Some((line, line.split_whitespace().nth(3)?)))
         .ok_or_else(|| Failure::Step("the program has no split point: it needs the feature `split`".to_owned()))?;
-    let entry = |module: &str| {
-        let [shared, own] = [SHARED, module].map(|it| lazy_name(it, NO_HASH_YET));
-        format!("__wasm_split_load_{module}: loadModule([\"./{shared}\", \"./{own}\"], () => wasm)")
+    let entry = |(module, files): (&String, &Vec<String>)| {
+        let files: Vec<String> = files.iter().map(|file| lazy_name(file, NO_HASH_YET)).collect();
+        format!("{ENTRY}{module}: loadModule({files:?}, () => wasm)")
     };
-    let own = format!("const {name} = {{ {} }};", MODULES.map(entry).join(", "));
+    let own = format!("const {name} = {{ {} }};", modules.iter().map(entry).collect::<Vec<_>>().join(", "));
     // wasm-bindgen imports the loader once for each split point, and passes each to the program under the same key.
     let is_repeated =
         |line: &&str| line.contains("\"./__wasm_split.js\"") && !line.trim_end().ends_with(&format!(" {name},"));
@@ -182,6 +210,10 @@ fn with_loader(script: &str) -> Outcome<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    const SPLITTERS_LOADER: &str = "const __chunk_3 = makeLoad(fetch(\"./chunk_3.wasm\"), []);\n\
+        export const __wasm_split_load_runs = wrapAsyncCb(makeLoad(() => async (_imp) => ({}), [__chunk_3]));\n\
+        export const __wasm_split_load_other_pages = wrapAsyncCb(makeLoad(fetch(\"./split_other_pages.wasm\"), [__chunk_3]));";
 
     #[test]
     fn a_custom_section_has_its_length_and_its_name_first() {
@@ -198,7 +230,7 @@ mod tests {
             for name in ["index.html", "netsplit-page-0123abcd.js", "netsplit-page-0123abcd_bg.wasm"] {
                 fs::write(dist.join(name), "netsplit-page-0123abcd.js").expect("a file can be written");
             }
-            install(&dist, &format!("{script}{}", lazy_name(SHARED, NO_HASH_YET)), first, &[(SHARED, second.to_vec())])
+            install(&dist, &format!("{script}{}", lazy_name("runs", NO_HASH_YET)), first, &[("runs", second.to_vec())])
                 .expect("they are replaced");
             let read = |name: &str| fs::read_to_string(dist.join(name)).expect("the page names a file that exists");
             let lazy = read(&read("index.html"));
@@ -227,17 +259,33 @@ mod tests {
     fn the_script_loads_the_later_modules_itself() {
         let generated = "import * as import1 from \"./__wasm_split.js\"\nimport * as import2 from \"./__wasm_split.js\"\n\
                          \"./__wasm_split.js\": import1,\n\"./__wasm_split.js\": import2,\nlet wasm;\n";
-        let script = with_loader(generated).expect("it is split");
+        let script = with_loader(generated, &modules_of(SPLITTERS_LOADER)).expect("it is split");
         assert!(script.contains(": import1,") && !script.contains("import2"), "{script}");
-        assert!(
-            script.contains("const import1 = { __wasm_split_load_playground: loadModule([\"./netsplit-later-shared-"),
-            "{script}"
-        );
+        let files = ["chunk-3", "other-pages"].map(|name| format!("netsplit-later-{name}-{NO_HASH_YET}.wasm"));
+        let expected = [("other_pages".to_owned(), files.to_vec()), ("runs".to_owned(), files[..1].to_vec())];
+        assert_eq!(modules_in(&script), Modules::from(expected));
         assert!(script.ends_with("let wasm;\n") && !script.contains("import *"), "{script}");
     }
 
     #[test]
+    fn styles_travel_in_the_chunk_that_a_module_shares_with_the_fewest() {
+        let files = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
+        let modules = Modules::from([
+            ("runs".to_owned(), files(&["chunk_1", "split_runs"])),
+            ("lessons".to_owned(), files(&["chunk_1", "chunk_2", "split_lessons"])),
+            ("load".to_owned(), files(&["chunk_1", "chunk_2", "split_load"])),
+        ]);
+        assert_eq!(["runs", "lessons"].map(|it| carrier(&modules, it).ok()), [Some("chunk_1"), Some("chunk_2")]);
+        assert!(carrier(&modules, "misspelt").is_err());
+    }
+
+    #[test]
     fn a_program_without_a_split_point_is_an_error() {
-        assert!(with_loader("let wasm;\n").expect_err("nothing is imported").to_string().contains("`split`"));
+        assert!(
+            with_loader("let wasm;\n", &Modules::new())
+                .expect_err("nothing is imported")
+                .to_string()
+                .contains("`split`")
+        );
     }
 }

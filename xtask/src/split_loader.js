@@ -20,7 +20,7 @@ function addStyles(module) {
     // In a sandboxed frame, the page's own sheet is cross-origin.
     const sheet = new CSSStyleSheet();
     sheet.insertRule(rule);
-    document.adoptedStyleSheets = [sheet];
+    document.adoptedStyleSheets.push(sheet);
   }
 }
 

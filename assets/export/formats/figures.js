@@ -8,17 +8,27 @@ import { record, STILL_RATE } from "../recording/recorder.js";
 const PNG_SCALE = 2;
 
 /**
- * @param {Talk} talk
+ * The stage with which the slide at an address opens, if that is all it shows.
+ * @param {string} address
  * @param {Job} job
  */
-export async function stopsOf(talk, job) {
+export async function firstStopOf(address, job) {
+  return (await stopsOf(address, job))[0];
+}
+
+/**
+ * The stage after each press, except where a question is asked.
+ * @param {string} address
+ * @param {Job} job
+ */
+async function stopsOf(address, job) {
   /** @type {Picture[]} */
   const pictures = [];
-  /** @type {(picture: Picture, index: number) => Promise<void>} */
-  const onStop = async (picture, index) => {
-    if (talk.slides[index].choices.length === 0) pictures.push(picture);
+  /** @type {(picture: Picture, slide: Slide) => Promise<void>} */
+  const onStop = async (picture, slide) => {
+    if (slide.choices.length === 0) pictures.push(picture);
   };
-  await record(talk, job, { shows: "stage", rate: STILL_RATE, onStop });
+  await record(address, job, { shows: "stage", rate: STILL_RATE, onStop });
   return pictures;
 }
 
@@ -42,15 +52,15 @@ export function figureFiles(picture, stem, { isBlackAndWhite, blanks, format }) 
 
 /**
  * The figures of all stops in one archive.
- * @param {Picture[]} pictures
+ * @param {string} address
  * @param {string} stem
  * @param {FigureOptions} options
- * @returns {Promise<SavedFile[]>}
+ * @param {Job} job
  */
-export async function figureArchive(pictures, stem, options) {
+export async function figureArchive(address, stem, options, job) {
   const archive = new (await window.netsplit.loadScript("pptx")).Zip();
-  for (const [index, picture] of pictures.entries()) {
+  for (const [index, picture] of (await stopsOf(address, job)).entries()) {
     for (const { name, blob } of await figureFiles(picture, `${stem}-${index + 1}`, options)) archive.file(name, blob);
   }
-  return [{ name: `${stem}.zip`, blob: await archive.generateAsync({ type: "blob", compression: "DEFLATE" }) }];
+  return archive.generateAsync({ type: "blob", compression: "DEFLATE" });
 }

@@ -14,11 +14,11 @@ function readingSeconds({ headline, text, answer, choices }) {
 }
 
 /**
- * @param {Talk} talk
+ * @param {string} address
  * @param {"mp4" | "gif"} format
  * @param {Job} job
  */
-export async function videoOf(talk, format, job) {
+export async function videoOf(address, format, job) {
   const [rate, newWriter] = format === "mp4" ? [MP4_RATE, mp4Writer] : [GIF_RATE, gifWriter];
   /** @type {VideoWriter | undefined} */
   let writer;
@@ -27,12 +27,19 @@ export async function videoOf(talk, format, job) {
     writer ??= await newWriter(picture);
     await writer.add(picture, frameCount);
   };
+  let lastText = "";
+  /** @type {(picture: Picture, slide: Slide) => Promise<void>} */
+  const hold = (picture, slide) => {
+    lastText = slide.text;
+    return add(picture, Math.round(readingSeconds(slide) * rate));
+  };
   try {
-    await record(talk, job, {
+    await record(address, job, {
       shows: "slide",
       rate,
-      onFrame: (picture) => add(picture, 1),
-      onStop: (picture, slide) => add(picture, Math.round(readingSeconds(talk.slides[slide]) * rate)),
+      // A lesson says what to watch for while its run plays, so that has to be read first.
+      onFrame: (picture, slide) => (slide.isPlaying && slide.text && slide.text !== lastText ? hold(picture, slide) : add(picture, 1)),
+      onStop: hold,
     });
   } catch (error) {
     await writer?.cancel();

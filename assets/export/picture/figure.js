@@ -12,11 +12,11 @@ const DARK = 0.58;
 const PALE = 0.86;
 
 /**
- * What can be left blank in some pictures.
- * @param {Picture[]} pictures
+ * What can be left blank in a picture.
+ * @param {Picture} picture
  */
-export function blanksIn(pictures) {
-  const words = pictures.flatMap(({ marks }) => marks).filter((mark) => "text" in mark && !mark.parts.includes("clue"));
+export function blanksIn({ marks }) {
+  const words = marks.filter((mark) => "text" in mark && !mark.parts.includes("clue"));
   return BLANKS.filter((blank) => words.some(({ parts }) => parts.includes(blank)));
 }
 

@@ -5,8 +5,8 @@
 const FRAME_NAME = "netsplit-recording";
 /** How long the frame may take to load, in milliseconds. */
 const PATIENCE = 60_000;
-/** A step plays for at most six seconds, so one that takes this many never ends. */
-const STEP_SECONDS_MAX = 30;
+/** A step that plays for this many seconds never ends. */
+const STEP_SECONDS_MAX = 300;
 /** How long the stage takes to come to rest after a stop, in seconds. */
 const SETTLING = 0.8;
 /** The frames per second at which the clock is advanced when only the stops are wanted. */
@@ -16,40 +16,41 @@ export const STILL_RATE = 5;
  * @typedef {object} Shooting
  * @property {"slide" | "stage"} shows
  * @property {number} rate Frames per second.
- * @property {(picture: Picture, slide: number) => Promise<void>} [onFrame] Gets the frames in which a step plays.
- * @property {(picture: Picture, slide: number) => Promise<void>} onStop
+ * @property {(picture: Picture, slide: Slide) => Promise<void>} [onFrame] Gets the frames in which a step plays.
+ * @property {(picture: Picture, slide: Slide) => Promise<void>} onStop
  */
 
 /**
- * Goes through every slide of a talk.
- * @param {Talk} talk
+ * Presses the remote of the slide at an address until it has nothing left to show.
+ * @param {string} address
  * @param {Job} job
  * @param {Shooting} shooting
  */
-export async function record({ address, slides }, { signal, report }, { shows, rate, onFrame, onStop }) {
+export async function record(address, { signal, report }, { shows, rate, onFrame, onStop }) {
   const url = new URL(address);
   // A file is the same whether or not its author prefers reduced motion.
   url.searchParams.set("motion", "full");
   const frame = Object.assign(document.createElement("iframe"), { name: FRAME_NAME, src: url.href, className: "recording-frame", inert: true });
   try {
     const ask = await connect(frame, signal);
-    /** @type {(presses: boolean, isShot: boolean) => Promise<Reply>} */
-    const advance = (presses, isShot) => ask({ presses, milliseconds: 1000 / rate, shows: isShot ? shows : null });
-    await waitForFirstSlide(ask, shows);
-    for (const [index, slide] of slides.entries()) {
-      const isShot = onFrame !== undefined && index > 0 && slide.choices.length === 0;
-      let framesLeft = Math.ceil(SETTLING * rate);
-      for (let count = 0; framesLeft > 0; count += 1) {
+    /** @type {(presses: boolean, milliseconds: number, isShot: boolean) => Promise<Reply & { slide: Slide }>} */
+    const advance = (presses, milliseconds, isShot) => whenLoaded(ask, { presses, milliseconds, shows, isShot });
+    for (let isFirst = true, isLast = false; !isLast; isFirst = false) {
+      let { slide } = await advance(!isFirst, 0, false);
+      const isShot = onFrame !== undefined && slide.isPlaying;
+      for (let count = 0, framesLeft = Math.ceil(SETTLING * rate); framesLeft > 0; count += 1) {
         if (count > STEP_SECONDS_MAX * rate) throw new Error(`“${slide.headline}” doesn’t come to its stop`);
-        const { isAtStop, picture } = await advance(index > 0 && count === 0, isShot);
-        if (isAtStop) framesLeft -= 1;
-        if (picture) await onFrame?.(picture, index);
+        const reply = await advance(false, 1000 / rate, isShot);
+        slide = reply.slide;
+        if (!slide.isPlaying) framesLeft -= 1;
+        if (reply.picture) await onFrame?.(reply.picture, slide);
         // How long a step will play isn't known, so its share is approached without being reached.
-        report((index + count / (count + 3 * rate)) / slides.length);
+        report((slide.step + count / (count + 3 * rate)) / slide.stepCount);
       }
-      const { picture } = await advance(false, true);
+      const { picture } = await advance(false, 1000 / rate, true);
       if (!picture) throw new Error("the slide has no stage");
-      await onStop(picture, index);
+      await onStop(picture, slide);
+      isLast = slide.isLast;
     }
   } finally {
     frame.remove();
@@ -57,16 +58,19 @@ export async function record({ address, slides }, { signal, report }, { shows, r
 }
 
 /**
- * Loading takes real time, so the slide's clock stands still meanwhile.
+ * Gives an order, and waits until the slide is there. Loading takes real time, so the slide's clock stands still meanwhile.
  * @param {(order: Order) => Promise<Reply>} ask
- * @param {Order["shows"]} shows
+ * @param {Order} order
  */
-async function waitForFirstSlide(ask, shows) {
+async function whenLoaded(ask, order) {
   const deadline = performance.now() + PATIENCE;
-  while (!(await ask({ presses: false, milliseconds: 0, shows })).isAtStop) {
+  let reply = await ask(order);
+  while (!reply.slide) {
     if (performance.now() > deadline) throw new Error("the slide didn’t load. Check the connection");
-    await new Promise((resolve) => setTimeout(resolve, 50));
+    await new Promise((resolve) => setTimeout(resolve, 20));
+    reply = await ask({ ...order, presses: false, milliseconds: 0 });
   }
+  return { ...reply, slide: reply.slide };
 }
 
 /**

@@ -7,12 +7,13 @@ import { takeOverClock } from "./clock.js";
  * @typedef {object} Order
  * @property {boolean} presses Whether the remote is pressed first.
  * @property {number} milliseconds How far the clock is advanced.
- * @property {"slide" | "stage" | null} shows What the picture in the reply is of.
+ * @property {"slide" | "stage"} shows What is being recorded.
+ * @property {boolean} isShot Whether the reply has a picture of that.
  */
 
 /**
  * @typedef {object} Reply
- * @property {boolean} isAtStop Whether the slide shows a caption or a question, which it doesn't while it loads or plays.
+ * @property {Slide | null} slide What it says, unless it is loading.
  * @property {Picture} [picture]
  * @property {string} [problem]
  */
@@ -25,19 +26,20 @@ export function serveSlide() {
   root.style.setProperty("--font", SANS_SERIF);
   root.classList.add("recorded");
   const { port1, port2 } = new MessageChannel();
-  port1.onmessage = async (/** @type {MessageEvent<Order>} */ { data: { presses, milliseconds, shows } }) => {
+  port1.onmessage = async (/** @type {MessageEvent<Order>} */ { data: { presses, milliseconds, shows, isShot } }) => {
     try {
       if (shows === "stage") root.classList.add("recorded-stage");
       if (presses) document.body.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
       await advance(milliseconds);
-      const shown = shows && document.querySelector(shows === "stage" ? ".stages" : ".talk-slide");
+      const shown = isShot && document.querySelector(shows === "stage" ? ".stages" : ".scene");
+      const slide = window.netsplit.currentSlide?.() ?? null;
       port1.postMessage({
-        isAtStop: document.querySelector(".talk-text h1") !== null,
+        slide,
         picture: shown instanceof HTMLElement ? pictureOf(shown) : undefined,
-        problem: document.querySelector("#trouble:not([hidden]) #trouble-text, #unreadable")?.textContent,
+        problem: slide?.problem ?? document.querySelector("#trouble:not([hidden]) #trouble-text, #unreadable, #no-lesson")?.textContent,
       });
     } catch (error) {
-      port1.postMessage({ isAtStop: false, problem: String(error) });
+      port1.postMessage({ slide: null, problem: String(error) });
     }
   };
   parent.postMessage("netsplit-recording", "*", [port2]);

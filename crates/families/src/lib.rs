@@ -29,3 +29,33 @@ pub static ALL: &[&Family] = include!(concat!(env!("OUT_DIR"), "/all.rs"));
 pub fn install() {
     ALL.iter().for_each(|family| family.install());
 }
+
+/// The families whose runs are space-time diagrams, or else the others. As a constant, it refers to nothing but these, which
+/// lets the release page load the two kinds separately.
+#[must_use]
+pub const fn of_kind(is_drawn: bool) -> [Option<&'static Family>; ALL.len()] {
+    let (mut found, mut at) = ([None; ALL.len()], 0);
+    while at < ALL.len() {
+        if ALL[at].is_drawn == is_drawn {
+            found[at] = Some(ALL[at]);
+        }
+        at += 1;
+    }
+    found
+}
+
+/// Whether the family with this name is drawn as a space-time diagram. It needn't be installed.
+#[must_use]
+pub fn is_drawn(name: &str) -> bool {
+    const NAMES: [Option<&str>; ALL.len()] = {
+        let (drawn, mut names, mut at) = (of_kind(true), [None; ALL.len()], 0);
+        while at < ALL.len() {
+            if let Some(family) = drawn[at] {
+                names[at] = Some(family.name);
+            }
+            at += 1;
+        }
+        names
+    };
+    NAMES.contains(&Some(name))
+}

@@ -63,7 +63,10 @@ impl Visitor {
                 other.advance(self.session.now().time);
                 self.session = other;
             }
-            _ => self.selection = Selection { current: event.map(|(id, _)| id), previous: self.selection.current },
+            _ => {
+                self.selection =
+                    Selection { current: event.map(|(id, _)| id), previous: self.selection.current, is_awaited: false }
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 //! A walkthrough is only what its author has decided. Whatever the run decides, such as the right answer to a question,
 //! is read from a [`ReplayedRun`] when it is needed. It is played as a lesson that is built in memory.
 
+mod cluster_run;
 mod editing;
 mod lesson;
 mod lesson_file;
@@ -14,9 +15,10 @@ mod questions;
 mod rebase;
 mod replayed;
 mod text;
+mod under_load;
 mod variations;
 
-use netsplit_session::lesson::{NodePosition, Predicate, StageHighlight, Stop};
+use netsplit_session::lesson::{FactContext, NodePosition, Predicate, StageHighlight, Stop};
 use netsplit_session::session::RunRecord;
 use netsplit_sim::base::{ClientId, NodeId};
 use serde::{Deserialize, Serialize};
@@ -25,7 +27,8 @@ pub use editing::StepIndex;
 pub use lesson_file::lesson_file;
 pub use pins::spread_pins;
 pub use replayed::ReplayedRun;
-pub use text::{clean, file_stem};
+pub use text::{clean, file_stem, leading_sentences};
+pub use under_load::{LoadReplay, Turn};
 pub use variations::Variation;
 
 pub use crate::story::HEADLINE_MAX;
@@ -66,6 +69,9 @@ pub struct Part {
     pub label: String,
     /// At least one, in the order of their stops. The first is where the part opens, so it plays nothing.
     pub steps: Vec<Step>,
+    /// A run under load, as the fragment of its link. It takes the place of `record`, and is the only part.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub under_load: Option<String>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -114,8 +120,17 @@ pub enum Subject {
     Leader,
     /// The value that a node holds.
     Value(NodeId),
-    /// One of the protocol's measures, at a node or in the whole cluster.
+    /// One of the protocol's measures, at a node or in the whole cluster, or a metric of a run under load.
     Measure(String, Option<NodeId>),
+}
+
+impl Question {
+    /// The choice that holds. `None` unless exactly one does.
+    #[must_use]
+    pub fn right_choice(&self, context: &FactContext<'_>) -> Option<usize> {
+        let mut right = self.choices.iter().enumerate().filter(|(_, choice)| choice.shows.holds(context));
+        right.next().filter(|_| right.next().is_none()).map(|(at, _)| at)
+    }
 }
 
 impl Walkthrough {

@@ -190,6 +190,19 @@ fn every_listed_scenario_exports_a_proven_lesson() {
 }
 
 #[test]
+fn under_ap_a_step_shows_the_replicas_apart_before_they_merge() {
+    let (mut talk, mut runs) = presented(&healed());
+    let available = runs[0].variations().swap_remove(0);
+    let mut playback = Playback::new(talk.add_part(available).expect("it can run").session().clone(), Speed::Requests);
+    let shows_divergence = talk.parts[1].steps.iter().any(|step| {
+        playback.seek_stop(step.stop);
+        let frame = StageFrame::at_cursor(&playback, SeenBy::Observer);
+        frame.has_cuts() && frame.nodes.iter().any(|node| node.disc.items[0].text != frame.nodes[0].disc.items[0].text)
+    });
+    assert!(shows_divergence, "{:#?}", talk.parts[1].steps);
+}
+
+#[test]
 fn two_actions_at_one_instant_are_two_steps_that_stop_exactly() {
     let mut session = home();
     session.apply(Command::Crash { node: NodeId(2), keep_some: false }).expect("it is valid");

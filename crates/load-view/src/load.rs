@@ -21,6 +21,7 @@ mod sweep_results;
 mod thumbnail;
 mod timeline;
 pub mod units;
+mod walkthrough;
 
 pub use drawing::{Area, Drawing, Phrase, Shape, StageButton};
 pub use fit::Fit;
@@ -38,3 +39,4 @@ pub use sweep_finding::Finding;
 pub use sweep_plot::{Dot, SweepPlot};
 pub use sweep_results::{SweepResults, SweepTable};
 pub use timeline::TimelineKind;
+pub use walkthrough::Replayed;

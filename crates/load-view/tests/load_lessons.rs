@@ -140,8 +140,27 @@ fn every_stage_fits_into_every_embedded_view_and_leaves_the_timeline_its_own_pla
         let moment = run.moment(SimTime::ZERO).expect("it has a sample");
         for (width, height) in [(300.0, 130.0), (540.0, 440.0), (700.0, 900.0), (1230.0, 410.0)] {
             let Fit { stage, scale, timeline, is_either } = moment.fit(width, height);
-            assert!(moment.stage_height(stage.width / scale) * scale <= stage.height, "{} at {width}", lesson.id);
+            assert!(moment.least_height(stage.width / scale) * scale <= stage.height, "{} at {width}", lesson.id);
             assert!(is_either || scale >= 1.0 && (timeline.x >= stage.width || timeline.y >= stage.height));
+        }
+    }
+}
+
+#[test]
+fn every_step_fits_a_slide_without_being_shrunk() {
+    // The stage of a lesson's slide, which is enlarged by half at 960 by 540.
+    const SLIDE: (f64, f64) = (614.0, 228.0);
+    for lesson in load_lessons() {
+        for step in lesson.to_lesson().steps {
+            let scene = SceneSetup::of_step(&step, None).expect("it is under load");
+            let mut run = LoadRun::new(scene.scenario.clone(), scene.topic).expect("it can run");
+            run.step_towards(SimTime::from_millis(100));
+            let moment = run.moment(SimTime::ZERO).expect("it has a sample");
+            assert!(moment.fit(SLIDE.0, SLIDE.1).scale >= 1.0, "{}, {}", lesson.id, step.id);
+            for shape in moment.stage(SLIDE.0, SLIDE.1, 0).shapes {
+                let Shape::Text { x, y, phrase, .. } = shape else { continue };
+                assert!((0.0..SLIDE.0).contains(&x) && (10.0..SLIDE.1).contains(&y), "{}: {}", step.id, phrase.text());
+            }
         }
     }
 }

@@ -7,3 +7,4 @@ mod picture;
 mod recordings;
 mod sweep_findings;
 mod sweep_measures;
+mod walkthroughs;

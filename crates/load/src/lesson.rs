@@ -45,6 +45,9 @@ pub struct LoadLesson {
     /// The scenarios that the steps refer to by index.
     pub scenarios: Vec<LoadScenario>,
     pub steps: Vec<Step>,
+    /// Whether its one scenario is a run that was recorded on the page.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_recorded: bool,
 }
 
 /// One step of a lesson: its text, the part of a run that it shows, and what the learner does.
@@ -84,6 +87,9 @@ pub struct Scene {
     pub until: SimTime,
     /// The playback speed, as a multiple of real time.
     pub speed: u8,
+    /// The shard that is highlighted, counted from 0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub shard: Option<u8>,
 }
 
 /// What the learner does in a step.

@@ -30,6 +30,8 @@ pub struct SceneSetup {
     pub allow: Vec<Setting>,
     /// What a lesson says about the run.
     pub claims: Vec<Claim>,
+    /// Whether it is part of a walkthrough.
+    pub is_recorded: bool,
 }
 
 impl SceneSetup {
@@ -37,7 +39,7 @@ impl SceneSetup {
     #[must_use]
     pub fn whole(scenario: LoadScenario, topic: Topic) -> Self {
         let (opens_at, stops_at) = (SimTime::ZERO, scenario.until);
-        Self { scenario, topic, opens_at, stops_at, allow: Vec::new(), claims: Vec::new() }
+        Self { scenario, topic, opens_at, stops_at, allow: Vec::new(), claims: Vec::new(), is_recorded: false }
     }
 
     /// The one behind the engine's handle.
@@ -147,6 +149,10 @@ impl LoadScene for SceneSetup {
 
     fn stops_at(&self) -> SimTime {
         self.stops_at
+    }
+
+    fn is_recorded(&self) -> bool {
+        self.is_recorded
     }
 
     fn run_hash(&self) -> u64 {

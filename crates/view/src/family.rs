@@ -9,4 +9,4 @@ pub mod raft;
 pub(crate) mod redlock;
 pub(crate) mod run_view;
 
-pub use run_view::{ViewPart, describe_record, headline, link_deferred, node_facts, space_time};
+pub use run_view::{ViewPart, describe_record, headline, link_deferred, link_raft_log, node_facts, space_time};

@@ -44,6 +44,8 @@ pub struct SpaceTime {
 pub struct Selection {
     pub current: Option<EventId>,
     pub previous: Option<EventId>,
+    /// Whether the event to be selected is still to come, so that no other should stand in for it.
+    pub is_awaited: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -237,9 +239,11 @@ impl SpaceTime {
     pub fn selection_of(&self, highlights: &[StageHighlight]) -> Selection {
         let mut events = highlights.iter().rev().filter_map(|highlight| match highlight {
             StageHighlight::Event(at) => Some(self.events.get(usize::from(*at))?.id),
-            StageHighlight::End(_) | StageHighlight::Link(_) => None,
+            StageHighlight::End(_) | StageHighlight::Link(_) | StageHighlight::Shard(_) => None,
         });
-        Selection { current: events.next(), previous: events.next() }
+        let current = events.next();
+        let is_awaited = current.is_none() && highlights.iter().any(|it| matches!(it, StageHighlight::Event(_)));
+        Selection { current, previous: events.next(), is_awaited }
     }
 
     /// The message that arrives as the event with this index.

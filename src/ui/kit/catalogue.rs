@@ -118,7 +118,7 @@ const MAX_EXTERNAL_BYTES: usize = 256 * 1024;
 /// Fetches a compiled scenario that doesn't ship with the page, from a packed file on the same host.
 ///
 /// # Errors
-/// A message for the user if it can't be fetched, decoded or run.
+/// A message for the user if it can't be fetched or decoded.
 pub(crate) async fn fetch_external(source: &str) -> Result<Rc<Scenario>, String> {
     let bytes = fetch::bytes(source).await.map_err(|error| error.to_string())?;
     if bytes.len() > MAX_EXTERNAL_BYTES {
@@ -127,10 +127,5 @@ pub(crate) async fn fetch_external(source: &str) -> Result<Rc<Scenario>, String>
     if bytes.first() == Some(&b'{') {
         return Err(format!("{source} is JSON. The page reads the file beside it that ends in .bin"));
     }
-    let scenario: Scenario =
-        packed::unpack(&bytes).map_err(|error| format!("{source} is no compiled scenario: {error}"))?;
-    match scenario.problems().first() {
-        Some(problem) => Err(format!("{source} cannot run: {problem}")),
-        None => Ok(Rc::new(scenario)),
-    }
+    packed::unpack(&bytes).map(Rc::new).map_err(|error| format!("{source} is no compiled scenario: {error}"))
 }

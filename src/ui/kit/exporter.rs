@@ -16,25 +16,25 @@ extern "C" {
     #[derive(Clone)]
     pub(crate) type Exporter;
     #[wasm_bindgen(method, catch, js_name = stagePicture)]
-    fn try_stage_picture(this: &Exporter) -> Result<Picture, JsValue>;
+    fn try_stage_picture(this: &Exporter, is_light: bool) -> Result<Picture, JsValue>;
     #[wasm_bindgen(method, js_name = figureSvg)]
     fn svg_of(this: &Exporter, picture: &Picture, options: JsValue) -> String;
     #[wasm_bindgen(method, js_name = blanksIn)]
-    fn blanks_in(this: &Exporter, pictures: JsValue) -> Array;
+    fn blanks_in(this: &Exporter, picture: &Picture) -> Array;
     #[wasm_bindgen(method, js_name = newJob)]
     fn job_with(this: &Exporter, report: JsValue) -> Job;
     #[wasm_bindgen(method, js_name = canEncodeMp4)]
     fn try_mp4(this: &Exporter) -> Promise;
-    #[wasm_bindgen(method, js_name = stopsOf)]
-    fn stops_of(this: &Exporter, talk: &JsValue, job: &Job) -> Promise;
+    #[wasm_bindgen(method, js_name = firstStopOf)]
+    fn first_stop_of(this: &Exporter, address: &str, job: &Job) -> Promise;
     #[wasm_bindgen(method, js_name = figureFiles)]
     fn files_of(this: &Exporter, picture: &Picture, stem: &str, options: JsValue) -> Promise;
     #[wasm_bindgen(method, js_name = figureArchive)]
-    fn archive_of(this: &Exporter, pictures: JsValue, stem: &str, options: JsValue) -> Promise;
+    fn archive_of(this: &Exporter, address: &str, stem: &str, options: JsValue, job: &Job) -> Promise;
     #[wasm_bindgen(method, js_name = videoOf)]
-    fn video_of(this: &Exporter, talk: &JsValue, format: &str, job: &Job) -> Promise;
+    fn video_of(this: &Exporter, address: &str, format: &str, job: &Job) -> Promise;
     #[wasm_bindgen(method, js_name = powerPointOf)]
-    fn power_point_of(this: &Exporter, talk: &JsValue, has_videos: bool, job: &Job) -> Promise;
+    fn power_point_of(this: &Exporter, address: &str, title: &str, has_videos: bool, job: &Job) -> Promise;
 
     /// A drawing of the stage.
     #[derive(Clone)]
@@ -98,18 +98,18 @@ impl Exporter {
         outcome(load_script("export")).await
     }
 
-    /// The page's own stage as it is now, without controls or selection.
-    pub(crate) fn stage_picture(&self) -> Result<Picture, String> {
-        self.try_stage_picture().map_err(reason)
+    /// The page's own stage as it is now, without controls or selection. With `is_light`, it has the light theme's colours.
+    pub(crate) fn stage_picture(&self, is_light: bool) -> Result<Picture, String> {
+        self.try_stage_picture(is_light).map_err(reason)
     }
 
     pub(crate) fn figure_svg(&self, picture: &Picture, options: &FigureOptions) -> String {
         self.svg_of(picture, options.to_js())
     }
 
-    /// The words of [`BLANKS`] that some of these pictures have.
-    pub(crate) fn blanks(&self, pictures: &[Picture]) -> Vec<String> {
-        self.blanks_in(js_array(pictures)).iter().filter_map(|word| word.as_string()).collect()
+    /// The words of [`BLANKS`] that a picture has.
+    pub(crate) fn blanks(&self, picture: &Picture) -> Vec<String> {
+        self.blanks_in(picture).iter().filter_map(|word| word.as_string()).collect()
     }
 
     /// A job that reports the share that is done, from 0 to 1.
@@ -121,9 +121,9 @@ impl Exporter {
         outcome::<JsValue>(self.try_mp4()).await.is_ok_and(|can| can.is_truthy())
     }
 
-    /// The stage at each stop of a talk, which is a `Talk` of `types.d.ts`.
-    pub(crate) async fn stops(&self, talk: &JsValue, job: &Job) -> Result<Vec<Picture>, String> {
-        list(self.stops_of(talk, job)).await
+    /// The stage with which the slide at an address opens.
+    pub(crate) async fn first_stop(&self, address: &str, job: &Job) -> Result<Picture, String> {
+        outcome(self.first_stop_of(address, job)).await
     }
 
     /// A figure, and its solution if it has blanks.
@@ -136,22 +136,29 @@ impl Exporter {
         list(self.files_of(picture, stem, options.to_js())).await
     }
 
-    /// The same for several pictures, in one archive.
+    /// The same for every stop of the slide at an address, in one archive.
     pub(crate) async fn figure_archive(
         &self,
-        pictures: &[Picture],
+        address: &str,
         stem: &str,
         options: &FigureOptions,
-    ) -> Result<Vec<ExportedFile>, String> {
-        list(self.archive_of(js_array(pictures), stem, options.to_js())).await
+        job: &Job,
+    ) -> Result<Blob, String> {
+        outcome(self.archive_of(address, stem, options.to_js(), job)).await
     }
 
     /// `extension` is `mp4` or `gif`.
-    pub(crate) async fn video(&self, talk: &JsValue, extension: &str, job: &Job) -> Result<Blob, String> {
-        outcome(self.video_of(talk, extension, job)).await
+    pub(crate) async fn video(&self, address: &str, extension: &str, job: &Job) -> Result<Blob, String> {
+        outcome(self.video_of(address, extension, job)).await
     }
 
-    pub(crate) async fn power_point(&self, talk: &JsValue, has_videos: bool, job: &Job) -> Result<Blob, String> {
-        outcome(self.power_point_of(talk, has_videos, job)).await
+    pub(crate) async fn power_point(
+        &self,
+        address: &str,
+        title: &str,
+        has_videos: bool,
+        job: &Job,
+    ) -> Result<Blob, String> {
+        outcome(self.power_point_of(address, title, has_videos, job)).await
     }
 }

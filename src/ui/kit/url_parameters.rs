@@ -167,6 +167,7 @@ impl Query {
     /// Whether the URL names a lesson, a challenge, a scenario or a database, or holds a run.
     fn names_run(&self) -> bool {
         [&self.lesson, &self.challenge, &self.scenario, &self.system, &self.source].into_iter().any(Option::is_some)
+            || self.has_walkthrough()
             || !matches!(link::decode(&self.fragment), Err(LinkError::NoRun))
     }
 
@@ -201,7 +202,7 @@ impl Query {
             Some("load") => Route::Load,
             Some("sweep") => Route::Sweep,
             // The command line prints such links without a page.
-            None if self.fragment.starts_with("#load") => Route::Load,
+            None if self.fragment.starts_with("#load") && !self.has_walkthrough() => Route::Load,
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
             Some("walkthrough") => Route::Walkthrough,

@@ -12,6 +12,7 @@ mod parameters;
 mod pause_when_hidden;
 mod projector;
 mod remote;
+mod slide;
 mod slide_deck;
 mod slide_keys;
 
@@ -24,13 +25,13 @@ use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::prefs::{self, Theme, use_theme};
 use crate::ui::kit::url_parameters::Query;
-use crate::ui::pages::challenges::ChallengePanel;
-use crate::ui::pages::lessons::{LessonPanel, LessonPlayer, LoadRuns};
+use crate::ui::pages::lessons::{LessonPlayer, LoadStage};
 use crate::ui::playground::dialogs::Dialogs;
 use crate::ui::playground::embedded::Embedded;
 use crate::ui::playground::network_buttons::NetworkButtons;
 use crate::ui::playground::new_window;
 use crate::ui::playground::page_layout::{LoadState, Notice, problem, start_loading};
+use crate::ui::playground::page_panels::PagePanel;
 use crate::ui::playground::playback::{IconButton, PlayButton, UndoButton, listen_for_undo_keys};
 use crate::ui::playground::run_state::RunState;
 use crate::ui::playground::side_by_side::Stages;
@@ -39,6 +40,8 @@ use crate::ui::playground::side_panel::setup::ModeSwitch;
 use crate::ui::playground::story::NarrationPanel;
 use crate::ui::playground::timeline::PlaybackBar;
 use parameters::{AnswerReveal, Controls, EmbedMode, EmbedOptions, EmbedPanel};
+use slide::report_slides_to_recorder;
+pub(crate) use slide::slide_scale;
 pub(crate) use slide_keys::leave_keys_to_deck;
 
 /// The state of an embedded view, apart from its run. It holds only handles, so it is `Copy`.
@@ -139,6 +142,18 @@ impl Scene {
         self.options.with_value(|options| options.mode)
     }
 
+    /// Whether it shows the text of a lesson or a challenge. Tracked.
+    fn has_text(self) -> bool {
+        (self.player.read().is_some() || *self.loaded.read() == LoadState::Challenge)
+            && self.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
+    }
+
+    /// Whether it has the wall's layout. A lesson's slide does, unless it needs room for tools or tabs. Tracked.
+    fn is_wall(self, has_tabs: bool) -> bool {
+        let is_lesson = self.player.read().is_some() && self.has_text() && !self.is_talk();
+        self.is_projector() || self.mode() == EmbedMode::Present && is_lesson && !self.has_tools() && !has_tabs
+    }
+
     /// Whether the embedded view was asked to show the log, in any of its views.
     fn has_log(self) -> bool {
         [EmbedPanel::History, EmbedPanel::Metrics, EmbedPanel::Log].into_iter().any(|it| self.has_panel(it))
@@ -165,7 +180,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     if let Some(speed) = options.speed {
         run_state.speed.set(speed);
     }
-    use_context::<LoadRuns>().into_iter().for_each(|runs| runs.attach(run_state));
+    use_context::<&dyn LoadStage>().into_iter().for_each(|runs| runs.attach(run_state));
     if options.mode == EmbedMode::Projector {
         crate::ui::kit::storage::disable();
     }
@@ -201,6 +216,7 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
     slide_deck::report_position(scene);
     slide_keys::listen_for_keys(scene);
     listen_for_undo_keys(run_state);
+    report_slides_to_recorder(scene);
     set_up_run(scene);
     if options.is_read_only {
         make_read_only(scene);
@@ -213,43 +229,42 @@ fn set_up(query: &Query) -> (Scene, EmbedOptions) {
 pub(crate) fn ScenePage(query: Query) -> impl IntoView {
     let (scene, options) = set_up(&query);
     let (run_state, loaded) = (scene.run_state, scene.loaded);
-    let mode = options.mode;
-    let has_text = move || {
-        (scene.player.get().is_some() || *loaded.read() == LoadState::Challenge)
-            && scene.panels.read().as_ref().is_none_or(|all| all.contains(&EmbedPanel::Notes))
-    };
+    let has_text = move || scene.has_text();
     // The switch would replace a lesson's run, and is an edit like any other.
     let has_switch = Memo::new(move |_| {
         let is_run = matches!(*loaded.read(), LoadState::Scenario) && !run_state.is_drawn();
         is_run && scene.controls.get() != Controls::None && run_state.guided.allowed_tools.read().is_none()
     });
     // A run under load has no links to cut and no log, and brings its own timeline.
-    let under_load = use_context::<LoadRuns>();
+    let under_load = use_context::<&dyn LoadStage>();
     let has_tools = Memo::new(move |_| scene.has_tools() && under_load.is_none());
     let has_log = Memo::new(move |_| scene.has_log() && under_load.is_none());
     // A menu's Inspect opens the tabs even if the address doesn't ask for them.
     let is_open = use_details().is_open;
     let has_tabs = Memo::new(move |_| has_log.get() || is_open.get() && under_load.is_none());
     let lesson = move || match loaded.get() {
-        LoadState::Lesson(lesson, step, linked) => Some(view! { <LessonPanel lesson step linked /> }.into_any()),
-        LoadState::Challenge => Some(view! { <ChallengePanel /> }.into_any()),
+        LoadState::Lesson(lesson, step, linked) => Some(PagePanel::Lesson(lesson, step, linked).view()),
+        LoadState::Challenge => Some(PagePanel::Challenge.view()),
         _ => None,
     };
     let talk = Memo::new(move |_| scene.player.read().is_some() && scene.is_talk());
-    let scale = talk_scale(talk);
+    let scale = slide_scale();
+    let is_wall = Memo::new(move |_| scene.is_wall(has_tabs.get()));
+    provide_context(Enlargement(Signal::derive(move || if scene.is_slide() { scale.get() } else { 1.0 })));
     view! {
         <main
             class="scene"
             class:talk-slide=talk
-            style=("--talk-scale", move || format!("{:.4}", scale.get()))
+            style=("--slide-scale", move || format!("{:.4}", scale.get()))
             tabindex="-1"
             class:present=scene.is_slide()
-            class:wall=scene.is_projector()
+            class:wall=is_wall
+            class:projector=scene.is_projector()
             class:bare=move || scene.controls.get() == Controls::None
             class:full=has_tools
             class:with-transport=move || scene.has_tools()
             class:unlinked=options.has_no_links
-            class:untold=options.answers == AnswerReveal::Hide || mode == EmbedMode::Present
+            class:untold=options.answers == AnswerReveal::Hide
             class:alone=move || !has_text()
             class:with-panel=move || has_text() || has_tabs.get()
             id="lab"
@@ -263,7 +278,7 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
                 {move || has_tools.get().then(|| view! { <NetworkButtons /> })}
                 <SceneButtons scene />
             </div>
-            {under_load.map_or_else(|| view! { <Stages /> }.into_any(), LoadRuns::scene_view)}
+            {under_load.map_or_else(|| view! { <Stages /> }.into_any(), LoadStage::scene_view)}
             {move || match has_tools.get() {
                 true => view! { <PlaybackBar /> }.into_any(),
                 false => view! { <div class="scene-foot" role="group" aria-label="Playback"><PlayButton /></div> }.into_any(),
@@ -279,22 +294,6 @@ pub(crate) fn ScenePage(query: Query) -> impl IntoView {
             <div role="status" class="unseen" id="spoken">{move || run_state.announcement.get()}</div>
         </main>
     }
-}
-
-/// The size at which a walkthrough's slide is laid out. At 960 by 540, that makes its smallest text 18 px.
-const TALK_SIZE: [f64; 2] = [640.0, 360.0];
-
-/// How much a walkthrough's slide is enlarged to fill the frame. The stage is told too.
-fn talk_scale(is_talk: Memo<bool>) -> RwSignal<f64> {
-    let measure = || {
-        let [width, height] = [window().inner_width(), window().inner_height()].map(|it| it.ok()?.as_f64());
-        width.zip(height).map_or(1.0, |(width, height)| (width / TALK_SIZE[0]).min(height / TALK_SIZE[1]).max(1.0))
-    };
-    let scale = RwSignal::new(measure());
-    let listener = window_event_listener(leptos::ev::resize, move |_| scale.set(measure()));
-    on_cleanup(move || listener.remove());
-    provide_context(Enlargement(Signal::derive(move || if is_talk.get() { scale.get() } else { 1.0 })));
-    scale
 }
 
 /// The inspector and the log. They can be hidden again unless the address asks for the log.

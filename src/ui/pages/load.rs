@@ -4,7 +4,8 @@ pub(crate) mod controls;
 pub(crate) mod drawing;
 pub(crate) mod panel;
 pub(crate) mod player;
-
+pub(crate) mod scene;
+pub(crate) mod sharing;
 pub(crate) mod source;
 mod sweep;
 
@@ -12,7 +13,7 @@ use leptos::html::Div;
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load::Action;
-use netsplit_load_view::load::{Area, LoadRun, Narration, StageButton};
+use netsplit_load_view::load::{Area, LoadRun, Moment, Narration, StageButton};
 use netsplit_sim::base::SimTime;
 
 use crate::ui::kit::element_size::use_size;
@@ -22,17 +23,23 @@ use drawing::picture;
 use player::Player;
 use source::Opened;
 
-/// Opens what the address asks for, as a run or as a sweep.
-#[component]
-pub(crate) fn LoadPage(query: Query, is_sweep: bool) -> impl IntoView {
-    let opened = RwSignal::new(None::<Result<Opened, String>>);
-    let shows_header = !query.is_scene;
-    spawn_local(async move { opened.set(Some(Opened::from_address(&query, is_sweep).await)) });
+/// The page of the run that the address asks for.
+pub(super) fn run_page(query: Query) -> AnyView {
+    page(query, false, run_view)
+}
+
+/// The page of the sweep that the address asks for.
+pub(super) fn sweep_page(query: Query) -> AnyView {
+    page(query, true, |opened, query| Ok(framed(query, sweep::sweep_view(opened)?)))
+}
+
+fn page(query: Query, is_sweep: bool, render: fn(Opened, &Query) -> Result<AnyView, String>) -> AnyView {
+    let (opened, asked) = (RwSignal::new(None::<Result<Opened, String>>), query.clone());
+    spawn_local(async move { opened.set(Some(Opened::from_address(&asked, is_sweep).await)) });
     let content = move || {
-        let view = opened.get().map(|it| if is_sweep { sweep::sweep_view(it?) } else { run_view(&it?) });
-        match view {
+        let message = match opened.get().map(|it| untrack(|| render(it?, &query))) {
+            Some(Ok(view)) => return view,
             None => view! { <main class="page"><p role="status">"Loading …"</p></main> }.into_any(),
-            Some(Ok(view)) => view,
             Some(Err(why)) => view! {
                 <main class="page replay-empty">
                     <h1>"This run can’t be opened"</h1>
@@ -41,9 +48,15 @@ pub(crate) fn LoadPage(query: Query, is_sweep: bool) -> impl IntoView {
                 </main>
             }
             .into_any(),
-        }
+        };
+        framed(&query, message)
     };
-    view! { <div class="replay under-load">{shows_header.then(|| view! { <Header /> })} {content}</div> }
+    content.into_any()
+}
+
+fn framed(query: &Query, content: AnyView) -> AnyView {
+    view! { <div class="replay under-load">{(!query.is_scene).then(|| view! { <Header /> })} {content}</div> }
+        .into_any()
 }
 
 /// An error message of the engine, as a sentence.
@@ -62,17 +75,26 @@ pub(crate) fn error_bar(error: RwSignal<Option<String>>) -> impl IntoView {
 }
 
 /// Sets the document's title, starts the load scenario, and renders its stage, timeline and settings panel.
-fn run_view(opened: &Opened) -> Result<AnyView, String> {
+fn run_view(opened: Opened, query: &Query) -> Result<AnyView, String> {
     document().set_title(&format!("{} – Netsplit", opened.scenario.title));
-    let player = Player::start(opened)?;
-    Ok(view! {
+    let (player, parameters) = (Player::start(&opened)?, Query::pairs());
+    let has = |name: &str, value: &str| parameters.iter().any(|it| it.0 == name && it.1.eq_ignore_ascii_case(value));
+    // Below this width, the settings are a sheet that would cover the picture.
+    let has_room = window().match_media("(min-width: 70rem)").ok().flatten().is_some_and(|it| it.matches());
+    let is_slide = has("mode", "present");
+    if query.is_scene && (is_slide || !has_room) && !has("controls", "full") {
+        return Ok(scene::embedded(player, is_slide));
+    }
+    let dialog = sharing::provide(player, &query.fragment);
+    let content = view! {
         {error_bar(player.error)}
         <main class="replay-frame" class:is-playing=player.playhead.is_playing aria-busy=move || player.is_behind.get().to_string()>
             {run_column(player, main_action(player).into_any(), Signal::stored(None))}
-            {panel::panel(player, opened)}
+            {panel::panel(player, &opened)}
         </main>
-    }
-    .into_any())
+        {dialog}
+    };
+    Ok(framed(query, content.into_any()))
 }
 
 /// The button beside the headline: the picture's own replay, or else the fault or repair that suits the moment.
@@ -122,6 +144,15 @@ pub(crate) fn run_column(player: Player, button: AnyView, detail: Signal<Option<
 
 /// The drawing of the system at the playhead, with a button over each shard to select it, and over each of its own controls.
 pub(crate) fn stage(player: Player) -> impl IntoView {
+    stage_with(player, Moment::stage_height, Callback::new(move |shard| player.chosen_shard.set(Some(shard))))
+}
+
+/// The same with another least height for its width, and where a press on a shard calls `choose`.
+pub(crate) fn stage_with(
+    player: Player,
+    least_height: fn(&Moment, f64) -> f64,
+    choose: Callback<usize>,
+) -> impl IntoView {
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
     let drawing = Memo::new(move |_| match width.get() {
@@ -139,12 +170,12 @@ pub(crate) fn stage(player: Player) -> impl IntoView {
                 style:top=px(area.y)
                 style:width=px(area.width)
                 style:height=px(area.height)
-                on:click=move |_| player.chosen_shard.set(Some(shard))
+                on:click=move |_| choose.run(shard)
             ></button>
         }
     };
     let controls = Memo::new(move |_| drawing.read().buttons.clone());
-    let least = move || format!("{}px", player.moment.read().stage_height(width.get()));
+    let least = move || format!("{}px", least_height(&player.moment.read(), width.get()));
     view! {
         <div class="load-stage" node_ref=element style:min-height=least>
             {picture(drawing, [width, height])}
@@ -187,6 +218,11 @@ fn stage_button(player: Player, controls: Memo<Vec<StageButton>>, at: usize) -> 
 
 /// The timeline of a run under load: its chart, the slider for seeking, and the playback buttons.
 pub(crate) fn timeline(player: Player) -> impl IntoView {
+    timeline_with(player, player.buttons())
+}
+
+/// The same with other buttons.
+pub(crate) fn timeline_with(player: Player, buttons: AnyView) -> impl IntoView {
     let kind = Memo::new(move |_| player.moment.read().timeline_kind());
     let element = NodeRef::<Div>::new();
     let [width, height] = use_size(element);
@@ -206,7 +242,7 @@ pub(crate) fn timeline(player: Player) -> impl IntoView {
     };
     view! {
         <div class=move || format!("load-timeline {}", kind.get().class())>
-            {player.buttons()}
+            {buttons}
             <div class="replay-plot" node_ref=element>
                 {picture(drawing, [width, height])}
                 <input

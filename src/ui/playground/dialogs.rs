@@ -1,11 +1,11 @@
 //! The dialogs. They are native `<dialog>` elements: the browser handles focus, Escape and the backdrop.
 
-pub(crate) mod embed_snippet;
 pub(crate) mod file;
 pub(crate) mod keyboard_help;
 pub(crate) mod partition_preview;
 pub(crate) mod preferences;
 pub(crate) mod share;
+pub(crate) mod share_run;
 
 use leptos::prelude::*;
 
@@ -18,8 +18,7 @@ use crate::ui::playground::page_panels::PagePanel;
 use crate::ui::playground::side_by_side::ComparisonDialog;
 use keyboard_help::KeyboardHelp;
 use preferences::Preferences;
-use share::Share;
-pub(crate) use share::{page_url, share_url};
+pub(crate) use share_run::{page_url, share_url};
 
 /// Renders whichever modal dialog is open, such as sharing, keyboard help or preferences.
 #[component]
@@ -32,7 +31,7 @@ pub(crate) fn render_dialog(dialog: Dialog) -> AnyView {
     let run_state = use_run_state();
     let (title, body) = match dialog {
         Dialog::Partition => ("Partition the network", view! { <PartitionDialog /> }.into_any()),
-        Dialog::Share => ("Share this run", view! { <Share /> }.into_any()),
+        Dialog::Share => return share_run::run_dialog(run_state),
         Dialog::Keyboard => ("Keyboard", view! { <KeyboardHelp /> }.into_any()),
         Dialog::Preferences => ("Preferences", view! { <Preferences /> }.into_any()),
         Dialog::Comparison => ("A second run beside this one", view! { <ComparisonDialog /> }.into_any()),

@@ -1,122 +1,117 @@
-//! The playground's code that its first screen doesn't need: the other protocol families, changes of settings, menus, tabs and
-//! dialogs. In the release page it is a WebAssembly module of its own. The home page loads it in the background, and every other
-//! address before it mounts.
+//! The playground's code that its first screen doesn't need: changes of settings, menus, tabs and dialogs. In the release page it is
+//! a WebAssembly module of its own, which includes `runs` and all `families`. It is loaded in the background once a run is shown.
 
-use std::pin::Pin;
+pub(crate) mod families;
+pub(crate) mod runs;
+
+use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::story::Question;
 use netsplit_session::lesson::KnownSystem;
+use netsplit_sim::protocol::Class;
 use netsplit_view::layout::Point;
 use netsplit_view::playback::SavedView;
 use web_sys::File;
 
-use super::page_layout::{SavedRuns, load, replace};
+use self::runs::RunCode;
+use super::dialogs::share::source::Shared;
+use super::page_layout::{SavedRuns, replace};
 use super::run_state::change_queue::Task;
 use super::run_state::{Dialog, RunState};
-use super::side_by_side::{self, ComparisonCode};
 use super::side_panel::details;
 use super::side_panel::settings::run_again;
 use super::side_panel::setup::{self, SetupRequest};
-use super::space_time::{self, SpaceTimeCode};
-use super::stage::{self, OpenMenu, StageCode};
-use super::{boards, context_menu, dialogs, page_panels, present, story};
+use super::stage::OpenMenu;
+use super::{boards, context_menu, dialogs, page_panels, present, side_by_side, story};
+use crate::ui::kit::modules::{FAILED, LoadError, later_module};
 
 /// The ways into that code. The splitter moves whatever only this table reaches, so the first screen must not call these
 /// functions by name.
 pub(crate) struct LaterCode {
+    pub(crate) runs: fn() -> &'static RunCode,
     pub(crate) inspector_tab: fn() -> AnyView,
     pub(crate) log_tab: fn() -> AnyView,
     pub(crate) failures_tab: fn() -> AnyView,
     pub(crate) settings_tab: fn() -> AnyView,
     pub(crate) fencing_switch: fn() -> AnyView,
-    pub(crate) apps: fn() -> AnyView,
+    pub(crate) asked_readings: fn() -> AnyView,
     pub(crate) dialog: fn(Dialog) -> AnyView,
+    pub(crate) share_dialog: fn(Arc<dyn Shared>, Callback<()>) -> AnyView,
     pub(crate) menu: fn(OpenMenu, Option<Point>) -> AnyView,
-    pub(crate) question_panel: fn(RunState, Question, RwSignal<Vec<String>>) -> AnyView,
-    pub(crate) stage: StageCode,
-    pub(crate) space_time: SpaceTimeCode,
-    pub(crate) comparison: ComparisonCode,
     pub(crate) change_setup: fn(RunState, SetupRequest) -> Task,
+    pub(crate) compare_with_class: fn(RunState, Option<Class>),
     pub(crate) rerun_as_available: fn(RunState) -> Task,
     pub(crate) switch_to_system: fn(RunState, KnownSystem) -> Task,
     pub(crate) open_scenario: fn(RunState, &'static str) -> Task,
     pub(crate) open_dropped_file: fn(SavedRuns, RunState, File) -> Task,
     pub(crate) present: fn(RunState, String) -> Task,
     pub(crate) restore_entry: fn(RunState, SavedView) -> Task,
-    pub(crate) load_address: fn(RunState, load::Request) -> Loading,
 }
 
-type Loading = Pin<Box<dyn Future<Output = load::Loaded>>>;
-
 static CODE: LaterCode = LaterCode {
+    runs: runs::link,
     inspector_tab: details::inspector_tab,
     log_tab: details::log_tab,
     failures_tab: page_panels::failures_tab,
     settings_tab: details::settings_tab,
     fencing_switch: || view! { <boards::locks::FencingSwitch /> }.into_any(),
-    apps: || view! { <boards::apps::Apps /> }.into_any(),
+    asked_readings: details::asked_readings,
     dialog: dialogs::render_dialog,
+    share_dialog: dialogs::share::dialog,
     menu: context_menu::menu_view,
-    question_panel: story::question_panel,
-    stage: stage::CODE,
-    space_time: space_time::CODE,
-    comparison: side_by_side::CODE,
     change_setup: |run_state, request| Box::pin(setup::carry_out(run_state, request)),
+    compare_with_class: side_by_side::open_with_class,
     rerun_as_available: |run_state| Box::pin(story::actions::rerun_as_available(run_state)),
     switch_to_system: |run_state, known| Box::pin(run_again::switch_to_system(run_state, known)),
     open_scenario: |run_state, id| Box::pin(replace::open_scenario(run_state, id)),
     open_dropped_file: |saved, run_state, file| Box::pin(saved.open_dropped(run_state, file)),
     present: |run_state, fragment| Box::pin(async move { present::present(run_state, &fragment) }),
     restore_entry: |run_state, saved| Box::pin(replace::restore_entry(run_state, saved)),
-    load_address: |run_state, request| Box::pin(load::load_address(run_state, request)),
 };
 
 /// Makes the engine's own later code available, and returns the playground's. Only a later module may call this.
 pub(crate) fn link() -> &'static LaterCode {
-    netsplit_view::family::link_deferred();
-    netsplit_families::install();
+    runs::link_with_analysis();
+    families::link_all();
     &CODE
 }
 
-/// A later module could not be loaded.
-pub(crate) struct LoadError;
-
-#[cfg(feature = "split")]
-impl From<wasm_split_helpers::SplitLoaderError> for LoadError {
-    fn from(_: wasm_split_helpers::SplitLoaderError) -> Self {
-        Self
-    }
-}
-
-/// Loads the module. The macro makes this function asynchronous.
-#[cfg(feature = "split")]
-#[wasm_split_helpers::wasm_split(playground, fallible)]
-pub(crate) fn load() -> Result<&'static LaterCode, LoadError> {
-    Ok(link())
-}
-
-/// Builds other than the release page have one module, so there is nothing to load.
-#[cfg(not(feature = "split"))]
-pub(crate) async fn load() -> Result<&'static LaterCode, LoadError> {
-    Ok(link())
-}
-
-/// Reloading helps once the host has a newer page, whose modules have other names.
-pub(crate) const FAILED: &str = "This couldn’t be loaded. Check the connection, then try again or reload the page.";
+later_module!(playground: fn load() -> &'static LaterCode = link);
 
 /// Context: the later code, once it is there.
 #[derive(Clone, Copy)]
 pub(crate) struct Later {
+    runs: RwSignal<Option<&'static RunCode>>,
     code: RwSignal<Option<&'static LaterCode>>,
     /// How many of the user's actions are waiting for it.
     waiting: RwSignal<u32>,
 }
 
 impl Later {
-    pub(crate) fn provide(code: Option<&'static LaterCode>) {
-        provide_context(Self { code: RwSignal::new(code), waiting: RwSignal::new(0) });
+    pub(crate) fn provide(runs: Option<&'static RunCode>, code: Option<&'static LaterCode>) {
+        provide_context(Self { runs: RwSignal::new(runs), code: RwSignal::new(code), waiting: RwSignal::new(0) });
+    }
+
+    /// The code that shows any run, if it has been loaded. Tracked.
+    pub(crate) fn run_code(self) -> Option<&'static RunCode> {
+        self.runs.get()
+    }
+
+    /// Waits for the code that shows any run.
+    pub(crate) async fn fetch_run_code(self) -> Result<&'static RunCode, &'static str> {
+        if let Some(runs) = self.runs.get_untracked() {
+            return Ok(runs);
+        }
+        let runs = runs::load().await.map_err(|LoadError| FAILED)?;
+        self.set_run_code(runs);
+        Ok(runs)
+    }
+
+    fn set_run_code(self, runs: &'static RunCode) {
+        if self.runs.get_untracked().is_none() {
+            self.runs.set(Some(runs));
+        }
     }
 
     /// The code, if it has been loaded. Tracked.
@@ -136,6 +131,7 @@ impl Later {
             return Ok(code);
         }
         let code = load().await.map_err(|LoadError| FAILED)?;
+        self.set_run_code((code.runs)());
         if self.code.get_untracked().is_none() {
             self.code.set(Some(code));
         }
@@ -186,14 +182,14 @@ pub(crate) fn loading_view(has_failed: bool) -> AnyView {
 }
 
 /// A view that is empty on the first screen anyway, and so stays empty until its code is there.
-pub(crate) fn background_view(render: impl Fn(&'static LaterCode) -> AnyView + Send + 'static) -> AnyView {
+pub(crate) fn background_view(render: impl Fn(&'static RunCode) -> AnyView + Send + 'static) -> AnyView {
     background_view_boxed(Box::new(render))
 }
 
-fn background_view_boxed(render: Box<dyn Fn(&'static LaterCode) -> AnyView + Send>) -> AnyView {
+fn background_view_boxed(render: Box<dyn Fn(&'static RunCode) -> AnyView + Send>) -> AnyView {
     let later = expect_context::<Later>();
-    match later.code.get_untracked() {
+    match later.runs.get_untracked() {
         Some(code) => render(code),
-        None => (move || later.code().map(|code| untrack(|| render(code)))).into_any(),
+        None => (move || later.run_code().map(|code| untrack(|| render(code)))).into_any(),
     }
 }

@@ -8,7 +8,6 @@ pub(crate) mod replace;
 use crate::ui::kit::header::ResetRun;
 use crate::ui::playground::show_me;
 use leptos::prelude::*;
-use leptos::task::spawn_local;
 use netsplit_guide::story::HOME_SCENARIO;
 
 use super::dialogs::Dialogs;
@@ -55,11 +54,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     saved.listen_for_drops(run_state);
     let details = provide_details(run_state);
     let mount = use_deferred_mount();
-    mount.on_mounted(move || {
-        listen_for_undo_keys(run_state);
-        // A failure here goes unreported. Whatever needs the code tries again.
-        spawn_local(async move { _ = run_state.later.fetch().await });
-    });
+    mount.on_mounted(move || listen_for_undo_keys(run_state));
     // Opening a file sets the same state again, and the panel must keep the focus then.
     let shown = Memo::new(move |_| loaded.get());
     // The still frame of `index.html` covers this one until there is something to show.
@@ -101,8 +96,8 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
 }
 
 /// Opens the dialog that shares the run. Returns false if there is none yet.
-fn share(run_state: RunState) -> bool {
-    let has_run = run_state.scenario().is_some();
+pub(crate) fn share(run_state: RunState) -> bool {
+    let has_run = run_state.scenario().is_some() || run_state.other_run().is_some();
     if has_run {
         // The link is to this moment.
         run_state.pause();

@@ -1,5 +1,5 @@
-//! The parts of the main page that belong to lessons, challenges, interviews and the search for failures. `pages` renders them. It has
-//! been loaded at their addresses, and the playground fetches it for the search.
+//! The parts of the main page that belong to lessons, challenges, interviews and the search for failures. `pages` renders them. Their
+//! code has been loaded at their addresses, and the playground fetches it for the search.
 
 use std::pin::Pin;
 use std::sync::Arc;
@@ -10,9 +10,10 @@ use netsplit_session::lesson::Lesson;
 use netsplit_session::session::homework::{HomeworkFile, TaskOutcome};
 use web_sys::{Element, MouseEvent};
 
-use super::later::{FAILED, LoadError, loading_view};
+use super::later::loading_view;
 use super::page_layout::SharedRun;
 use super::run_state::RunState;
+use crate::ui::kit::modules::{FAILED, LoadError};
 
 /// A side panel, a tab or a dialog.
 pub(crate) enum PagePanel {
@@ -37,7 +38,7 @@ impl PagePanel {
     }
 }
 
-/// Context: loads `pages`.
+/// Context: loads all of `pages`.
 #[derive(Clone, Copy)]
 pub(crate) struct FetchPanels(pub(crate) fn() -> Fetching);
 
@@ -57,12 +58,12 @@ pub(crate) fn failures_tab() -> AnyView {
 /// A click handler that follows a link to another page only once that page's code has arrived. If it doesn't, the
 /// playground goes on and says so, where the other page could only have shown an error.
 pub(crate) fn guard_links(run_state: RunState) -> impl Fn(MouseEvent) {
-    let (is_loaded, FetchPanels(fetch)) = (use_context::<RenderPanel>().is_some(), expect_context());
+    let FetchPanels(fetch) = expect_context();
     move |event| {
         let opens_elsewhere = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
         let link = event_target::<Element>(&event).closest("a[href^='?page=']:not([target])").ok().flatten();
         let Some(address) = link.and_then(|link| link.get_attribute("href")) else { return };
-        if is_loaded || opens_elsewhere || event.default_prevented() {
+        if opens_elsewhere || event.default_prevented() {
             return;
         }
         event.prevent_default();

@@ -1,13 +1,14 @@
 //! The way from free play to the editor of walkthroughs.
 
 use leptos::prelude::*;
-use netsplit_guide::walkthrough::link::{draft_part, encode};
+use netsplit_guide::walkthrough::link::draft_part;
 use netsplit_guide::walkthrough::{ReplayedRun, Walkthrough};
 use netsplit_session::lesson::NodePosition;
 use netsplit_session::session::{ScenarioRef, Session, link};
 
 use super::dialogs::page_url;
-use super::dialogs::share::positions_query;
+use super::dialogs::share::source::Talk;
+use super::dialogs::share_run::positions_query;
 use super::run_state::RunState;
 use super::saved_cluster;
 
@@ -34,12 +35,12 @@ fn played_run(run_state: RunState) -> Option<(Session, ScenarioRef)> {
     Some((session, scenario))
 }
 
-/// A link to the walkthrough that the editor would propose for the run.
-pub(crate) fn proposed_talk(run_state: RunState) -> Option<String> {
+/// The walkthrough that the editor would propose for the run.
+pub(crate) fn proposed_talk(run_state: RunState) -> Option<Talk> {
     let (session, scenario) = played_run(run_state)?;
     let positions = run_state.node_positions.get_untracked().into_iter().map(NodePosition::from_fractions).collect();
-    let walkthrough = Walkthrough::propose(&mut ReplayedRun::of_session(&session, scenario), positions);
-    Some(format!("{}#{}", page_url(), encode(&walkthrough)))
+    let mut runs = [ReplayedRun::of_session(&session, scenario)];
+    Some(Talk::of(&Walkthrough::propose(&mut runs[0], positions), &mut runs))
 }
 
 /// Opens the run in the editor. `opened_with` is the page's first fragment, which holds a draft if the user came from the

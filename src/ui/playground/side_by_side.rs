@@ -8,25 +8,26 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{Remedy, StageHighlight};
 use netsplit_session::session::Difference;
 use netsplit_sim::base::SimTime;
+use netsplit_sim::base::deferred::Deferred;
+use netsplit_sim::deferred;
 use netsplit_sim::protocol::Class;
 use netsplit_sim::sim::LinkSpec;
 use netsplit_view::family::describe_record;
 use netsplit_view::playback::decisive_moment::{MomentSubject, describe_moment};
 
 use crate::ui::kit::time_labels;
-use crate::ui::playground::boards::apps::Apps;
-use crate::ui::playground::later::background_view;
+use crate::ui::playground::boards::apps;
 use crate::ui::playground::run_state::{ComparisonRun, RunState, use_run_state};
 use crate::ui::playground::stage::{RulesOff, Stage};
 
-pub(crate) use open_comparison::{ComparisonButton, ComparisonDialog, compare_with_contrasting_class};
+pub(crate) use open_comparison::{ComparisonButton, ComparisonDialog, compare_with_class, open_with_class};
 
 /// The stage of the main run. If a comparison run is open, each of the two has a card of its own.
 #[component]
 pub(crate) fn Stages() -> impl IntoView {
     let run_state = use_run_state();
-    // A second run can only be opened by later code.
-    let code = move || run_state.later.code().map(|code| &code.comparison);
+    // Whatever opens a second run has linked its code.
+    let code = || deferred!(LINKED, &CODE);
     let has_twin = Memo::new(move |_| run_state.comparison.read().is_some());
     let found = Memo::new(move |_| {
         let comparison = run_state.comparison.get()?;
@@ -37,13 +38,13 @@ pub(crate) fn Stages() -> impl IntoView {
         let second = comparison.run_state;
         run_state.frame.track();
         second.frame.track();
-        (code()?.find_divergence)(run_state, second)
+        (code().find_divergence)(run_state, second)
     });
     // The effect's value: whether the two had diverged when last checked; `None` while there was one run only.
     Effect::new(move |had_parted: Option<Option<bool>>| {
         let comparison = run_state.comparison.get()?;
         let Some(found) = found.get().filter(|found| !found.is_unrelated) else { return Some(false) };
-        (code()?.highlight_divergence)(run_state, &comparison, found.difference);
+        (code().highlight_divergence)(run_state, &comparison, found.difference);
         // A story keeps playing, and explains the difference itself.
         let is_told = run_state.reader.read_untracked().is_some();
         let is_new = had_parted == Some(Some(false)) && comparison.lesson_start.is_none() && !is_told;
@@ -61,19 +62,19 @@ pub(crate) fn Stages() -> impl IntoView {
     view! {
         <div class="stages" class:two=has_twin class:stores=has_two_stores>
             <div class="beside" class:run-card=has_twin>
-                {move || pair().and_then(|pair| Some((code()?.heading)(run_state, &pair, found)))}
+                {move || pair().map(|pair| (code().heading)(run_state, &pair, found))}
                 <RulesOff />
                 <Stage />
-                {background_view(|code| (code.apps)())}
-                {move || pair().and_then(|pair| Some((code()?.results)(run_state, &pair)))}
+                {apps::place()}
+                {move || pair().map(|pair| (code().results)(run_state, &pair))}
             </div>
-            {move || pair().and_then(|pair| Some((code()?.second_run)(run_state, pair, found)))}
+            {move || pair().map(|pair| (code().second_run)(run_state, pair, found))}
         </div>
     }
 }
 
-/// The functions that only a pair of runs needs, for [`LaterCode`](super::later::LaterCode).
-pub(crate) struct ComparisonCode {
+/// The functions that only a pair of runs needs.
+struct ComparisonCode {
     find_divergence: fn(RunState, RunState) -> Option<Divergence>,
     highlight_divergence: fn(RunState, &ComparisonRun, Difference),
     heading: fn(RunState, &ComparisonRun, Memo<Option<Divergence>>) -> AnyView,
@@ -81,7 +82,14 @@ pub(crate) struct ComparisonCode {
     second_run: fn(RunState, ComparisonRun, Memo<Option<Divergence>>) -> AnyView,
 }
 
-pub(crate) const CODE: ComparisonCode = ComparisonCode {
+static LINKED: Deferred<&ComparisonCode> = Deferred::unlinked();
+
+/// Makes them available. Only a later module may call this.
+pub(super) fn link() {
+    LINKED.link(&CODE);
+}
+
+static CODE: ComparisonCode = ComparisonCode {
     find_divergence,
     highlight_divergence,
     heading: |run_state, pair, found| run_card::heading(run_state, pair, 0, found).into_any(),
@@ -99,7 +107,7 @@ fn second_run(run_state: RunState, comparison: ComparisonRun, found: Memo<Option
             <Provider value=second>
                 <RulesOff />
                 <Stage />
-                <Apps />
+                {apps::place()}
             </Provider>
             {results}
         </div>

@@ -9,13 +9,14 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use netsplit_guide::story::StoryPanel;
 use netsplit_session::lesson::Tool;
+use netsplit_sim::base::deferred::Deferred;
+use netsplit_sim::deferred;
 use netsplit_sim::protocol::Edit;
 use netsplit_sim::sim::Extra;
 use netsplit_view::family::space_time;
 use netsplit_view::space_time::editing::Editor;
 use netsplit_view::space_time::{Selection, SpaceTime};
 
-use super::later::background_view;
 use super::run_state::{RunState, use_run_state};
 pub(crate) use parts::table;
 
@@ -30,14 +31,15 @@ pub(crate) enum Part {
     Panel,
 }
 
-/// The diagram's code, for [`LaterCode`](super::later::LaterCode).
-pub(crate) struct SpaceTimeCode {
+/// The diagram's code, which the release page loads together with the families that are drawn.
+struct SpaceTimeCode {
     view: fn(Part) -> AnyView,
-    /// Makes the headline be about the event that the user has selected.
-    pub(crate) narrate: fn(RunState, &mut StoryPanel),
+    narrate: fn(RunState, &mut StoryPanel),
 }
 
-pub(crate) const CODE: SpaceTimeCode = SpaceTimeCode {
+static LINKED: Deferred<&SpaceTimeCode> = Deferred::unlinked();
+
+static CODE: SpaceTimeCode = SpaceTimeCode {
     view: |part| match part {
         Part::Stage => sheet::stage(),
         Part::Head => parts::head_buttons(),
@@ -56,12 +58,22 @@ pub(crate) const CODE: SpaceTimeCode = SpaceTimeCode {
     },
 };
 
+/// Makes the diagram's code available. Only a later module may call this.
+pub(super) fn link() {
+    LINKED.link(&CODE);
+}
+
+/// Makes the headline of a diagram be about the event that the user has selected.
+pub(crate) fn narrate(run_state: RunState, told: &mut StoryPanel) {
+    (deferred!(LINKED, &CODE).narrate)(run_state, told);
+}
+
 /// A part of the diagram while the run is one, and otherwise what the cluster has in that place.
 pub(crate) fn diagram_or(part: Part, usual: fn() -> AnyView) -> AnyView {
     let run_state = use_run_state();
     let is_drawn = Memo::new(move |_| run_state.is_drawn());
     let content = move || match is_drawn.get() {
-        true => background_view(move |code| untrack(|| (code.space_time.view)(part))),
+        true => untrack(|| (deferred!(LINKED, &CODE).view)(part)),
         false => untrack(usual),
     };
     content.into_any()

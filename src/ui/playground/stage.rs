@@ -116,7 +116,7 @@ fn cluster_stage() -> AnyView {
                     <Sheet />
                     <Links /> <Bands />
                     <Texts /> <Nodes /> <Clients />
-                    <DragPreview /> <HealHandle /> {move || (run_state.later.code()?.stage.reason_badges)(run_state, placing)}
+                    <DragPreview /> <HealHandle /> {move || (run_state.later.run_code()?.stage.reason_badges)(run_state, placing)}
                     <path class="stroke" d=move || gestures.stroke_path() />
                 </svg>
                 {background_view(move |code| (code.stage.map_labels)(hints))}
@@ -135,7 +135,7 @@ fn cluster_stage() -> AnyView {
     .into_any()
 }
 
-/// The parts of the stage that are empty on the first screen, for [`LaterCode`](super::later::LaterCode).
+/// The parts of the stage that are empty on the first screen, for [`RunCode`](super::later::runs::RunCode).
 pub(crate) struct StageCode {
     boards: fn() -> AnyView,
     map_labels: fn(Memo<hints::Hints>) -> AnyView,

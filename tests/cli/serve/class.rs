@@ -125,9 +125,14 @@ fn stages(server: &Server) -> Vec<Vec<File>> {
         names
     };
     let named = quoted("", &[".css", ".js", ".wasm", ".svg"]);
-    let mut requested = quoted(named.iter().find(|name| name.ends_with(".js")).expect("there is a script"), &[".wasm"]);
-    requested.retain(|name| name.contains("later-other-pages") || name.contains("later-shared"));
-    assert_eq!((named.len(), requested.len()), (4, 2), "{named:?} {requested:?}");
+    let script = server.get(named.iter().find(|name| name.ends_with(".js")).expect("there is a script"), "").body;
+    let script = String::from_utf8_lossy(&script);
+    // The script lists each later module's files.
+    let listed = |module| script.split_once(&format!("__wasm_split_load_{module}:"))?.1.split(']').next();
+    let files = ["lessons", "other_pages"].into_iter().find_map(listed).expect("a module has the lessons");
+    let mut requested: Vec<String> =
+        files.split('"').skip(1).step_by(2).map(|name| name.trim_start_matches("./").to_owned()).collect();
+    assert!(named.len() == 4 && requested.len() >= 2, "{named:?} {requested:?}");
     requested.extend(["lessons/index.bin", "lessons/the-cut.bin"].map(str::to_owned));
     let file = |path: String| File { bytes: server.get(&path, TAKES_GZIP).body.len(), path };
     [vec!["?lesson=the-cut".to_owned()], named, requested].map(|paths| paths.into_iter().map(file).collect()).into()

@@ -1,16 +1,16 @@
 //! The size budget: the bytes of the page's first load, compressed as an ordinary host would.
 //!
 //! The first load is the page itself with its script, program, styles and icon. Scenarios, lessons and the code that the first
-//! screen doesn't need come later.
+//! screen doesn't need come later. Any other kind of address also waits for a later module, and has a budget of its own.
 
 use super::build::Page;
 use crate::args::Args;
 use crate::digest;
 use crate::paths;
-use crate::report::{self, Failure, Outcome};
+use crate::report::{self, Failure, Outcome, cannot};
 use crate::split;
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 /// The file with the budgets: a line for each page, with its profile and its bytes.
 fn budget_file() -> PathBuf {
@@ -37,12 +37,31 @@ pub(super) fn run(args: &Args) -> Outcome {
         fs::write(budget_file(), text).map_err(|error| Failure::Step(format!("cannot write the budget: {error}")))?;
     }
     print(&sizes);
-    enforce(page, &sizes)
+    check(page)
 }
 
-/// Fails when the first load of a built page is above its budget.
+/// Fails when the first load of a built page is above its budget, or what some kind of address needs of the page that ships.
 pub(super) fn check(page: Page) -> Outcome {
-    enforce(page, &measure(&page.folder())?)
+    let sizes = measure(&page.folder())?;
+    enforce(page, &sizes)?;
+    if page == Page::Release { check_modules(&page.folder(), &sizes, &budgets()?) } else { Ok(()) }
+}
+
+/// Checks the first load together with each later module.
+fn check_modules(dist: &Path, first: &[Sizes], budgets: &str) -> Outcome {
+    let script = first.iter().find(|it| it.name.starts_with("netsplit-page-") && it.name.ends_with(".js"));
+    let script = dist.join(script.map_or("", |it| &it.name));
+    let script = fs::read_to_string(&script).map_err(cannot("read", &script))?;
+    let mut excesses = Vec::new();
+    for (module, files) in split::modules_in(&script) {
+        let later = files.iter().map(|name| sizes_of(&dist.join(name)).map(|it| it.brotli));
+        let later: u64 = later.sum::<io::Result<u64>>().map_err(cannot("measure", dist))?;
+        let total = gated_size(Page::Release, first).1 + later;
+        let budget = budget_of(budgets, &format!("page+{module}"))?;
+        let text = format!("with `{module}` {} bytes, budget {}", report::bytes(total), report::bytes(budget));
+        if total > budget { excesses.push(text) } else { report::note(text) }
+    }
+    if excesses.is_empty() { Ok(()) } else { Err(Failure::Step(format!("over budget: {}", excesses.join("; ")))) }
 }
 
 /// The sizes of a file in bytes.
@@ -56,7 +75,7 @@ pub(super) struct Sizes {
 /// Measures what a browser loads for the page itself, by the compressed files from the build.
 pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
     let missing =
-        |error: std::io::Error| Failure::Missing(format!("{}: {error}; run `cargo xtask build` first", dist.display()));
+        |error: io::Error| Failure::Missing(format!("{}: {error}; run `cargo xtask build` first", dist.display()));
     // An interrupted build leaves a folder without a page, which would be within any budget.
     fs::metadata(dist.join("index.html")).map_err(missing)?;
     let mut sizes = Vec::new();
@@ -72,13 +91,17 @@ pub(super) fn measure(dist: &Path) -> Outcome<Vec<Sizes>> {
         if !loaded || is_elsewhere || name.starts_with(split::LAZY_PREFIX) {
             continue;
         }
-        let raw = fs::metadata(&file).map_err(missing)?.len();
-        // A file that does not shrink is sent uncompressed.
-        let packed = |ending| fs::metadata(digest::compressed(&file, ending)).map_or(raw, |data| data.len());
-        sizes.push(Sizes { name, raw, gzip: packed("gz"), brotli: packed("br") });
+        sizes.push(sizes_of(&file).map_err(missing)?);
     }
     sizes.sort_by(|a, b| a.name.cmp(&b.name));
     Ok(sizes)
+}
+
+fn sizes_of(file: &Path) -> io::Result<Sizes> {
+    let (name, raw) = (file.file_name().unwrap_or_default().to_string_lossy().into_owned(), fs::metadata(file)?.len());
+    // A file that does not shrink is sent uncompressed.
+    let packed = |ending| fs::metadata(digest::compressed(file, ending)).map_or(raw, |data| data.len());
+    Ok(Sizes { name, raw, gzip: packed("gz"), brotli: packed("br") })
 }
 
 /// Prints a line for each file, and the totals.
@@ -125,8 +148,12 @@ fn budgets() -> Outcome<String> {
 }
 
 fn budget(budgets: &str, page: Page) -> Outcome<u64> {
-    let bytes = budgets.lines().find_map(|line| line.strip_prefix(page.profile())?.strip_prefix(' ')?.parse().ok());
-    bytes.ok_or_else(|| Failure::Step(format!("{} has no budget for {}", budget_file().display(), page.profile())))
+    budget_of(budgets, page.profile())
+}
+
+fn budget_of(budgets: &str, name: &str) -> Outcome<u64> {
+    let bytes = budgets.lines().find_map(|line| line.strip_prefix(name)?.strip_prefix(' ')?.parse().ok());
+    bytes.ok_or_else(|| Failure::Step(format!("{} has no budget for {name}", budget_file().display())))
 }
 
 #[cfg(test)]
@@ -147,6 +174,21 @@ mod tests {
         let text = "# why\npage-test 456\npage 123\n";
         assert_eq!((budget(text, Page::Release).ok(), budget(text, Page::Test).ok()), (Some(123), Some(456)));
         assert!(budget("# why\npage-test 456\n", Page::Release).is_err());
+    }
+
+    #[test]
+    fn each_later_module_has_a_budget_that_includes_the_first_load() {
+        let dist = paths::target().join("tmp/module-sizes");
+        fs::create_dir_all(&dist).expect("a folder can be made");
+        let script = r#"{__wasm_split_load_runs:l(["a"],f),__wasm_split_load_lessons:l(["a","b"],f)}"#;
+        for (name, text) in [("netsplit-page-0.js", script), ("a", "12345"), ("b", "123")] {
+            fs::write(dist.join(name), text).expect("a file can be written");
+        }
+        let first = [Sizes { name: "netsplit-page-0.js".to_owned(), raw: 100, gzip: 20, brotli: 10 }];
+        let check = |budgets| check_modules(&dist, &first, budgets).map_err(|failure| failure.to_string());
+        assert_eq!(check("page+runs 15\npage+lessons 18"), Ok(()));
+        assert!(check("page+runs 15\npage+lessons 17").is_err_and(|why| why.contains("`lessons` 18 bytes")));
+        assert!(check("page+runs 15").is_err_and(|why| why.contains("no budget for page+lessons")));
     }
 
     #[test]

@@ -68,6 +68,24 @@ fn clock_reading(scenario: &Scenario, value: u64) -> Option<String> {
     (entries.len() == width).then(|| show(&entries))
 }
 
+/// The vectors that differ from a reading by one in one entry. Their order depends on the reading, so that the right answer
+/// isn't always the highest or the middle one.
+fn miscounted(scenario: &Scenario, value: u64) -> Vec<u64> {
+    if ClockConfig::of(&scenario.system).is_none_or(|config| config.clock != Kind::Vector) {
+        return Vec::new();
+    }
+    let changed = |place: u64| {
+        let entry = value / place % 10;
+        [(entry < 9).then(|| value + place), (entry > 0).then(|| value - place)]
+    };
+    let places = (0..u32::from(scenario.world.nodes)).map(|at| 10_u64.pow(at));
+    let mut all: Vec<u64> = places.flat_map(changed).flatten().collect();
+    netsplit_sim::base::sort(&mut all);
+    let turn = value as usize % 7 % all.len().max(1);
+    all.rotate_left(turn);
+    all
+}
+
 impl FamilyNode for Clock {
     const INVARIANTS: &'static [InvariantInfo] = &[CLOCK_CONDITION, STRONG_CLOCK_CONDITION];
     const MEASURES: &'static [(&'static str, &'static str)] = &[
@@ -90,6 +108,7 @@ impl FamilyNode for Clock {
         measure: "reading",
         text: "What does {node}’s clock read after this step?",
         answer: clock_reading,
+        mistakes: miscounted,
     }];
 
     /// How many steps it has checked.

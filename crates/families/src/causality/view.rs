@@ -16,6 +16,9 @@ use super::node::{Clock, Happening, Message, Note};
 use super::settings::{ClockConfig, Kind};
 use crate::drawn::{self, headline, violation};
 
+/// How an event's description refers to it, until it has a name to introduce.
+const THIS_EVENT: &str = "This event";
+
 /// A timestamp as "4" or "[2,3,1]".
 pub(super) fn show(timestamp: &[u32]) -> String {
     if let [only] = timestamp { only.to_string() } else { drawn::vector(timestamp) }
@@ -28,19 +31,18 @@ impl Describe for Message {
 }
 
 impl Note {
-    fn words(&self) -> String {
-        let what = match self.what {
+    fn deed(&self) -> String {
+        match self.what {
             Happening::Local { .. } => "has a local event".to_owned(),
             Happening::Sends { to, .. } => format!("sends a message to {to}"),
             Happening::Receives { from } => format!("receives a message from {from}"),
-        };
-        format!("{what}, with timestamp {}", show(&self.timestamp))
+        }
     }
 }
 
 impl Describe for Note {
     fn describe(&self, _: &Names<'_>) -> String {
-        self.words()
+        format!("{}, and its clock reads {}", self.deed(), show(&self.timestamp))
     }
 }
 
@@ -75,8 +77,9 @@ impl FamilyView for Clock {
             }
             let stamped = |at: usize| (diagram.events[at].name.unwrap_or('?'), timestamp(&history.steps[steps[at]]));
             let other = other.map(|at| (stamped(at), relations[at]));
-            let (headline, table) =
-                (narrate(stamped(selected), other, &relations), compare(stamped(selected), other.map(|it| it.0)));
+            let goes_on = world.drawn().is_some_and(|drawn| drawn.events().any(|(_, event)| event.at > diagram.now));
+            let headline = narrate(stamped(selected), other, &relations, goes_on);
+            let table = compare(stamped(selected), other.map(|it| it.0));
             (diagram.headline, diagram.table) = (headline, table);
             (diagram.selected, diagram.shading) = (Some(selected), Shading::Causality(relations));
         }
@@ -135,8 +138,8 @@ fn event(world: &World<Clock>, history: &History<Clock>, step: &Step<Note>) -> O
         Happening::Local { number } | Happening::Sends { number, .. } => EventId::Drawn(number),
         Happening::Receives { .. } => EventId::Arrival(history.transits[step.received?].id),
     };
-    let (label, name, description) =
-        (Some(show(&note.timestamp)), name_of(world, step), format!("{} {}.", step.node, note.words()));
+    let (label, name) = (Some(show(&note.timestamp)), name_of(world, step));
+    let description = format!("{} {}. {THIS_EVENT} has timestamp {}.", step.node, note.deed(), show(&note.timestamp));
     Some(Event { id, node: step.node, at: step.at, form: Form::Dot, tone: Tone::Plain, label, name, description })
 }
 
@@ -146,14 +149,19 @@ fn choose(diagram: &mut SpaceTime, selection: Selection) -> Option<(usize, Optio
     netsplit_sim::base::sort_by_key(&mut named, |at| diagram.events[*at].name);
     let current = selection.current.and_then(|id| diagram.find(id));
     let previous = selection.previous.filter(|_| current.is_some()).and_then(|id| diagram.find(id));
-    let selected = current.or_else(|| named.iter().copied().find(|at| diagram.events[*at].name == Some('e')))?;
+    let stand_in = named.iter().copied().find(|at| diagram.events[*at].name == Some('e') && !selection.is_awaited);
+    let selected = current.or(stand_in)?;
     let other = previous.into_iter().chain(named).find(|at| *at != selected);
     for at in [selected].into_iter().chain(other) {
         let free = ['x', 'y', 'z', 'w']
             .into_iter()
             .chain('a'..'w')
             .find(|name| diagram.events.iter().all(|it| it.name != Some(*name)));
-        diagram.events[at].name = diagram.events[at].name.or(free);
+        let event = &mut diagram.events[at];
+        event.name = event.name.or(free);
+        if let Some(name) = event.name {
+            event.description = event.description.replace(THIS_EVENT, &format!("This event, {name},"));
+        }
     }
     Some((selected, other))
 }
@@ -171,7 +179,14 @@ fn relation(history: &History<Clock>, step: usize, selected: usize) -> Relation 
 /// An event's name and timestamp.
 type Stamped<'a> = (char, &'a [u32]);
 
-fn narrate(selected: Stamped<'_>, other: Option<(Stamped<'_>, Relation)>, relations: &[Relation]) -> Headline {
+fn narrate(
+    selected: Stamped<'_>,
+    other: Option<(Stamped<'_>, Relation)>,
+    relations: &[Relation],
+    goes_on: bool,
+) -> Headline {
+    // Events that are still to come may be concurrent with the selected one too.
+    let so_far = if goes_on { " so far" } else { "" };
     let (name, is_lamport) = (selected.0, selected.1.len() == 1);
     match other {
         Some((other, relation @ (Relation::Past | Relation::Future))) => {
@@ -213,13 +228,13 @@ fn narrate(selected: Stamped<'_>, other: Option<(Stamped<'_>, Relation)>, relati
         ),
         _ => match relations.iter().filter(|it| **it == Relation::Concurrent).count() {
             0 => headline(
-                format!("No event is concurrent with {name}."),
+                format!("No event is concurrent with {name}{so_far}."),
                 format!("Every other event happened before or after it. {SELECTION_HINT}"),
             ),
             count => {
                 let (are, them) = if count == 1 { ("event is", "it") } else { ("events are", "them") };
                 headline(
-                    format!("{count} {are} concurrent with {name}."),
+                    format!("{count} {are} concurrent with {name}{so_far}."),
                     format!(
                         "No chain of messages leads from {them} to {name}, or from {name} to {them}. {SELECTION_HINT}"
                     ),

@@ -36,9 +36,8 @@ impl FamilyNode for General {
     ];
     const QUESTIONS: &'static [MeasureQuestion] = &[
         MeasureQuestion {
-            measure: "attackers",
-            text: "How many generals attack?",
             answer: |_, count| ["Neither", "One", "Both"].get(count as usize).map(|it| (*it).to_owned()),
+            ..MeasureQuestion::number("attackers", "How many generals attack?")
         },
         MeasureQuestion::number("arrived", "How many messages have arrived after this step?"),
     ];

@@ -41,9 +41,15 @@ impl FamilyNode for Branch {
         ("total", "The money in the snapshot. It has no value until the last marker has arrived."),
     ];
     const QUESTIONS: &'static [MeasureQuestion] = &[
-        MeasureQuestion { measure: "balance", text: "What is {node}’s balance after this step?", answer: dollars },
-        MeasureQuestion { measure: "recorded", text: "Which balance does {node} record?", answer: dollars },
-        MeasureQuestion { measure: "total", text: "How much money is in the finished snapshot?", answer: dollars },
+        MeasureQuestion {
+            answer: dollars,
+            ..MeasureQuestion::number("balance", "What is {node}’s balance after this step?")
+        },
+        MeasureQuestion { answer: dollars, ..MeasureQuestion::number("recorded", "Which balance does {node} record?") },
+        MeasureQuestion {
+            answer: dollars,
+            ..MeasureQuestion::number("total", "How much money is in the finished snapshot?")
+        },
     ];
 
     /// How many steps it has checked.

@@ -1,22 +1,23 @@
-//! Lessons whose front matter has `[scenarios.NAME]` tables: their runs are under load.
+//! Lessons whose front matter has `[scenarios.NAME]` tables, or a `run` that is such a scenario: their runs are under load.
 
 mod step;
 
-use netsplit_load::LoadScenario;
 use netsplit_load::lesson::{LOAD_LESSON_FORMAT, LoadLesson, Step};
+use netsplit_load::{LoadScenario, link};
 use netsplit_session::lesson::StepKeyword;
 use toml::de::DeTable;
 
 use super::follow_on::{RunKnowledge, lacks_misspelt_entry, with_verdict};
 use super::front::{FrontMatter, about};
 use super::outline::outline;
+use super::recording::has_run;
 use super::{check_steps, read_front_matter, read_steps};
-use crate::keys::{FieldKind, TableDef};
+use crate::keys::{FieldKind, TableDef, TomlItem};
 use crate::kinds::MapOf;
 use crate::load::INLINE_SCENARIO;
 use crate::problem::{Diagnostic, Problems};
 use crate::reader::FileReader;
-use crate::schema_model::SchemaBuilder;
+use crate::schema_model::{SchemaBuilder, SchemaType};
 
 /// A lesson under load, with what its file says besides.
 #[derive(Clone, Debug)]
@@ -40,7 +41,13 @@ const FRONT_MATTER: TableDef<Header> = TableDef {
     heading: "the front matter",
     doc: "The TOML between the two `+++` lines at the top of a lesson.",
     form: |form| {
+        let is_recorded = has_run(form);
+        form.reader().into_iter().for_each(|reader| reader.names.is_recorded = is_recorded);
         let front = about(form);
+        if is_recorded {
+            let run = form.required("run", RunUnderLoad, "A recorded run under load, which the steps replay.")?;
+            return Some(Header { front, scenarios: vec![("run".to_owned(), run)], are_scenarios_right: true });
+        }
         let scenarios = MapOf { key: "a scenario", of: INLINE_SCENARIO, max: 8, key_max: 40 };
         let (scenarios, are_valid) =
             with_verdict(form, |form| form.required("scenarios", scenarios, "Its load scenarios, by name."));
@@ -56,6 +63,24 @@ const FRONT_MATTER: TableDef<Header> = TableDef {
     },
 };
 
+/// Parses a run under load, as a share link or its fragment holds it.
+struct RunUnderLoad;
+
+impl FieldKind for RunUnderLoad {
+    type Value = LoadScenario;
+
+    fn read(&self, item: &TomlItem<'_>, reader: &mut FileReader) -> Option<LoadScenario> {
+        let text = reader.text(item, "expected a share link, such as \"load1.Ag…\"")?;
+        let decoded = link::decode(&format!("#{text}")).unwrap_or(Err(link::LinkError::Damaged));
+        decoded.map(|(scenario, _)| scenario).map_err(|error| reader.problem(item.span(), error.to_string())).ok()
+    }
+
+    fn describe(&self, schema: &mut SchemaBuilder) -> SchemaType {
+        let doc = "A share link of a run under load, or the part of it from `load1.` on.";
+        schema.define_value("recorded run under load", doc, SchemaType::Pattern("load1\\."))
+    }
+}
+
 /// Whether a file is meant as a lesson under load, even if it has errors.
 #[must_use]
 pub fn is_load_lesson(source: &[u8]) -> bool {
@@ -63,7 +88,9 @@ pub fn is_load_lesson(source: &[u8]) -> bool {
     let front = outline(source).front.map(|at| DeTable::parse_recoverable(&source[at]).0);
     // `[scenarios]` with keys of its own is a misspelt `[scenario]`.
     let scenarios = front.as_ref().and_then(|front| front.get_ref().get("scenarios")?.get_ref().as_table());
+    let run = front.as_ref().and_then(|front| front.get_ref().get("run")?.get_ref().as_str());
     scenarios.is_some_and(|all| all.values().all(|scenario| scenario.get_ref().is_table()))
+        || run.is_some_and(|run| link::decode(&format!("#{run}")).is_some())
 }
 
 /// Parses a lesson under load. `lessons` are the ids that it may name as prerequisites.
@@ -95,6 +122,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>, lessons: &[String]) 
     };
     let (course, position) = (front.course.clone(), front.position);
     let lesson = assemble(front, scenarios, steps.into_iter().map(|(_, step)| step).collect());
+    let lesson = LoadLesson { is_recorded: reader.names.is_recorded, ..lesson };
     Ok(LoadLessonFile { lesson, course, position, warnings: Problems::new(file, source, warnings).all })
 }
 
@@ -119,6 +147,7 @@ fn assemble(front: FrontMatter, scenarios: Vec<(String, LoadScenario)>, steps: V
         topics,
         scenarios,
         steps,
+        is_recorded: false,
     }
 }
 

@@ -16,6 +16,8 @@ impl Step {
     pub fn toggle_highlight(&mut self, highlight: StageHighlight) {
         match self.highlights.iter().position(|other| *other == highlight) {
             Some(at) => drop(self.highlights.remove(at)),
+            // The stage of a run under load has one shard in focus.
+            None if matches!(highlight, StageHighlight::Shard(_)) => self.highlights = vec![highlight],
             None if self.highlights.len() < HIGHLIGHTS_MAX => self.highlights.push(highlight),
             None => {}
         }
@@ -70,7 +72,8 @@ impl Walkthrough {
 
     /// Puts the step that was set aside with this index back, at a stop. `None` if the walkthrough is full.
     pub fn place(&mut self, aside: usize, part: usize, stop: Stop, runs: &mut [ReplayedRun]) -> Option<StepIndex> {
-        let step = Step { stop, needs_check: true, ..self.set_aside.get(aside)?.clone() };
+        let step =
+            Step { stop: runs[part].possible_stop(stop), needs_check: true, ..self.set_aside.get(aside)?.clone() };
         let placed = self.insert(part, step, runs)?;
         self.set_aside.remove(aside);
         Some(placed)
@@ -93,7 +96,7 @@ impl Walkthrough {
         let mut step = steps.remove(at.step);
         let is_suggested = step.caption == run.suggested_caption(&step);
         let own = run.milestone_at(step.stop, &step.highlights).map(|at| run.own_highlights(at));
-        let moved = run.step_at(Stop { time: stop.time.min(run.end()), ..stop });
+        let moved = run.step_at(stop);
         if step.highlights == own.unwrap_or_default() {
             step.highlights = moved.highlights;
         }

@@ -7,6 +7,7 @@ use netsplit_session::lesson::{
 };
 use netsplit_view::text::describe::format_time;
 
+use super::replayed::Run;
 use super::text::{clean, file_stem};
 use super::{Choice, ReplayedRun, Step, StepIndex, Walkthrough};
 
@@ -25,33 +26,47 @@ impl Walkthrough {
     /// free exploration at the end. `runs` has the replayed run of each part.
     pub fn to_lesson(&self, runs: &mut [ReplayedRun]) -> Lesson {
         let recording = |run: &ReplayedRun| {
-            Box::new(Recording::new(run.session().scenario(), run.record.clone(), self.positions.clone()))
+            Some(Box::new(Recording::new(run.session().scenario(), run.record()?.clone(), self.positions.clone())))
         };
-        let (first, mut steps) = (recording(&runs[0]), Vec::new());
+        let (first, mut steps, mut last) = (recording(&runs[0]), Vec::new(), Stop::default());
         for at in self.indexes() {
             let (run, step) = (&mut runs[at.part], &self.parts[at.part].steps[at.step]);
-            steps.extend(self.stop_before(at).and_then(|from| prediction(step, self.number(at), from, run)));
-            let mut played = replay(step, self.number(at), run);
-            if at.step == 0 {
-                let acts = vec![ScriptAction::Until(WaitUntil::replayed_to(step.stop))];
-                played.setup =
-                    StepSetup { acts, recording: (at.part > 0).then(|| recording(run)), ..StepSetup::default() };
+            let from = self.stop_before(at);
+            if let Some((from, mut asked)) =
+                from.and_then(|from| Some((from, prediction(step, self.number(at), from, run)?)))
+            {
+                // The stage stays as the step before left it.
+                asked.view.highlight =
+                    steps.last().map(|before: &LessonStep| before.view.highlight.clone()).unwrap_or_default();
+                steps.push(staged(asked, run, from, from));
             }
-            steps.push(played);
+            let mut played = replay(step, self.number(at), run);
+            if at.step == 0 && run.record().is_some() {
+                let acts = vec![ScriptAction::Until(WaitUntil::replayed_to(step.stop))];
+                let recording = recording(run).filter(|_| at.part > 0);
+                played.setup = StepSetup { acts, recording, ..StepSetup::default() };
+            }
+            steps.push(staged(played, run, from.unwrap_or(step.stop), step.stop));
+            last = step.stop;
         }
-        steps.push(exploration(steps.last().map(|step| step.alt.clone()).unwrap_or_default()));
+        let explored = exploration(steps.last().map(|step| step.alt.clone()).unwrap_or_default());
+        steps.push(staged(explored, &runs[runs.len() - 1], last, last));
+        let scenario = match &runs[0].run {
+            Run::UnderLoad(run) => run.lesson_scenario(),
+            Run::Cluster(_) => first.as_ref().map(|it| it.scenario.clone()).unwrap_or_default(),
+        };
         let title =
             Some(self.title.clone()).filter(|title| !title.is_empty()).unwrap_or_else(|| "A walkthrough".to_owned());
         Lesson {
             format: LESSON_FORMAT,
             id: file_stem(&title),
             title,
-            summary: format!("A recorded run of {}, step by step.", first.scenario.system.title()),
+            summary: format!("A recorded run of {}, step by step.", scenario.system.title()),
             minutes: estimated_minutes(&steps) as u8,
             level: Level::Intermediate,
-            scenario: first.scenario.clone(),
+            scenario,
             steps,
-            recording: Some(first),
+            recording: first,
             ..Lesson::default()
         }
     }
@@ -61,6 +76,14 @@ impl Walkthrough {
         let step = self.step(at).filter(|_| at.step > 0)?;
         runs[at.part].answer(step.question.as_ref()?, step.stop)
     }
+}
+
+/// A step with the stretch that it shows, if its run is under load. A cluster's steps go on from each other.
+fn staged(mut step: LessonStep, run: &ReplayedRun, from: Stop, to: Stop) -> LessonStep {
+    if let Run::UnderLoad(replay) = &run.run {
+        replay.stage(&mut step, run.possible_stop(from).time, run.possible_stop(to).time);
+    }
+    step
 }
 
 fn line(text: &str) -> Vec<TextSpan> {

@@ -1,6 +1,8 @@
 //! Writes a walkthrough's lesson as a file in the authors' format. The page has no parser for that format, so a comment
 //! links back to the editor.
 
+use netsplit_load::SceneSetup;
+use netsplit_load::lesson::SPEEDS;
 use netsplit_session::lesson::text::{Block, plain_text};
 use netsplit_session::lesson::{
     Comparison, Fact, Lesson, LessonStep, Literal, MultipleChoice, Predicate, Recording, ScriptAction, StageHighlight,
@@ -25,6 +27,10 @@ pub fn lesson_file(lesson: &Lesson, editor_url: &str) -> String {
         format!("level = {}", string(lesson.level.word())),
     ];
     lines.extend(lesson.recording.iter().flat_map(|recording| run_keys(recording)));
+    let under_load = lesson.scenario.load.as_ref().and_then(SceneSetup::of);
+    lines.extend(
+        under_load.map(|it| format!("run = {}", string(&netsplit_load::link::encode(&it.scenario, it.stops_at)))),
+    );
     lines.push("+++".to_owned());
     for (at, step) in lesson.steps.iter().enumerate() {
         let scenario = lesson.recording_at(at).map_or(&lesson.scenario, |recording| &recording.scenario);
@@ -56,7 +62,27 @@ fn run_keys(recording: &Recording) -> Vec<String> {
 
 fn step_keys(step: &LessonStep, names: &Names<'_>) -> Vec<String> {
     let mut keys = vec![format!("title = {}", string(&step.title))];
-    keys.extend(step.setup.recording.iter().flat_map(|recording| run_keys(recording)));
+    keys.extend(SceneSetup::of_step(step, None).map_or_else(|| cluster_keys(step, names), |it| scene_keys(step, it)));
+    keys.push(format!("alt = {}", string(&step.alt)));
+    keys.extend(step.kind.question().into_iter().flat_map(|question| question_keys(question, names)));
+    keys
+}
+
+fn scene_keys(step: &LessonStep, scene: &SceneSetup) -> Vec<String> {
+    let mut keys = vec![format!("start = {}", seconds(scene.opens_at.0))];
+    if let Some(speed) = step.view.speed {
+        let speed = SPEEDS.into_iter().find(|it| u64::from(*it) * 1_000_000 >= speed.0);
+        keys.push(format!("until = {}", seconds(scene.stops_at.0)));
+        keys.push(format!("speed = {}", speed.unwrap_or(SPEEDS[SPEEDS.len() - 1])));
+    }
+    if let [StageHighlight::Shard(shard), ..] = step.view.highlight[..] {
+        keys.push(format!("shard = {}", u32::from(shard) + 1));
+    }
+    keys
+}
+
+fn cluster_keys(step: &LessonStep, names: &Names<'_>) -> Vec<String> {
+    let mut keys: Vec<String> = step.setup.recording.iter().flat_map(|recording| run_keys(recording)).collect();
     if let [ScriptAction::Until(until)] = &step.setup.acts[..] {
         keys.extend(until.stop.map(|it| format!("opens_at = {}", stop(it))));
     }
@@ -64,14 +90,12 @@ fn step_keys(step: &LessonStep, names: &Names<'_>) -> Vec<String> {
         keys.extend(until.stop.map(|it| format!("to = {}", stop(it))));
     }
     if !step.view.highlight.is_empty() {
-        let highlights = step.view.highlight.iter().map(|it| highlight(*it, names));
+        let highlights = step.view.highlight.iter().filter_map(|it| highlight(*it, names));
         keys.push(format!("view = {{ highlight = {} }}", list(highlights)));
     }
     if !step.allow.is_empty() {
         keys.push(format!("allow = {}", list(step.allow.iter().map(|tool| string(tool.word())))));
     }
-    keys.push(format!("alt = {}", string(&step.alt)));
-    keys.extend(step.kind.question().into_iter().flat_map(|question| question_keys(question, names)));
     keys
 }
 
@@ -87,21 +111,26 @@ fn question_keys(question: &MultipleChoice, names: &Names<'_>) -> Vec<String> {
     keys
 }
 
+fn seconds(micros: u64) -> String {
+    let seconds = format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000);
+    format!("\"{}s\"", seconds.trim_end_matches('0').trim_end_matches('.'))
+}
+
 fn stop(stop: Stop) -> String {
-    let seconds = format!("{}.{:06}", stop.time.0 / 1_000_000, stop.time.0 % 1_000_000);
-    let time = format!("\"{}s\"", seconds.trim_end_matches('0').trim_end_matches('.'));
+    let time = seconds(stop.time.0);
     match stop.within {
         Some(counts) => format!("{{ time = {time}, events = {}, commands = {} }}", counts.events, counts.commands),
         None => time,
     }
 }
 
-fn highlight(highlight: StageHighlight, names: &Names<'_>) -> String {
-    match highlight {
+fn highlight(highlight: StageHighlight, names: &Names<'_>) -> Option<String> {
+    Some(match highlight {
         StageHighlight::End(end) => string(&names.endpoint(end)),
         StageHighlight::Link(link) => string(&format!("{}-{}", names.endpoint(link.from), names.endpoint(link.to))),
         StageHighlight::Event(at) => format!("{{ event = {} }}", u32::from(at) + 1),
-    }
+        StageHighlight::Shard(_) => return None,
+    })
 }
 
 fn predicate(predicate: &Predicate, names: &Names<'_>) -> String {
@@ -131,6 +160,11 @@ fn fact(fact: &Fact, name: &dyn Fn(ClientId) -> String) -> Option<String> {
         Fact::Measure { name, node, is } => {
             let node = node.map(|node| format!("node = \"{node}\", ")).unwrap_or_default();
             format!("measure = {{ name = {}, {node}{} }}", string(name), bounds(*is)?)
+        }
+        Fact::Metric { name, over, is } => {
+            let bound = |key: &str, it: Option<u64>| it.map(|it| format!(", {key} = {}.{:03}", it / 1_000, it % 1_000));
+            let bounds = [bound("at_least", is.at_least), bound("at_most", is.at_most)].into_iter().flatten();
+            format!("measure = {}, over = {}{}", string(name), seconds(over.0), bounds.collect::<String>())
         }
         _ => return None,
     })

@@ -47,14 +47,27 @@ pub enum WalkthroughError {
 #[must_use]
 pub fn encode(walkthrough: &Walkthrough) -> String {
     let mut rest = walkthrough.clone();
-    let first = std::mem::take(&mut rest.parts[0].record);
-    format!("{}&{}", link::encode_whole(&first), keyed(KEY, &rest))
+    (rest.parts[0].record, rest.parts[0].under_load) = Default::default();
+    format!("{}&{}", first_run(walkthrough), keyed(KEY, &rest))
 }
 
 /// The fragment of an address at which the author can change the first run, and which keeps the walkthrough.
 #[must_use]
 pub fn encode_draft(walkthrough: &Walkthrough) -> String {
-    format!("{}&{}", link::encode_whole(&walkthrough.parts[0].record), keyed(DRAFT_KEY, walkthrough))
+    format!("{}&{}", first_run(walkthrough), keyed(DRAFT_KEY, walkthrough))
+}
+
+fn first_run(walkthrough: &Walkthrough) -> String {
+    let first = &walkthrough.parts[0];
+    first.under_load.clone().unwrap_or_else(|| link::encode_whole(&first.record))
+}
+
+/// The run under load that an address or a file begins with, as the fragment of its link.
+#[must_use]
+pub fn run_under_load(text: &str) -> Option<String> {
+    let text = unescaped(text);
+    let fragment = text.split_once('#').map_or(text.trim_start(), |(_, fragment)| fragment);
+    fragment.split('&').next().filter(|run| run.starts_with("load")).map(str::to_owned)
 }
 
 /// Whether an address or a file holds a walkthrough, intact or not.
@@ -76,7 +89,12 @@ pub fn draft_part(text: &str) -> String {
 pub fn decode(text: &str) -> Result<Option<Walkthrough>, WalkthroughError> {
     let text = unescaped(text);
     let Some(value) = value(&text, KEY) else { return Ok(None) };
-    validated(read(value)?, Some(link::decode(&text)?)).map(Some)
+    let walkthrough = read(value)?;
+    let first = match run_under_load(&text) {
+        Some(run) => Part { under_load: Some(run), ..Part::default() },
+        None => Part { record: link::decode(&text)?, ..Part::default() },
+    };
+    validated(walkthrough, Some(first)).map(Some)
 }
 
 /// Reads the draft in an address, if there is one.
@@ -137,26 +155,30 @@ fn read(value: &str) -> Result<Walkthrough, WalkthroughError> {
     }
 }
 
-/// Checks a decoded walkthrough against the editor's limits, and cleans its texts. `first` is the run of its first part,
+/// Checks a decoded walkthrough against the editor's limits, and cleans its texts. `first` has the run of its first part,
 /// if that was stored beside it.
-fn validated(mut it: Walkthrough, first: Option<RunRecord>) -> Result<Walkthrough, WalkthroughError> {
+fn validated(mut it: Walkthrough, first: Option<Part>) -> Result<Walkthrough, WalkthroughError> {
     let require = |is_so: bool, problem| if is_so { Ok(()) } else { Err(WalkthroughError::Invalid(problem)) };
     require((1..=PARTS_MAX).contains(&it.parts.len()), "it has no run, or too many")?;
     require(it.step_count() <= STEPS_MAX && it.set_aside.len() <= SET_ASIDE_MAX, "it has too many steps")?;
     require(it.positions.len() <= usize::from(u8::MAX), "it places too many nodes")?;
     if let Some(first) = first {
-        it.parts[0].record = first;
+        (it.parts[0].record, it.parts[0].under_load) = (first.record, first.under_load);
     }
+    let is_under_load = it.parts.iter().any(|part| part.under_load.is_some());
+    require(!is_under_load || it.parts.len() == 1, "a run under load has no further parts")?;
     let has_settings = |part: &Part| matches!(part.record.scenario, ScenarioRef::Inline(_));
     require(it.parts[1..].iter().all(has_settings), "a later run lacks its settings")?;
     clean_text(&mut it.title, TITLE_MAX)?;
     for part in &mut it.parts {
-        // A record that came in a walkthrough must pass the checks of one that came in a link.
-        part.record = RunRecord::decode(&part.record.encode()).map_err(LinkError::from)?;
         clean_text(&mut part.label, HEADLINE_MAX)?;
         require(!part.steps.is_empty(), "one of its runs has no steps")?;
         require(part.steps.is_sorted_by_key(|step| step.stop), "its steps are out of order")?;
-        require(part.steps.iter().all(|step| step.stop.time <= part.record.at.time), "a step comes after its run")?;
+        if !is_under_load {
+            // A record that came in a walkthrough must pass the checks of one that came in a link.
+            part.record = RunRecord::decode(&part.record.encode()).map_err(LinkError::from)?;
+            require(part.steps.iter().all(|step| step.stop.time <= part.record.at.time), "a step comes after its run")?;
+        }
     }
     it.parts.iter_mut().flat_map(|part| &mut part.steps).chain(&mut it.set_aside).try_for_each(clean_step)?;
     Ok(it)

@@ -6,10 +6,12 @@ use netsplit_session::lesson::{Counts, Stop};
 use netsplit_sim::base::{ClientId, SimDuration, SimTime, sort_by_key};
 use netsplit_sim::protocol::Update;
 use netsplit_sim::sim::{Action, Command, Outcome};
+use netsplit_view::facts::SeenBy;
 use netsplit_view::family::space_time;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{self, Rank};
-use netsplit_view::space_time::{Event, EventId, Selection};
+use netsplit_view::space_time::{Event, EventId, Selection, SpaceTime};
+use netsplit_view::stage::{NodeFrame, StageFrame};
 use netsplit_view::text::describe::{Names, capitalize, describe_action, describe_intervention, unquoted};
 use netsplit_view::trace::index::{KeyEvent, KeyEventKind, LeadershipRole, OperationSpan, ReplicaEvent};
 
@@ -20,6 +22,8 @@ use crate::story::{Demo, is_home};
 const SAME_STEP: SimDuration = SimDuration::from_millis(100);
 /// How long after an election its stop is, so that the votes have left the stage.
 const VOTES_FADE: SimDuration = SimDuration::from_millis(20);
+/// How long after a diagram's message is sent its stop is at most, so that the arrow has begun.
+const ARROW_SHOWS: SimDuration = SimDuration::from_millis(300);
 /// How long before the first action a walkthrough opens.
 const LEAD_IN: SimDuration = SimDuration::from_millis(500);
 
@@ -47,12 +51,16 @@ pub(super) enum Cause {
 pub(super) enum EventKind {
     /// The response to a request that was made by hand or by the scenario.
     Response(ClientId),
+    /// A run under load has a new headline.
+    Headline,
     Lock,
     StaleRead,
     /// A request has timed out or has been rejected.
     Failure(ClientId),
     StepDown,
     Election,
+    /// The replicas disagree, and a partition is about to heal.
+    Divergence,
     LostWrite,
     /// The run pauses by itself for a merge, a step-down or a read of siblings.
     Pause,
@@ -72,13 +80,18 @@ pub(super) fn find(playback: &mut Playback, end: SimTime) -> Vec<Milestone> {
     let mut all = match space_time(playback.session().cluster(), Selection::default()) {
         Some(diagram) => {
             let drawn = |event: &Event| Milestone {
-                stop: Stop::after(event.at),
+                stop: stop_after_drawn(&diagram, event.at, end),
                 cause: Cause::Drawn(event.id),
                 news: event.description.clone(),
             };
             diagram.events.iter().map(drawn).collect()
         }
-        None => with_events(actions(playback, end), events(playback, &pauses, end)),
+        None => {
+            let actions = actions(playback, end);
+            let times: Vec<SimTime> = actions.iter().map(|action| action.stop.time).collect();
+            let all = with_events(actions, events(playback, &pauses, end));
+            with_divergence(playback, all, &times)
+        }
     };
     let start = start(playback, &all, end);
     all.retain(|milestone| milestone.stop >= start);
@@ -87,6 +100,13 @@ pub(super) fn find(playback: &mut Playback, end: SimTime) -> Vec<Milestone> {
         all.push(Milestone { stop: Stop::after(end), cause: Cause::End, news: String::new() });
     }
     all
+}
+
+/// The stop for a diagram's events at one time. If one of them sends a message, it is up to halfway to the next event.
+fn stop_after_drawn(diagram: &SpaceTime, at: SimTime, end: SimTime) -> Stop {
+    let sends = diagram.arrows.iter().any(|arrow| diagram.events[arrow.from].at == at);
+    let next = diagram.events.iter().map(|event| event.at).find(|time| *time > at).unwrap_or(end);
+    Stop::after(if sends { at + SimDuration(next.since(at).0 / 2).min(ARROW_SHOWS) } else { at })
 }
 
 /// Where the walkthrough opens: shortly before the first action, or else where the page does.
@@ -139,7 +159,8 @@ fn actions(playback: &Playback, end: SimTime) -> Vec<Milestone> {
     let mut all = Vec::new();
     for (at, (moment, action)) in given.iter().enumerate() {
         let next = given.get(at + 1).filter(|(next, _)| next.time == moment.time);
-        if next.is_some_and(|(next, other)| next == moment && kind_of(other) == kind_of(action)) {
+        let is_continued = next.is_some_and(|(next, other)| next == moment && kind_of(other) == kind_of(action));
+        if is_continued || action.command().is_some_and(is_routine) {
             continue;
         }
         let within = next.map(|(next, _)| Counts { events: next.events, commands: at as u32 + 1 });
@@ -171,7 +192,7 @@ fn describe_request(playback: &Playback, time: SimTime, action: &Action) -> Opti
     })
 }
 
-/// Whether a scenario's command only starts or stops a client's automatic requests.
+/// Whether a command only starts or stops a client's automatic requests.
 fn is_routine(command: &Command) -> bool {
     matches!(command, Command::SetWorkload { .. })
 }
@@ -266,6 +287,39 @@ fn with_events(actions: Vec<Milestone>, events: Vec<Milestone>) -> Vec<Milestone
             }
         }
         is_paused = is_pause;
+    }
+    all
+}
+
+/// Adds a milestone just before a heal, if the replicas disagree there but didn't at the milestone before. An action's
+/// stop can be later than the action, so `action_times` has their times.
+fn with_divergence(playback: &mut Playback, milestones: Vec<Milestone>, action_times: &[SimTime]) -> Vec<Milestone> {
+    let mut frame_at = |stop: Stop| {
+        playback.seek_stop(stop);
+        StageFrame::at_cursor(playback, SeenBy::Observer)
+    };
+    let disagree = |frame: &StageFrame| {
+        let texts = |node: &NodeFrame| node.disc.items.iter().map(|item| item.text.clone()).collect::<Vec<_>>();
+        frame.nodes.windows(2).any(|pair| texts(&pair[0]) != texts(&pair[1]))
+    };
+    let mut all: Vec<Milestone> = Vec::new();
+    for milestone in milestones {
+        let acted_at = action_times.iter().copied().rfind(|time| *time <= milestone.stop.time).unwrap_or_default();
+        if let Some(last) = all.last().map(|it| it.stop).filter(|last| last.time + SAME_STEP < acted_at)
+            && matches!(milestone.cause, Cause::Action(_))
+        {
+            let stop = Stop::after(SimTime(acted_at.0 - 1));
+            let split = frame_at(stop);
+            if split.has_cuts()
+                && disagree(&split)
+                && !frame_at(milestone.stop).has_cuts()
+                && !disagree(&frame_at(last))
+            {
+                let news = "The replicas now differ.".to_owned();
+                all.push(Milestone { stop, cause: Cause::Event(EventKind::Divergence), news });
+            }
+        }
+        all.push(milestone);
     }
     all
 }

@@ -3,6 +3,7 @@
 use netsplit_session::lesson::{NodePosition, StageHighlight, Stop};
 
 use super::milestones::{Cause, Milestone};
+use super::replayed::Run;
 use super::text::{clean, leading_sentences};
 use super::{Caption, HEADLINE_MAX, Part, ReplayedRun, STEPS_MAX, Step, TITLE_MAX, Walkthrough};
 use crate::story::{StoryPanel, is_playground};
@@ -14,11 +15,12 @@ impl Walkthrough {
     /// A walkthrough of one run, with the proposed steps.
     pub fn propose(run: &mut ReplayedRun, positions: Vec<NodePosition>) -> Self {
         let scenario = run.session().scenario();
-        let title = match is_playground(scenario) {
-            true => format!("A run of {}", scenario.system.title()),
-            false => scenario.title.clone(),
+        let title = match &run.run {
+            Run::UnderLoad(run) => run.scenario().title.clone(),
+            Run::Cluster(_) if is_playground(scenario) => format!("A run of {}", scenario.system.title()),
+            Run::Cluster(_) => scenario.title.clone(),
         };
-        let part = Part { record: run.record.clone(), label: String::new(), steps: run.proposed_steps(STEPS_MAX) };
+        let part = Part { steps: run.proposed_steps(STEPS_MAX), ..run.part() };
         Self { title: clean(&title, TITLE_MAX), parts: vec![part], positions, set_aside: Vec::new() }
     }
 }
@@ -27,18 +29,25 @@ impl ReplayedRun {
     /// The proposed steps: at most `most`, but at least the start.
     pub(super) fn proposed_steps(&mut self, most: usize) -> Vec<Step> {
         let chosen = chosen(&self.milestones, most.max(1));
-        let mut steps: Vec<Step> = chosen.iter().map(|at| self.step_for(*at)).collect();
-        let is_end = chosen.last().is_some_and(|at| self.milestones[*at].cause == Cause::End);
-        let says =
-            |step: &Step, headline: &str| step.caption.headline == headline || step.caption.text.starts_with(headline);
-        if is_end && matches!(&steps[..], [.., before, end] if says(before, &end.caption.headline)) {
-            steps.pop();
+        let mut steps: Vec<Step> = Vec::new();
+        for at in chosen {
+            let step = self.step_for(at);
+            let headline = &step.caption.headline;
+            let adds_nothing = steps.last().is_some_and(|before| match self.milestones[at].cause {
+                Cause::End => before.caption.headline == *headline || before.caption.text.starts_with(headline),
+                Cause::Event(kind) => kind.is_minor() && before.caption == step.caption,
+                _ => false,
+            });
+            if !adds_nothing {
+                steps.push(step);
+            }
         }
         steps
     }
 
     /// A new step at a stop, with the suggested caption.
     pub(super) fn step_at(&mut self, stop: Stop) -> Step {
+        let stop = self.possible_stop(stop);
         match self.milestone_at(stop, &[]) {
             Some(at) => self.step_for(at),
             None => Step { stop, caption: self.narration_at(stop, &[]), ..Step::default() },
@@ -70,14 +79,20 @@ impl ReplayedRun {
         let (Milestone { stop, cause, news }, highlights) = (self.milestones[at].clone(), self.own_highlights(at));
         let before = at.checked_sub(1).map(|at| (self.milestones[at].stop, self.own_highlights(at)));
         let before = before.map(|(stop, highlights)| self.narration_at(stop, &highlights));
-        let (narration, frame) = (self.narration_at(stop, &highlights), self.frame_at(stop));
-        let news = frame.terms.reword(&news);
+        let narration = self.narration_at(stop, &highlights);
         // The narration describes a state, which an event may leave as it was, or how a selected event relates to others.
         let is_repeated = before.is_some_and(|before| before.headline == narration.headline);
-        let is_about_selection = self.diagram(&highlights).is_some_and(|diagram| diagram.selected.is_some());
+        let frame = self.cluster().map(|run| run.frame_at(stop));
+        let news = frame.as_ref().map_or(news.clone(), |frame| frame.terms.reword(&news));
+        let diagram = self.cluster().and_then(|run| run.diagram(&highlights));
+        // The selected event has a name, which its description introduces.
+        let selected = diagram.and_then(|diagram| Some(diagram.events[diagram.selected?].description.clone()));
+        let is_about_selection = selected.is_some();
+        let news = selected.filter(|_| !highlights.is_empty()).unwrap_or(news);
+        let healed = frame.filter(|frame| is_repeated && cause == Cause::End && frame.has_counter && !frame.has_cuts());
         let caption = if (is_repeated || is_about_selection) && !news.is_empty() && news != narration.headline {
             news_first(&news, narration)
-        } else if is_repeated && cause == Cause::End && frame.has_counter && !frame.has_cuts() {
+        } else if let Some(frame) = healed {
             Caption { headline: StoryPanel::of_state(&frame).headline, text: String::new() }
         } else {
             narration
@@ -86,13 +101,15 @@ impl ReplayedRun {
     }
 }
 
-/// A caption that leads with what has just happened, or with its first clause if that is too long for a headline.
+/// A caption that leads with what has just happened, or with its first sentence or clause if that is too long for a headline.
 fn news_first(news: &str, narration: Caption) -> Caption {
     let fits = |text: &str| text.chars().count() <= HEADLINE_MAX;
-    match news.split_once(", with ").map(|(clause, rest)| (format!("{clause}."), rest)) {
+    let sentence = news.split_once(". ").map(|(first, rest)| (format!("{first}."), rest.to_owned()));
+    let clause = || news.split_once(", with ").map(|(first, rest)| (format!("{first}."), format!("With {rest}")));
+    match sentence.filter(|(first, _)| fits(first)).or_else(clause) {
         _ if fits(news) => Caption { headline: news.to_owned(), text: narration.headline },
         Some((headline, rest)) if fits(&headline) => {
-            Caption { headline, text: leading_sentences(&format!("With {rest} {}", narration.headline)) }
+            Caption { headline, text: leading_sentences(&format!("{rest} {}", narration.headline)) }
         }
         _ => Caption { text: leading_sentences(news), ..narration },
     }

@@ -9,8 +9,9 @@ use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::OperationSpan;
 
+use super::cluster_run::ClusterRun;
 use super::text::clean;
-use super::{CHOICE_MAX, Choice, QUESTION_MAX, Question, ReplayedRun, Subject};
+use super::{CHOICE_MAX, Choice, QUESTION_MAX, Question, Subject};
 
 /// The most choices of a question.
 const CHOICES_MAX: usize = 4;
@@ -27,9 +28,9 @@ struct Snapshot {
     frame: StageFrame,
 }
 
-impl ReplayedRun {
+impl ClusterRun {
     /// The questions that the step from one stop to the next decides. Each has exactly one right choice.
-    pub fn questions(&mut self, from: Stop, to: Stop) -> Vec<Question> {
+    pub(super) fn questions(&mut self, from: Stop, to: Stop) -> Vec<Question> {
         let (before, after) = (self.snapshot(from), self.snapshot(to));
         let mut all = Vec::new();
         for client in &after.frame.clients {
@@ -49,12 +50,16 @@ impl ReplayedRun {
         all.retain(|question| from < to && question.choices.len() > 1);
         let mut decided: Vec<(usize, Question)> =
             all.into_iter().filter_map(|it| Some((self.answer(&it, to)?, it))).collect();
+        self.playback.seek_stop(to);
+        let latest_event = self.diagram(&[]).and_then(|diagram| Some(diagram.events.last()?.node));
         // A request that fails, or a change of leader or in a measure, makes the best question, so it is offered first.
         sort_by_key(&mut decided, |(right, question)| match question.subject {
             Subject::Write(_) | Subject::Read(_) if *right > 0 => 0,
+            Subject::Measure(_, node @ Some(_)) if node == latest_event => 0,
             Subject::Leader if before.leaders != after.leaders => 1,
             Subject::Measure(..) if before.measures.iter().map(|it| it.2).ne(after.measures.iter().map(|it| it.2)) => 1,
-            _ => 2,
+            Subject::Value(_) if before.numbers != after.numbers => 2,
+            _ => 3,
         });
         decided.into_iter().map(|(_, question)| question).collect()
     }
@@ -125,7 +130,11 @@ impl ReplayedRun {
             }
             let others = values(after).into_iter().map(|(_, value)| value);
             let near = [Some(value + 1), value.checked_sub(1), Some(value + 2)];
-            let wrong = earlier.into_iter().chain(others).chain(near.into_iter().flatten());
+            let wrong = (question.mistakes)(scenario, value)
+                .into_iter()
+                .chain(earlier)
+                .chain(others)
+                .chain(near.into_iter().flatten());
             let wrong = wrong.filter(|it| (question.answer)(scenario, *it).is_some());
             let choice = |value: u64| {
                 let name = question.measure.to_owned();

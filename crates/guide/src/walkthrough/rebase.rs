@@ -4,7 +4,8 @@ use netsplit_session::lesson::{StageHighlight, Stop};
 use netsplit_sim::base::{SimTime, sort_by_key};
 
 use super::milestones::Cause;
-use super::{Part, ReplayedRun, STEPS_MAX, Step, Walkthrough};
+use super::replayed::Run;
+use super::{Part, ReplayedRun, STEPS_MAX, Step, Walkthrough, under_load};
 
 impl Walkthrough {
     /// Moves the walkthrough from its parts' runs to a changed first run, and returns the parts' new runs. The later parts
@@ -28,7 +29,8 @@ impl Walkthrough {
     /// Moves a part from the run `old` to the run `new`. Steps before the first difference stay. Of the later ones, the
     /// edited steps follow their actions or events, and the others are proposed again.
     fn rebase(&mut self, part: usize, old: &mut ReplayedRun, new: &mut ReplayedRun) {
-        self.parts[part].record = new.record.clone();
+        let Part { record, under_load, .. } = new.part();
+        (self.parts[part].record, self.parts[part].under_load) = (record, under_load);
         let Some(changed_at) = first_difference(old, new) else { return };
         let earlier = std::mem::take(&mut self.parts[part].steps);
         let room = STEPS_MAX.saturating_sub(self.step_count()).max(1);
@@ -61,13 +63,18 @@ impl Walkthrough {
 
 /// The time from which two runs differ. `None` if they are the same.
 fn first_difference(old: &ReplayedRun, new: &ReplayedRun) -> Option<SimTime> {
-    if old.session().scenario() != new.session().scenario() || old.record.seed != new.record.seed {
-        return Some(SimTime::ZERO);
-    }
-    let (before, after) = (&old.record.commands, &new.record.commands);
-    let same = before.iter().zip(after).take_while(|(one, other)| one == other).count();
-    let command = [before, after].into_iter().filter_map(|commands| Some(commands.get(same)?.0.time)).min();
-    command.into_iter().chain((old.end() != new.end()).then(|| old.end().min(new.end()))).min()
+    let action = match (&old.run, &new.run) {
+        (Run::UnderLoad(old), Run::UnderLoad(new)) => under_load::first_difference(old.scenario(), new.scenario()),
+        (Run::Cluster(old), Run::Cluster(new))
+            if old.session().scenario() == new.session().scenario() && old.record.seed == new.record.seed =>
+        {
+            let (before, after) = (&old.record.commands, &new.record.commands);
+            let same = before.iter().zip(after).take_while(|(one, other)| one == other).count();
+            [before, after].into_iter().filter_map(|commands| Some(commands.get(same)?.0.time)).min()
+        }
+        _ => Some(SimTime::ZERO),
+    };
+    action.into_iter().chain((old.end() != new.end()).then(|| old.end().min(new.end()))).min()
 }
 
 /// Whether a step holds any of its author's work.

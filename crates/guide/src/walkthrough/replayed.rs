@@ -1,30 +1,28 @@
-//! One part's run, replayed, and what it shows at a stop.
+//! One part's run, replayed: that of a cluster, or one under load.
 
-use netsplit_session::lesson::{FactContext, Scenario, StageHighlight, Stop};
+use netsplit_session::lesson::{Scenario, StageHighlight, Stop};
 use netsplit_session::session::{Replay, RunRecord, ScenarioRef, Session, SessionError};
-use netsplit_sim::base::{Endpoint, SimDuration, SimTime};
-use netsplit_view::facts::SeenBy;
-use netsplit_view::family::space_time;
+use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
-use netsplit_view::space_time::{SELECTION_HINT, Selection, SpaceTime};
-use netsplit_view::stage::StageFrame;
 
+use super::cluster_run::{ClusterRun, natural_end};
 use super::milestones::{self, Milestone};
-use super::text::{clean, leading_sentences};
-use super::{Caption, HEADLINE_MAX, Question};
-use crate::story::{Demo, StoryPanel};
+use super::under_load::{self, LoadReplay};
+use super::{Caption, Part, Question};
 
-/// How long a run goes on after its last action, so that the walkthrough shows what follows from it.
-const AFTERMATH: SimDuration = SimDuration::from_secs(3);
-
-/// A run that has been simulated to its end. Asking about a stop moves its cursor there.
+/// A run that has been simulated to its end.
 #[derive(Debug)]
 pub struct ReplayedRun {
-    pub(super) playback: Playback,
-    pub(super) record: RunRecord,
+    pub(super) run: Run,
     /// Everything that could be a step, in order.
     pub(super) milestones: Vec<Milestone>,
+}
+
+#[derive(Debug)]
+pub(super) enum Run {
+    Cluster(Box<ClusterRun>),
+    UnderLoad(Box<dyn LoadReplay>),
 }
 
 impl ReplayedRun {
@@ -43,7 +41,7 @@ impl ReplayedRun {
     pub fn at_end(session: Session, record: RunRecord) -> Self {
         let mut playback = Playback::without_invariants(session, Speed::Requests);
         let milestones = milestones::find(&mut playback, record.at.time);
-        Self { playback, record, milestones }
+        Self { run: Run::Cluster(Box::new(ClusterRun { playback, record })), milestones }
     }
 
     /// Replays a record at once. Commands that can no longer be carried out are skipped.
@@ -51,26 +49,58 @@ impl ReplayedRun {
     /// # Errors
     /// When the scenario can't run.
     pub fn of_record(scenario: &Scenario, record: &RunRecord) -> Result<Self, SessionError> {
-        let mut replay = Replay::new(scenario, record.clone())?;
-        while !replay.advance_lenient(u64::MAX) {}
-        Ok(Self::at_end(replay.finish()?, record.clone()))
+        Ok(Self::at_end(replay_at_once(scenario, record.clone())?, record.clone()))
     }
 
-    /// The session, with its cursor at the stop that was last asked about.
+    #[must_use]
+    pub fn under_load(mut run: Box<dyn LoadReplay>) -> Self {
+        Self { milestones: under_load::milestones(&mut *run), run: Run::UnderLoad(run) }
+    }
+
+    /// The session. A cluster's has its cursor at the stop that was last asked about.
     #[must_use]
     pub fn session(&self) -> &Session {
-        self.playback.session()
+        match &self.run {
+            Run::Cluster(run) => run.session(),
+            Run::UnderLoad(run) => run.session(),
+        }
     }
 
+    /// The record of a cluster's run.
     #[must_use]
-    pub fn record(&self) -> &RunRecord {
-        &self.record
+    pub fn record(&self) -> Option<&RunRecord> {
+        if let Run::Cluster(run) = &self.run { Some(&run.record) } else { None }
+    }
+
+    pub(super) fn cluster(&mut self) -> Option<&mut ClusterRun> {
+        if let Run::Cluster(run) = &mut self.run { Some(run) } else { None }
+    }
+
+    /// A part with this run, but no steps yet.
+    pub(super) fn part(&self) -> Part {
+        match &self.run {
+            Run::Cluster(run) => Part { record: run.record.clone(), ..Part::default() },
+            Run::UnderLoad(run) => Part { under_load: Some(run.link()), ..Part::default() },
+        }
     }
 
     /// The time of the last possible stop.
     #[must_use]
     pub fn end(&self) -> SimTime {
-        self.record.at.time
+        match &self.run {
+            Run::Cluster(run) => run.record.at.time,
+            Run::UnderLoad(run) => run.end(),
+        }
+    }
+
+    /// The nearest stop that the run can have. Under load, that is the end of a sample.
+    #[must_use]
+    pub fn possible_stop(&self, stop: Stop) -> Stop {
+        let time = stop.time.min(self.end());
+        match &self.run {
+            Run::Cluster(_) => Stop { time, ..stop },
+            Run::UnderLoad(_) => under_load::stop_near(time),
+        }
     }
 
     /// The stops that the keyboard moves a step between: every action and notable event.
@@ -78,86 +108,51 @@ impl ReplayedRun {
         self.milestones.iter().map(|milestone| milestone.stop)
     }
 
-    /// Whether the run has the node, client, link or event that a highlight names.
+    /// Whether the run has the node, client, link, event or shard that a highlight names.
     pub(super) fn can_highlight(&self, highlight: StageHighlight) -> bool {
-        let Some(world) = self.session().furthest().world() else { return false };
-        let exists = |end: Endpoint| match end {
-            Endpoint::Node(node) => world.nodes().contains(&node),
-            Endpoint::Client(client) => client.slot() < world.config().clients.len(),
-        };
-        match highlight {
-            StageHighlight::End(end) => exists(end),
-            StageHighlight::Link(link) => exists(link.from) && exists(link.to),
-            StageHighlight::Event(_) => world.drawn().is_some(),
+        match (&self.run, highlight) {
+            (Run::Cluster(run), _) => run.can_highlight(highlight),
+            (Run::UnderLoad(run), StageHighlight::Shard(shard)) => usize::from(shard) < run.shard_count(),
+            (Run::UnderLoad(_), _) => false,
         }
-    }
-
-    /// The stage at a stop.
-    pub(super) fn frame_at(&mut self, stop: Stop) -> StageFrame {
-        self.playback.seek_stop(stop);
-        StageFrame::at_cursor(&self.playback, SeenBy::Observer)
     }
 
     /// The narration at a stop. In a diagram, it is about the highlighted event.
     pub(super) fn narration_at(&mut self, stop: Stop, highlights: &[StageHighlight]) -> Caption {
-        let frame = self.frame_at(stop);
-        let (headline, detail) = match self.diagram(highlights) {
-            Some(diagram) => (diagram.headline.text, diagram.headline.detail.replace(SELECTION_HINT, "")),
-            None => {
-                let told = StoryPanel::as_caption(&self.playback, &frame);
-                (told.headline, told.detail)
-            }
-        };
-        Caption { headline: clean(&headline, HEADLINE_MAX), text: leading_sentences(&detail) }
-    }
-
-    /// The diagram at the cursor, with the highlighted event selected, if the run is one.
-    pub(super) fn diagram(&self, highlights: &[StageHighlight]) -> Option<SpaceTime> {
-        let plain = space_time(self.session().cluster(), Selection::default())?;
-        space_time(self.session().cluster(), plain.selection_of(highlights))
+        match &mut self.run {
+            Run::Cluster(run) => run.narration_at(stop, highlights),
+            Run::UnderLoad(run) => run.narration_at(stop.time),
+        }
     }
 
     /// What the stage shows at a stop, for those who can't see it.
     pub(super) fn description_at(&mut self, stop: Stop) -> String {
-        let frame = self.frame_at(stop);
-        let Some(diagram) = self.diagram(&[]) else { return frame.summary };
-        let latest = diagram.events.last().map_or("No event has happened yet.", |event| &event.description);
-        format!("A space-time diagram of {} nodes. {latest}", diagram.lines.len())
+        match &mut self.run {
+            Run::Cluster(run) => run.description_at(stop),
+            Run::UnderLoad(run) => run.description_at(stop.time),
+        }
+    }
+
+    /// The questions that the step from one stop to the next decides. Each has exactly one right choice.
+    pub fn questions(&mut self, from: Stop, to: Stop) -> Vec<Question> {
+        match &mut self.run {
+            Run::Cluster(run) => run.questions(from, to),
+            Run::UnderLoad(run) => run.questions(from.time, to.time),
+        }
     }
 
     /// The right choice of a question at a stop. `None` unless exactly one holds.
     pub fn answer(&mut self, question: &Question, stop: Stop) -> Option<usize> {
-        self.playback.seek_stop(stop);
-        let at_stop = self.answer_at_cursor(question);
-        // A step-down pauses a microsecond early, with the stage already showing what the next message does.
-        self.playback.finish_step_down();
-        at_stop.filter(|_| self.answer_at_cursor(question) == at_stop)
-    }
-
-    fn answer_at_cursor(&self, question: &Question) -> Option<usize> {
-        let context = FactContext::of(self.session().run(), 0);
-        let mut right = question.choices.iter().enumerate().filter(|(_, choice)| choice.shows.holds(&context));
-        right.next().filter(|_| right.next().is_none()).map(|(at, _)| at)
+        match &mut self.run {
+            Run::Cluster(run) => run.answer(question, stop),
+            Run::UnderLoad(run) => run.answer(question, stop.time),
+        }
     }
 }
 
-/// Where a walkthrough of a session's run ends.
-fn natural_end(session: &Session) -> SimTime {
-    let scenario = session.scenario();
-    if scenario.system.capabilities().is_drawn() {
-        return scenario.until;
-    }
-    let played = session.furthest().now().time;
-    let last_given = session.active_branch().commands().last().map(|(moment, _)| moment.time);
-    // Nothing happens while links hold their messages.
-    if !session.furthest().world().is_some_and(|world| world.held_links().is_empty()) {
-        return played.max(last_given.unwrap_or_default());
-    }
-    let last_scripted = scenario.world.schedule.iter().map(|(time, _)| *time).max();
-    let script_end = match Demo::schedule(scenario) {
-        Some(demo) => Some(demo.end),
-        None => last_scripted.map(|time| (time + AFTERMATH).min(scenario.until)),
-    };
-    let ends = [Some(played), last_given.map(|time| time + AFTERMATH), script_end];
-    ends.into_iter().flatten().max().unwrap_or(played).min(Scenario::UNTIL_MAX)
+/// Replays a record, and skips the commands that can no longer be carried out.
+pub(super) fn replay_at_once(scenario: &Scenario, record: RunRecord) -> Result<Session, SessionError> {
+    let mut replay = Replay::new(scenario, record)?;
+    while !replay.advance_lenient(u64::MAX) {}
+    replay.finish()
 }

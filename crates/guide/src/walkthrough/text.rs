@@ -16,7 +16,8 @@ pub fn clean(text: &str, most: usize) -> String {
 }
 
 /// As many whole sentences as fit under a headline.
-pub(super) fn leading_sentences(text: &str) -> String {
+#[must_use]
+pub fn leading_sentences(text: &str) -> String {
     let mut kept = String::new();
     for sentence in text.split_inclusive(". ") {
         if kept.chars().count() + sentence.trim_end().chars().count() > TEXT_MAX {

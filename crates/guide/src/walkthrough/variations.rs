@@ -2,8 +2,10 @@
 
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::Scenario;
-use netsplit_session::session::{Replay, ScenarioRef, SessionError};
+use netsplit_session::session::{ScenarioRef, SessionError};
 
+use super::cluster_run::ClusterRun;
+use super::replayed::replay_at_once;
 use super::text::{clean, leading_sentences};
 use super::{Caption, HEADLINE_MAX, PARTS_MAX, Part, ReplayedRun, STEPS_MAX, Walkthrough};
 use crate::settings::{Rerun, prepare_rerun};
@@ -21,9 +23,27 @@ pub struct Variation {
 }
 
 impl ReplayedRun {
-    /// The variations that this run's protocol offers, the switch between CP and AP first.
+    /// The variations that this run's protocol offers, the switch between CP and AP first. A run under load has none, since its
+    /// settings can change within it.
     pub fn variations(&mut self) -> Vec<Variation> {
-        self.playback.seek(self.end());
+        self.cluster().map_or(Vec::new(), ClusterRun::variations)
+    }
+
+    /// Replays this run's actions on the scenario of `other`, as after the first part has changed. `None` if that fails.
+    pub(super) fn replayed_like(&mut self, other: &Self) -> Option<Self> {
+        let run = self.cluster()?;
+        run.playback.seek(run.record.at.time);
+        Self::of_rerun(prepare_rerun(run.session(), other.session().scenario().clone()).ok()?).ok()
+    }
+
+    fn of_rerun(Rerun { scenario, record, .. }: Rerun) -> Result<Self, SessionError> {
+        Ok(Self::of_session(&replay_at_once(&scenario, record)?, ScenarioRef::Inline(Box::new(scenario))))
+    }
+}
+
+impl ClusterRun {
+    fn variations(&mut self) -> Vec<Variation> {
+        self.playback.seek(self.record.at.time);
         let (session, scenario) = (self.session(), self.session().scenario());
         let offer = |label: &str, rerun: Rerun| {
             (rerun.scenario.system != scenario.system).then(|| Variation { label: label.to_owned(), rerun })
@@ -50,19 +70,6 @@ impl ReplayedRun {
             changes.into_iter().filter(|(_, it)| scenario.system.capabilities().states_writes() && !is_current(it));
         applicable.filter_map(|(label, change)| offer(label, prepare_change(session, &change, &[]).ok()?)).collect()
     }
-
-    /// Replays this run's actions on the scenario of `other`, as after the first part has changed. `None` if that fails.
-    pub(super) fn replayed_like(&mut self, other: &Self) -> Option<Self> {
-        self.playback.seek(self.end());
-        let rerun = prepare_rerun(self.session(), other.session().scenario().clone()).ok()?;
-        Self::of_rerun(rerun).ok()
-    }
-
-    fn of_rerun(Rerun { scenario, record, .. }: Rerun) -> Result<Self, SessionError> {
-        let mut replay = Replay::new(&scenario, record)?;
-        while !replay.advance_lenient(u64::MAX) {}
-        Ok(Self::of_session(&replay.finish()?, ScenarioRef::Inline(Box::new(scenario))))
-    }
 }
 
 impl Part {
@@ -87,7 +94,7 @@ impl Walkthrough {
     pub fn add_part(&mut self, variation: Variation) -> Result<ReplayedRun, SessionError> {
         let mut run = ReplayedRun::of_rerun(variation.rerun)?;
         let steps = run.proposed_steps(STEPS_MAX.saturating_sub(self.step_count()));
-        self.parts.push(Part { record: run.record.clone(), label: variation.label, steps });
+        self.parts.push(Part { label: variation.label, steps, ..run.part() });
         self.introduce_part(self.parts.len() - 1, &mut run);
         Ok(run)
     }

@@ -13,6 +13,7 @@ use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption;
 use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::StageFrame;
+use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::text::describe::{Names, capitalize, describe_action, describe_intervention};
 
 use super::page::{Checks, Contradiction, Observer, Verdict};
@@ -44,6 +45,11 @@ fn check_caption(step: &Step, from: SimTime, playback: &Playback, checks: &mut C
         sources += &format!(" {} {}.", names.client(request.client), frame.terms.reword(&action));
     }
     sources += &StoryPanel::of_state(&frame).headline;
+    let values = |node| cluster.values(node, &displayed_key(playback)?);
+    let held: Vec<_> = cluster.nodes().into_iter().filter_map(values).collect();
+    if held.iter().any(|values| *values != held[0]) {
+        sources += " The replicas now differ.";
+    }
     let text = format!("{} {}", step.caption.headline, step.caption.text);
     let is_told = text.split_inclusive(['.', '?']).all(|sentence| sources.contains(sentence.trim()));
     checks.expect("a caption tells the state at its stop or an event before it", is_told, || {

@@ -33,9 +33,9 @@ impl Moment {
         if left >= TIMELINE_NARROW && self.stage_height(left) <= height {
             return both(Area::new(0.0, 0.0, left, height), Area::new(left + GAP, 0.0, TIMELINE_NARROW, height));
         }
-        // A smaller stage has more pixels across, which may give it a lower form.
+        // A smaller stage has more pixels across, which may give it its low form.
         let mut scales = (10..=50).rev().map(|step| f64::from(step) / 50.0);
-        let scale = scales.find(|scale| self.stage_height(width / scale) * scale <= height).unwrap_or(0.2);
+        let scale = scales.find(|scale| self.least_height(width / scale) * scale <= height).unwrap_or(0.2);
         let whole = Area::new(0.0, 0.0, width, height);
         Fit { stage: whole, scale, timeline: whole, is_either: true }
     }

@@ -25,6 +25,9 @@ pub(super) trait Mechanism: Debug + Send + Sync {
     /// The least height that the stage needs at this width.
     fn height(&self, moment: &Moment, width: f64) -> f64;
     fn draw(&self, moment: &Moment, drawing: &mut Drawing, stage: Area);
+    /// The same for its low form, which has fewer details and fits a slide.
+    fn low_height(&self, moment: &Moment) -> f64;
+    fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area);
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis);
     /// Draws the picture on a scenario's card, without any text.
     fn draw_thumbnail(&self, moment: &Moment, drawing: &mut Drawing, card: Area);

@@ -224,6 +224,13 @@ impl Moment {
             && self.storm_rate() > capacity
     }
 
+    /// Whether the stage draws several shards, of which one can be selected.
+    #[must_use]
+    pub fn has_shards_to_choose(&self) -> bool {
+        const WIDTH: f64 = 872.0;
+        self.stage(WIDTH, self.stage_height(WIDTH), 0).shards.len() > 1
+    }
+
     /// The index of the shard to highlight: the user's choice if there is one. Otherwise it is the first shard that is
     /// partitioned, targeted by the schedule or unhealthy, in that order of preference, or else 0.
     #[must_use]

@@ -13,6 +13,7 @@ use netsplit_load::settings::Balancing;
 use netsplit_view::stage::mechanisms::Tone;
 use netsplit_view::text::describe::capitalize;
 
+use self::rows::Form;
 use super::drawing::{Area, Drawing, rectangle};
 use super::moment::seconds;
 use super::shard::{Cause, Health};
@@ -21,6 +22,8 @@ use super::{Moment, Topic};
 
 /// The width in pixels below which the cluster is drawn from top to bottom, instead of from left to right.
 const NARROW: f64 = 700.0;
+/// The least width of a stage's low form, which has fewer details and fits a slide.
+const LOW_WIDTH: f64 = 560.0;
 /// The most shards that get a row each. More are drawn as tiles.
 const ROWS_MAX: usize = 5;
 
@@ -94,10 +97,49 @@ impl Moment {
         }
     }
 
+    /// The least height of its low form.
+    fn low_height(&self) -> f64 {
+        if let Some(mechanism) = &self.mechanism {
+            return mechanism.low_height(self);
+        }
+        match self.layout() {
+            Layout::CloseUp => close_up::LOW_HEIGHT,
+            Layout::Replicas => clients::BAR_HEIGHT + rows::low_height(self.settings.nodes as usize),
+            Layout::Shards => clients::BAR_HEIGHT + rows::low_height(self.shards.len()),
+            Layout::Tiles => clients::BAR_HEIGHT + tiles::low_height(self.shards.len()),
+        }
+    }
+
+    /// The least height at which the picture can be drawn at this width, in its low form if need be.
+    #[must_use]
+    pub fn least_height(&self, width: f64) -> f64 {
+        if width >= LOW_WIDTH { self.stage_height(width).min(self.low_height()) } else { self.stage_height(width) }
+    }
+
+    fn low_stage(&self, whole: Area, selected: usize) -> Drawing {
+        let (mut drawing, layout) = (Drawing::default(), self.layout());
+        match &self.mechanism {
+            Some(mechanism) => mechanism.draw_low(self, &mut drawing, whole),
+            None if layout == Layout::CloseUp => close_up::draw_low(&mut drawing, self, whole),
+            None => {
+                let (exit, rest) = clients::draw_bar_with_router(&mut drawing, self, whole);
+                match layout {
+                    Layout::Tiles => tiles::draw_low(&mut drawing, self, exit, rest, selected),
+                    Layout::Replicas => rows::draw_replicas(&mut drawing, self, exit, rest, Form::Low),
+                    _ => rows::draw_shards(&mut drawing, self, exit, rest, selected, Form::Low),
+                }
+            }
+        }
+        drawing
+    }
+
     /// Draws the main picture of the cluster: clients, router, queues and nodes, with the shard `selected` highlighted.
-    /// It is taller than `height` if it needs more room.
+    /// If `height` is too little, it takes its low form, or else is taller.
     #[must_use]
     pub fn stage(&self, width: f64, height: f64, selected: usize) -> Drawing {
+        if (self.least_height(width)..self.stage_height(width)).contains(&height) {
+            return self.low_stage(Area::new(0.0, 0.0, width, height), selected);
+        }
         let (mut drawing, layout) = (Drawing::default(), self.layout());
         let (whole, is_narrow) = (Area::new(0.0, 0.0, width, height.max(self.stage_height(width))), width < NARROW);
         if let Some(mechanism) = &self.mechanism {
@@ -112,10 +154,11 @@ impl Moment {
             true => clients::draw_compact(&mut drawing, self, whole),
             false => clients::draw_with_router(&mut drawing, self, whole, is_narrow),
         };
+        let form = if is_narrow { Form::Narrow } else { Form::Wide };
         match layout {
             Layout::Tiles => tiles::draw(&mut drawing, self, exit, rest, selected, is_narrow),
-            Layout::Replicas => rows::draw_replicas(&mut drawing, self, exit, rest, is_narrow),
-            _ => rows::draw_shards(&mut drawing, self, exit, rest, selected, is_narrow),
+            Layout::Replicas => rows::draw_replicas(&mut drawing, self, exit, rest, form),
+            _ => rows::draw_shards(&mut drawing, self, exit, rest, selected, form),
         }
         drawing
     }

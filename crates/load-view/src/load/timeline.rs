@@ -343,7 +343,7 @@ impl LoadRun {
 }
 
 /// The short label that marks an action on the timeline, such as "Crash" or "Cache flushed".
-fn event_label(action: Action, topic: Topic, settings: &Settings) -> String {
+pub(super) fn event_label(action: Action, topic: Topic, settings: &Settings) -> String {
     match action {
         Action::Set(Setting::Zipf, 1..) => "One key turns hot".to_owned(),
         Action::Set(setting, value) => {

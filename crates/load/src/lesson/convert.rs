@@ -2,7 +2,7 @@
 
 use netsplit_session::lesson::{
     self as ordinary, AnswerChoice, ComparisonStart, Fact, LESSON_FORMAT, Lesson, LessonStep, Literal, MultipleChoice,
-    Origin, Predicate, Scenario, ScenarioChange, ScriptAction, StepKind, Tool, WaitUntil,
+    Origin, Predicate, Scenario, ScenarioChange, ScriptAction, StageHighlight, StepKind, Tool, WaitUntil,
 };
 use netsplit_sim::base::SimDuration;
 
@@ -52,6 +52,7 @@ impl LoadLesson {
         let mut converted = step.without_scenes();
         converted.setup.change = change(None);
         converted.view.speed = Some(SimDuration::from_secs(step.scene.speed.into()));
+        converted.view.highlight.extend(step.scene.shard.map(StageHighlight::Shard));
         if let StepKind::Vary { options, .. } = &mut converted.kind {
             for (option, variant) in options.iter_mut().zip(step.variants()) {
                 option.change = change(Some(variant));
@@ -71,6 +72,7 @@ impl LoadLesson {
             stops_at: step.scene.until,
             allow: if let Task::Goal(goal) = &step.task { goal.allow.clone() } else { Vec::new() },
             claims: variant.map_or(&step.claims, |it| &it.claims).clone(),
+            is_recorded: self.is_recorded,
         }
     }
 }

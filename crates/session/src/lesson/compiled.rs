@@ -8,6 +8,7 @@ use super::scenario::Scenario;
 use super::step::{LessonStep, StepKind};
 use super::text::{Block, TextSpan, plain_text};
 use super::topic::Topic;
+use super::{System, Variant};
 
 /// The version of the format of compiled lessons. Older versions must stay readable forever.
 pub const LESSON_FORMAT: u32 = 1;
@@ -110,6 +111,23 @@ impl Lesson {
     pub fn recording_at(&self, step: usize) -> Option<&Recording> {
         let last = self.steps.iter().take(step + 1).rfind(|step| step.setup.leaves_the_run());
         last.and_then(|step| step.setup.recording.as_deref()).or(self.recording.as_deref())
+    }
+
+    /// The systems that may run on the way to a step and within it.
+    #[must_use]
+    pub fn systems_up_to(&self, step: usize) -> Vec<&System> {
+        let mut systems = vec![&self.scenario.system];
+        for step in self.steps.iter().take(step + 1) {
+            let variants: Vec<&Variant> = match &step.kind {
+                StepKind::Vary { options, .. } => options.iter().collect(),
+                StepKind::Twin { first, second, .. } => vec![first, second],
+                _ => Vec::new(),
+            };
+            let changes = variants.into_iter().map(|it| &it.change).chain([&step.setup.change]);
+            systems.extend(changes.filter_map(|change| change.system.as_ref()));
+            systems.extend(step.setup.recording.as_ref().map(|it| &it.scenario.system));
+        }
+        systems
     }
 
     /// Whether it only replays a recording from stop to stop, with predictions, until its last step.

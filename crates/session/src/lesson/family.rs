@@ -109,13 +109,15 @@ pub struct MeasureQuestion {
     pub text: &'static str,
     /// A value as an answer. `None` if the measure can't have it, or it would be ambiguous.
     pub answer: fn(&Scenario, u64) -> Option<String>,
+    /// Likely wrong values, given the right one. They are offered before the other values on the stage.
+    pub mistakes: fn(&Scenario, u64) -> Vec<u64>,
 }
 
 impl MeasureQuestion {
     /// A question whose answer is a plain number.
     #[must_use]
     pub const fn number(measure: &'static str, text: &'static str) -> Self {
-        Self { measure, text, answer: |_, value| Some(value.to_string()) }
+        Self { measure, text, answer: |_, value| Some(value.to_string()), mistakes: |_, _| Vec::new() }
     }
 }
 
@@ -148,12 +150,12 @@ impl Family {
     /// Makes it available to files, links and the page. Installing it again does nothing.
     pub fn install(&'static self) {
         let mut installed = INSTALLED.write().unwrap_or_else(PoisonError::into_inner);
-        if installed.iter().all(|other| other.name != self.name) {
-            installed.push(self);
+        if let Err(place) = installed.binary_search_by_key(&self.name, |other| other.name) {
+            installed.insert(place, self);
         }
     }
 
-    /// The installed families, in the order in which they were installed.
+    /// The installed families, in the order of their names.
     #[must_use]
     pub fn installed() -> Vec<&'static Self> {
         INSTALLED.read().unwrap_or_else(PoisonError::into_inner).clone()

@@ -51,7 +51,9 @@ impl LessonStep {
     /// The stop up to which it replays a recorded run, if that is what it does.
     #[must_use]
     pub fn stop(&self) -> Option<Stop> {
-        if let StepKind::Run { until, .. } = &self.kind { until.stop } else { None }
+        let StepKind::Run { until, .. } = &self.kind else { return None };
+        let recorded = self.setup.change.load.as_ref().filter(|scene| scene.is_recorded());
+        until.stop.or(recorded.map(|scene| Stop::after(scene.stops_at())))
     }
 }
 
@@ -105,6 +107,8 @@ pub enum StageHighlight {
     Link(LinkSpec),
     /// An event of a space-time diagram, counted from 0 in the order in which they happen.
     Event(u16),
+    /// A shard of a run under load, counted from 0.
+    Shard(u8),
 }
 
 words! {

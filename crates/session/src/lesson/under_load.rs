@@ -26,6 +26,9 @@ pub trait LoadScene: Any + Debug + Send + Sync + RefUnwindSafe {
     /// Where the step's run stops.
     fn stops_at(&self) -> SimTime;
 
+    /// Whether the run is a recorded one, which a walkthrough replays.
+    fn is_recorded(&self) -> bool;
+
     /// A hash that is the same for two scenes of the same run.
     fn run_hash(&self) -> u64;
 

@@ -158,9 +158,9 @@ impl Clone for Box<dyn AnyWorld> {
 #[must_use]
 pub fn start_world(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
     match &scenario.system {
-        // The page's first screen only needs Raft.
+        // The page's first screen needs Raft, so that is never deferred.
         System::Raft(_) => start_as::<Raft>(scenario, seed),
-        _ => deferred!(START_ANY, start_any)(scenario, seed),
+        _ => start_any(scenario, seed),
     }
 }
 
@@ -176,26 +176,35 @@ where
     Box::new(world)
 }
 
+type StartWorld = fn(&Scenario, u32) -> Box<dyn AnyWorld>;
+
 macro_rules! define_start_any {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        /// How each family of the library starts a world.
+        struct Starts {
+            $($module: Deferred<StartWorld>,)+
+        }
+
+        static STARTS: Starts = Starts { $($module: Deferred::unlinked(),)+ };
+
         fn start_any(scenario: &Scenario, seed: u32) -> Box<dyn AnyWorld> {
-            match &scenario.system {
-                $(System::$Family(_) => start_as::<netsplit_protocols::$module::node::$Family>(scenario, seed),)+
-                System::Other(config) => (config.family().expect("its family is installed").start)(scenario, seed),
-            }
+            let start: StartWorld = match &scenario.system {
+                $(System::$Family(_) => deferred!(STARTS.$module, start_as::<netsplit_protocols::$module::node::$Family>),)+
+                System::Other(config) => config.family().expect("its family is installed").start,
+            };
+            start(scenario, seed)
+        }
+
+        /// Links the code that the release page loads later, one part at a time.
+        pub mod link_deferred {
+            pub use super::of_protocol::link_raft_monitors as raft_monitors;
+
+            $(#[doc = concat!("Links the simulation of the family `", $name, "`.")]
+            pub fn $module() {
+                super::STARTS.$module.link(super::start_as::<netsplit_protocols::$module::node::$Family>);
+            })+
         }
     };
 }
 
 families!(define_start_any);
-
-type StartWorld = fn(&Scenario, u32) -> Box<dyn AnyWorld>;
-
-static START_ANY: Deferred<StartWorld> = Deferred::unlinked();
-
-/// Links the code that the release page loads later: the other families, and Raft's monitors.
-pub fn link_deferred() {
-    START_ANY.link(start_any);
-    of_protocol::link_deferred();
-    netsplit_check::link_deferred();
-}

@@ -22,12 +22,6 @@ impl<F: Copy> Deferred<F> {
         self.0.get_or_init(|| function);
     }
 
-    /// Whether the function can be called.
-    #[must_use]
-    pub fn is_ready(&self) -> bool {
-        !DEFERS || self.0.get().is_some()
-    }
-
     /// # Panics
     /// When it hasn't been linked.
     #[must_use]
@@ -40,7 +34,7 @@ impl<F: Copy> Deferred<F> {
 #[doc(hidden)]
 #[macro_export]
 macro_rules! deferred {
-    ($deferred:ident, $function:expr) => {
+    ($deferred:expr, $function:expr) => {
         if $crate::base::deferred::DEFERS { $deferred.linked() } else { $function }
     };
 }

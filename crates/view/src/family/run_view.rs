@@ -276,10 +276,13 @@ impl<P: FamilyView> RunView for World<P> {
 }
 
 /// The texts about a run that the page's first screen doesn't show. As part of [`RunView`], their code would be loaded with it.
-pub(crate) trait RunDetails: RunView {
+pub(crate) trait RunDetails: RunView + RunLog {
     /// The inspector's page for anything on the stage.
     fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage>;
+}
 
+/// Those of them that lessons and embeds need too.
+pub(crate) trait RunLog {
     /// A trace record in one line of English.
     fn describe_record(&self, record: RecordId) -> Option<String>;
 
@@ -291,7 +294,9 @@ impl<P: FamilyView> RunDetails for World<P> {
     fn inspect(&self, index: &TraceIndex, target: InspectTarget, is_observer: bool) -> Option<InspectorPage> {
         build_page(self, index, target, is_observer)
     }
+}
 
+impl<P: FamilyView> RunLog for World<P> {
     fn describe_record(&self, record: RecordId) -> Option<String> {
         Some(Describer::new(self.config(), self.trace()).line(&self.trace().get(record)?))
     }
@@ -301,56 +306,82 @@ impl<P: FamilyView> RunDetails for World<P> {
     }
 }
 
+static RAFT_LOG: Deferred<fn(&World<Raft>) -> &dyn RunLog> = Deferred::unlinked();
+
+fn raft_log(world: &World<Raft>) -> &dyn RunLog {
+    world
+}
+
+/// Links the words for Raft's records, which the release page can load without the inspector.
+pub fn link_raft_log() {
+    RAFT_LOG.link(raft_log);
+}
+
+fn log_of(cluster: &dyn AnyWorld) -> &dyn RunLog {
+    match cluster.downcast::<Raft>() {
+        Some(world) => deferred!(RAFT_LOG, raft_log)(world),
+        None => details_of(cluster),
+    }
+}
+
+type Downcast = fn(&dyn AnyWorld) -> Option<&dyn RunDetails>;
+
+fn downcast<P: FamilyView>(cluster: &dyn AnyWorld) -> Option<&dyn RunDetails> {
+    Some(cluster.downcast::<P>()?)
+}
+
 /// How a family from the registry is shown, without the type of its protocol.
 pub struct ViewPart {
-    downcast: fn(&dyn AnyWorld) -> Option<&dyn RunDetails>,
+    downcast: Downcast,
     space_time: fn(&dyn AnyWorld, Selection) -> Option<SpaceTime>,
 }
 
 impl ViewPart {
     #[must_use]
     pub const fn of<P: FamilyView + FamilyNode>() -> Self {
-        Self {
-            downcast: |cluster| Some(cluster.downcast::<P>()?),
-            space_time: |cluster, selection| P::space_time(cluster.downcast()?, selection),
-        }
+        Self { downcast: downcast::<P>, space_time: |cluster, selection| P::space_time(cluster.downcast()?, selection) }
     }
 }
 
 macro_rules! define_details_of {
     ($($Family:ident $name:literal $module:ident $Config:ident;)+) => {
+        /// How each family of the library is found behind a cluster.
+        struct Downcasts {
+            $($module: Deferred<Downcast>,)+
+        }
+
+        static DOWNCASTS: Downcasts = Downcasts { $($module: Deferred::unlinked(),)+ };
+
         /// How a cluster of any protocol is described in detail.
         pub(crate) fn details_of(cluster: &dyn AnyWorld) -> &dyn RunDetails {
-            $(if let Some(world) = cluster.downcast::<netsplit_protocols::$module::node::$Family>() {
-                return world;
+            $(if cluster.downcast::<netsplit_protocols::$module::node::$Family>().is_some() {
+                let downcast = deferred!(DOWNCASTS.$module, downcast::<netsplit_protocols::$module::node::$Family>);
+                return downcast(cluster).expect("it runs this protocol");
             })+
             let mut parts = Family::installed().into_iter().map(|family| family.part::<ViewPart>());
             parts.find_map(|part| (part.downcast)(cluster)).expect("worlds are started from the same families")
+        }
+
+        /// Links the code of this crate and the engine that the release page loads later, one family at a time.
+        pub mod link_deferred {
+            $(#[doc = concat!("Links the simulation, the picture and the details of the family `", $name, "`.")]
+            pub fn $module() {
+                super::DOWNCASTS.$module.link(super::downcast::<netsplit_protocols::$module::node::$Family>);
+                netsplit_session::session::link_deferred::$module();
+            })+
         }
     };
 }
 
 families!(define_details_of);
 
-static VIEW_OF_ANY: Deferred<fn(&dyn AnyWorld) -> &dyn RunView> = Deferred::unlinked();
-
-fn view_of_any(cluster: &dyn AnyWorld) -> &dyn RunView {
-    details_of(cluster)
-}
-
 /// How a cluster of any protocol is shown.
 pub(crate) fn view_of(cluster: &dyn AnyWorld) -> &dyn RunView {
     match cluster.downcast::<Raft>() {
-        // The page's first screen only needs Raft.
+        // The page's first screen needs Raft's picture, but not its details.
         Some(world) => world,
-        None => deferred!(VIEW_OF_ANY, view_of_any)(cluster),
+        None => details_of(cluster),
     }
-}
-
-/// Links the code of this crate and the engine that the release page loads after its first screen.
-pub fn link_deferred() {
-    VIEW_OF_ANY.link(view_of_any);
-    netsplit_session::session::link_deferred();
 }
 
 /// A run as a space-time diagram, if its protocol is drawn that way.
@@ -371,14 +402,14 @@ impl EventLog {
     /// has changed the run; the log is then rebuilt.
     pub fn update(&mut self, cluster: &dyn AnyWorld, trace_index: &TraceIndex, filter: LogFilter, revision: u32) {
         self.reset_if_outdated(cluster.record_count(), filter, revision);
-        details_of(cluster).log_new_records(self, trace_index);
+        log_of(cluster).log_new_records(self, trace_index);
     }
 }
 
 /// Describes one record of a cluster's trace in one line. `None` if the trace does not reach that far.
 #[must_use]
 pub fn describe_record(cluster: &dyn AnyWorld, record: RecordId) -> Option<String> {
-    details_of(cluster).describe_record(record)
+    log_of(cluster).describe_record(record)
 }
 
 impl TraceIndex {

@@ -6,7 +6,7 @@ mod splice;
 mod text_box;
 mod undo;
 
-pub use client::{AppAction, AppContent, AppStatus, ClientApp, client_apps};
+pub use client::{AppAction, AppContent, AppStatus, ClientApp, client_apps, has_apps};
 pub use netsplit_session::lesson::hands::AppKind;
 pub use splice::{Splice, char_to_utf16_offset, utf16_to_char_offset};
 pub use text_box::{apply_splice, shared_text, text_box};

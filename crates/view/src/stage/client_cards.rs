@@ -65,6 +65,8 @@ pub struct ClientCardContent {
     pub counter_amount: Option<u32>,
     /// Whether it is a read that an add, a cut or a heal has followed.
     pub is_earlier: bool,
+    /// Whether the response came before the latest fault or repair, and so says nothing about it.
+    pub predates_fault: bool,
     /// Whether the client's workload is running. `None` if it has none.
     pub is_automatic: Option<bool>,
     /// What it has just read, while the run is paused for it to choose what to write back.
@@ -103,6 +105,7 @@ impl ClientCardContent {
             offered_number: None,
             counter_amount: None,
             is_earlier: false,
+            predates_fault: false,
             is_automatic: None,
             siblings: Vec::new(),
         }
@@ -321,12 +324,17 @@ impl CardBuilder<'_> {
         }
         let before = index.operations().partition_point(|it| it.record.0 < seen);
         let recent = index.operations()[..before].iter().rev().take(OPERATIONS_SEARCHED);
-        let writes = recent.filter(|it| !it.operation.update.is_read()).filter_map(acknowledged);
-        let faults =
-            index.outages().iter().rev().take(OPERATIONS_SEARCHED).flat_map(|it| [Some(it.from), it.until]).flatten();
+        let mut writes = recent.filter(|it| !it.operation.update.is_read()).filter_map(acknowledged);
         // On a map, a read waits so long that the add which it returns is often acknowledged meanwhile.
         let since = acknowledged(read).filter(|_| index.is_on_map()).map_or(read.record, |end| end.record);
-        writes.chain(faults).any(|point| point.record > since && point.record.0 < seen)
+        writes.any(|point| point.record > since && point.record.0 < seen) || self.has_fault_since(since.0)
+    }
+
+    /// Whether a fault has begun or ended after the trace record with this index.
+    fn has_fault_since(&self, record: u64) -> bool {
+        let outages = self.playback.trace_index().outages().iter().rev().take(OPERATIONS_SEARCHED);
+        let mut changes = outages.flat_map(|it| [Some(it.from), it.until]).flatten();
+        changes.any(|point| point.record.0 > record && point.record.0 < self.playback.records_at_cursor())
     }
 
     /// The name of a request's key, if the run has several keys to tell apart.
@@ -377,6 +385,8 @@ impl CardBuilder<'_> {
             is_pending,
             sent_at: op_span.invoked_at,
             is_earlier,
+            predates_fault: status == ResponseStatus::Ok
+                && ended.is_some_and(|(end, _)| self.has_fault_since(end.record.0)),
             has_result: update.is_read() || update.lock() == Some(LockOp::Acquire),
             status,
             ..card

@@ -95,7 +95,8 @@ pub(super) fn execute(scene: Scene, message: &IncomingMessage) {
 
 /// The answer to `get` with `svg`, which has to wait for the exporter.
 async fn stage_as_svg() -> CommandResult {
-    let svg = Exporter::load().await.and_then(|it| Ok(it.figure_svg(&it.stage_picture()?, &FigureOptions::default())));
+    let svg =
+        Exporter::load().await.and_then(|it| Ok(it.figure_svg(&it.stage_picture(false)?, &FigureOptions::default())));
     svg.map(JsValue::from).map_err(|why| (ErrorCode::CommandFailed, format!("There is no picture: {why}")))
 }
 

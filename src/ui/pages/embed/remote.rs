@@ -5,6 +5,7 @@ use leptos::prelude::*;
 use netsplit_session::session::ScenarioRef;
 use wasm_bindgen::JsCast;
 
+use super::parameters::AnswerReveal;
 use super::{Scene, events_to_host};
 use crate::ui::kit::prefs;
 use crate::ui::playground::playback::undo;
@@ -34,8 +35,10 @@ impl RemotePress {
 pub(super) fn set_step_range(scene: Scene, steps: Option<&str>) {
     let Some(steps) = steps.filter(|_| scene.is_slide() && !scene.is_projector()).map(str::to_owned) else { return };
     Effect::new(move |_| {
-        if let Some(bounds) = scene.player.get().and_then(|player| player.step_range(&steps)) {
-            scene.step_range.set(bounds);
+        let Some(player) = scene.player.get() else { return };
+        if let Some((first, last)) = player.step_range(&steps) {
+            let reveals = scene.options.with_value(|options| options.answers == AnswerReveal::After);
+            scene.step_range.set((first, if reveals { player.step_with_answer(last) } else { last }));
         }
     });
 }

@@ -9,7 +9,9 @@ use netsplit_session::lesson::{Lesson, RunMode};
 use netsplit_session::session::walk::{LessonCursor, Walk, WalkError};
 
 use super::state::{LessonPlayer, StepPhase};
+use crate::ui::kit::modules::LoadError;
 use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::playground::later::families;
 
 /// How many events to simulate before checking whether it is time to yield to the browser.
 pub(super) const EVENTS_PER_CHECK: u64 = 300;
@@ -30,6 +32,15 @@ pub(super) enum StepRequest {
     Resume(LessonCursor),
 }
 
+impl StepRequest {
+    fn step(&self) -> usize {
+        match self {
+            Self::Reach(step) | Self::Enter(step, _) => *step,
+            Self::Return(place) | Self::Choose(_, place) | Self::Solve(place) | Self::Resume(place) => place.step,
+        }
+    }
+}
+
 /// The simulated lesson states at which a step begins and ends.
 pub(super) struct ComputedStep {
     /// Where a step, or a run in it, begins.
@@ -46,20 +57,36 @@ impl LessonPlayer {
         let (walk, lesson) = (self.generation.get_value(), self.lesson());
         self.phase.set(StepPhase::Computing);
         self.ended_unexpectedly.set(false);
-        let set_opening = move |is_on| self.under_load.into_iter().for_each(|runs| runs.is_opening.set(is_on));
+        let set_opening = move |is_on| self.under_load.into_iter().for_each(|runs| runs.set_opening(is_on));
         set_opening(true);
         spawn_local(async move {
-            let computed = compute_step(&lesson, request).await;
+            let computed = match load_families(&lesson, request.step()).await {
+                Ok(()) => compute_step(&lesson, request).await.map_err(|error| error.to_string()),
+                Err(error) => Err(error.into()),
+            };
             if self.generation.try_get_value() != Some(walk) {
                 return;
             }
             set_opening(false);
             match computed {
                 Ok(computed) => then(computed),
-                Err(error) => self.phase.set(StepPhase::Failed(error.to_string())),
+                Err(reason) => self.phase.set(StepPhase::Failed(reason)),
             }
         });
     }
+}
+
+/// Waits for the code of the families that run on the way to a step and within it.
+pub(super) async fn load_families(lesson: &Lesson, step: usize) -> Result<(), LoadError> {
+    // The load engine has its own instances of the protocols.
+    if lesson.scenario.load.is_some() {
+        return Ok(());
+    }
+    families::load_for_scenario(&lesson.scenario).await?;
+    for system in lesson.systems_up_to(step) {
+        families::load_for(system).await?;
+    }
+    Ok(())
 }
 
 /// Simulates the lesson up to the state that `request` asks for and, if that step plays a run, on to the run's end.

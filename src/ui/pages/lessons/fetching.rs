@@ -6,10 +6,9 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::lessons::course::{CATALOGUE_FORMAT, Catalogue, Part};
 use netsplit_guide::lessons::step_numbers::StepNumbers;
-use netsplit_load::lesson::LoadLesson;
 use netsplit_session::lesson::{LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, packed};
 
-use super::saved_progress;
+use super::{load_stage, saved_progress};
 use crate::ui::kit::fetch::{FetchError, bytes};
 
 /// The site's directory from which compiled lessons and their index are fetched.
@@ -54,11 +53,14 @@ pub(super) async fn fetch(id: &str) -> Result<Arc<Lesson>, String> {
         other => format!("The lesson \"{id}\" could not be loaded: {other}"),
     };
     let bytes = bytes(&file).await.map_err(explain)?;
-    if let Some(lesson) = packed::unpack(&bytes).ok().filter(LoadLesson::is_well_formed) {
-        return Ok(Arc::new(lesson.to_lesson()));
+    let ordinary: Result<Lesson, _> = packed::unpack(&bytes);
+    if !ordinary.as_ref().is_ok_and(|lesson| lesson.format == LESSON_FORMAT)
+        && let Some(lesson) = (load_stage::load_code().await?.decode)(&bytes)
+    {
+        return Ok(Arc::new(lesson));
     }
-    let lesson: Lesson = packed::unpack(&bytes)
-        .map_err(|error| explain(FetchError::Content { file: file.clone(), reason: error.to_string() }))?;
+    let lesson =
+        ordinary.map_err(|error| explain(FetchError::Content { file: file.clone(), reason: error.to_string() }))?;
     check_format(&file, lesson.format, LESSON_FORMAT).map_err(|error| error.to_string())?;
     Ok(Arc::new(lesson))
 }

@@ -14,9 +14,9 @@ use wasm_bindgen::JsValue;
 use web_sys::{History, UrlSearchParams};
 
 use super::compute::{ComputedStep, StepRequest};
+use super::load_stage::LoadStage;
 use super::remote_control::LearnerActivity;
 use super::state::{LessonPlayer, StepPhase};
-use super::under_load::LoadRuns;
 use crate::ui::kit::time_slice;
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::playground::run_state::{RunState, Selected};
@@ -82,7 +82,7 @@ impl LessonPlayer {
         }
         let run_state = self.run_state;
         self.is_exploring.set(true);
-        self.under_load.into_iter().for_each(LoadRuns::set_free);
+        self.under_load.into_iter().for_each(LoadStage::set_free);
         run_state.pause();
         self.with_step(self.current_step.get_untracked(), |step| lift_restrictions(run_state, step));
         run_state.announcement.set("Everything is allowed now. The lesson will wait for you.".to_owned());

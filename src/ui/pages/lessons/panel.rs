@@ -98,7 +98,7 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
                     let here = player.current_step.get();
                     view! { {step_text(&player.lesson(), here, heading)} {space_time::table()} <StepControls here /> }
                 }}
-                {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details().into_any())}
+                {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details())}
                 <SecondaryActions />
                 {player.linked.map(LinkedWalkthrough::byline)}
             </div>

@@ -11,7 +11,7 @@ use netsplit_view::playback::decisive_moment::{MomentSubject, describe_moment};
 use netsplit_view::stage::client_cards::{CardPrediction, only_request};
 
 use super::prose::line;
-use super::questions::{answer_content, choice_feedback, choice_text, correct_choice, feedback};
+use super::questions::{answer_content, choice_feedback, choice_text, correct_choice, feedback, letter_on_slide};
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::playground::run_state::Selected;
 
@@ -33,6 +33,17 @@ fn relevant_prediction(lesson: &Lesson, here: usize) -> Option<PredictionSteps> 
     // Show a question until it is decided, and where the learner then looks closer at that run.
     let looks_closer = here == decided_by + 1 && matches!(lesson.steps[here].kind, StepKind::Observe { .. });
     (here <= decided_by || looks_closer).then_some(PredictionSteps { step, decided_by })
+}
+
+/// The step whose run decides the prediction that a step asks for, if it asks for one.
+pub(super) fn deciding_step(lesson: &Lesson, step: usize) -> Option<usize> {
+    relevant_prediction(lesson, step + 1).filter(|asked| asked.step == step).map(|asked| asked.decided_by)
+}
+
+/// The prediction that a step's run decides, if any.
+pub(super) fn decided_question(lesson: &Lesson, here: usize) -> Option<&MultipleChoice> {
+    let asked = relevant_prediction(lesson, here).filter(|asked| asked.decided_by == here)?;
+    lesson.steps[asked.step].kind.question()
 }
 
 impl LessonPlayer {
@@ -168,9 +179,9 @@ fn recap_card(
     if answer.is_none() && decided.is_none() {
         return ().into_any();
     }
-    let rows = question.choices.iter().enumerate().zip('A'..).map(|((at, choice), letter)| {
+    let rows = question.choices.iter().enumerate().map(|(at, choice)| {
         let mark = AnswerMark::new(answer == Some(at), decided.map(|seen| seen == Some(at)));
-        view! { <p class=mark.class() data-letter=letter.to_string()>{answer_content(&choice.text, mark)}</p> }
+        view! { <p class=mark.class()>{letter_on_slide(at)} {answer_content(&choice.text, mark)}</p> }
     });
     let content = view! {
         <h3>{line(&question.text)}</h3>

@@ -18,6 +18,16 @@ pub(super) fn answer_content(text: &[TextSpan], mark: AnswerMark) -> AnyView {
         .into_any()
 }
 
+/// The letter of the choice with this index.
+pub(super) fn letter(choice: usize) -> char {
+    char::from(b'A' + choice as u8)
+}
+
+/// On a slide or the wall, hands go up for a letter.
+pub(super) fn letter_on_slide(choice: usize) -> Option<impl IntoView> {
+    use_scene().is_some_and(Scene::is_slide).then(|| view! { <b class="letter">{letter(choice)}</b> })
+}
+
 /// A question and a button for each answer. `state` says of an answer whether it was picked and, once that may be
 /// shown, whether it is correct.
 fn question_view(
@@ -30,6 +40,7 @@ fn question_view(
         let mark = move || AnswerMark::new(state.get().0, state.get().1);
         view! {
             <button type="button" class=move || mark().class() aria-pressed=move || state.get().0.to_string() on:click=move |_| pick.run(at)>
+                {letter_on_slide(at)}
                 {move || answer_content(&text, mark())}
             </button>
         }
@@ -88,7 +99,7 @@ pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     let step = player.current_step.get_untracked();
     let right = correct_choice(&question);
     let shows_answers = player.shows_answers();
-    let is_wall = use_scene().is_some_and(Scene::is_projector);
+    let is_wall = use_scene().is_some_and(Scene::is_slide);
     let state = Callback::new(move |at| {
         let was_tried = player.tried_choices.read().contains(&(step, at));
         let is_revealed = was_tried || shows_answers || is_wall && player.deciding_moment.read().is_some();

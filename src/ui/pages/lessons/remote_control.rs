@@ -6,6 +6,7 @@ use netsplit_guide::lessons::step_numbers::StepNumbers;
 use netsplit_session::lesson::StepKeyword;
 
 use super::back_and_next::NextAction;
+use super::predictions::deciding_step;
 use super::state::{LessonPlayer, StepPhase};
 
 /// A learner's latest answer or achievement, reported to a host page that keeps score.
@@ -170,6 +171,11 @@ impl LessonPlayer {
     /// The first and last step of a range in a URL, such as `3-5`.
     pub(crate) fn step_range(self, steps: &str) -> Option<(usize, usize)> {
         self.lesson.with_value(|lesson| StepNumbers::of(lesson).range(steps))
+    }
+
+    /// The last step of a slide that ends with `last`. If that asks for a prediction, the slide goes on to the run that decides it.
+    pub(crate) fn step_with_answer(self, last: usize) -> usize {
+        self.lesson.with_value(|lesson| deciding_step(lesson, last.min(lesson.steps.len() - 1))).unwrap_or(last)
     }
 
     /// Starts playing the step's run, if it has one that may be played.

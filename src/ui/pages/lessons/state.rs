@@ -12,9 +12,9 @@ use netsplit_session::session::{BranchId, Session};
 use netsplit_view::playback::pace::Speed;
 
 use super::comparison::StepDivergence;
+use super::load_stage::LoadStage;
 use super::remote_control::LearnerActivity;
 use super::saved_progress::{self, LessonProgress};
-use super::under_load::LoadRuns;
 use crate::ui::kit::{storage, time_slice};
 use crate::ui::pages::embed::{Scene, use_scene};
 use crate::ui::pages::walkthrough::LinkedWalkthrough;
@@ -59,7 +59,7 @@ pub(crate) struct LessonPlayer {
     pub(super) lesson: StoredValue<Arc<Lesson>>,
     pub(super) runs: StoredValue<StepRuns, LocalStorage>,
     /// The stage of a lesson under load, which shows its runs in place of `run_state`.
-    pub(super) under_load: Option<LoadRuns>,
+    pub(super) under_load: Option<&'static dyn LoadStage>,
     /// Set if the lesson was built from the walkthrough in the address. It then has no id that could name it anywhere else.
     pub(super) linked: Option<LinkedWalkthrough>,
     pub(super) is_slide: bool,

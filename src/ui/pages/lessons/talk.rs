@@ -1,10 +1,8 @@
 //! A walkthrough on a slide: its progress, and under the stage either a question or the caption of the stop.
 
 use leptos::prelude::*;
-use netsplit_session::lesson::Lesson;
-use netsplit_session::lesson::text::{Block, plain_text};
 
-use super::questions::{choice_text, correct_choice};
+use super::slide::{Slide, asking};
 use super::state::{LessonPlayer, StepPhase};
 use crate::ui::kit::icon::Icon;
 
@@ -32,9 +30,13 @@ impl LessonPlayer {
         let text = move || match shown.get() {
             (_, StepPhase::Failed(reason)) => headline(format!("This step can’t be shown: {reason}.")),
             (here, phase) if phase == StepPhase::Done || lesson.steps[here].kind.question().is_some() => {
-                Slide::of(&lesson, here).view(tells_answers)
+                untrack(|| self.slide()).view(tells_answers)
             }
-            _ => ().into_any(),
+            // A question stays up while the run answers it.
+            (here, _) => {
+                let asked = here.checked_sub(1).and_then(|before| lesson.steps[before].kind.question());
+                asked.map(|question| asking(question, String::new()).view(false)).into_any()
+            }
         };
         view! {
             <div class="talk-progress" aria-hidden="true">{bars}</div>
@@ -49,44 +51,7 @@ fn headline(text: String) -> AnyView {
     view! { <h1 dir="auto" class:long=is_long class:longer=is_longer>{text}</h1> }.into_any()
 }
 
-fn letter(choice: usize) -> char {
-    char::from(b'A' + choice as u8)
-}
-
-/// What one press of a talk shows: a question with its choices, or the caption of a stop.
-#[derive(Default)]
-pub(crate) struct Slide {
-    pub(crate) headline: String,
-    pub(crate) text: String,
-    pub(crate) choices: Vec<(char, String)>,
-    /// The right choice of the question that this stop has decided.
-    pub(crate) answer: Option<String>,
-    /// What the stage shows, in words.
-    pub(crate) description: String,
-}
-
 impl Slide {
-    /// The slides of a walkthrough, which are its steps without the free exploration.
-    pub(crate) fn all(lesson: &Lesson) -> Vec<Self> {
-        (0..lesson.steps.len() - 1).map(|step| Self::of(lesson, step)).collect()
-    }
-
-    fn of(lesson: &Lesson, here: usize) -> Self {
-        let step = &lesson.steps[here];
-        let description = step.alt.clone();
-        if let Some(question) = step.kind.question() {
-            let choices = question.choices.iter().enumerate().map(|(at, it)| (letter(at), choice_text(it))).collect();
-            return Self { headline: plain_text(&question.text), choices, description, ..Self::default() };
-        }
-        let asked = here.checked_sub(1).and_then(|before| lesson.steps[before].kind.question());
-        let answer = asked.and_then(|question| {
-            let right = correct_choice(question)?;
-            Some(format!("{}: {}", letter(right), choice_text(&question.choices[right])))
-        });
-        let text: Vec<String> = step.say.iter().flat_map(Block::lines).map(plain_text).collect();
-        Self { headline: step.title.clone(), text: text.join(" "), choices: Vec::new(), answer, description }
-    }
-
     fn view(self, tells_answers: bool) -> AnyView {
         if !self.choices.is_empty() {
             let choices =

@@ -5,31 +5,43 @@ pub(super) mod stills;
 
 use std::sync::Arc;
 
-use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_load::SceneSetup;
-use netsplit_load_view::load::{Area, Controls, TimelineKind};
-use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Tool};
+use netsplit_load::lesson::LoadLesson;
+use netsplit_load_view::load::{Controls, TimelineKind};
+use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Tool, packed};
 
+use super::load_stage::{LoadLessonCode, LoadStage};
 use super::panel::LessonPanel;
-use crate::ui::kit::element_size::use_size;
-use crate::ui::kit::header::Header;
+use crate::ui::kit::header::{Header, ShareRun};
 use crate::ui::kit::panic_screen::remove_boot_message;
 use crate::ui::pages::load::controls::control;
 use crate::ui::pages::load::panel::{figures, note, shard_detail, table};
-use crate::ui::pages::load::{error_bar, main_action, narration, run_column, source, stage, timeline};
+use crate::ui::pages::load::scene::{self, stage_or_chart};
+use crate::ui::pages::load::{error_bar, main_action, narration, run_column, sharing, source};
 use crate::ui::playground::dialogs::Dialogs;
-use crate::ui::playground::page_layout::{Notice, SharedRun};
+use crate::ui::playground::page_layout::{Notice, SharedRun, share};
 use crate::ui::playground::run_state::{RunState, use_run_state};
-pub(crate) use runs::LoadRuns;
+use runs::LoadRuns;
+
+pub(crate) static CODE: LoadLessonCode = LoadLessonCode {
+    decode: |bytes| packed::unpack(bytes).ok().filter(LoadLesson::is_well_formed).map(|lesson| lesson.to_lesson()),
+    new_stage: |step| {
+        let scene = SceneSetup::of_step(step, None).ok_or("this step has no run")?;
+        // There is one for as long as the page is open.
+        Ok(Box::leak(Box::new(LoadRuns::new(scene)?)))
+    },
+    replay: |fragment| Box::pin(async move { sharing::replay(&fragment).await }),
+};
 
 /// The page of such a lesson.
 #[component]
-pub(super) fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl IntoView {
+fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl IntoView {
     remove_boot_message();
     let (run_state, player) = (RunState::new(), runs.player);
     provide_context(run_state);
     runs.attach(run_state);
+    provide_context(ShareRun(Callback::new(move |()| share(run_state))));
     let has_replay = Memo::new(move |_| player.moment.read().replay().is_some());
     let button = move || match runs.is_free.get() || has_replay.get() {
         true => main_action(player).into_any(),
@@ -71,63 +83,31 @@ fn detail(run_state: RunState) -> Signal<Option<&'static str>> {
     Signal::derive(move || run_state.guided.hides_outcomes.get().then_some("The run waits for your prediction."))
 }
 
-/// The button for where there is room for either the stage or the timeline.
-fn stage_or_chart(shows_chart: RwSignal<bool>) -> impl IntoView {
-    view! {
-        <button type="button" class="go quiet stage-or-chart" on:click=move |_| shows_chart.update(|it| *it = !*it)>
-            {move || if shows_chart.get() { "Stage" } else { "Chart" }}
-        </button>
-    }
-}
-
 impl LoadRuns {
-    /// The stage, the timeline and the narration in an embedded view.
-    pub(crate) fn scene_view(self) -> AnyView {
+    fn embedded_view(self) -> AnyView {
         let (run_state, player, shows_chart) = (use_run_state(), self.player, RwSignal::new(false));
         let told = narration(player, detail(run_state));
         let fault = move || (self.is_free.get() && run_state.allows(Tool::Settings)).then(|| main_action(player));
         // A run is watched in its chart, if it has one. Questions are about the mechanism, which the stage shows.
         Effect::new(move |_| {
-            shows_chart
-                .set(self.is_watched.get() && player.moment.read_untracked().timeline_kind() == TimelineKind::Chart)
+            let has_chart = player.moment.read_untracked().timeline_kind() == TimelineKind::Chart;
+            shows_chart.set(self.is_watched.get() && has_chart && player.chosen_shard.read().is_none());
         });
-        let element = NodeRef::<Div>::new();
-        let [width, height] = use_size(element);
-        let fit = Memo::new(move |_| player.moment.read().fit(width.get(), height.get()));
-        let part = move |is_chart: bool, content: AnyView| {
-            let place = move || if is_chart { (fit.get().timeline, 1.0) } else { (fit.get().stage, fit.get().scale) };
-            let px = move |length: fn(Area, f64) -> f64| move || format!("{}px", length(place().0, place().1).floor());
-            view! {
-                <div
-                    class:behind=move || fit.read().is_either && shows_chart.get() != is_chart
-                    style:left=px(|area, _| area.x)
-                    style:top=px(|area, _| area.y)
-                    style:width=px(|area, scale| area.width / scale)
-                    style:height=px(|area, scale| area.height / scale)
-                    style:scale=move || place().1.to_string()
-                >
-                    {content}
-                </div>
-            }
-        };
+        let (picture, is_either) = scene::picture(player, shows_chart.into(), Signal::derive(move || self.is_busy()));
         view! {
-            <div class="stages load-scene" class:is-playing=player.playhead.is_playing aria-busy=move || self.is_busy().to_string()>
-                <div class="window under-load" node_ref=element>{part(false, stage(player).into_any())} {part(true, timeline(player).into_any())}</div>
-                {error_bar(player.error)}
-            </div>
+            {picture}
             <section class="story" aria-label="What happened">
                 <div>
                     <h1 class="happened">{move || told.read().headline.clone()}</h1>
                     <p class="matters">{move || told.read().detail.clone()}</p>
                 </div>
-                <p class="deeds">{fault} {move || fit.read().is_either.then(|| stage_or_chart(shows_chart))}</p>
+                <p class="deeds">{fault} {move || is_either.get().then(|| stage_or_chart(shows_chart))}</p>
             </section>
         }
         .into_any()
     }
 
-    /// The picture's table, and the controls that a step offers, with the run's key figures.
-    pub(super) fn settings(self, step: &LessonStep) -> impl IntoView + use<> {
+    fn settings_view(self, step: &LessonStep) -> impl IntoView + use<> {
         let (run_state, player) = (use_run_state(), self.player);
         let (scene, is_goal) = (SceneSetup::of_step(step, None).cloned(), matches!(step.kind, StepKind::Goal { .. }));
         let controls = move || {
@@ -155,8 +135,7 @@ impl LoadRuns {
         (move || (!run_state.guided.hides_outcomes.get()).then(|| untrack(|| table(player))), controls)
     }
 
-    /// The details of the shard that the user has selected.
-    pub(super) fn details(self) -> impl IntoView {
+    fn details_view(self) -> impl IntoView {
         let has_selection = Memo::new(move |_| self.player.chosen_shard.read().is_some());
         move || has_selection.get().then(|| shard_detail(self.player))
     }

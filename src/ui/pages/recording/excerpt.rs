@@ -1,5 +1,7 @@
 //! One lane of a bundled recording, for a lesson step that cites it.
 
+use std::pin::Pin;
+
 use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_load_view::recording::connection_summary;
@@ -12,11 +14,28 @@ use super::load::fetch_recording;
 use super::panel::message_view;
 use super::timeline::{client_rows, legend, percent};
 use crate::ui::kit::dropped_files::RECORDING_PAGE;
+use crate::ui::kit::modules::later_module;
 use crate::ui::playground::new_window;
 use crate::ui::playground::run_state::use_run_state;
 
 /// The width of the ticks in a lesson's panel, in pixels.
 const WIDTH: f64 = 260.0;
+
+/// Renders a lane that has been fetched.
+type Lane = Box<dyn Fn() -> AnyView + Send + Sync>;
+type FetchLane = fn(String, Option<String>) -> Pin<Box<dyn Future<Output = Result<Lane, String>>>>;
+
+// Few lessons cite a recording, so the others don't wait for its parser.
+later_module!(excerpts: fn load_excerpts() -> FetchLane = link);
+
+fn link() -> FetchLane {
+    |id, requests| {
+        Box::pin(async move {
+            let recording = fetch_recording(&id).await?;
+            Ok(Box::new(move || lane_view(&recording, requests.as_deref())) as Lane)
+        })
+    }
+}
 
 /// `None` if the source isn't a recording.
 pub(crate) fn excerpt(source: &Citation) -> Option<AnyView> {
@@ -25,10 +44,11 @@ pub(crate) fn excerpt(source: &Citation) -> Option<AnyView> {
     let (id, requests) = (parameters.get("system")?, parameters.get("requests"));
     let (run_state, fetched) = (use_run_state(), RwSignal::new(None));
     spawn_local(async move {
-        fetched.try_set(Some(fetch_recording(&id).await));
+        let lane = async { load_excerpts().await?(id, requests).await };
+        fetched.try_set(Some(lane.await));
     });
     let content = move || match fetched.read().as_ref()? {
-        Ok(recording) => Some(lane_view(recording, requests.as_deref())),
+        Ok(render) => Some(render()),
         Err(error) => Some(view! { <p>{format!("{error}.")}</p> }.into_any()),
     };
     let open = move |event| new_window::handle_click(run_state, &event);

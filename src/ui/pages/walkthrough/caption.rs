@@ -45,6 +45,7 @@ pub(super) fn fields(editor: Editor) -> impl IntoView {
         <section class="caption-fields" aria-label="Caption">
             <h1 class="unseen">"Edit a walkthrough"</h1>
             {field("caption-headline", "Headline", HEADLINE_MAX, |caption| &mut caption.headline)}
+            <label for="caption-headline" hidden=move || !is_suggested()>"Click to edit"</label>
             <button type="button" class="link" hidden=is_suggested on:click=restore>"Restore the suggested caption"</button>
             {field("caption-text", "Text under the headline", TEXT_MAX, |caption| &mut caption.text)}
         </section>

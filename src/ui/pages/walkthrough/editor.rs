@@ -7,16 +7,19 @@ use leptos::prelude::*;
 use netsplit_guide::story::StoryPanel;
 use netsplit_guide::walkthrough::{ReplayedRun, STEPS_MAX, Step, StepIndex, Walkthrough, link};
 use netsplit_session::lesson::{StageHighlight, Stop, Tool};
+use netsplit_sim::base::SimTime;
 use netsplit_sim::sim::LinkSpec;
 use netsplit_view::family::space_time;
 use netsplit_view::panels::timeline::Timeline;
-use netsplit_view::playback::{Playback, encode_positions};
+use netsplit_view::playback::Playback;
 use netsplit_view::space_time::Selection;
 use netsplit_view::stage::StageFrame;
 
 use super::opening::Opened;
+use super::under_load;
+use crate::ui::pages::load::player::Player;
 use crate::ui::playground::dialogs::page_url;
-use crate::ui::playground::page_layout::load::POSITIONS_PARAMETER;
+use crate::ui::playground::dialogs::share_run::positions_query;
 use crate::ui::playground::present;
 use crate::ui::playground::run_state::moves::{Input, MovesOnStage, Place};
 use crate::ui::playground::run_state::{RunState, Selected};
@@ -31,6 +34,8 @@ const UNDO_MAX: usize = 100;
 #[derive(Clone, Copy)]
 pub(super) struct Editor {
     pub(super) run_state: RunState,
+    /// The player of a run under load, which shows it in place of `run_state`.
+    pub(super) under_load: Option<Player>,
     pub(super) walkthrough: RwSignal<Walkthrough>,
     /// The replayed run of each part.
     runs: StoredValue<Vec<ReplayedRun>, LocalStorage>,
@@ -52,12 +57,14 @@ pub(super) struct Editor {
 }
 
 impl Editor {
-    pub(super) fn new(run_state: RunState, Opened { walkthrough, runs, notice }: Opened) -> Self {
+    pub(super) fn new(run_state: RunState, Opened { walkthrough, runs, notice }: Opened) -> Result<Self, String> {
+        let player = runs[0].record().is_none().then(|| under_load::player(runs[0].session(), runs[0].end()));
         run_state.guided.allowed_tools.set(Some(vec![Tool::Play, Tool::Timeline]));
         run_state.node_positions.set(walkthrough.positions.iter().map(|it| it.fractions()).collect());
         let to_check = walkthrough.indexes().find(|at| walkthrough.step(*at).is_some_and(|step| step.needs_check));
         let editor = Self {
             run_state,
+            under_load: player.transpose()?,
             walkthrough: RwSignal::new(walkthrough),
             runs: StoredValue::new_local(runs),
             selected: RwSignal::default(),
@@ -80,7 +87,7 @@ impl Editor {
             set_timeout_with_handle(move || editor.save(), SAVE_DELAY).ok()
         });
         Effect::new(move |_| editor.pick_event(run_state.selected_events.get()));
-        editor
+        Ok(editor)
     }
 
     /// The fragment of a link to the walkthrough.
@@ -114,9 +121,9 @@ impl Editor {
         let Some(step) = self.walkthrough.read_untracked().step(at).cloned() else { return };
         if self.shown_part.get_value() != Some(at.part) {
             self.shown_part.set_value(Some(at.part));
-            let (session, scenario) =
-                self.ask(|_, runs| (runs[at.part].session().clone(), runs[at.part].record().scenario.clone()));
-            self.run_state.load(session, scenario);
+            let shown =
+                self.ask(|_, runs| Some((runs[at.part].record()?.scenario.clone(), runs[at.part].session().clone())));
+            shown.into_iter().for_each(|(scenario, session)| self.run_state.load(session, scenario));
         }
         if self.selected.get_untracked() != at {
             self.is_picking.set(false);
@@ -129,6 +136,10 @@ impl Editor {
 
     /// Pauses the stage at a stop of the selected part.
     pub(super) fn show(self, stop: Stop) {
+        if let Some(player) = self.under_load {
+            player.stop_at(Some(self.end()));
+            return player.seek(stop.time);
+        }
         self.run_state.update(|playback| {
             playback.pause();
             playback.seek_stop(stop);
@@ -138,7 +149,20 @@ impl Editor {
 
     /// The playhead as a stop.
     pub(super) fn playhead(self) -> Stop {
-        self.run_state.update(Playback::stop).unwrap_or_default()
+        match self.under_load {
+            Some(player) => Stop::after(player.time.get_untracked()),
+            None => self.run_state.update(Playback::stop).unwrap_or_default(),
+        }
+    }
+
+    /// The end of the selected part's run.
+    pub(super) fn end(self) -> SimTime {
+        self.ask(|_, runs| runs[self.selected.get_untracked().part].end())
+    }
+
+    pub(super) fn pause(self) {
+        self.run_state.pause();
+        self.under_load.inspect(|player| player.playhead.is_playing.set(false));
     }
 
     /// Makes a change that can be undone, and selects the step that it returns. `None` means that there was no room.
@@ -190,7 +214,7 @@ impl Editor {
         self.select(selected);
     }
 
-    fn undo(self) {
+    pub(super) fn undo(self) {
         let Some((before, selected)) = self.history.write_value().pop() else {
             return self.run_state.notice.set(Some("There is nothing to undo.".to_owned()));
         };
@@ -199,7 +223,7 @@ impl Editor {
     }
 
     /// Replays the selected step. From anywhere else, plays up to the next stop and selects its step.
-    fn play(self) {
+    pub(super) fn play(self) {
         let (at, playhead) = (self.selected.get_untracked(), self.playhead());
         let stops: Vec<Stop> =
             self.walkthrough.read_untracked().parts[at.part].steps.iter().map(|step| step.stop).collect();
@@ -209,6 +233,11 @@ impl Editor {
             None => (stops[stops.len().saturating_sub(2)], stops.len() - 1),
         };
         self.select(StepIndex { step, ..at });
+        if let Some(player) = self.under_load {
+            player.seek(from.time);
+            player.stop_at(Some(stops[step].time));
+            return player.play_on();
+        }
         self.run_state.update(|playback| {
             playback.seek_stop(from);
             playback.play_up_to(Some(stops[step]));
@@ -227,7 +256,7 @@ impl Editor {
         }
     }
 
-    fn pick(self, highlight: StageHighlight) {
+    pub(super) fn pick(self, highlight: StageHighlight) {
         self.is_picking.set(false);
         self.change_step(|step| step.toggle_highlight(highlight));
     }
@@ -235,11 +264,7 @@ impl Editor {
     /// Returns to free play with the first run. The address keeps the draft, so that *Present this run* comes back to it.
     pub(super) fn change_the_run(self) {
         self.save();
-        let positions = self.run_state.node_positions.read_untracked();
-        let query = match positions.is_empty() {
-            true => String::new(),
-            false => format!("?{POSITIONS_PARAMETER}={}", encode_positions(&positions)),
-        };
+        let query = if self.under_load.is_some() { "?page=load".to_owned() } else { positions_query(self.run_state) };
         let fragment = link::encode_draft(&self.walkthrough.read_untracked());
         self.run_state.notice.set(present::open(&format!("{}{query}#{fragment}", page_url())).err());
     }

@@ -7,6 +7,7 @@ use netsplit_session::session::{RunRecord, Session};
 use netsplit_view::playback::decode_positions;
 
 use crate::ui::kit::url_parameters::Query;
+use crate::ui::pages::lessons::replay_under_load;
 use crate::ui::playground::page_layout::load::POSITIONS_PARAMETER;
 use crate::ui::playground::page_layout::loaded_run::{replay_in_slices, scenario_of};
 
@@ -22,6 +23,10 @@ pub(super) struct Opened {
 pub(super) async fn replay(walkthrough: Walkthrough) -> Result<Opened, String> {
     let (mut runs, mut notice) = (Vec::new(), None);
     for part in &walkthrough.parts {
+        if let Some(fragment) = &part.under_load {
+            runs.push(replay_under_load(fragment.clone()).await?);
+            continue;
+        }
         let (session, divergence) = replay_first_store(&part.record).await?;
         runs.push(ReplayedRun::at_end(session, part.record.clone()));
         notice = notice.or(divergence);
@@ -39,15 +44,23 @@ pub(super) async fn open_for_editing(fragment: &str) -> Result<Opened, String> {
     if let Some(walkthrough) = link::decode(fragment).map_err(|error| error.to_string())? {
         return replay(walkthrough).await;
     }
-    let record = run_link::decode(fragment).map_err(|error| error.to_string())?;
-    let (session, notice) = replay_first_store(&record).await?;
-    let mut run = ReplayedRun::of_session(&session, scenario_of(&record).await?.1);
+    let (mut run, notice) = match link::run_under_load(fragment) {
+        Some(run) => (replay_under_load(run).await?, None),
+        None => {
+            let record = run_link::decode(fragment).map_err(|error| error.to_string())?;
+            let (session, notice) = replay_first_store(&record).await?;
+            (ReplayedRun::of_session(&session, scenario_of(&record).await?.1), notice)
+        }
+    };
     let positions = Query::pairs().into_iter().find(|(name, _)| name == POSITIONS_PARAMETER);
     let positions = positions.map_or(Vec::new(), |(_, text)| decode_positions(&text));
     let positions = positions.into_iter().map(NodePosition::from_fractions).collect();
     let Some(draft) = link::decode_draft(fragment).map_err(|error| error.to_string())? else {
         return Ok(Opened { walkthrough: Walkthrough::propose(&mut run, positions), runs: vec![run], notice });
     };
+    if draft.parts[0].under_load.is_some() == run.record().is_some() {
+        return Err("its steps belong to another kind of run".to_owned());
+    }
     let Opened { mut walkthrough, runs: old, .. } = replay(Walkthrough { positions, ..draft }).await?;
     let runs = walkthrough.change_run(old, run);
     Ok(Opened { walkthrough, runs, notice })

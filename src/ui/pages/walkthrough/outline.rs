@@ -5,6 +5,7 @@ use netsplit_guide::walkthrough::{StepIndex, TITLE_MAX, Variation, clean};
 
 use super::editor::Editor;
 use super::{presentation, step_details};
+use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 
 pub(super) fn panel(editor: Editor) -> impl IntoView {
@@ -54,10 +55,21 @@ fn part(editor: Editor, part: usize, label: &str, steps: usize) -> impl IntoView
             is_last.then(|| view! { <button type="button" class="link" on:click=remove>"Remove this part"</button> });
         view! { <div class="part-heading"><h2>{format!("With {label}")}</h2> {button}</div> }
     });
-    view! { {heading} <ol>{(0..steps).map(|step| row(editor, StepIndex { part, step })).collect_view()}</ol> }
+    view! { {heading} <ol>{(0..steps).map(|step| row(editor, StepIndex { part, step }, steps > 1)).collect_view()}</ol> }
 }
 
-fn row(editor: Editor, at: StepIndex) -> impl IntoView {
+/// Removes a step. The selection stays on its step, or else on its place in the list.
+fn remove_step(editor: Editor, removed: StepIndex) {
+    editor.change(|walkthrough, at, runs| {
+        walkthrough.remove_step(removed, runs);
+        let step = at.step - usize::from(at.part == removed.part && at.step > removed.step);
+        Some(StepIndex { step: step.min(walkthrough.parts[at.part].steps.len() - 1), ..at })
+    });
+    editor.run_state.announcement.set("The step is removed. Undo brings it back.".to_owned());
+    focus("caption-headline");
+}
+
+fn row(editor: Editor, at: StepIndex, is_removable: bool) -> impl IntoView {
     let is_selected = Memo::new(move |_| editor.selected.get() == at);
     let step = Memo::new(move |_| {
         let walkthrough = editor.walkthrough.read();
@@ -78,6 +90,9 @@ fn row(editor: Editor, at: StepIndex) -> impl IntoView {
                 <i>{move || step.read().0}</i>
                 <bdi>{move || step.read().1.clone()}</bdi>
                 {move || step.read().2.then(|| view! { <small>"Check this step"</small> })}
+            </button>
+            <button type="button" class="remove-step" title="Remove this step" aria-label=move || format!("Remove step {}", step.read().0) hidden=!is_removable on:click=move |_| remove_step(editor, at)>
+                <Icon name="cross" />
             </button>
             {move || is_selected.get().then(|| untrack(|| step_details::view(editor, at)))}
         </li>

@@ -4,6 +4,7 @@ use leptos::ev::{KeyboardEvent, MouseEvent, PointerEvent};
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_guide::walkthrough::{StepIndex, spread_pins};
+use netsplit_load_view::load::LoadRun;
 use netsplit_session::lesson::Stop;
 use netsplit_sim::base::SimTime;
 use web_sys::{DomRect, Element};
@@ -21,22 +22,27 @@ const DRAG_FROM: i32 = 4;
 /// A dragged pin snaps to an action or event within this many pixels.
 const SNAP_DISTANCE: f64 = 6.0;
 
-/// The box of the time axis: a cluster's timeline, or a diagram's.
+/// The box of the time axis: a cluster's timeline, a diagram's, or that of a run under load.
 fn axis() -> Option<DomRect> {
-    Some(document().query_selector(".playback :is(.cable, .time-axis)").ok()??.get_bounding_client_rect())
+    Some(
+        document()
+            .query_selector(".playback :is(.cable, .time-axis), .load-timeline input")
+            .ok()??
+            .get_bounding_client_rect(),
+    )
 }
 
 impl Editor {
-    /// The end of the selected part's run.
-    fn end(self) -> SimTime {
-        self.ask(|_, runs| runs[self.selected.get_untracked().part].end())
+    /// Where a time axis of even scale ends.
+    fn axis_end(self) -> SimTime {
+        self.under_load.map_or_else(|| self.end(), |player| player.read(LoadRun::axis_end))
     }
 
     /// How far along the time axis a time is, from 0 to 1.
     fn fraction_at(self, time: SimTime) -> f64 {
         match self.timeline.get_untracked() {
             Some((slider, _)) => slider.scale.with_value(|scale| scale.fraction_at(time)),
-            None => time.0 as f64 / self.end().0.max(1) as f64,
+            None => time.0 as f64 / self.axis_end().0.max(1) as f64,
         }
     }
 
@@ -49,7 +55,7 @@ impl Editor {
         let nearest = notable.into_iter().min_by(|one, other| distance(one).total_cmp(&distance(other)));
         let time = match self.timeline.get_untracked() {
             Some((slider, _)) => slider.scale.with_value(|scale| scale.time_at(fraction)),
-            None => SimTime((fraction * end.0 as f64) as u64),
+            None => SimTime((fraction * self.axis_end().0 as f64) as u64),
         };
         Some(nearest.filter(|stop| distance(stop) <= SNAP_DISTANCE).unwrap_or(Stop::after(time.min(end))))
     }
@@ -160,7 +166,7 @@ fn pin(editor: Editor, step: usize, places: Memo<Vec<(f64, f64)>>, dragged: RwSi
             type="button"
             class="pin"
             id=format!("pin-{step}")
-            title="Drag to move this stop"
+            title="Drag to move the end of this step"
             aria-label=move || format!("Step {} stops at {}. The arrow keys move it.", number(), format_time(stop().unwrap_or_default().time))
             aria-current=move || (editor.selected.get().step == step).then_some("step")
             style:translate=move || format!("{:.1}px", places.read().get(step).map_or(0.0, |(_, own)| *own))

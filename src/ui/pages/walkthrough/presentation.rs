@@ -11,7 +11,7 @@ use crate::ui::playground::dialogs::page_url;
 
 /// Opens the slide, and asks for the whole screen. Where that is refused, the slide fills the window.
 pub(super) fn start(editor: Editor) {
-    editor.run_state.pause();
+    editor.pause();
     editor.save();
     editor.is_presenting.set(true);
     document().document_element().inspect(|page| drop(page.request_fullscreen()));
@@ -62,9 +62,8 @@ fn slide(editor: Editor) -> impl IntoView {
     }
 }
 
-/// Whether a slide's message passes on a key that it has no use for: Escape, or the press after its last step.
+/// Whether a slide's message passes on Escape. One press too many after the last step mustn't show an audience the editor.
 fn leaves_the_slide(message: &JsValue) -> bool {
     let field = |name: &str| js_sys::Reflect::get(message, &name.into()).ok().and_then(|value| value.as_string());
-    field("type").as_deref() == Some("key")
-        && field("key").is_some_and(|key| ["Escape", "PageDown", "ArrowRight", " "].contains(&key.as_str()))
+    field("type").as_deref() == Some("key") && field("key").as_deref() == Some("Escape")
 }

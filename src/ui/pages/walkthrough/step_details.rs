@@ -3,22 +3,13 @@
 use leptos::prelude::*;
 use netsplit_guide::walkthrough::{QUESTION_MAX, Question, StepIndex, clean};
 use netsplit_session::lesson::StageHighlight;
-use netsplit_view::text::describe::Names;
+use netsplit_view::text::describe::{Names, capitalize};
 
 use super::editor::Editor;
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 
 pub(super) fn view(editor: Editor, at: StepIndex) -> impl IntoView {
-    let is_only_step = editor.walkthrough.read_untracked().parts.get(at.part).is_none_or(|it| it.steps.len() == 1);
-    let remove = move |_| {
-        editor.change(|walkthrough, at, runs| {
-            walkthrough.remove_step(at, runs);
-            Some(StepIndex { step: at.step.min(walkthrough.parts[at.part].steps.len() - 1), ..at })
-        });
-        editor.run_state.announcement.set("The step is removed. Undo brings it back.".to_owned());
-        focus("caption-headline");
-    };
     let needs_check = move || editor.walkthrough.read().step(at).is_some_and(|step| step.needs_check);
     view! {
         <div class="step-details">
@@ -28,14 +19,14 @@ pub(super) fn view(editor: Editor, at: StepIndex) -> impl IntoView {
                     <button type="button" class="link" on:click=move |_| editor.change_step(|step| step.needs_check = false)>"It’s fine"</button>
                 </p>
             </Show>
-            {highlights(editor)}
+            {editor.under_load.is_none_or(|player| player.moment.read_untracked().has_shards_to_choose()).then(|| highlights(editor))}
             {(at.step > 0).then(|| prediction(editor, at))}
-            <button type="button" class="link" id="remove-step" hidden=is_only_step on:click=remove>"Remove this step"</button>
         </div>
     }
 }
 
 fn highlights(editor: Editor) -> impl IntoView {
+    let group = editor.under_load.map_or("shard", |player| player.moment.read_untracked().topic.group());
     let name = move |highlight: StageHighlight| {
         let world = editor.run_state.scenario().map(|scenario| scenario.world.clone()).unwrap_or_default();
         let names = Names::new(&world);
@@ -43,6 +34,7 @@ fn highlights(editor: Editor) -> impl IntoView {
             StageHighlight::End(end) => names.endpoint(end),
             StageHighlight::Link(link) => format!("{}–{}", names.endpoint(link.from), names.endpoint(link.to)),
             StageHighlight::Event(index) => format!("Event {}", u32::from(index) + 1),
+            StageHighlight::Shard(index) => format!("{} {}", capitalize(group), u32::from(index) + 1),
         }
     };
     let token = move |highlight: StageHighlight| {
@@ -57,9 +49,10 @@ fn highlights(editor: Editor) -> impl IntoView {
         }
     };
     let label = move || match (editor.is_picking.get(), editor.run_state.is_drawn()) {
-        (false, _) => "Pick on the stage",
-        (true, true) => "Click an event",
-        (true, false) => "Click a node, client or link",
+        (false, _) => "Pick on the stage".to_owned(),
+        _ if editor.under_load.is_some() => format!("Click a {group}"),
+        (true, true) => "Click an event".to_owned(),
+        (true, false) => "Click a node, client or link".to_owned(),
     };
     view! {
         <div class="setting-row">

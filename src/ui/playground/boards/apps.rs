@@ -4,6 +4,8 @@
 mod client;
 mod text_box;
 
+use std::sync::OnceLock;
+
 use leptos::prelude::*;
 use netsplit_sim::base::ClientId;
 use netsplit_view::facts::SharedText;
@@ -17,15 +19,22 @@ use text_box::TextCard;
 /// How many editors of the replicated text are shown: enough to type on both sides of a partition.
 const TEXT_BOX_COUNT: usize = 2;
 
-/// The demo apps (text editors, carts, feeds) that use the simulated database, once deferred parts are mounted.
-#[component]
-pub(crate) fn Apps() -> impl IntoView {
-    let mount = use_deferred_mount();
-    view! {
-        <Show when=move || mount.is_mounted()>
-            <AppRow />
-        </Show>
-    }
+static LINKED: OnceLock<fn() -> AnyView> = OnceLock::new();
+
+/// Makes the apps' code available. Only a later module may call this.
+pub(crate) fn link() {
+    LINKED.get_or_init(|| || view! { <AppRow /> }.into_any());
+}
+
+/// The demo apps (text editors, carts, feeds) that use the simulated database, once deferred parts are mounted and their code is there.
+pub(crate) fn place() -> impl IntoView {
+    let (mount, run_state) = (use_deferred_mount(), use_run_state());
+    let is_ready = Memo::new(move |_| {
+        run_state.later.code();
+        run_state.tracked_scenario();
+        mount.is_mounted() && LINKED.get().is_some()
+    });
+    move || is_ready.get().then(|| LINKED.get().map(|render| untrack(render)))
 }
 
 /// The editors of the replicated text and a card of demo apps for each client; empty if the run has neither.

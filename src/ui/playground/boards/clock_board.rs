@@ -57,7 +57,7 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
     });
     let pins = row.timestamps.iter().map(|TimestampMarker { at, key, kind }| {
         // A flag flies to the left, where the axis may have no room for the name of its key.
-        let is_near_edge = board.axis_percent(*at) < 33.0;
+        let is_near_edge = board.axis_percent(*at) < (4.5 * (thing(key).len() + " ok".len()) as f64).clamp(33.0, 50.0);
         let (class, text) = match kind {
             TimestampKind::PendingWrite if is_near_edge => ("flag open", "write".to_owned()),
             TimestampKind::AcknowledgedWrite if is_near_edge => ("flag", "ok".to_owned()),
@@ -66,7 +66,11 @@ fn node_row(board: &ClockBoard, row: &ClockRow, things: &[(Key, String)]) -> Any
             TimestampKind::Read => ("flag read", "read".to_owned()),
         };
         let is_clipped = is_near_edge && board.axis_percent(*at) < 3.5 * text.len() as f64;
-        let class = if is_clipped { &format!("{class} turned") } else { class };
+        let covers = |other: &TimestampMarker| {
+            other.kind != *kind && (0.0..25.0).contains(&(board.axis_percent(*at) - board.axis_percent(other.at)))
+        };
+        let covers_write = *kind == TimestampKind::Read && row.timestamps.iter().any(covers);
+        let class = if is_clipped || covers_write { &format!("{class} turned") } else { class };
         axis_segment(class, (board.axis_percent(*at), board.axis_percent(*at)), text)
     });
     let pieces: Vec<AnyView> = bar.into_iter().chain(left).chain(pins).collect();

@@ -10,6 +10,7 @@ use web_sys::{Blob, BlobPropertyBag, Event, HtmlAnchorElement, HtmlInputElement,
 
 use crate::ui::kit::copy_field::CopyField;
 use crate::ui::kit::exporter::ExportedFile;
+use crate::ui::playground::new_window::host_window;
 use crate::ui::playground::page_layout::SavedRuns;
 use crate::ui::playground::run_state::use_run_state;
 
@@ -90,9 +91,10 @@ pub(crate) fn export_failure(reason: &str) -> String {
     format!("Nothing was saved: {}.", reason.trim_end_matches('.'))
 }
 
-/// The status message for a download. It is hedged, because browsers don't report whether a file was saved.
+/// The status message for a download. A frame may forbid downloads, and browsers don't report that.
 fn download_status(done: &Result<(), JsValue>, name: &str) -> String {
     match done {
+        Ok(()) if host_window().is_none() => format!("Saving {name} to your downloads."),
         Ok(()) => format!("Saving {name} to your downloads. If no file appears, downloads are not allowed here."),
         Err(_) => "This browser can't save files here.".to_owned(),
     }

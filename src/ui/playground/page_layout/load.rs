@@ -8,7 +8,7 @@ use leptos::prelude::*;
 use leptos::task::spawn_local;
 use netsplit_guide::databases;
 use netsplit_guide::story::{HOME_SCENARIO, MainEventSearch, StorySchedule};
-use netsplit_session::lesson::{Lesson, Remedy, Scenario};
+use netsplit_session::lesson::{KnownSystem, Lesson, Remedy, Scenario};
 use netsplit_session::session::link::{self, LinkError};
 use netsplit_session::session::{ScenarioRef, Session};
 use netsplit_sim::base::{SimDuration, SimTime};
@@ -20,6 +20,7 @@ use crate::ui::kit::deferred::use_deferred_mount;
 use crate::ui::kit::time_slice::TimeSlice;
 use crate::ui::kit::url_parameters::Query;
 use crate::ui::kit::{catalogue, prefs};
+use crate::ui::playground::later::families;
 use crate::ui::playground::run_state::{ComparisonRun, RunState};
 use crate::ui::playground::saved_cluster::{self, SavedEntry};
 use crate::ui::playground::stage::fetch_coast;
@@ -89,7 +90,7 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
         let (came, entry) = if is_home && request.saved.is_none() {
             (load_home(run_state).await, SavedEntry::Outdated)
         } else {
-            match run_state.later.fetch().await {
+            match run_state.later.fetch_run_code().await {
                 Ok(code) => (code.load_address)(run_state, request).await,
                 Err(_) if is_home => {
                     run_state.notice.set(Some(NOT_RESTORED.to_owned()));
@@ -108,6 +109,14 @@ pub(crate) fn start_loading(run_state: RunState, query: &Query) -> RwSignal<Load
         loaded.set(came.unwrap_or_else(LoadState::Failed));
         if !run_state.status.get_untracked().is_playing {
             mount.mount_rest();
+        }
+    });
+    // The rest of the code waits for the first screen, so that it doesn't take that screen's bandwidth.
+    let is_shown = Memo::new(move |_| mount.is_mounted() && !matches!(*loaded.read(), LoadState::Waiting));
+    Effect::new(move |_| {
+        if is_shown.get() {
+            // A failure here goes unreported. Whatever needs the code tries again.
+            spawn_local(async move { _ = run_state.later.fetch().await });
         }
     });
     loaded
@@ -270,6 +279,7 @@ async fn missing_or_failed(query: &Query, reason: String) -> Result<LoadState, S
 
 /// Opens a comparison run of the database named `word`, under the same partition.
 async fn show_beside(run_state: RunState, scenario: &Scenario, word: &str, from: SimTime) -> Result<(), String> {
+    families::load_all().await?;
     let (own, other) = (catalogue::fetch_system(&scenario.id).await?, catalogue::fetch_system(word).await?);
     let remedy = databases::remedy(&own, &other);
     let (own, other) = (own.system, other.system);
@@ -332,19 +342,32 @@ pub(super) async fn find_event(session: &mut Session) -> Option<StorySchedule> {
     search.open_story(session)
 }
 
-/// Fetches the scenario that the URL names, or else the home run's.
+/// Fetches the scenario that the URL names, or else the home run's, and the code of its families.
 async fn requested_scenario(query: &Query) -> Result<(Rc<Scenario>, ScenarioRef), String> {
     if let Some(source) = &query.source {
         let scenario = catalogue::fetch_external(source).await?;
+        families::load_for_scenario(&scenario).await?;
+        if let Some(problem) = scenario.problems().first() {
+            return Err(format!("{source} cannot run: {problem}"));
+        }
         let reference = ScenarioRef::Inline(Box::new((*scenario).clone()));
         return Ok((scenario, reference));
     }
-    let scenario = async |id: &str| catalogue::fetch_scenario(id).await.map_err(|error| error.to_string());
-    if let Some(word) = &query.system {
+    let scenario = async |id: &str| -> Result<Rc<Scenario>, String> {
+        let scenario = catalogue::fetch_scenario(id).await.map_err(|error| error.to_string())?;
+        families::load_for_scenario(&scenario).await?;
+        Ok(scenario)
+    };
+    let database = async |word: &str| -> Result<KnownSystem, String> {
         let known = catalogue::fetch_system(word).await?.system;
+        families::load_for(&known.system).await?;
+        Ok(known)
+    };
+    if let Some(word) = &query.system {
+        let known = database(word).await?;
         let it = match (&query.scenario, &query.beside) {
             (Some(id), _) => databases::scenario_on_database(&known, &*scenario(id).await?),
-            (None, Some(other)) => known.partition_scenario_beside(&catalogue::fetch_system(other).await?.system),
+            (None, Some(other)) => known.partition_scenario_beside(&database(other).await?),
             (None, None) => known.partition_scenario(),
         };
         return Ok((Rc::new(it.clone()), ScenarioRef::Inline(Box::new(it))));

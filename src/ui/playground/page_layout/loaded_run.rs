@@ -9,6 +9,7 @@ use netsplit_view::playback::PlaybackLoader;
 
 use crate::ui::kit::catalogue;
 use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::playground::later::families;
 use crate::ui::playground::run_state::RunState;
 
 /// A run that is ready to be shown.
@@ -48,8 +49,14 @@ pub(super) async fn replay_record(run_state: RunState, record: RunRecord) -> Res
     Ok(run)
 }
 
-/// The scenario of a record, and how a link that is made now refers to it.
+/// The scenario of a record, and how a link that is made now refers to it. The code of its families is there afterwards.
 pub(crate) async fn scenario_of(record: &RunRecord) -> Result<(Scenario, ScenarioRef), String> {
+    let found = fetch_scenario_of(record).await?;
+    families::load_for_scenario(&found.0).await?;
+    Ok(found)
+}
+
+async fn fetch_scenario_of(record: &RunRecord) -> Result<(Scenario, ScenarioRef), String> {
     let id = match &record.scenario {
         ScenarioRef::Named(id) => id,
         ScenarioRef::Inline(scenario) => return Ok(((**scenario).clone(), record.scenario.clone())),

@@ -45,14 +45,14 @@ impl SavedRuns {
     /// Decodes the run in a file's text, replays it and shows it. From a lesson or interview, navigates to the run
     /// instead.
     async fn open(self, run_state: RunState, text: &str) -> Result<(), String> {
+        if let Some(it) = walkthrough::link::decode(text).map_err(|error| error.to_string())? {
+            return present::open(&present::editor_url(&walkthrough::link::encode(&it)));
+        }
         let record = link::decode(text).map_err(|error| match error {
             LinkError::NoRun | LinkError::NotOurs => "it does not contain a Netsplit run".to_owned(),
             LinkError::Damaged => "the run in it is damaged or truncated. Save or copy all of it again".to_owned(),
             error => error.to_string(),
         })?;
-        if let Some(it) = walkthrough::link::decode(text).map_err(|error| error.to_string())? {
-            return present::open(&present::editor_url(&walkthrough::link::encode(&it)));
-        }
         if matches!(self.0.get_untracked(), LoadState::Lesson(..) | LoadState::Interview) {
             // Lessons have runs of their own. The browser's Back key returns to the step.
             let address = format!("{}#{}", page_url(), link::encode_whole(&record));

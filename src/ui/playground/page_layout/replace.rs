@@ -11,6 +11,7 @@ use netsplit_view::space_time::Selection;
 use super::load::{find_event, start_without_story};
 use super::loaded_run::{LoadedRun, replay_fragment, show_run};
 use crate::ui::kit::catalogue;
+use crate::ui::playground::later::families;
 use crate::ui::playground::run_state::{ComparisonRun, RunState};
 use crate::ui::playground::{saved_cluster, story};
 
@@ -83,6 +84,9 @@ pub(super) async fn restore(
     saved: SavedView,
     before_showing: impl FnOnce(&Session),
 ) -> Result<(), String> {
+    if saved.comparison.is_some() {
+        families::load_all().await?;
+    }
     let run = replay_fragment(run_state, &saved.fragment).await?;
     let course = match saved.story {
         Some(_) => find_event(&mut run.session.clone()).await,

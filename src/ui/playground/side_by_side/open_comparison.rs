@@ -88,7 +88,7 @@ pub(crate) fn ComparisonDialog() -> impl IntoView {
     let others = Class::ALL.into_iter().filter(|class| Some(*class) != own && can_compare_with(*class, &scenario));
     let classes = others.map(|class| {
         let choose = move |_| {
-            compare_with_class(run_state, class);
+            open_with_class(run_state, Some(class));
             run_state.dialog.set(None);
         };
         view! { <button type="button" class="choice" on:click=choose>{class.as_twin()}</button> }
@@ -125,14 +125,15 @@ fn open_comparison(
     }
 }
 
-/// Opens a comparison run in the PACELC class that contrasts most with the current one.
-pub(crate) fn compare_with_contrasting_class(run_state: RunState) {
-    let Some(scenario) = run_state.scenario() else { return };
-    compare_with_class(run_state, contrasting_class(&scenario));
+/// Opens a comparison run in a PACELC class, as soon as the code of its protocol is there. Without a class, it is the one that
+/// contrasts most with the current one.
+pub(crate) fn compare_with_class(run_state: RunState, class: Option<Class>) {
+    run_state.queue_change(move |code| Box::pin(async move { (code.compare_with_class)(run_state, class) }));
 }
 
-/// Opens a comparison run in the given PACELC class: the run that choosing that class in Setup would lead to.
-pub(crate) fn compare_with_class(run_state: RunState, class: Class) {
+/// Opens the run that choosing a class in Setup would lead to.
+pub(crate) fn open_with_class(run_state: RunState, class: Option<Class>) {
+    let Some(class) = class.or_else(|| run_state.scenario().map(|it| contrasting_class(&it))) else { return };
     let earlier = run_state.scenarios_by_class.get_value();
     let notice = match run_state.with_playback(|it| prepare_change(it.session(), &Change::Class(class), &earlier)) {
         Some(Ok(rerun)) => {

@@ -57,7 +57,7 @@ fn class_select(main: RunState, now: Option<Class>) -> AnyView {
     let choose = move |event| {
         let name = event_target_value(&event);
         if let Some(class) = Class::ALL.into_iter().find(|class| class.name() == name) {
-            compare_with_class(main, class);
+            compare_with_class(main, Some(class));
         }
     };
     view! { <select aria-label="Class of the second run" on:change=choose>{options}</select> }.into_any()

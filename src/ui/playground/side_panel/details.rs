@@ -16,7 +16,7 @@ use crate::ui::kit::time_slice;
 use crate::ui::playground::run_state::{RunState, Selected};
 use crate::ui::playground::side_panel::readings::{Meters, MetricsPair, track_metrics};
 
-pub(crate) use side_panel::{LessonDetails, PlaygroundPanel};
+pub(crate) use side_panel::{LessonDetails, PlaygroundPanel, asked_readings};
 pub(crate) use tabs::{DetailsPanel, inspector_tab, log_tab, settings_tab};
 
 /// What the side panel can show below its tabs.

@@ -164,7 +164,7 @@ impl Gestures {
         self.run_state.selected_events.update(|selection| {
             *selection = match selection.current == Some(id) {
                 true => Selection::default(),
-                false => Selection { current: Some(id), previous: selection.current },
+                false => Selection { current: Some(id), previous: selection.current, is_awaited: false },
             };
         });
     }

@@ -154,13 +154,14 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     }
     let is_hidden = client.is_some_and(|client| client.is_hidden);
     let class = format!(
-        "client-card {} {} is-{}{}{}{}{}{}{}{}",
+        "client-card {} {} is-{}{}{}{}{}{}{}{}{}",
         room.0.class(),
         card.hue.class(),
         card.status.class(),
         when(card.is_pending, " is-pending"),
         when(card.is_predicted, " is-predicted"),
         when(card.is_earlier, " is-earlier"),
+        when(card.predates_fault, " predates-fault"),
         when(!card.siblings.is_empty(), " is-asked"),
         when(run_state.selected.get() == Some(Selected::Client(id)), " selected"),
         when(is_marked(run_state, id.into()), " marked"),

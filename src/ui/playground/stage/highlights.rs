@@ -15,6 +15,6 @@ pub(crate) fn is_marked(run_state: RunState, end: Endpoint) -> bool {
 pub(crate) fn is_link_marked(run_state: RunState, one: Endpoint, other: Endpoint) -> bool {
     run_state.guided.highlights.read().iter().any(|mark| match mark {
         StageHighlight::Link(wire) => (wire.from, wire.to) == (one, other) || (wire.to, wire.from) == (one, other),
-        StageHighlight::End(_) | StageHighlight::Event(_) => false,
+        StageHighlight::End(_) | StageHighlight::Event(_) | StageHighlight::Shard(_) => false,
     })
 }

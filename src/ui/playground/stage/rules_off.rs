@@ -13,5 +13,11 @@ pub(crate) fn RulesOff() -> impl IntoView {
     let words = Memo::new(move |_| {
         run_state.tracked_scenario().and_then(|scenario| disabled_rules::disabled_rules_warning(&scenario.system))
     });
-    view! { <p class="rules-off" role="status" id=format!("{}rules-off", run_state.id_prefix)>{move || words.get()}</p> }
+    // A slide leaves out the consequences, which are the last sentence.
+    let sentences = move || {
+        let mut rules = words.get()?;
+        let consequences = rules.split_off(rules.rfind(". ").map_or(rules.len(), |at| at + 1));
+        Some(view! { {rules} <span class="consequences">{consequences}</span> })
+    };
+    view! { <p class="rules-off" role="status" id=format!("{}rules-off", run_state.id_prefix)>{sentences}</p> }
 }

@@ -133,8 +133,8 @@ fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
         moves.narrate(&mut told);
         return told;
     }
-    if let Some(code) = run_state.is_drawn().then(|| run_state.later.code()).flatten() {
-        (code.space_time.narrate)(run_state, &mut told);
+    if run_state.is_drawn() {
+        crate::ui::playground::space_time::narrate(run_state, &mut told);
     }
     told.skip_class_already_tried(&run_state.scenarios_by_class.read_value());
     told.choices.retain(|choice| match choice {

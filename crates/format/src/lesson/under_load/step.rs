@@ -68,7 +68,14 @@ fn inherited_scene(form: &mut Form<'_, '_>) -> Option<Scene> {
         // The step that should have named one has been reported.
         (None, None) => {}
     }
-    Some(Scene { scenario: scenario?, with: Vec::new(), start: SimTime::ZERO, until: SimTime::ZERO, speed: 1 })
+    Some(Scene {
+        scenario: scenario?,
+        with: Vec::new(),
+        start: SimTime::ZERO,
+        until: SimTime::ZERO,
+        speed: 1,
+        shard: None,
+    })
 }
 
 /// Reads which scenario a step plays, with which settings, over which time range and at what speed. Also stores the
@@ -90,6 +97,7 @@ fn scene(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Scene> {
         ),
         false => (None, 1),
     };
+    let shard = form.optional("shard", Integer { min: 1, max: u8::MAX }, "The shard or cell to highlight, from 1.");
     let inherited = inherited?;
     let start = start.unwrap_or(inherited.start);
     let until = until.unwrap_or(if word.has_an_end() || word == StepKeyword::Explore { end } else { start });
@@ -102,7 +110,8 @@ fn scene(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Scene> {
     if [start, until].iter().any(|time| !time.0.is_multiple_of(SAMPLE_INTERVAL.0)) {
         form.report_missing("`start` and `until` must be multiples of 100 ms");
     }
-    let scene = Scene { with: with.unwrap_or(inherited.with), start, until, speed, ..inherited };
+    let scene =
+        Scene { with: with.unwrap_or(inherited.with), start, until, speed, shard: shard.map(|it| it - 1), ..inherited };
     // The lesson goes on from the end of a run that was watched, but not from the learner's own changes.
     let next_start = if word == StepKeyword::Run { until } else { start };
     form.reader()?.names.load_scene = Some(Scene { start: next_start, ..scene.clone() });

@@ -50,7 +50,7 @@ impl<'a> Wording<'a> {
         match recovery {
             Recovery::Deposed(node, term) => {
                 let detail = format!(
-                    "{node} saw {} {term} and stepped down. Its latest entries were overwritten, but none had been acknowledged.",
+                    "{node} saw {} {term} and stepped down. The end of its log was overwritten, but that was never acknowledged.",
                     self.0.trace_index().term_name()
                 );
                 Words::new(headline, &detail)

@@ -160,6 +160,14 @@ impl Mechanism for Cache {
         stage::draw(self, moment, drawing, stage);
     }
 
+    fn low_height(&self, _: &Moment) -> f64 {
+        224.0
+    }
+
+    fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+        stage::draw_low(self, moment, drawing, stage);
+    }
+
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
         timeline::draw(self, moment, drawing, axis);
     }

@@ -176,6 +176,14 @@ impl Mechanism for FanOut {
         call::draw(self, moment, drawing, stage);
     }
 
+    fn low_height(&self, _: &Moment) -> f64 {
+        224.0
+    }
+
+    fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+        call::draw(self, moment, drawing, stage);
+    }
+
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
         histogram::draw(self, moment, drawing, axis);
     }

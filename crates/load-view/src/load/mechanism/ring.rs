@@ -226,6 +226,19 @@ impl Mechanism for Ring {
         }
     }
 
+    fn low_height(&self, _: &Moment) -> f64 {
+        224.0
+    }
+
+    fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+        sheet(drawing, stage);
+        let radius = (stage.height / 2.0 - 30.0).min(105.0);
+        let (centre, left) = ((radius + 96.0, stage.middle()), 2.0 * radius + 112.0);
+        circle::draw(self, moment, drawing, centre, radius, false);
+        flows::draw(self, moment, drawing, Area::new(left, stage.middle() - 88.0, stage.width - left, 176.0));
+        self.draw_switch(drawing, (8.0, 8.0), 54.0);
+    }
+
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
         timeline::draw(self, moment, drawing, axis);
     }

@@ -259,6 +259,14 @@ impl Mechanism for Transfer {
         stage::draw(self, moment, drawing, stage);
     }
 
+    fn low_height(&self, _: &Moment) -> f64 {
+        stage::low_height(self)
+    }
+
+    fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+        stage::draw_compact(self, moment, drawing, stage, true);
+    }
+
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
         timeline::draw(self, moment, drawing, axis);
     }

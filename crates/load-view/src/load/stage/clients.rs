@@ -9,9 +9,12 @@ use crate::load::Moment;
 use crate::load::drawing::{Area, Drawing, Phrase, Point, circle, line, rectangle};
 use crate::load::units::{counted, whole};
 
+/// The height that the clients take as a one-line bar.
+pub(super) const BAR_HEIGHT: f64 = 36.0;
+
 /// The height that the clients and the router take above the shards of a narrow stage.
 pub(super) fn narrow_height(moment: &Moment) -> f64 {
-    if moment.is_compact { 36.0 } else { 196.0 }
+    if moment.is_compact { BAR_HEIGHT } else { 196.0 }
 }
 
 /// The area that is left for the shards of a narrow stage.
@@ -106,6 +109,16 @@ pub(super) fn draw_compact(drawing: &mut Drawing, moment: &Moment, whole_stage: 
         );
     }
     ((9.0, 28.0), room_below(moment, whole_stage))
+}
+
+/// The same for a low stage, which has room in the bar for the state of a work queue or a cache.
+pub(super) fn draw_bar_with_router(drawing: &mut Drawing, moment: &Moment, whole_stage: Area) -> (Point, Area) {
+    let (exit, _) = draw_compact(drawing, moment, whole_stage);
+    if let (name @ ("Work queue" | "Cache"), detail) = router(moment) {
+        let phrase = Phrase::new(&format!("{name}: "), &detail, "", Tone::Plain);
+        drawing.text("mute centre", (whole_stage.width / 2.0 - 20.0, 19.0), phrase);
+    }
+    (exit, Area::new(22.0, BAR_HEIGHT, whole_stage.width - 24.0, whole_stage.height - BAR_HEIGHT - 2.0))
 }
 
 /// Draws 100 clients and the router. Returns where requests leave the router, and the room that is left for the shards.

@@ -14,6 +14,9 @@ const CLIENTS: usize = 60;
 /// The caption that explains the numbers on the nodes.
 const NODE_NUMBERS: &str = "Nodes count applied log entries";
 
+/// The least height of the low form, in pixels.
+pub(super) const LOW_HEIGHT: f64 = 224.0;
+
 /// The least height of the close-up of a leader's queue, in pixels.
 pub(super) fn height(is_narrow: bool) -> f64 {
     if is_narrow { 538.0 } else { 352.0 }
@@ -53,6 +56,30 @@ fn draw_wide(drawing: &mut Drawing, moment: &Moment, sheet: Area) {
     drawing.text("mute body centre", (centre, bottom + 4.0), replies(moment));
     drawing.text("mute end", (width - 16.0, sheet.bottom() - 10.0), NODE_NUMBERS);
     drawing.text("mute", (16.0, sheet.bottom() - 10.0), format!("{}, and vary by chance", rate_window(moment)));
+}
+
+/// Draws the close-up from left to right on a low stage, without its footnotes.
+pub(super) fn draw_low(drawing: &mut Drawing, moment: &Moment, whole_stage: Area) {
+    let sheet = whole_stage.grown(-0.5);
+    drawing.path("sheet", rectangle(sheet, 20.0));
+    let (shard, width, middle) = (&moment.shards[0], sheet.right(), sheet.middle());
+    let card = Area::new(10.0, middle - 102.0, 148.0, 204.0);
+    draw_clients(drawing, moment, card, Area::new(22.0, card.y + 57.0, 124.0, 81.0), (24.0, card.y + 166.0));
+    let leader = (width - 124.0, middle);
+    let queue = Area::new(210.0, middle - 28.0, leader.0 - 260.0, 56.0);
+    drawing.arrow((card.right() + 2.0, middle), (queue.x - 4.0, middle));
+    drawing.text("label centre", (184.0, middle - 11.0), offered(moment));
+    draw_queue(drawing, moment, queue, queue.right());
+    let (top, bottom, back) = (middle - 88.0, middle + 92.0, card.right() + 6.0);
+    draw_retries(drawing, moment, &[(220.0, queue.y - 4.0), (220.0, top), (back, top)]);
+    drawing.text("mute", (232.0, top + 4.0), retries(moment, true));
+    drawing.arrow((queue.right(), middle), (leader.0 - 36.0, middle));
+    cluster::draw(drawing, shard, (leader, 30.0), Area::new(width - 62.0, middle - 84.0, 50.0, 168.0), 20.0, sheet);
+    drawing.text("label centre", (leader.0, middle + 50.0), activity(moment));
+    let (route, centre) = ([(leader.0, middle + 60.0), (leader.0, bottom), (back, bottom)], leader.0.midpoint(back));
+    drawing.path("reply", bent_line(&route));
+    drawing.path("wire", arrowhead(route[1], route[2]));
+    drawing.text("mute centre halo", (centre, bottom + 4.0), replies(moment));
 }
 
 /// Draws the close-up from top to bottom on the background area `sheet`: clients, queue, nodes.

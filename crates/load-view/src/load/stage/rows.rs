@@ -15,6 +15,24 @@ const GAP: f64 = 8.0;
 /// The greatest height of a row, in pixels.
 const TALLEST: f64 = 105.0;
 
+/// The space between the rows of a low stage, and the least height of each, in pixels.
+const LOW_GAP: f64 = 3.0;
+const LOWEST: f64 = 34.0;
+
+/// How the rows are arranged.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Form {
+    Wide,
+    Narrow,
+    /// The words beside the queue, and no picture of a shard's nodes.
+    Low,
+}
+
+/// The least height of this many rows on a low stage, in pixels.
+pub(super) fn low_height(rows: usize) -> f64 {
+    rows as f64 * (LOWEST + LOW_GAP)
+}
+
 /// The least height that this many rows of shards or replicas need, in pixels.
 pub(super) fn height(rows: usize, is_narrow: bool, is_compact: bool) -> f64 {
     let row = match (is_narrow, is_compact) {
@@ -26,11 +44,12 @@ pub(super) fn height(rows: usize, is_narrow: bool, is_compact: bool) -> f64 {
 }
 
 /// The areas of `count` rows of equal height, from the top down, centred vertically in `room`.
-fn areas(room: Area, count: usize, is_narrow: bool) -> impl Iterator<Item = Area> {
-    let room = if is_narrow { room } else { Area { x: room.x + 40.0, width: room.width - 40.0, ..room } };
-    let height = ((room.height + GAP) / count as f64 - GAP).min(TALLEST);
-    let top = room.middle() - (count as f64 * (height + GAP) - GAP) / 2.0;
-    (0..count).map(move |at| Area { y: top + at as f64 * (height + GAP), height, ..room })
+fn areas(room: Area, count: usize, form: Form) -> impl Iterator<Item = Area> {
+    let room = if form == Form::Wide { Area { x: room.x + 40.0, width: room.width - 40.0, ..room } } else { room };
+    let (gap, tallest) = if form == Form::Low { (LOW_GAP, 2.0 * LOWEST) } else { (GAP, TALLEST) };
+    let height = ((room.height + gap) / count as f64 - gap).min(tallest);
+    let top = room.middle() - (count as f64 * (height + gap) - gap) / 2.0;
+    (0..count).map(move |at| Area { y: top + at as f64 * (height + gap), height, ..room })
 }
 
 /// What the row of a shard or a replica shows, apart from its nodes.
@@ -47,20 +66,20 @@ struct Row {
 impl Row {
     /// Draws the row's title, queue and status in `area`, and the line to it from the router at `exit`. It leaves
     /// `nodes` pixels free on the right, for the nodes.
-    fn draw(self, drawing: &mut Drawing, exit: Point, area: Area, nodes: f64, is_narrow: bool) {
-        let entry = (area.x, area.middle());
-        // The rows of a narrow stage share one trunk, so only the branch may show a row's health.
-        let route = if is_narrow { line(&[(exit.0, entry.1), entry]) } else { curve(exit, entry) };
-        drawing.path("route", if is_narrow { line(&[exit, (exit.0, entry.1 + 2.0)]) } else { String::new() });
+    fn draw(self, drawing: &mut Drawing, exit: Point, area: Area, nodes: f64, form: Form) {
+        let (entry, has_trunk) = ((area.x, area.middle()), form != Form::Wide);
+        // Where the rows share one trunk, only the branch may show a row's health.
+        let route = if has_trunk { line(&[(exit.0, entry.1), entry]) } else { curve(exit, entry) };
+        drawing.path("route", if has_trunk { line(&[exit, (exit.0, entry.1 + 2.0)]) } else { String::new() });
         drawing.path(["route", "route slow", "route failing"][self.health as usize], route);
         drawing.path("sheet", rectangle(area, 14.0));
-        let (left, reach) = (
-            area.x + if is_narrow { 10.0 } else { 16.0 },
-            (area.height * 0.31).max(27.0).min(area.height / 2.0 - 12.0),
-        );
+        let left = area.x + if has_trunk { 10.0 } else { 16.0 };
+        let (reach, half, queue_left) = match form {
+            Form::Low => (7.5, 12.0, left + 300.0),
+            _ => ((area.height * 0.31).max(27.0).min(area.height / 2.0 - 12.0), (area.height * 0.145).min(15.0), left),
+        };
         drawing.text("mute body", (left, area.middle() - reach + 4.0), self.title);
-        let half = (area.height * 0.145).min(15.0);
-        let trough = Area::new(left, area.middle() - half, area.right() - nodes - left, 2.0 * half);
+        let trough = Area::new(queue_left, area.middle() - half, area.right() - nodes - queue_left, 2.0 * half);
         drawing.path("trough", rectangle(trough, 8.0));
         drawing.arrow((trough.right(), area.middle()), (trough.right() + 13.0, area.middle()));
         let inside = Area::new(trough.x + 6.0, trough.y + 3.0, trough.width - 10.0, trough.height - 6.0);
@@ -85,16 +104,16 @@ pub(super) fn draw_shards(
     exit: Point,
     room: Area,
     selected: usize,
-    is_narrow: bool,
+    form: Form,
 ) {
     let count = moment.shards.len();
-    for ((at, shard), area) in moment.shards.iter().enumerate().zip(areas(room, count, is_narrow)) {
+    for ((at, shard), area) in moment.shards.iter().enumerate().zip(areas(room, count, form)) {
         let name = if count > 1 || moment.topic.is_about_shards() { moment.shard_name(at) } else { "Store".to_owned() };
         let about = match () {
             () if count == 1 && !moment.has_rates() => String::new(),
             () if count == 1 => format!(" · {} requests/s", whole(shard.requests)),
             () if moment.sample().gauges.keys_to_move > 0 => format!(" · {} of requests", percent(moment.share(at))),
-            () if is_narrow => format!(" · expects {}", percent(moment.share(at))),
+            () if form == Form::Narrow => format!(" · expects {}", percent(moment.share(at))),
             () => format!(" · expects {} of requests", percent(moment.share(at))),
         };
         let is_compact = area.width < 480.0;
@@ -110,11 +129,18 @@ pub(super) fn draw_shards(
             queued: [shard.queued(), shard.expired()],
             rejects_all: shard.rejects_all,
         };
-        let nodes = if is_compact { 150.0 } else { 216.0 };
-        row.draw(drawing, exit, area, nodes, is_narrow);
+        let nodes = match form {
+            Form::Low => 22.0,
+            _ if is_compact => 150.0,
+            _ => 216.0,
+        };
+        row.draw(drawing, exit, area, nodes, form);
         if count > 1 {
             drawing.path("selected", if at == selected { rectangle(area, 14.0) } else { String::new() });
             drawing.shards.push((area, name));
+        }
+        if form == Form::Low {
+            continue;
         }
         let (right, middle) = (area.right(), area.middle());
         let (front, behind, radius) = match is_compact {
@@ -129,11 +155,9 @@ pub(super) fn draw_shards(
 
 /// Draws a row for each replica of the first shard in `room`, with its queue, its status and a line from the router at
 /// `exit`.
-pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Area, is_narrow: bool) {
+pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Area, form: Form) {
     let shard = &moment.shards[0];
-    for ((slot, node), area) in
-        shard.sample.nodes.iter().enumerate().zip(areas(room, shard.sample.nodes.len(), is_narrow))
-    {
+    for ((slot, node), area) in shard.sample.nodes.iter().enumerate().zip(areas(room, shard.sample.nodes.len(), form)) {
         let is_backed_up = f64::from(node.queued) >= LONG_QUEUE * f64::from(moment.settings.threads);
         let queued = format!(" {} queued", whole(node.queued.into()));
         let (health, status) = match node.role {
@@ -163,8 +187,10 @@ pub(super) fn draw_replicas(drawing: &mut Drawing, moment: &Moment, exit: Point,
             (Some(role), _) => format!(" · {}", role.word()),
         };
         let title = Phrase::new("", &format!("n{}", slot + 1), &about, Tone::Plain);
-        Row { title, status, health, queued: [node.queued, node.expired], rejects_all: false }
-            .draw(drawing, exit, area, 72.0, is_narrow);
-        cluster::draw_node(drawing, node, slot, ((area.right() - 34.0, area.middle()), 20.0));
+        let row = Row { title, status, health, queued: [node.queued, node.expired], rejects_all: false };
+        row.draw(drawing, exit, area, if form == Form::Low { 22.0 } else { 72.0 }, form);
+        if form != Form::Low {
+            cluster::draw_node(drawing, node, slot, ((area.right() - 34.0, area.middle()), 20.0));
+        }
     }
 }

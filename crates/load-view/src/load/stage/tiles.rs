@@ -74,21 +74,57 @@ pub(super) fn draw(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Ar
     for class in LAYERS {
         drawing.path(class, layers.remove(class).unwrap_or_default());
     }
-    let class = if moment.shards[selected].health == Health::Failing { "selected failing" } else { "selected" };
-    drawing.path(class, rectangle(tile(selected).grown(2.0), 10.0));
-    for (at, shard) in moment.shards.iter().enumerate() {
-        let class = ["mute", "label warn", "label bad"][shard.health as usize];
-        drawing.text(class, (tile(at).x + 7.0, tile(at).y + 17.0), (at + 1).to_string());
-    }
+    draw_numbers(drawing, moment, tile, selected, 17.0);
     for (offset, name) in [(18.0, "Leader"), (97.0, "Follower"), (207.0, "Utilisation")] {
         drawing.text("mute", (room.x + offset, y + 4.0), name);
     }
     if room.width >= 520.0 {
         drawing.text(
-            "mute end",
+            "mute end panel-hint",
             (room.right(), y + 4.0),
             format!("Select a {} to see it in the panel", moment.topic.group()),
         );
+    }
+}
+
+/// The columns of a low stage, and the least height of a tile there.
+const LOW_COLUMNS: usize = 10;
+const LOWEST: f64 = 26.0;
+
+pub(super) fn low_height(count: usize) -> f64 {
+    count.div_ceil(LOW_COLUMNS) as f64 * (LOWEST + GAP)
+}
+
+/// The tiles of a low stage, each with its number and either its utilisation or a cross.
+pub(super) fn draw_low(drawing: &mut Drawing, moment: &Moment, exit: Point, room: Area, selected: usize) {
+    let rows = moment.shards.len().div_ceil(LOW_COLUMNS) as f64;
+    let pitch = ((room.width + GAP) / LOW_COLUMNS as f64, ((room.height + GAP) / rows).min(SHORTEST));
+    let tile = |at: usize| {
+        let (column, row) = ((at % LOW_COLUMNS) as f64, (at / LOW_COLUMNS) as f64);
+        Area::new(room.x + pitch.0 * column, room.y + pitch.1 * row, pitch.0 - GAP, pitch.1 - GAP)
+    };
+    let bottom = room.y + pitch.1 * rows - GAP;
+    drawing.path("wire", bent_line(&[exit, (exit.0, bottom), (exit.0 + 8.0, bottom)]));
+    let mut layers: BTreeMap<&str, String> = BTreeMap::new();
+    let mut add = |class: &'static str, data: String| layers.entry(class).or_default().push_str(&data);
+    for (at, shard) in moment.shards.iter().enumerate() {
+        add("sheet", rectangle(tile(at), 8.0));
+        draw_load(&mut add, shard, tile(at), (tile(at).right() - 13.0, tile(at).middle()));
+        drawing.shards.push((tile(at), moment.shard_name(at)));
+    }
+    for class in LAYERS {
+        drawing.path(class, layers.remove(class).unwrap_or_default());
+    }
+    draw_numbers(drawing, moment, tile, selected, 13.0);
+}
+
+/// Outlines the selected tile, and numbers all of them, with the baseline `down` from a tile's top.
+fn draw_numbers(drawing: &mut Drawing, moment: &Moment, tile: impl Fn(usize) -> Area, selected: usize, down: f64) {
+    let class = if moment.shards[selected].health == Health::Failing { "selected failing" } else { "selected" };
+    drawing.path(class, rectangle(tile(selected).grown(2.0), 10.0));
+    for (at, shard) in moment.shards.iter().enumerate() {
+        let class = ["mute", "label warn", "label bad"][shard.health as usize];
+        drawing.text(class, (tile(at).x + 7.0, tile(at).y + down), (at + 1).to_string());
     }
 }
 
@@ -114,9 +150,14 @@ fn draw_tile(add: &mut impl FnMut(&'static str, String), shard: &ShardState, til
             Some(_) => add("mark-calm", circle(centre, radius)),
         }
     }
+    draw_load(add, shard, tile, (tile.x + 13.0, tile.bottom() - 11.0));
+}
+
+/// Draws a shard's utilisation along the bottom of its tile or, if it is failing, a cross at a point.
+fn draw_load(add: &mut impl FnMut(&'static str, String), shard: &ShardState, tile: Area, cross_at: Point) {
     let bar = Area::new(tile.x + 7.0, tile.bottom() - 10.0, tile.width - 14.0, 4.0);
     if shard.health == Health::Failing {
-        add("cross", cross((tile.x + 13.0, tile.bottom() - 11.0), 3.5));
+        add("cross", cross(cross_at, 3.5));
     } else {
         add("lane", rectangle(bar, 2.0));
         let busy = Area { width: bar.width * shard.busiest(), ..bar };

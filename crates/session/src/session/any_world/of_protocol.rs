@@ -32,7 +32,8 @@ pub trait Simulated: Protocol {
 
 static CHECK_RAFT: Deferred<fn(&mut Invariants, &World<Raft>)> = Deferred::unlinked();
 
-pub(super) fn link_deferred() {
+/// Links Raft's invariant monitors.
+pub fn link_raft_monitors() {
     CHECK_RAFT.link(Invariants::check_raft);
 }
 

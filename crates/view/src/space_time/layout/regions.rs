@@ -7,6 +7,9 @@ use super::labels::Labels;
 use super::shapes::{Shape, line, path, through};
 use crate::space_time::{ArrowEnd, Relation, Shading, SpaceTime};
 
+/// A sheet of less than this height is low, as on a slide.
+const LOW_SHEET: f64 = 300.0;
+
 /// How far a region reaches beyond its outermost event.
 const MARGIN: f64 = 44.0;
 
@@ -21,7 +24,9 @@ pub(super) fn draw(diagram: &SpaceTime, it: &Geometry, shapes: &mut Vec<Shape>, 
             let (from, to) =
                 if it.is_upright { (0.0, it.extent().1) } else { (Geometry::CONTROLS + 26.0, it.extent().1) };
             shapes.push(line("arrow plain faint draft", it.at(along, from), it.at(along, to)));
-            let at = if it.is_upright { it.at(along - 10.0, to / 2.0) } else { it.at(along, from - 10.0) };
+            // On a low sheet, the first node's line is where the name would stand.
+            let across = if to < LOW_SHEET { to - 12.0 } else { from - 10.0 };
+            let at = if it.is_upright { it.at(along - 10.0, to / 2.0) } else { it.at(along, across) };
             shapes.push(labels.caption("mute", at, name));
         }
     }

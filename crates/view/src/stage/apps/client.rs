@@ -136,7 +136,8 @@ pub fn client_apps(scenario: &Scenario, trace_index: &TraceIndex, seen: u64, see
 
 /// Whether the scenario names any key that is shown as a demo app, such as a cart. Most name none, which saves a pass
 /// over the operations.
-fn has_apps(scenario: &Scenario) -> bool {
+#[must_use]
+pub fn has_apps(scenario: &Scenario) -> bool {
     let given = scenario.world.data.iter().map(|(key, _)| key);
     let asked = scenario.world.schedule.iter().filter_map(|(_, command)| match command {
         Command::Invoke { operation, .. } => Some(&operation.key),

@@ -1,6 +1,7 @@
 //! The last entries of each node's log, and when they are worth drawing.
 
 use netsplit_sim::base::{NodeId, SimDuration};
+use netsplit_sim::protocol::Role;
 
 use super::{Now, SHOWN_ENTRIES};
 use crate::facts::{Hue, SeenBy};
@@ -18,6 +19,8 @@ const AFTERMATH: SimDuration = SimDuration::from_millis(2_500);
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NodeLog {
     pub node: NodeId,
+    /// Whether its node believes that it leads.
+    pub is_leaders: bool,
     pub entries: Vec<LogCell>,
 }
 
@@ -111,7 +114,12 @@ pub fn log_tails(playback: &Playback, frame: &StageFrame, count: usize) -> Vec<N
                 is_noop,
             }
         };
-        (!entries.is_empty()).then(|| NodeLog { node: node.id, entries: entries.iter().map(cell).collect() })
+        let is_leaders = cluster.observation(node.id).is_some_and(|seen| seen.role == Role::Leader);
+        (!entries.is_empty()).then(|| NodeLog {
+            node: node.id,
+            is_leaders,
+            entries: entries.iter().map(cell).collect(),
+        })
     };
     frame.nodes.iter().filter(|node| !node.is_hidden).filter_map(log).collect()
 }

@@ -74,7 +74,7 @@ impl Mechanisms {
         self.side_tallies.iter().for_each(|tally| placer.add_side(tally.nodes, tally.words()));
         // The marks of a move would push the logs away from their nodes. So the logs come first, or are left out.
         let has_logs_first = !is_small && !is_narrow && !layout.is_crowded() && self.marks.has_moves;
-        self.logs.iter().filter(|_| has_logs_first).for_each(|log| placer.add_log(log));
+        placer.add_logs(self.logs.iter().filter(|_| has_logs_first));
         self.marks.tags.iter().for_each(|tag| placer.add_tag(tag, true));
         self.marks.callout.iter().for_each(|callout| placer.add_callout(callout));
         if let Some((rivalry, (name, reason))) = self.rivalry.zip(self.stamp()) {
@@ -101,9 +101,9 @@ impl Mechanisms {
         }
         if !is_small {
             // The logs of two rivals stand for those of their followers.
-            let rivals = self.rivalry.filter(|_| is_narrow || layout.is_crowded());
+            let rivals = self.rivalry.filter(|_| is_narrow || layout.is_crowded() || layout.size.height < LOW_HEIGHT);
             let logs = self.logs.iter().filter(|log| rivals.is_none_or(|it| [it.old, it.new].contains(&log.node)));
-            logs.filter(|_| !self.marks.has_moves).for_each(|log| placer.add_log(log));
+            placer.add_logs(logs.filter(|_| !self.marks.has_moves));
             let tags = self.tags.iter().filter(|tag| self.logs.is_empty() && (!is_narrow || tag.hue.is_some()));
             tags.for_each(|tag| placer.add_tag(tag, layout.size.height < LOW_HEIGHT));
         }
@@ -243,12 +243,21 @@ impl<'a> Placer<'a, '_> {
         self.add(has_room.then_some(pill), Overlay::Term(step, from, to));
     }
 
+    /// Places the leaders' logs, and the followers' only if those all have room. Otherwise a leader would seem to have none.
+    fn add_logs(&mut self, logs: impl Iterator<Item = &'a NodeLog>) {
+        let (leaders, followers): (Vec<_>, Vec<_>) = logs.partition(|log| log.is_leaders);
+        let placed = leaders.iter().filter(|log| self.add_log(log)).count();
+        if placed == leaders.len() {
+            followers.into_iter().for_each(|log| _ = self.add_log(log));
+        }
+    }
+
     /// Places a node's row of log entries below the node, or else on any side of it that has room.
-    fn add_log(&mut self, log: &'a NodeLog) {
+    fn add_log(&mut self, log: &'a NodeLog) -> bool {
         let size = (log.entries.iter().map(|cell| if cell.is_wide() { 44.0 } else { 30.0 }).sum::<f32>() - 2.0, 32.0);
         let below = self.layout.node(log.node).and_then(|it| self.attached(log.node, size, it.radius + 25.0));
         let rect = below.or_else(|| self.beside(log.node, size, [(0.0, 1.0), (1.0, 0.0), (-1.0, 0.0), (0.0, -1.0)]));
-        self.add(rect, Overlay::Log(log));
+        self.add(rect, Overlay::Log(log))
     }
 
     /// Places a tag on the side of its node that faces away from the links. With `prefers_top`, a replaced value goes above it.

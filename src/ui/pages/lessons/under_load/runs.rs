@@ -1,40 +1,45 @@
 //! Puts the runs of a lesson under load on their stage, for [`LessonPlayer`]. They are too slow to simulate twice, so a step's
 //! end isn't computed in advance.
 
+use std::sync::Arc;
+
 use leptos::prelude::*;
 use netsplit_load::lesson::solution_of;
 use netsplit_load::{Action, Counts, SAMPLE_INTERVAL, SceneSetup, Window};
 use netsplit_load_view::load::{LoadRun, Moment};
-use netsplit_session::lesson::{FactContext, LessonStep, StepKind, Tool};
+use netsplit_session::lesson::text::{Block, before_and_after, plain_text};
+use netsplit_session::lesson::{FactContext, Lesson, LessonStep, StageHighlight, StepKind, Tool};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{SimDuration, SimTime};
 use netsplit_view::playback::pace::{Rate, Speed};
 
+use super::LoadLessonPage;
+use crate::ui::pages::lessons::load_stage::LoadStage;
 use crate::ui::pages::lessons::state::{LessonPlayer, StepPhase};
 use crate::ui::pages::load::player::Player;
 use crate::ui::pages::load::source::link_address;
 use crate::ui::playground::run_state::other_run::OtherRun;
 use crate::ui::playground::run_state::{PlaybackStatus, RunState};
 
-/// Context: the player of the current run of a lesson under load.
+/// The player of the current run of a lesson under load.
 #[derive(Clone, Copy)]
-pub(crate) struct LoadRuns {
-    pub(crate) player: Player,
+pub(super) struct LoadRuns {
+    pub(super) player: Player,
     /// The speed that a host page has asked for, which replaces the steps' own.
     fixed_speed: StoredValue<Option<f64>>,
     /// Whether a step's run can be changed and played on as the user likes.
-    pub(crate) is_free: RwSignal<bool>,
+    pub(super) is_free: RwSignal<bool>,
     /// Whether the step is about what its run does over time.
     pub(super) is_watched: RwSignal<bool>,
     /// Whether the next run is being simulated up to its opening.
-    pub(in crate::ui::pages::lessons) is_opening: RwSignal<bool>,
+    pub(super) is_opening: RwSignal<bool>,
     /// How many of the run's samples the step's goal has been checked against.
     checked: StoredValue<usize>,
 }
 
 impl LoadRuns {
     /// Shows the very beginning of a scene's run, which can't be played until the lesson has opened its step.
-    pub(in crate::ui::pages::lessons) fn new(scene: &SceneSetup) -> Result<Self, String> {
+    pub(super) fn new(scene: &SceneSetup) -> Result<Self, String> {
         let player = Player::new(scene.scenario.clone(), scene.topic, true)?;
         player.stop_at(Some(SimTime::ZERO));
         Ok(Self {
@@ -47,67 +52,6 @@ impl LoadRuns {
         })
     }
 
-    /// Whether the stage doesn't yet show the moment that it should. Tracked.
-    pub(super) fn is_busy(self) -> bool {
-        self.is_opening.get() || self.player.is_behind.get()
-    }
-
-    /// Lets a run state stand for this run.
-    pub(crate) fn attach(self, run_state: RunState) {
-        run_state.show_other_run(self);
-        self.set_speed(run_state.speed.get_untracked());
-        let Player { time, moment, playhead, is_behind, .. } = self.player;
-        Effect::new(move |_| {
-            moment.track();
-            is_behind.track();
-            let (time, is_playing) = (time.get(), playhead.is_playing.get());
-            run_state.status.update(|status| *status = PlaybackStatus { time, is_playing, ..*status });
-        });
-        Effect::new(move |_| self.player.allow_actions(self.is_free.get() && run_state.allows(Tool::Settings)));
-        Effect::new(move |_| {
-            let per_second = SimDuration((playhead.speed.get() * 1e6) as u64);
-            run_state.speed.set(Speed::Fixed(Rate::per_second(per_second)));
-        });
-    }
-
-    /// Puts a step's run on the stage, paused at its opening.
-    pub(in crate::ui::pages::lessons) fn show(self, session: Session, step: &LessonStep) {
-        let (run, is_free) = (LoadRun::of(session), matches!(step.kind, StepKind::Explore));
-        let (start, stop) = (run.setup().opens_at, run.setup().stops_at);
-        let own_speed = step.view.speed.map_or(1.0, |per_second| per_second.0 as f64 / 1e6);
-        self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(own_speed));
-        self.player.open(run, start, (!is_free).then_some(stop));
-        self.checked.set_value(0);
-        self.is_free.set(is_free);
-        self.is_watched.set(step.kind.word().has_an_end());
-    }
-
-    /// The run on the stage.
-    pub(in crate::ui::pages::lessons) fn session(self) -> Session {
-        self.player.read(|run| run.session().clone())
-    }
-
-    /// Lets the user change the run, and play it beyond its step.
-    pub(in crate::ui::pages::lessons) fn set_free(self) {
-        self.player.stop_at(None);
-        self.is_free.set(true);
-    }
-
-    /// Applies the settings that solve a step's goal, as a learner would.
-    pub(in crate::ui::pages::lessons) fn apply_solution(self, step: &LessonStep) {
-        for action in solution_of(step) {
-            if let Action::Set(setting, value) = action {
-                self.player.set(setting, value);
-            }
-        }
-    }
-
-    /// Skips to the end of the step's run, which may have to be simulated first.
-    pub(in crate::ui::pages::lessons) fn skip(self, lesson: LessonPlayer) {
-        lesson.phase.set(StepPhase::Running);
-        self.player.seek(self.player.end());
-    }
-
     /// The first time since the last check at which a goal held. It may hold only for a moment, which skipping ahead passes.
     fn first_time_that(self, moment: &Moment, holds: impl Fn(Window<'_>) -> bool) -> Option<SimTime> {
         let (count, opens_at) = (moment.samples.len(), self.player.read(|run| run.setup().opens_at));
@@ -118,9 +62,87 @@ impl LoadRuns {
         let mut opened = times.filter(|(_, time)| *time >= opens_at);
         opened.find(|(count, _)| holds(Window(&moment.samples[..*count]))).map(|(_, time)| time)
     }
+}
 
-    /// Completes the current step if its run has ended or its goal is reached, and otherwise keeps its phase up to date.
-    pub(in crate::ui::pages::lessons) fn check_progress(self, lesson: LessonPlayer) {
+impl LoadStage for LoadRuns {
+    fn page(&self, lesson: Arc<Lesson>, step: usize) -> AnyView {
+        view! { <LoadLessonPage lesson runs=*self step /> }.into_any()
+    }
+
+    fn scene_view(&self) -> AnyView {
+        self.embedded_view()
+    }
+
+    fn settings(&self, step: &LessonStep) -> AnyView {
+        self.settings_view(step).into_any()
+    }
+
+    fn details(&self) -> AnyView {
+        self.details_view().into_any()
+    }
+
+    fn is_busy(&self) -> bool {
+        self.is_opening.get() || self.player.is_behind.get()
+    }
+
+    fn set_opening(&self, is_opening: bool) {
+        self.is_opening.set(is_opening);
+    }
+
+    fn attach(&self, run_state: RunState) {
+        run_state.show_other_run(*self);
+        self.set_speed(run_state.speed.get_untracked());
+        let (Self { player, is_free, .. }, Player { time, moment, playhead, is_behind, .. }) = (*self, self.player);
+        Effect::new(move |_| {
+            moment.track();
+            is_behind.track();
+            let (time, is_playing) = (time.get(), playhead.is_playing.get());
+            run_state.status.update(|status| *status = PlaybackStatus { time, is_playing, ..*status });
+        });
+        Effect::new(move |_| player.allow_actions(is_free.get() && run_state.allows(Tool::Settings)));
+        Effect::new(move |_| {
+            let per_second = SimDuration((playhead.speed.get() * 1e6) as u64);
+            run_state.speed.set(Speed::Fixed(Rate::per_second(per_second)));
+        });
+    }
+
+    fn show(&self, session: Session, step: &LessonStep) {
+        let (run, is_free) = (LoadRun::of(session), matches!(step.kind, StepKind::Explore));
+        let SceneSetup { opens_at: start, stops_at: stop, is_recorded, .. } = *run.setup();
+        let own_speed = step.view.speed.map_or(1.0, |per_second| per_second.0 as f64 / 1e6);
+        self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(own_speed));
+        self.player.open(run, start, (!is_free).then_some(stop));
+        if let [StageHighlight::Shard(shard), ..] = step.view.highlight[..] {
+            self.player.chosen_shard.set(Some(shard.into()));
+        }
+        self.checked.set_value(0);
+        self.is_free.set(is_free);
+        self.is_watched.set(is_recorded || step.kind.word().has_an_end() && !points_at_queue(step));
+    }
+
+    fn session(&self) -> Session {
+        self.player.read(|run| run.session().clone())
+    }
+
+    fn set_free(&self) {
+        self.player.stop_at(None);
+        self.is_free.set(true);
+    }
+
+    fn apply_solution(&self, step: &LessonStep) {
+        for action in solution_of(step) {
+            if let Action::Set(setting, value) = action {
+                self.player.set(setting, value);
+            }
+        }
+    }
+
+    fn skip(&self, lesson: LessonPlayer) {
+        lesson.phase.set(StepPhase::Running);
+        self.player.seek(self.player.end());
+    }
+
+    fn check_progress(&self, lesson: LessonPlayer) {
         let (player, step, phase) = (self.player, lesson.current_step.get_untracked(), lesson.phase.get_untracked());
         let moment = player.moment.get_untracked();
         let is_open = matches!(phase, StepPhase::Ready | StepPhase::Running);
@@ -193,4 +215,10 @@ impl OtherRun for LoadRuns {
     fn link(&self) -> String {
         self.player.read(|run| link_address(run.scenario(), self.player.time.get_untracked()))
     }
+}
+
+/// Whether the text before a step's run speaks of a queue, which only the stage shows, and not of the chart.
+fn points_at_queue(step: &LessonStep) -> bool {
+    let text: String = before_and_after(&step.say).0.iter().flat_map(Block::lines).map(plain_text).collect();
+    text.contains("queue") && !text.contains("chart")
 }

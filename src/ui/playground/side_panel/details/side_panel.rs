@@ -8,6 +8,7 @@ use super::{DetailsPanel, DetailsState, DetailsTab, SharedMetrics, use_details};
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::icon::Icon;
 use crate::ui::playground::embedded::is_embedded;
+use crate::ui::playground::later::awaited_view;
 use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 use crate::ui::playground::show_me::ShowMe;
 use crate::ui::playground::side_panel::readings::ReadingsPanel;
@@ -102,6 +103,12 @@ fn follow_selection(run_state: RunState, details: DetailsState) {
     });
 }
 
+/// The metrics that a step asks for.
+pub(crate) fn asked_readings() -> AnyView {
+    let SharedMetrics { tick, meters: taken, readings: both } = expect_context();
+    view! { <ReadingsPanel tick taken both /> }.into_any()
+}
+
 /// The end of a lesson's or interview's column: the metrics that the step asks for, and the tabs. These are folded until
 /// the step or the user opens one. An embed has none of it, because its address says which panels it shows.
 #[component]
@@ -110,7 +117,6 @@ pub(crate) fn LessonDetails() -> impl IntoView {
         return ().into_any();
     }
     let (run_state, details) = (use_run_state(), use_details());
-    let SharedMetrics { tick, meters: taken, readings: both } = expect_context();
     let asked = Memo::new(move |_| run_state.guided.panels.read().iter().find_map(|it| DetailsTab::for_panel(*it)));
     Effect::new(move |_| details.tab.set(asked.get().unwrap_or(DetailsTab::Setup)));
     // Only what the user opens is scrolled to. What a step opens stays below its text.
@@ -133,7 +139,7 @@ pub(crate) fn LessonDetails() -> impl IntoView {
     };
     view! {
         <div class="lesson-details">
-            {move || has_readings.get().then(|| view! { <div class="asked-for panel"><ReadingsPanel tick taken both /></div> })}
+            {move || has_readings.get().then(|| view! { <div class="asked-for panel">{awaited_view(|code| (code.asked_readings)())}</div> })}
             <DetailsPanel has_setup=false />
             <div class="page-settings" hidden=move || details.tab.get() == DetailsTab::Setup>
                 <button type="button" class="go quiet" id="close-details" on:click=fold>"Hide"</button>

@@ -10,7 +10,7 @@ use netsplit_view::panels::readings::{CostReport, DurationStats};
 use super::parts::run_name;
 use super::{MetricContext, MetricSpec, any_system, is_leaderless};
 use crate::ui::kit::time_labels::format_duration;
-use crate::ui::playground::side_by_side::compare_with_contrasting_class;
+use crate::ui::playground::side_by_side::compare_with_class;
 use rows::{CostCell, CostRow, RowLevel, cost_rows};
 
 /// The metrics panel's section on request latency, stale reads, rejections and timeouts.
@@ -64,7 +64,7 @@ fn CostTable(shown: MetricContext) -> impl IntoView {
             type="button"
             class="link"
             hidden=is_fixed
-            on:click=move |_| if untrack(has_twin) { run_state.set_comparison(None) } else { compare_with_contrasting_class(run_state) }
+            on:click=move |_| if untrack(has_twin) { run_state.set_comparison(None) } else { compare_with_class(run_state, None) }
         >
             {move || if has_twin() { "Close the second run" } else { "Compare with the other class" }}
         </button>

@@ -8,7 +8,7 @@ use netsplit_sim::protocol::Class;
 use netsplit_view::text::describe::format_duration;
 
 use super::widgets::{Count, button, stepper, switch};
-use crate::ui::playground::later::background_view;
+use crate::ui::playground::later::awaited_view;
 use crate::ui::playground::run_state::RunState;
 
 /// Which optional controls the Setup tab shows because of what has happened in the run.
@@ -38,7 +38,7 @@ pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyV
                 .into_any()
         }
         Controls::Locks => {
-            view! { <div class="setup-card">{background_view(|code| (code.fencing_switch)())}</div> }.into_any()
+            view! { <div class="setup-card">{awaited_view(|code| (code.fencing_switch)())}</div> }.into_any()
         }
         Controls::None => {
             view! { <p class="detail">"This protocol’s settings and rules are under All settings."</p> }.into_any()

@@ -49,7 +49,9 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
         // A protocol whose nodes have roles of their own can't be replaced, but it can be left.
         let is_fixed = setup.is_fixed && setup.controls != Controls::None;
         let option = |it: &str| view! { <option prop:selected={it == name}>{it.to_owned()}</option> };
-        let others = run_state.later.code().map(|_| families()).unwrap_or_default().into_iter().map(|(_, title)| title);
+        // The rest of the playground installs more of them.
+        run_state.later.code();
+        let others = families().into_iter().map(|(_, title)| title);
         let protocols: Vec<_> =
             Protocol::ALL.iter().map(|protocol| protocol.name()).chain(others).map(option).collect();
         let known: Vec<_> = all.iter().map(|known| option(&known.name)).collect();

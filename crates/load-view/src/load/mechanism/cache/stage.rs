@@ -51,7 +51,43 @@ pub(super) fn draw(it: &Cache, moment: &Moment, drawing: &mut Drawing, stage: Ar
     }
 }
 
+/// The runs one above the other on a low stage.
+pub(super) fn draw_low(it: &Cache, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+    let height = (stage.height + 6.0) / it.runs.len() as f64 - 6.0;
+    for (at, run) in it.runs.iter().enumerate() {
+        Path { it, run, moment }.draw_low(drawing, Area { y: (height + 6.0) * at as f64, height, ..stage });
+    }
+}
+
 impl Path<'_> {
+    /// Like [`Self::draw_across`], with one line under each part.
+    fn draw_low(&self, drawing: &mut Drawing, panel: Area) {
+        sheet(drawing, panel);
+        drawing.text("label", (14.0, panel.y + 19.0), self.title());
+        let (y, radius) = (panel.middle(), 34.0);
+        let (entry, half) = ((panel.width * 0.44, y), (panel.height / 2.0 - 30.0).min(50.0));
+        let store = Area::new(panel.right() - 130.0, y - 24.0, 118.0, 48.0);
+        let before = Area::new(92.0, y - half, entry.0 - radius - 108.0, 2.0 * half);
+        let behind = Area::new(entry.0 + radius + 20.0, y - half, store.x - entry.0 - radius - 38.0, 2.0 * half);
+        drawing.text("label centre", (42.0, y - 3.0), "Readers");
+        drawing.text("mute centre", (42.0, y + 13.0), self.read_rate());
+        drawing.arrow((76.0, y), (entry.0 - radius - 6.0, y));
+        drawing.arrow((entry.0 + radius + 6.0, y), (store.x - 4.0, y));
+        let scales = self.draw_piles(drawing, [before, behind], [(88.0, y), (entry.0 - radius - 20.0, y)]);
+        self.draw_entry(drawing, entry, radius);
+        self.draw_store(drawing, store, 8);
+        let centre = |area: Area| area.x + area.width / 2.0;
+        drawing.text("label centre", (centre(store), store.y - 8.0), "Store");
+        let captions = [
+            (before, self.about_readers(scales[0], true)),
+            (behind, self.about_queue(scales[1], true)),
+            (store, self.about_store()),
+        ];
+        for (area, Caption { class, lines: [first, _] }) in captions {
+            drawing.text(class, (centre(area), y + half + 18.0), first);
+        }
+    }
+
     fn title(&self) -> &'static str {
         if self.run.is_coalescing { "With coalescing" } else { "Without coalescing" }
     }

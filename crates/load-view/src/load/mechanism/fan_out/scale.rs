@@ -81,7 +81,7 @@ impl Scale {
             axis += &line(&[(x(micros), y - 4.0), (x(micros), y)]);
             drawing.text(
                 "mute centre",
-                (x(micros).min(plot.right() - 8.0), y + 15.0),
+                (x(micros).min(plot.right() - 14.0), y + 15.0),
                 millis(SimDuration(micros as u64)),
             );
         }

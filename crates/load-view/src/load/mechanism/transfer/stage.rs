@@ -1,4 +1,4 @@
-//! The coordinator above its two shards, with the messages between them. On a phone, the shards are stacked.
+//! The coordinator above its two shards, with the messages between them. A phone and a slide get a compact form.
 
 use netsplit_load::details::{Lock, Report};
 use netsplit_load::{Action, Target};
@@ -22,9 +22,14 @@ pub(super) fn height(it: &Transfer, moment: &Moment, width: f64) -> f64 {
     if width < NARROW { coordinator + 2.0 * shard + if it.has_reports { report + 6.0 } else { 1.0 } } else { 404.0 }
 }
 
+pub(super) fn low_height(it: &Transfer) -> f64 {
+    let [coordinator, shard, report] = NARROW_HEIGHTS;
+    coordinator + shard + 9.0 + if it.has_reports { report + 5.0 } else { 0.0 }
+}
+
 pub(super) fn draw(it: &Transfer, moment: &Moment, drawing: &mut Drawing, stage: Area) {
     if stage.width < NARROW {
-        return draw_stacked(it, moment, drawing, stage);
+        return draw_compact(it, moment, drawing, stage, false);
     }
     sheet(drawing, stage);
     let top = ((stage.height - 420.0) / 2.0).max(0.0);
@@ -275,20 +280,34 @@ fn draw_report(it: &Transfer, drawing: &mut Drawing, strip: Area) {
     }
 }
 
-/// The picture on a phone: each shard has its messages as a row of pills, and its replicas as a line of text.
-fn draw_stacked(it: &Transfer, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+/// Each shard has its messages as a row of pills, and its replicas as a line of text. The shards are stacked on a phone, and
+/// side by side if the stage `is_low`.
+pub(super) fn draw_compact(it: &Transfer, moment: &Moment, drawing: &mut Drawing, stage: Area, is_low: bool) {
     let [coordinator, shard, report] = NARROW_HEIGHTS;
-    let (bar, shard) =
-        (Area::new(0.5, 0.5, stage.width - 1.0, coordinator), shard + if moment.is_free { BUTTON_ROW } else { 0.0 });
+    let shard = shard + if moment.is_free && !is_low { BUTTON_ROW } else { 0.0 };
+    let spare = if is_low { (stage.height - low_height(it)).max(0.0) } else { 0.0 };
+    let gap = (spare * 0.6).min(30.0);
+    let bar = Area::new(0.5, 0.5 + (spare - gap) / 2.0, stage.width - 1.0, coordinator);
+    let card_of = |at: usize| match is_low {
+        true => Area::new(
+            0.5 + (bar.width + 8.0) / 2.0 * at as f64,
+            bar.bottom() + 8.0 + gap,
+            (bar.width - 8.0) / 2.0,
+            shard,
+        ),
+        false => Area::new(18.5, bar.bottom() + 6.0 + (shard + 6.0) * at as f64, stage.width - 19.0, shard),
+    };
     for at in 0..2 {
-        let card = Area::new(18.5, bar.bottom() + 6.0 + (shard + 6.0) * at as f64, stage.width - 19.0, shard);
+        let card = card_of(at);
         draw_shard_frame(it, moment, drawing, at, card, (card.x + 10.0, card.y + 22.0));
         let (mut x, y, messages) = (card.x + 10.0, card.y + 45.0, it.messages(at));
         let wire = messages.iter().flatten().last().map_or("grid", |message| message.wire);
-        drawing.path(
-            wire,
-            bent_line(&[(7.0 - 3.0 * at as f64, bar.bottom() - 4.0), (7.0 - 3.0 * at as f64, y), (card.x, y)]),
-        );
+        let (edge, centre) = (7.0 - 3.0 * at as f64, card.x + card.width / 2.0);
+        let route = match is_low {
+            true => line(&[(centre, bar.bottom()), (centre, card.y)]),
+            false => bent_line(&[(edge, bar.bottom() - 4.0), (edge, y), (card.x, y)]),
+        };
+        drawing.path(wire, route);
         for message in messages.into_iter().flatten() {
             pill(drawing, (x + pill_width(message.short) / 2.0, y), message.short, message.style);
             x += pill_width(message.short) + 4.0;
@@ -304,14 +323,15 @@ fn draw_stacked(it: &Transfer, moment: &Moment, drawing: &mut Drawing, stage: Ar
         draw_waiting(it, drawing, at, trough, account.x, 10.0);
         draw_account(it, drawing, at, account);
         let leader = moment.sample().shards[usize::from(it.account(at).shard)].leader;
-        if card.width >= 320.0 {
+        if card.width >= 320.0 && !is_low {
             drawing.text(
                 "mute end",
                 (card.right() - 10.0, card.y + 22.0),
                 leader.map_or("No leader".to_owned(), |node| format!("{node} leads")),
             );
         }
-        draw_leader_button(it, moment, drawing, at, (card.right() - 12.0, card.bottom() - 12.0));
+        let button_y = if is_low { card.y + 22.0 } else { card.bottom() - 12.0 };
+        draw_leader_button(it, moment, drawing, at, (card.right() - 12.0, button_y));
     }
     draw_coordinator_frame(it, drawing, bar, bar.y + 22.0);
     drawing.text("mute", (12.0, bar.y + 40.0), it.subject());
@@ -321,7 +341,7 @@ fn draw_stacked(it: &Transfer, moment: &Moment, drawing: &mut Drawing, stage: Ar
         drawing.text(class, (x, bar.y + 57.0), Phrase::new(&format!("{name}: "), &value, "", tone));
     }
     if it.has_reports {
-        draw_report(it, drawing, Area::new(0.5, bar.bottom() + 2.0 * shard + 17.0, stage.width - 1.0, report));
+        draw_report(it, drawing, Area::new(0.5, card_of(1).bottom() + 5.0, stage.width - 1.0, report));
     }
 }
 
