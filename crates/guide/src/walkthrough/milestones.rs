@@ -11,6 +11,7 @@ use netsplit_view::family::space_time;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::{self, Rank};
 use netsplit_view::space_time::{Event, EventId, Selection, SpaceTime};
+use netsplit_view::stage::values_on_discs::displayed_key;
 use netsplit_view::stage::{NodeFrame, StageFrame};
 use netsplit_view::text::describe::{Names, capitalize, describe_action, describe_intervention, unquoted};
 use netsplit_view::trace::index::{KeyEvent, KeyEventKind, LeadershipRole, OperationSpan, ReplicaEvent};
@@ -291,16 +292,33 @@ fn with_events(actions: Vec<Milestone>, events: Vec<Milestone>) -> Vec<Milestone
     all
 }
 
+/// The state of the replicas at one moment.
+struct Replicas {
+    are_cut_off: bool,
+    /// Whether they have different values, and the stage shows it.
+    differ: bool,
+}
+
+impl Replicas {
+    fn at_cursor(playback: &Playback) -> Self {
+        let (frame, cluster) = (StageFrame::at_cursor(playback, SeenBy::Observer), playback.session().cluster());
+        let key = displayed_key(playback);
+        let held: Vec<_> = cluster.nodes().into_iter().filter_map(|node| cluster.values(node, key.as_ref()?)).collect();
+        let shown = |node: &NodeFrame| -> Vec<String> {
+            node.disc.items.iter().filter(|item| !item.is_missing).map(|item| item.text.clone()).collect()
+        };
+        let differ = held.windows(2).any(|pair| pair[0] != pair[1])
+            && frame.nodes.windows(2).any(|pair| shown(&pair[0]) != shown(&pair[1]));
+        Self { are_cut_off: frame.has_cuts(), differ }
+    }
+}
+
 /// Adds a milestone just before a heal, if the replicas disagree there but didn't at the milestone before. An action's
 /// stop can be later than the action, so `action_times` has their times.
 fn with_divergence(playback: &mut Playback, milestones: Vec<Milestone>, action_times: &[SimTime]) -> Vec<Milestone> {
-    let mut frame_at = |stop: Stop| {
+    let mut state_at = |stop: Stop| {
         playback.seek_stop(stop);
-        StageFrame::at_cursor(playback, SeenBy::Observer)
-    };
-    let disagree = |frame: &StageFrame| {
-        let texts = |node: &NodeFrame| node.disc.items.iter().map(|item| item.text.clone()).collect::<Vec<_>>();
-        frame.nodes.windows(2).any(|pair| texts(&pair[0]) != texts(&pair[1]))
+        Replicas::at_cursor(playback)
     };
     let mut all: Vec<Milestone> = Vec::new();
     for milestone in milestones {
@@ -309,12 +327,8 @@ fn with_divergence(playback: &mut Playback, milestones: Vec<Milestone>, action_t
             && matches!(milestone.cause, Cause::Action(_))
         {
             let stop = Stop::after(SimTime(acted_at.0 - 1));
-            let split = frame_at(stop);
-            if split.has_cuts()
-                && disagree(&split)
-                && !frame_at(milestone.stop).has_cuts()
-                && !disagree(&frame_at(last))
-            {
+            let split = state_at(stop);
+            if split.are_cut_off && split.differ && !state_at(milestone.stop).are_cut_off && !state_at(last).differ {
                 let news = "The replicas now differ.".to_owned();
                 all.push(Milestone { stop, cause: Cause::Event(EventKind::Divergence), news });
             }
