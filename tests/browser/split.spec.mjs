@@ -1,4 +1,5 @@
 // The release page has all code but that of its first screen in later modules. The test page has one module, so these are `@rare`.
+import { readFile } from "node:fs/promises";
 import { open } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 
@@ -23,6 +24,27 @@ async function allowOnly(page, modules) {
     return name.startsWith("chunk-") || modules.includes(name) ? route.continue() : route.abort();
   });
 }
+
+test("a module waits for all its files, even if another module has linked one in between", { tag: "@rare" }, async ({ page }) => {
+  const loader = await readFile(new URL("../../xtask/src/split_loader.js", import.meta.url), "utf8");
+  await page.addScriptTag({ type: "module", content: `${loader}\nglobalThis.loadModule = loadModule;` });
+  await page.waitForFunction(() => globalThis.loadModule);
+  const order = await page.evaluate(async () => {
+    const emptyModule = new Uint8Array([0, 97, 115, 109, 1, 0, 0, 0]);
+    const slow = Promise.withResolvers();
+    globalThis.fetch = (file) => Promise.resolve(file === "slow" && slow.promise).then(() => new Response(emptyModule));
+    const loaded = [];
+    const program = { __indirect_function_table: { get: () => (name) => loaded.push(name) } };
+    const load = (name, files) => globalThis.loadModule(files, () => program)(0, name);
+    await load("first", ["shared"]);
+    const second = load("second", ["slow", "shared", "own"]);
+    await load("third", ["a", "b", "c"]);
+    slow.resolve();
+    await second;
+    return loaded;
+  });
+  expect(order).toEqual(["first", "third", "second"]);
+});
 
 test("the playground fetches its own later code unasked, but not that of other pages", { tag: "@rare" }, async ({ page }) => {
   const fetched = [];

@@ -39,7 +39,8 @@ function link(file, before, mainExports) {
     done.catch(() => linked.delete(file));
     linked.set(file, done);
   }
-  return linked.get(file);
+  // Another module may have linked this file already, but not those before it.
+  return Promise.all([linked.get(file), before]);
 }
 
 /** Returns the function that the program calls to load `files`. It reports back through the program's function table. */
