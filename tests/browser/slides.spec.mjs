@@ -40,6 +40,7 @@ const SLIDES = [
   "lesson=zombie-leader&step=3",
   "lesson=the-cut&step=both-write",
   "lesson=retry-storms&step=2",
+  "lesson=two-phase-commit",
   "scenario=minority-cut",
   "scenario=causality&start=9000",
   "page=load&scenario=retry-storm&start=20000",

@@ -281,3 +281,15 @@ fn a_lesson_file_names_what_is_wrong_with_its_run() {
         assert!(problems.to_string().contains(message), "{problems}");
     }
 }
+
+#[test]
+fn the_step_for_a_crash_names_its_node() {
+    let mut session = partitioned();
+    wait(&mut session, 3_000);
+    let (crashed_at, node) = (session.now().time, NodeId(5));
+    session.apply(Command::Crash { node, keep_some: false }).expect("it can crash");
+    let walkthrough = Walkthrough::propose(&mut replayed(&session), Vec::new());
+    let step =
+        walkthrough.parts[0].steps.iter().find(|step| step.stop.time >= crashed_at).expect("the crash is a step");
+    assert!(format!("{} {}", step.caption.headline, step.caption.text).contains("n5"), "{:?}", step.caption);
+}

@@ -1,6 +1,7 @@
 //! Proposes the steps of a run, with their captions.
 
 use netsplit_session::lesson::{NodePosition, StageHighlight, Stop};
+use netsplit_sim::sim::{Action, Command};
 
 use super::milestones::{Cause, Milestone};
 use super::replayed::Run;
@@ -90,7 +91,10 @@ impl ReplayedRun {
         let is_about_selection = selected.is_some();
         let news = selected.filter(|_| !highlights.is_empty()).unwrap_or(news);
         let healed = frame.filter(|frame| is_repeated && cause == Cause::End && frame.has_counter && !frame.has_cuts());
-        let caption = if (is_repeated || is_about_selection) && !news.is_empty() && news != narration.headline {
+        // Elsewhere, as in Paxos, the narration calls nodes by their roles.
+        let is_store = self.session().scenario().system.capabilities().states_writes();
+        let leads_with_news = is_repeated || is_about_selection || is_store && omits_node(&narration, &cause);
+        let caption = if leads_with_news && !news.is_empty() && news != narration.headline {
             news_first(&news, narration)
         } else if let Some(frame) = healed {
             Caption { headline: StoryPanel::of_state(&frame).headline, text: String::new() }
@@ -99,6 +103,21 @@ impl ReplayedRun {
         };
         Step { stop, caption, highlights, ..Step::default() }
     }
+}
+
+/// Whether a milestone stops or starts a node that the narration doesn't mention.
+fn omits_node(narration: &Caption, cause: &Cause) -> bool {
+    let Cause::Action(Action::Command(
+        Command::Crash { node, .. }
+        | Command::Restart(node)
+        | Command::Wipe(node)
+        | Command::Pause(node)
+        | Command::Resume(node),
+    )) = cause
+    else {
+        return false;
+    };
+    ![&narration.headline, &narration.text].iter().any(|text| text.contains(&node.to_string()))
 }
 
 /// A caption that leads with what has just happened, or with its first sentence or clause if that is too long for a headline.

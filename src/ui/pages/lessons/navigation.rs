@@ -291,7 +291,9 @@ impl LessonPlayer {
         let asks = matches!(step.kind, StepKind::Predict(_));
         run_state.guided.readings.set(Some(step.view.readings.clone()));
         run_state.guided.cued_tool.set(step.view.cue);
-        run_state.guided.step_title.set(Some(step.title.clone()).filter(|title| title.chars().count() <= HEADLINE_MAX));
+        // A walkthrough's title describes the step's stop, so it isn't true on the way there.
+        let is_headline = !self.is_walkthrough() && step.title.chars().count() <= HEADLINE_MAX;
+        run_state.guided.step_title.set(is_headline.then(|| step.title.clone()));
         let beside = run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
         for run_state in beside.into_iter().chain([run_state]) {
             run_state.guided.allowed_tools.set(Some(self.allowed_tools(step)));
