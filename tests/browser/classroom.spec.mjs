@@ -24,8 +24,7 @@ test("after the run, the wall shows the right answer with its letter", { tag: "@
     await pressUntil(page, page.locator(".meant"));
     const shown = page.locator(".recall .answer:visible");
     await expect(shown).toHaveClass(/right/);
-    const letter = await shown.evaluate((it) => getComputedStyle(it, "::before").content);
-    expect(letter).toBe(`"${"ABCD"[choices.findIndex((choice) => choice.is_right)]}"`);
+    await expect(shown.locator(".letter")).toHaveText("ABCD"[choices.findIndex((choice) => choice.is_right)]);
   }
 });
 

@@ -16,6 +16,9 @@ async function sendAs(page, file, type, body) {
   });
 }
 
+// Later modules may still be on their way when a test ends.
+test.afterEach(({ page }) => page.unrouteAll({ behavior: "ignoreErrors" }));
+
 async function runs(page) {
   await expect(page.locator("#node-n1")).toBeVisible();
   await page.waitForFunction(() => performance.getEntriesByName("netsplit-moving").length > 0);

@@ -45,6 +45,8 @@ test("a dragged message shows its timestamps before it is sent, and reaches the 
 
 test("the switch replays the user's edits in another order", async ({ page }) => {
   await page.goto("./?scenario=broadcast");
+  // The cluster's timeline has the same name, until the diagram's code has arrived.
+  await expect(sheet(page)).toBeVisible();
   await page.getByRole("slider", { name: "Moment of the run" }).fill("8000");
   await expect(headline(page)).toHaveText("m2 reaches n3 first, but has to wait for m1.");
   await page.getByRole("button", { name: "FIFO" }).click();
