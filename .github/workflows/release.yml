@@ -13,7 +13,7 @@ defaults:
     shell: bash
 
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   test:
@@ -26,7 +26,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       - run: cargo xtask release
       - name: The tag is the version
@@ -95,7 +95,7 @@ jobs:
       # Its npm is new enough for trusted publishing, which needs no stored token.
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       # npm holds the repository that a package names against the one that publishes it.
       - run: |
           tar -xzf netsplit-*.tgz

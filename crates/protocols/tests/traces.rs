@@ -106,7 +106,7 @@ fn check_hash<P: Protocol>(trace: &Trace<P>) {
     for Record { id, cause, moment, kind } in trace.iter() {
         let back = cause.map_or(0, |cause| id.0 - cause.0);
         let head = (moment.time.since(last.time).0, moment.events - last.events, back);
-        let encoded = postcard::to_allocvec(&(head, &kind)).expect("a record encodes");
+        let encoded = postcard::to_vec(&(head, &kind)).expect("a record encodes");
         hash = xxh64(&encoded, hash);
         bytes += encoded.len() as u64;
         last = moment;

@@ -26,6 +26,9 @@ const MEDIA: &str = "png jpg jpeg gif heic webp bmp tif tiff mp4 mov webm mp3 pa
 /// The files in a ZIP archive that make it a DOCX or ODT document, and hold its text.
 const DOCUMENT_PARTS: [&str; 2] = ["word/document.xml", "content.xml"];
 
+/// Why a link isn't followed.
+const LINKS_UPWARDS: &str = "it is a link to a folder above it";
+
 /// A file that was found.
 pub(super) struct Entry {
     /// Its path, which continues through any archives.
@@ -64,6 +67,12 @@ pub(super) fn collect(arguments: &[PathBuf]) -> Result<Vec<Entry>, Failure> {
     Ok(entries)
 }
 
+/// Whether a path is a link to one of the folders that it lies in.
+fn links_upwards(path: &Path) -> bool {
+    let is_above = |parent: &Path| Some(fs::canonicalize(parent).ok()?.starts_with(fs::canonicalize(path).ok()?));
+    path.is_symlink() && path.parent().and_then(is_above) == Some(true)
+}
+
 /// Reads a file, or all files below a folder.
 fn walk(root: &Path, seen: &mut BTreeSet<PathBuf>, entries: &mut Vec<Entry>) -> Result<(), Failure> {
     let mut walk = WalkDir::new(root).follow_links(true).sort_by_file_name().into_iter();
@@ -72,7 +81,7 @@ fn walk(root: &Path, seen: &mut BTreeSet<PathBuf>, entries: &mut Vec<Entry>) -> 
         let found = match found {
             Ok(found) => found,
             Err(error) => {
-                let why = error.io_error().map_or("it is a link to a folder above it".to_owned(), ToString::to_string);
+                let why = error.io_error().map_or(LINKS_UPWARDS.to_owned(), ToString::to_string);
                 entries.push(unreadable(error.path().unwrap_or(root).display().to_string(), why));
                 continue;
             }
@@ -84,7 +93,9 @@ fn walk(root: &Path, seen: &mut BTreeSet<PathBuf>, entries: &mut Vec<Entry>) -> 
         if is_folder && (is_system || !is_new) {
             walk.skip_current_dir();
         }
-        if is_new && is_system {
+        if is_folder && !is_new && links_upwards(found.path()) {
+            entries.push(unreadable(path, LINKS_UPWARDS.to_owned()));
+        } else if is_new && is_system {
             entries.push(Entry { path, is_named, content: Content::System });
         } else if is_new && !is_folder {
             let first = entries.len();
@@ -187,7 +198,9 @@ fn read_archive(
     }
     let first = entries.len();
     for index in 0..archive.len() {
-        let name = archive.name_for_index(index).unwrap_or_default().replace('\\', "/");
+        // An entry whose name can't be decoded may still hold homework.
+        let name = archive.name_for_index(index).and_then(Result::ok);
+        let name = name.map_or_else(|| format!("entry {}", index + 1), |name| name.replace('\\', "/"));
         if name.ends_with('/') {
             continue;
         }

@@ -95,6 +95,7 @@ fn wanted(needs: &[Need]) -> Outcome<Vec<CargoTool>> {
     Ok(tools)
 }
 
+/// Like Trunk, in the latest version that conda-forge has prebuilt.
 fn cargo_deny() -> CargoTool {
     CargoTool {
         package: "cargo-deny",

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-/// The oldest version that every npm package here supports.
-const OLDEST: u32 = 20;
+/// The version that the project requires. `engines` in each `package.json` of its tools says the same.
+const OLDEST: u32 = 26;
 
 /// Fails with a clear message unless Node and npm are there.
 pub(super) fn check() -> Outcome {

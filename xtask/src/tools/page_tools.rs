@@ -4,7 +4,7 @@ use super::cargo_tool::CargoTool;
 use crate::locked;
 use crate::report::Outcome;
 
-/// 0.22 needs a newer Rust than this project's.
+/// The latest version that conda-forge has prebuilt. Compiling Trunk would lengthen every fresh set-up.
 pub(super) fn trunk() -> CargoTool {
     CargoTool {
         package: "trunk",

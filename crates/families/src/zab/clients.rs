@@ -114,7 +114,7 @@ impl Zab {
 
     fn reply(&self, id: RequestId, mut reply: Reply, out: &mut Out) {
         if let Reply::Done { context, .. } = &mut reply {
-            *context = Context(postcard::to_allocvec(&self.served_zxid()).ok().map(Into::into));
+            *context = Context(postcard::to_vec(&self.served_zxid()).ok().map(Into::into));
         }
         out.reply(id, reply, None);
     }

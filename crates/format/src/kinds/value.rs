@@ -50,8 +50,8 @@ const HEX: TableDef<Arc<[u8]>> = TableDef {
 /// Decodes pairs of hexadecimal digits into bytes. `None` if their number is odd or a character isn't a hex digit.
 fn decode_hex(digits: &str) -> Option<Vec<u8>> {
     let digits: Option<Vec<u8>> = digits.chars().map(|digit| digit.to_digit(16).map(|digit| digit as u8)).collect();
-    let digits = digits.filter(|digits| digits.len().is_multiple_of(2))?;
-    Some(digits.chunks_exact(2).map(|pair| pair[0] << 4 | pair[1]).collect())
+    let (pairs, []) = digits.as_ref()?.as_chunks() else { return None };
+    Some(pairs.iter().map(|[high, low]| high << 4 | low).collect())
 }
 
 impl FieldKind for ListElement {

@@ -162,7 +162,7 @@ impl Observer {
         let lost = score.lost_writes.count;
         let settled =
             self.settled_losses.filter(|(count, since)| *count == lost && *since <= now).unwrap_or((lost, now));
-        self.settled_losses = Some(settled).filter(|_| score.writes_at_risk == 0);
+        self.settled_losses = (score.writes_at_risk == 0).then_some(settled);
         Page {
             playback,
             told: StoryPanel::at_cursor(playback, &frame, self.audience),

@@ -310,7 +310,7 @@ impl Comparison {
     /// that the timeline is a chart instead.
     fn step_count(&self) -> Option<usize> {
         self.sides()
-            .map(|(_, side)| Some(side.steps().len()).filter(|_| side.subject != Subject::Everyone))
+            .map(|(_, side)| (side.subject != Subject::Everyone).then(|| side.steps().len()))
             .try_fold(0, |most, count| Some(count?.max(most)))
     }
 

@@ -95,7 +95,7 @@ impl Moment {
         match self.topic {
             Topic::WorkQueue => {
                 let workers = f64::from(it.workers) / (seconds(it.work_time.0) + seconds(it.service_time.0));
-                Some(workers.min(node_capacity(it))).filter(|_| it.reads == 0 && it.shards == 1)
+                (it.reads == 0 && it.shards == 1).then(|| workers.min(node_capacity(it)))
             }
             topic if topic.is_about_shards() => Some(shard_capacity(&self.scenario, it)? / self.busiest_share()),
             _ => self.capacity(),

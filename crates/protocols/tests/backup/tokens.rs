@@ -14,7 +14,7 @@ fn settings(wait: u64) -> BackupConfig {
 /// The session token that a client holds after a reply: all the contexts that it was given, here just one.
 fn session_token(effects: &EffectList) -> Context {
     let [Reply::Done { context, .. }] = &client_replies(effects)[..] else { panic!("it is answered") };
-    Context(postcard::to_allocvec(&[context][..]).ok().map(Into::into))
+    Context(postcard::to_vec(&[context][..]).ok().map(Into::into))
 }
 
 /// The token of a client that has written once.

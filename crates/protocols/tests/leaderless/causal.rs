@@ -31,7 +31,7 @@ impl CausalCluster {
         self.asked += 1;
         let id = RequestId { client: ClientId(0), op: OpId(self.asked), attempt: 1 };
         let operation = Operation { key: key.into(), update };
-        let bytes = (!past.is_empty()).then(|| postcard::to_allocvec(past).expect("contexts can be written").into());
+        let bytes = (!past.is_empty()).then(|| postcard::to_vec(past).expect("contexts can be written").into());
         let request = Request { id, operation, session: None, context: Context(bytes) };
         let mut effects = self.at(node).feed(Input::Request(Box::new(request)));
         effects.extend(self.at(node).sync());

@@ -71,7 +71,7 @@ mod tests {
     fn packing_round_trips() {
         let value = (7_u32, "seven".to_owned(), vec![None, Some(-7_i64)]);
         assert_eq!(unpack(&pack(&value)).as_ref(), Ok(&value));
-        let first = postcard::to_extend(&value, b"NSP\x01".to_vec()).expect("a vector takes all bytes");
+        let first = [&b"NSP\x01"[..], &postcard::to_vec(&value).expect("a vector takes all bytes")].concat();
         assert_eq!(unpack(&first), Ok(value), "format 1");
     }
 

@@ -126,7 +126,7 @@ mod tests {
     #[test]
     fn the_first_format_is_postcards_own() {
         let value = older(older::OldChoice::Delay { min: -1 });
-        let bytes = postcard::to_allocvec(&value).expect("a vector takes all bytes");
+        let bytes = postcard::to_vec(&value).expect("a vector takes all bytes");
         assert_eq!(unpack_v1(&bytes), Ok((value, [].as_slice())));
     }
 }

@@ -141,7 +141,7 @@ pub trait WireSize: Serialize {
     /// Never for the types of this layer: all of them can be serialized.
     #[must_use]
     fn wire_size(&self) -> u64 {
-        postcard::experimental::serialized_size(self).expect("all that travels can be written") as u64
+        postcard::serialized_size(self).expect("all that travels can be written") as u64
     }
 }
 

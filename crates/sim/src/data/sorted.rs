@@ -88,7 +88,7 @@ mod tests {
 
     #[test]
     fn a_row_that_does_not_ascend_is_not_taken() {
-        let bytes = |entries: &[(u8, u8)]| postcard::to_allocvec(entries).expect("it can be written");
+        let bytes = |entries: &[(u8, u8)]| postcard::to_vec(entries).expect("it can be written");
         let read = |bytes: &[u8]| postcard::from_bytes::<Sorted<u8, u8>>(bytes);
         assert_eq!(read(&bytes(&[(1, 5), (2, 4)])).expect("it ascends").get(&2), Some(&4));
         assert!(read(&bytes(&[(2, 5), (1, 4)])).is_err());

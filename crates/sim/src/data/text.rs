@@ -83,9 +83,9 @@ impl Text {
     /// Never: every text can be serialized.
     #[must_use]
     pub fn digest(&self) -> u64 {
-        *self.digest.get_or_init(|| {
-            xxh64(&postcard::to_allocvec(&(self.seen(), &self.letters)).expect("a text can be written"), 0)
-        })
+        *self
+            .digest
+            .get_or_init(|| xxh64(&postcard::to_vec(&(self.seen(), &self.letters)).expect("a text can be written"), 0))
     }
 
     /// Which changes were made or delivered here.

@@ -137,7 +137,7 @@ impl ReceivedContexts {
     /// All contexts, to send with a request, and the number of the last reply that they include.
     pub(super) fn for_request(&self) -> (u32, Context) {
         let all: Vec<&Context> = self.contexts.iter().map(|(_, context)| context).collect();
-        let bytes = if all.is_empty() { None } else { postcard::to_allocvec(&all).ok() };
+        let bytes = if all.is_empty() { None } else { postcard::to_vec(&all).ok() };
         (self.count, Context(bytes.map(Into::into)))
     }
 

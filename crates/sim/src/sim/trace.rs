@@ -244,8 +244,8 @@ fn decode_record<P: Protocol>(id: RecordId, before: Moment, bytes: &[u8]) -> (Tr
 type RecordHeader = (u64, u64, u64);
 
 /// Decodes one record's header and event kind `K` from the start of `bytes`, and returns the remaining bytes too.
-fn decode<K: DeserializeOwned>(bytes: &[u8]) -> postcard::Result<((RecordHeader, K), &[u8])> {
-    postcard::take_from_bytes(bytes)
+fn decode<K: DeserializeOwned>(bytes: &[u8]) -> Option<((RecordHeader, K), &[u8])> {
+    postcard::take_from_bytes(bytes).ok()
 }
 
 /// Encodes a record's cause as how many records back it lies, or 0 for no cause. Causes are usually recent, so this

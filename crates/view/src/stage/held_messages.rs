@@ -125,7 +125,7 @@ pub fn place_labels(queues: &[HeldQueue], layout: &Layout, width_of: &dyn Fn(&st
             let width = |text: &str| width_of(text) + if is_two_way { 32.0 } else { 18.0 };
             let free = |text: String| Some((free_spot(layout, queue, width(&text), &taken)?, text));
             let (rect, text) =
-                Some(full).filter(|_| !is_crowded).and_then(free).or_else(|| free(format!("×{count}"))).unwrap_or_else(
+                (!is_crowded).then_some(full).and_then(free).or_else(|| free(format!("×{count}"))).unwrap_or_else(
                     || {
                         let (centre, text) = (point_at(layout, queue, 0.3), format!("×{count}"));
                         (Rect::around(centre, width(&text), LABEL_HEIGHT), text)

@@ -212,7 +212,7 @@ impl<'t> EdnParser<'t> {
             other => other.to_string().into(),
         };
         let entries: BTreeMap<Arc<str>, Datum> =
-            members.chunks_exact(2).map(|entry| (name(&entry[0]), entry[1].clone())).collect();
+            members.as_chunks().0.iter().map(|[key, value]| (name(key), value.clone())).collect();
         Ok(Datum::Map(entries.into_iter().collect()))
     }
 

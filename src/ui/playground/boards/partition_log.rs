@@ -14,7 +14,7 @@ pub(crate) fn PartitionLogBoard() -> impl IntoView {
     let has_room = run_state.id_prefix.is_empty() && !Query::read().is_interview();
     let log = Memo::new(move |_| {
         run_state.frame.track();
-        let seen_by = Some(run_state.seen_by.get()).filter(|_| has_room && run_state.comparison.read().is_none())?;
+        let seen_by = (has_room && run_state.comparison.read().is_none()).then(|| run_state.seen_by.get())?;
         run_state.with_playback(|playback| PartitionLog::from_cluster(playback.session().cluster(), seen_by)).flatten()
     });
     move || {

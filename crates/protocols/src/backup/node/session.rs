@@ -85,7 +85,7 @@ impl Backup {
         match reply {
             Reply::Done { values, swapped, .. } if self.config.reads == ReadRouting::SessionToken => {
                 let seen = session_token(&request.context).max(here);
-                let context = Context(postcard::to_allocvec(&seen).ok().map(Into::into));
+                let context = Context(postcard::to_vec(&seen).ok().map(Into::into));
                 Reply::Done { values, context, swapped }
             }
             other => other,

@@ -31,7 +31,7 @@ impl GroupCommand {
 
     /// Encodes this command as a client request, so that the group's Raft instance appends it to its log.
     pub(super) fn to_request(&self) -> Request {
-        let bytes = postcard::to_allocvec(self).expect("an item has no part without bytes");
+        let bytes = postcard::to_vec(self).expect("an item has no part without bytes");
         let id = if let Self::Write { request, .. } = self { *request } else { NO_REQUEST };
         let operation = Operation { key: "".into(), update: Update::Write(Value::Bytes(bytes.into())) };
         Request { id, operation, session: None, context: Context::default() }

@@ -117,7 +117,7 @@ impl CausalSession {
     /// What the client had read of a key, as an ordinary context for that key.
     pub(super) fn context_for_key(&self, key: &Key) -> Context {
         let names = self.read.get(key).map(|dep| &dep.names).filter(|names| !names.is_empty());
-        Context(names.and_then(|names| postcard::to_allocvec(names).ok()).map(Into::into))
+        Context(names.and_then(|names| postcard::to_vec(names).ok()).map(Into::into))
     }
 
     /// Records that the client has read or written these versions of a key.
@@ -134,7 +134,7 @@ impl CausalSession {
 
     /// The context that the client sends with its next request.
     pub(super) fn to_context(&self) -> Context {
-        Context(postcard::to_allocvec(self).ok().map(Into::into))
+        Context(postcard::to_vec(self).ok().map(Into::into))
     }
 }
 

@@ -307,7 +307,7 @@ impl Versions {
                 return Context::default();
             }
         };
-        Context(postcard::to_allocvec(&seen).ok().map(Into::into))
+        Context(postcard::to_vec(&seen).ok().map(Into::into))
     }
 
     /// If only tombstones are held, the age of the youngest at wall time `now`.
@@ -340,7 +340,7 @@ impl Versions {
                 let mut buffer = [0; DIGEST_BUFFER_BYTES];
                 match postcard::to_slice(whole, &mut buffer) {
                     Ok(bytes) => xxh64(bytes, 0),
-                    Err(_) => xxh64(&postcard::to_allocvec(whole).expect("versions can be written"), 0),
+                    Err(_) => xxh64(&postcard::to_vec(whole).expect("versions can be written"), 0),
                 }
             }
         }

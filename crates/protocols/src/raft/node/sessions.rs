@@ -105,7 +105,7 @@ mod tests {
     fn sessions_survive_serialization() {
         let mut sessions = Sessions::default();
         sessions.record(stamp(2, 1), Reply::done());
-        let bytes = postcard::to_allocvec(&sessions).expect("sessions can be written");
+        let bytes = postcard::to_vec(&sessions).expect("sessions can be written");
         assert_eq!(postcard::from_bytes::<Sessions>(&bytes).expect("and read"), sessions);
     }
 }

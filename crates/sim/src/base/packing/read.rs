@@ -26,8 +26,8 @@ impl de::Error for UnpackError {
     }
 }
 
-impl From<postcard::Error> for UnpackError {
-    fn from(_: postcard::Error) -> Self {
+impl<Pop, Finalize> From<postcard::DeserializerError<Pop, Finalize>> for UnpackError {
+    fn from(_: postcard::DeserializerError<Pop, Finalize>) -> Self {
         Self::Damaged
     }
 }

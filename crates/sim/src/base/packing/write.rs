@@ -317,7 +317,7 @@ mod tests {
         fn it_writes_what_postcard_writes(thing in any_sample()) {
             let mut bytes = vec![7];
             thing.serialize(&mut Packer::<false>(&mut bytes)).expect("its lengths are known");
-            prop_assert_eq!(&bytes[1..], postcard::to_allocvec(&thing).expect("postcard takes it too"));
+            prop_assert_eq!(&bytes[1..], postcard::to_vec(&thing).expect("postcard takes it too"));
         }
     }
 }

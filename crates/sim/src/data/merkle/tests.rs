@@ -138,7 +138,7 @@ fn an_exchange_is_a_few_short_messages() {
     }
     assert_eq!(sizes.len(), 7, "the root, and a message for each level");
     assert!(sizes.iter().all(|size| *size <= 25), "at most two hashes with their branches: {sizes:?}");
-    let bytes = postcard::to_allocvec(&here).expect("it can be written");
+    let bytes = postcard::to_vec(&here).expect("it can be written");
     assert_eq!(postcard::from_bytes::<MerkleTree>(&bytes), Ok(here.clone()));
     let shallower = [&[5], &bytes[1..]].concat();
     assert!(postcard::from_bytes::<MerkleTree>(&shallower).is_err(), "it has too many branches");

@@ -225,7 +225,7 @@ fn it_travels_in_the_longest_runs() {
     assert_eq!(text.wire_size(), 1 + 2 + 1 + 2 + 1_000);
     text.delete(LetterRange { first: id(101, 1), length: 900 }).expect("they are here");
     assert_eq!(text.wire_size(), 1 + (2 + 1 + 1 + 100) + (2 + 1 + 2), "what is deleted costs its name");
-    let bytes = postcard::to_allocvec(&text).expect("it can be written");
+    let bytes = postcard::to_vec(&text).expect("it can be written");
     assert_eq!((bytes.len() as u64, postcard::from_bytes::<Rga>(&bytes)), (text.wire_size(), Ok(text.clone())));
     assert_eq!(postcard::from_bytes::<Rga>(&bytes).map(|text| text.next_id(NodeId(1))), Ok(id(1_001, 1)));
     let twice: Vec<u8> = [&[2], &bytes[1..105], &bytes[1..105]].concat();

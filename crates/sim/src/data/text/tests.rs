@@ -41,7 +41,7 @@ fn a_text_that_had_to_refuse_letters_is_read_as_it_was_written() {
     after.splice(b, 0, 0, "y").expect("a letter is typed");
     let received = after.receive(change);
     assert!(!received.refused.is_empty(), "its place is unknown here");
-    let bytes = postcard::to_allocvec(&after).expect("a text can be written");
+    let bytes = postcard::to_vec(&after).expect("a text can be written");
     let again: Text = postcard::from_bytes(&bytes).expect("and read");
     assert_eq!((again.text(), again == after), (after.text(), true));
 }
@@ -182,6 +182,6 @@ fn a_change_is_small_and_a_text_is_its_changes() {
     let deleted = text.splice(NodeId(2), 0, 1, "").expect("something is deleted");
     assert_eq!(deleted.wire_size(), 2 + 3 + 1 + (1 + 2 + 1));
     assert_eq!(text.wire_size(), 1 + typed.wire_size() + deleted.wire_size());
-    let bytes = postcard::to_allocvec(&text).expect("it can be written");
+    let bytes = postcard::to_vec(&text).expect("it can be written");
     assert_eq!(postcard::from_bytes::<Text>(&bytes), Ok(text));
 }

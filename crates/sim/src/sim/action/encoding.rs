@@ -105,7 +105,7 @@ mod tests {
             let (action, bytes) = (Action::from(&command), pack(&command, Vec::new()));
             assert_eq!(pack(&action, Vec::new()), bytes);
             assert_eq!(unpack(&bytes), Ok((action.clone(), &[][..])));
-            let earlier = postcard::to_allocvec(&command).expect("it can be encoded");
+            let earlier = postcard::to_vec(&command).expect("it can be encoded");
             assert_eq!(unpack_v1(&earlier), Ok((action, &[][..])));
         }
     }

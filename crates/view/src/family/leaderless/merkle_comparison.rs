@@ -316,6 +316,6 @@ fn shared_data_bytes(replica: &Leaderless, other: NodeId) -> u64 {
         let home = replica.preference_list(key);
         home.contains(&replica.id()) && home.contains(&other)
     });
-    let size = |cell: (&Key, &_)| postcard::serialize_with_flavor(&cell, postcard::ser_flavors::Size::default());
+    let size = |cell: (&Key, &_)| postcard::serialized_size(&cell);
     shared.map(|cell| size(cell).unwrap_or_default() as u64).sum()
 }

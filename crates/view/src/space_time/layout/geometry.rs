@@ -196,7 +196,7 @@ impl Geometry {
     /// Where a deadline is drawn: with the events that happen at it.
     pub(super) fn deadline(&self, diagram: &SpaceTime) -> Option<(f64, &'static str)> {
         let Shading::Deadline(at, name) = diagram.shading else { return None };
-        Some((self.along(at), name)).filter(|_| at <= self.sheet.end)
+        (at <= self.sheet.end).then(|| (self.along(at), name))
     }
 
     /// The nearest point on a line, and how far away it is.

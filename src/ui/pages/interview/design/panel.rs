@@ -19,7 +19,7 @@ const MINUTE_MS: f64 = 60_000.0;
 pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
     let state = form.state;
     let (is_raised, clock) = (state.is_raised, clock(state));
-    let part = Memo::new(move |_| Some(state.part.get()).filter(|_| state.replay.read().is_none()));
+    let part = Memo::new(move |_| state.replay.read().is_none().then_some(state.part.get()));
     let tabs = state.parts().into_iter().filter(|it| it.tab() == *it).map(|tab| {
         let is_closed =
             move || tab == Part::Faults && (state.saved.read().submitted.is_none() || state.saved.read().is_finished);

@@ -91,7 +91,7 @@ pub(super) fn form(sweeper: Sweeper) -> impl IntoView {
     };
     let range = move || {
         let setting = varied.get()?;
-        let unit = Some(setting.describe().kind.unit().0).filter(|_| setting != Setting::Rate);
+        let unit = (setting != Setting::Rate).then(|| setting.describe().kind.unit().0);
         Some(view! {
             <div class="sweep-row sweep-range">
                 <span>"From" {unit.filter(|it| !it.is_empty()).map(|unit| format!(" ({unit})"))}</span>

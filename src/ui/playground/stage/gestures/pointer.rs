@@ -47,7 +47,7 @@ impl Gestures {
         let at = self.pointer_position(event);
         let gesture = self.gesture.get_untracked();
         match gesture {
-            Gesture::Idle => self.hover(Some(at).filter(|_| !is_touch(event))),
+            Gesture::Idle => self.hover((!is_touch(event)).then_some(at)),
             Gesture::Pressing { at: from, on } => {
                 if from.distance(at) > if is_touch(event) { TOUCH_DRAG_THRESHOLD } else { DRAG_THRESHOLD } {
                     self.begin_drag((from, at), on, event.shift_key());

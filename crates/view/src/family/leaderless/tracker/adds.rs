@@ -64,7 +64,7 @@ impl ReplicaTracker {
 
     fn write_backs(&self, read: &OperationSpan, tables: &Tables) -> Option<Vec<WriteBack>> {
         let (_, Outcome::Ok { values, .. }) = read.ended.as_ref()? else { return None };
-        let key = Some(&read.operation.key).filter(|_| values.len() > 1)?;
+        let key = (values.len() > 1).then_some(&read.operation.key)?;
         let tips = self.lineage.updates_behind(key, values, &self.states.all_held(key).collect::<Vec<_>>())?;
         let mut options = Vec::new();
         for (value, tip) in values.iter().zip(&tips) {
