@@ -122,7 +122,7 @@ impl Painter<'_> {
                     centre.moved(0.0, -4.0),
                     initial,
                 ),
-                text("calm on-hue tiny", centre.moved(0.0, if is_small { 8.0 } else { 14.0 }), &node.to_string()),
+                text("calm on-hue tiny", centre.moved(0.0, if is_small { 9.0 } else { 14.0 }), &node.to_string()),
             ]),
             None => self.shapes.push(text(
                 if is_small { "calm on-hue strong" } else { "calm on-hue huge" },
