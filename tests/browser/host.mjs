@@ -54,6 +54,8 @@ export async function article(page, query, { attributes = "", width = 960, heigh
   await page.goto(site.url);
   return {
     ...site,
+    // The scene may still be fetching later code, which would fail once its host has gone.
+    stop: () => page.goto("about:blank").then(site.stop),
     frame: page.frameLocator("#scene"),
     heard: (type) => page.evaluate((type) => heard.filter((it) => it.netsplit === 1 && it.type === type), type),
     all: () => page.evaluate(() => heard),

@@ -113,12 +113,12 @@ test("a lesson's source is told where it cannot be opened, and what was done is 
   await expect(list.getByText("Your progress is not saved")).toBeVisible();
 });
 
-/** The button that leaves the page, which would end a script that clicks the others. */
-const LEAVES = "Open in Playground";
+/** The buttons that leave the page, which would end a script that clicks the others. */
+const LEAVE = ["Open in Playground", "Present this run"];
 
 test("a lesson's run opens in the playground", { tag: "@rare" }, async ({ framed }) => {
   const frame = await framed("?lesson=cart");
-  await frame.getByRole("button", { name: LEAVES }).click();
+  await frame.getByRole("button", { name: LEAVE[0] }).click();
   await expect(frame.getByRole("region", { name: "Playground" })).toBeVisible();
 });
 
@@ -127,15 +127,15 @@ for (const query of ["", "?scenario=small-apps", "?lesson=cart", "?page=runs"]) 
     const frame = await framed(query);
     // The still picture that comes first has no keys.
     await expect(frame.getByRole("button").first()).toBeVisible();
-    expect(await frame.evaluate(clickAll, LEAVES)).not.toEqual([]);
+    expect(await frame.evaluate(clickAll, LEAVE)).not.toEqual([]);
   });
 }
 
-/** Clicks every button that can be seen, once each by name and except one, and gives their names. What is blocked is an error in the console. */
+/** Clicks every button that can be seen, once each by name and except some, and gives their names. What is blocked is an error in the console. */
 async function clickAll(except) {
   const name = (button) => button.getAttribute("aria-label") ?? button.textContent.trim();
   const clicked = [];
-  const isDue = (button) => button.checkVisibility() && ![except, ...clicked].includes(name(button));
+  const isDue = (button) => button.checkVisibility() && ![...except, ...clicked].includes(name(button));
   const next = () => [...document.querySelectorAll("button:enabled")].find(isDue);
   for (let button = next(); button && clicked.length < 100; button = next()) {
     clicked.push(name(button));
