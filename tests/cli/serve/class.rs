@@ -119,7 +119,8 @@ fn stages(server: &Server) -> Vec<Vec<File>> {
     let quoted = |path: &str, endings: &[&str]| {
         let text = String::from_utf8_lossy(&server.get(path, "").body).into_owned();
         let names = text.split(['"', '\'']).map(|word| word.trim_start_matches("./").to_owned());
-        let mut names: Vec<String> = names.filter(|name| endings.iter().any(|it| name.ends_with(it))).collect();
+        let is_file = |name: &String| !name.starts_with('.') && endings.iter().any(|it| name.ends_with(it));
+        let mut names: Vec<String> = names.filter(is_file).collect();
         names.sort();
         names.dedup();
         names
@@ -128,8 +129,8 @@ fn stages(server: &Server) -> Vec<Vec<File>> {
     let script = server.get(named.iter().find(|name| name.ends_with(".js")).expect("there is a script"), "").body;
     let script = String::from_utf8_lossy(&script);
     // The script lists each later module's files.
-    let listed = |module| script.split_once(&format!("__wasm_split_load_{module}:"))?.1.split(']').next();
-    let files = ["lessons", "other_pages"].into_iter().find_map(listed).expect("a module has the lessons");
+    let (_, listed) = script.split_once("__wasm_split_load_lessons:").expect("a module has the lessons");
+    let (files, _) = listed.split_once(']').expect("the list of its files ends");
     let mut requested: Vec<String> =
         files.split('"').skip(1).step_by(2).map(|name| name.trim_start_matches("./").to_owned()).collect();
     assert!(named.len() == 4 && requested.len() >= 2, "{named:?} {requested:?}");
