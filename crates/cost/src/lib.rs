@@ -1,0 +1,12 @@
+//! Prices both sides of a trade-off: failed requests, wrong data and slowness, in dollars a year.
+//!
+//! *Measurements* come from runs, and *assumptions* from the user. `price` is the only place where the two meet, so editing an
+//! assumption never needs a run.
+
+mod assumptions;
+mod figure;
+mod price;
+
+pub use assumptions::{Assumption, Assumptions, Business};
+pub use figure::{FigureError, Unit, amount, dollars, milliseconds, percent, two_digits};
+pub use price::{ByKind, Cost, Harms, Kind, Measured, Part, Wrong, YEAR_S, cheapest, price};
