@@ -160,7 +160,7 @@ test("a level from before there were predictions is labelled, and its design and
   await page.goto("./?page=interview");
   await store(page, { "design.interview.room-booking": "design||place.home\npart|review|\nreviewed|staff|", "words.interview.room-booking.once": "A conditional write." });
   await page.reload();
-  await expect(page.locator(".card", { hasText: named("room-booking").title })).toContainText("Rated staff (old scoring)");
+  await expect(page.locator(".card", { hasText: named("room-booking").title })).toContainText("Rated staff (earlier rules)");
   await open(page, "room-booking");
   await expect(page.locator(".text-sheet")).toContainText("were rated at staff level. That rating judged only your final design");
   await part(page, "Design");

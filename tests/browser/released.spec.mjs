@@ -26,7 +26,7 @@ test("saved challenges and interviews open with their progress, notes and level"
   await expect(moves(page)).toHaveText(["Isolate n1", /^Wait/, "Alice writes 1 at n1"]);
 
   await page.goto("./?page=interview");
-  await expect(page.locator(".card", { hasText: "Global room booking" })).toContainText("Rated senior");
+  await expect(page.locator(".card", { hasText: "Global room booking" })).toContainText("Rated senior (earlier rules)");
   await open(page, "room-booking");
   await expect(page.locator("#comes-back")).toContainText("comes back tomorrow");
   await expect(page.locator("#own-words")).toHaveValue("Each room has a home region.\nA conditional write claims the night | no locks.");

@@ -1,6 +1,7 @@
 //! What is saved of an attempt, what earlier releases saved, and the copy for a reviewer.
 
 mod fourth_format;
+mod levels;
 
 use netsplit_interview::design::{DesignAttempt, Help, Level, Part};
 use netsplit_interview::{Attempt, InterviewPhase};
@@ -31,6 +32,7 @@ fn an_attempt_round_trips_and_obsolete_lines_are_ignored() {
     attempt.prices.extend([((Harm::Oversold, None), 7), ((Harm::Lost, Some(1)), 8)]);
     attempt.earlier.choices.push("Which store? A | B".to_owned());
     attempt.minutes = 12;
+    attempt.told.insert((1, it.question.model()));
     let odd = "part|gone|\nround|gone|x|\nanswer|holds|place|\nfollow_up|gone|true\nprice|oversold|-1\n|||\nx";
     let text = format!("{}\n{odd}", attempt.to_text(&it.question));
     assert_eq!(DesignAttempt::from_text(&it.question, &text), attempt);
@@ -58,7 +60,7 @@ fn a_design_and_a_level_from_before_predictions_survive_and_are_labelled() {
     let design = it.question.complete(&attempt.draft).expect("it is on the board");
     assert!(it.question.encode(&design).contains("workers.2") && it.question.encode(&design).contains("store.async"));
     assert_eq!((attempt.part, attempt.level, &attempt.submitted), (Some(Part::Faults), None, &None));
-    assert_eq!(attempt.level_label().as_deref(), Some("Rated senior (old scoring)"));
+    assert_eq!(attempt.level_label().as_deref(), Some("Rated senior (earlier rules)"));
     assert_eq!((attempt.repeat_label().as_deref(), attempt.prices[&(Harm::Oversold, None)]), (Some("Attempt 2"), 700));
     assert!(attempt.earlier.summary().is_some_and(|it| it.contains("2 follow-ups, and were rated at senior level")));
     assert_eq!(DesignAttempt::from_text(&it.question, &attempt.to_text(&it.question)), attempt);

@@ -85,6 +85,8 @@ pub struct DesignAttempt {
     pub help: Help,
     /// The trials that they have watched before being asked about them.
     pub previewed: BTreeSet<usize>,
+    /// The trials and designs whose outcomes the candidate has been told, in this attempt or an earlier one.
+    pub told: BTreeSet<(usize, Design)>,
     pub submitted: Option<Design>,
     /// Only the last may be open.
     pub rounds: Vec<Round>,
@@ -92,6 +94,8 @@ pub struct DesignAttempt {
     pub is_finished: bool,
     /// The level of the review, for the list of questions.
     pub level: Option<Level>,
+    /// Whether it was finished under a release that judged differently. Its `level` then stays as it was earned.
+    pub has_earlier_rules: bool,
     /// The candidate's own figures for the prices, in cents, by harm and trial.
     pub prices: BTreeMap<(Harm, Option<usize>), u64>,
     pub earlier: EarlierWork,
@@ -109,10 +113,12 @@ impl DesignAttempt {
             draft: question.opening_draft(),
             help: Help::default(),
             previewed: BTreeSet::new(),
+            told: BTreeSet::new(),
             submitted: None,
             rounds: Vec::new(),
             is_finished: false,
             level: None,
+            has_earlier_rules: false,
             prices: BTreeMap::new(),
             earlier: EarlierWork::default(),
         }
@@ -121,7 +127,12 @@ impl DesignAttempt {
     /// The next attempt. It counts as a repeat if this one was committed, and otherwise keeps the help that this one had.
     #[must_use]
     pub fn again(&self, question: &DesignQuestion) -> Self {
-        let fresh = Self { prices: self.prices.clone(), earlier: self.earlier.clone(), ..Self::new(question) };
+        let fresh = Self {
+            told: self.told.clone(),
+            prices: self.prices.clone(),
+            earlier: self.earlier.clone(),
+            ..Self::new(question)
+        };
         match self.submitted {
             Some(_) => Self { repeats: self.repeats.saturating_add(1), ..fresh },
             None => Self { repeats: self.repeats, help: self.help, previewed: self.previewed.clone(), ..fresh },
@@ -175,17 +186,24 @@ impl DesignAttempt {
         }
     }
 
-    /// The level for the list of questions, which says if it is from a repeat or from before there were predictions.
+    /// The level for the list of questions, which says if it is from a repeat or from earlier rules.
     #[must_use]
     pub fn level_label(&self) -> Option<String> {
-        let (level, note) = match self.is_finished {
-            true => (
-                self.level?,
-                self.repeat_label().map(|it| format!(", {}", it.to_ascii_lowercase())).unwrap_or_default(),
-            ),
-            false => (self.earlier.level?, " (old scoring)".to_owned()),
+        let level = if self.is_finished { self.level } else { self.earlier.level }?;
+        let repeat =
+            self.repeat_label().filter(|_| self.is_finished).map(|it| format!(", {}", it.to_ascii_lowercase()));
+        let rules = if self.has_earlier_rules || !self.is_finished { " (earlier rules)" } else { "" };
+        Some(format!("Rated {}{}{rules}", level.meaning().to_ascii_lowercase(), repeat.unwrap_or_default()))
+    }
+
+    /// What the review says about an attempt that was finished under earlier rules.
+    #[must_use]
+    pub fn earlier_rules_note(&self) -> Option<String> {
+        let then = match self.level {
+            Some(level) => format!("This attempt was rated at {} under earlier rules.", level.phrase()),
+            None => "This attempt was finished under earlier rules.".to_owned(),
         };
-        Some(format!("Rated {}{note}", level.meaning().to_ascii_lowercase()))
+        self.has_earlier_rules.then(|| format!("{then} This review judges the same answers by today’s rules."))
     }
 
     /// "1 hint, no preview".

@@ -77,6 +77,7 @@ impl DesignQuestion {
         lines.extend(text.prompt.iter().flat_map(Block::lines).map(|line| plain_text(line) + "\n"));
         lines.extend(requirements_markdown(text, before));
         lines.push(format!("\n## Result\n\n{}\n", rating.headline));
+        lines.extend(attempt.earlier_rules_note().map(|it| it + "\n"));
         lines.extend(rating.scores.iter().map(|it| format!("- {}: {} ({})", it.name, it.count(), it.note)));
         lines.push(format!("- Help: {}", attempt.help_summary()));
         lines.extend(attempt.repeat_label().map(|it| format!("- {it} at this question")));

@@ -67,16 +67,24 @@ impl DesignQuestion {
         first(needed, |at| Ok(!self.meets(design, *at, runs)?))
     }
 
-    /// Whether a design is within the budget, and at most one change from meeting the requirements up to senior level.
+    /// How many decisions lead from one design to another. Each choice that only the second has is one of them.
+    fn count_changes(&self, from: &Design, to: &Design) -> usize {
+        let opened = (0..self.choices.len()).filter(|at| !self.is_open(from, *at) && self.is_open(to, *at));
+        self.changes_between(from, to).len() + opened.count()
+    }
+
+    /// Whether a design is within the budget, meets the mid-level requirements, and is at most one change from meeting
+    /// the senior ones too.
     pub(super) fn is_senior(&self, design: &Design, runs: Runs<'_>) -> Result<bool, Pending> {
-        if !self.is_within_budget(design) {
+        if !self.is_within_budget(design) || self.first_missed(design, Level::Mid, runs)?.is_some() {
             return Ok(false);
         }
         let Some(missed) = self.first_missed(design, Level::Senior, runs)? else { return Ok(true) };
         let others = self.single_changes(design, missed).into_iter().map(|change| self.changed(design, &[change]));
-        let found = first(others.filter(|it| self.is_within_budget(it)), |other| {
-            Ok(self.meets(other, missed, runs)? && self.first_missed(other, Level::Senior, runs)?.is_none())
-        })?;
+        let found =
+            first(others.filter(|it| self.count_changes(design, it) == 1 && self.is_within_budget(it)), |other| {
+                Ok(self.meets(other, missed, runs)? && self.first_missed(other, Level::Senior, runs)?.is_none())
+            })?;
         Ok(found.is_some())
     }
 
@@ -91,6 +99,7 @@ impl DesignQuestion {
         };
         let nodes = counted(self.nodes(design), "node");
         let note = match self.budget {
+            _ if level.is_none() => "a mid-level requirement is missed".to_owned(),
             Some(budget) if !fits => format!("{nodes}, over the budget of {budget}"),
             _ if is_flawless && help.is_any() => "help rules out staff".to_owned(),
             Some(_) => format!("{nodes}, within the budget"),
@@ -116,7 +125,7 @@ impl DesignQuestion {
             rounds.iter().map(|it| self.is_prediction_right(it, runs)).collect::<Result<_, _>>()?;
         let repairs: Vec<Option<bool>> =
             rounds.iter().map(|it| self.is_repair_right(it, runs)).collect::<Result<_, _>>()?;
-        let to_study = predictions.iter().zip(&repairs).filter(|(one, other)| !**one || **other == Some(false)).count();
+        let to_study = predictions.iter().chain(repairs.iter().flatten()).filter(|is_right| !**is_right).count();
         let scores = [
             self.design_score(submitted, help, runs)?,
             Score::of_answers("Predictions right at first attempt", predictions),
@@ -131,8 +140,8 @@ impl DesignQuestion {
         let headline = match to_study {
             0 if scores[0].marks.contains(&false) => format!("{lead}, with every flaw found and fixed."),
             0 => format!("{lead}, with every answer right."),
-            1 => format!("{lead}, with one fault to study."),
-            count => format!("{lead}, with {count} faults to study."),
+            1 => format!("{lead}, with one answer to study."),
+            count => format!("{lead}, with {count} answers to study."),
         };
         Ok(Rating { scores, level, headline })
     }

@@ -36,11 +36,13 @@ fn open(it: &Tried) -> DesignAttempt {
 }
 
 #[test]
-fn a_finished_interview_keeps_its_answers_and_earns_the_same_level() {
+fn a_finished_interview_keeps_its_answers_and_the_level_that_it_earned_then() {
     let it = named("room-booking");
     let attempt = open(&it);
     assert_eq!((attempt.part, attempt.is_finished), (Some(Part::TakeAway), true));
-    assert_eq!(attempt.level_label().as_deref(), Some("Rated senior"));
+    assert_eq!(attempt.level_label().as_deref(), Some("Rated senior (earlier rules)"));
+    assert!(attempt.earlier_rules_note().is_some_and(|it| it.contains("rated at senior level under earlier rules")));
+    assert_eq!(attempt.again(&it.question).earlier_rules_note(), None);
     assert_eq!(
         (attempt.help_summary().as_str(), attempt.prices[&(Harm::Oversold, None)]),
         ("1 hint, no preview", 25_000)
@@ -53,7 +55,8 @@ fn a_finished_interview_keeps_its_answers_and_earns_the_same_level() {
     assert_eq!(attempt.rounds.iter().filter(|it| it.is_colleagues()).count(), 3);
     let submitted = attempt.submitted.as_ref().expect("it was committed");
     let rating = it.question.rate(submitted, attempt.help, &attempt.rounds, &it.runs()).expect("no run is pending");
-    assert_eq!((rating.level, rating.scores[1].count().as_str()), (Some(Level::Senior), "7 of 8"));
+    assert_eq!((rating.scores[1].level, rating.scores[1].count().as_str()), (Some(Level::Senior), "7 of 8"));
+    assert_eq!(rating.level, None, "its design double-books without a fault, which today's rules don't allow");
 }
 
 #[test]
@@ -99,5 +102,5 @@ fn a_compiled_list_opens_whole_and_can_be_played() {
     let attempt = open(&it);
     let submitted = attempt.submitted.as_ref().expect("it was committed");
     let rating = it.question.rate(submitted, attempt.help, &attempt.rounds, &it.runs()).expect("no run is pending");
-    assert_eq!(rating.level, Some(Level::Senior));
+    assert_eq!(rating.scores[1].level, Some(Level::Senior));
 }

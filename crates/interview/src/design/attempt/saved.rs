@@ -5,6 +5,9 @@ use netsplit_load::application::Harm;
 use super::{DesignAttempt, Part};
 use crate::design::{Answer, Design, DesignQuestion, Help, Level, Round, Slot};
 
+/// The version of the rules by which attempts are judged. The first version wasn't written down.
+const RULES: &str = "2";
+
 fn harm_named(word: &str) -> Option<Harm> {
     Harm::ALL.into_iter().find(|it| it.0 == word).map(|it| it.1)
 }
@@ -71,9 +74,13 @@ impl DesignAttempt {
         lines.extend((self.minutes > 0).then(|| format!("minutes|{}|", self.minutes)));
         lines.extend(help_line("help", self.help));
         lines.extend(self.previewed.iter().map(|at| format!("previewed|{}|", question.trials[*at].id)));
+        lines.extend(
+            self.told.iter().map(|(at, it)| format!("told|{}|{}", question.trials[*at].id, question.encode(it))),
+        );
         lines.extend(self.submitted.iter().map(|it| format!("submitted||{}", question.encode(it))));
         lines.extend(self.rounds.iter().flat_map(|it| question.round_lines(it)));
-        lines.extend(self.is_finished.then(|| format!("finished|{}|", self.level.map_or("", Level::word))));
+        let rules = if self.has_earlier_rules { "" } else { RULES };
+        lines.extend(self.is_finished.then(|| format!("finished|{}|{rules}", self.level.map_or("", Level::word))));
         lines.extend(self.prices.iter().map(|((harm, trial), cents)| {
             format!("price|{}|{cents}|{}", harm.word(), trial.map_or("", |at| &question.trials[at].id))
         }));
@@ -135,8 +142,12 @@ impl DesignAttempt {
             "minutes" => self.minutes = id.parse().ok()?,
             "help" => self.help = Help { hints: id.parse().ok()?, previews: rest.parse().ok()? },
             "previewed" => _ = self.previewed.insert(question.trial_named(id)?),
+            "told" => _ = self.told.insert((question.trial_named(id)?, question.design_named(rest))),
             "submitted" => self.submitted = Some(question.design_named(rest)),
-            "finished" => (self.is_finished, self.level) = (self.submitted.is_some(), level_named(id)),
+            "finished" => {
+                (self.is_finished, self.level) = (self.submitted.is_some(), level_named(id));
+                self.has_earlier_rules = self.is_finished && rest != RULES;
+            }
             "price" => {
                 let (cents, trial) = rest.split_once('|').unwrap_or((rest, ""));
                 let trial = if trial.is_empty() { None } else { Some(question.trial_named(trial)?) };

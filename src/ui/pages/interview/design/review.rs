@@ -5,7 +5,7 @@ mod requirements;
 mod rounds;
 
 use leptos::prelude::*;
-use netsplit_interview::design::{Rating, Round, RoundReport, review_headline};
+use netsplit_interview::design::{Level, Rating, Round, RoundReport, review_headline};
 
 use super::answer;
 use super::pieces::{button, head, text_column};
@@ -41,7 +41,9 @@ pub(super) fn column(state: State) -> AnyView {
 fn result(state: State) -> AnyView {
     let (rating, is_rated) = (Memo::new(move |_| rating(state)), state.question().is_rated);
     Effect::new(move |_| {
-        if let Some(level) = rating.get().map(|it| it.level).filter(|it| *it != state.saved.read_untracked().level) {
+        let is_new =
+            |level: &Option<Level>| state.saved.with_untracked(|it| !it.has_earlier_rules && it.level != *level);
+        if let Some(level) = rating.get().map(|it| it.level).filter(is_new) {
             state.save(|attempt| attempt.level = level.filter(|_| attempt.is_finished));
         }
     });
@@ -63,6 +65,7 @@ fn result(state: State) -> AnyView {
         <div class="replay-main has-text">
             {head(headline, format!("{lead} Select a fault to watch its run.").into(), ().into_any())}
             <div class="round-review" tabindex="0" role="group" aria-labelledby="headline">
+                {move || state.saved.read().earlier_rules_note().filter(|_| is_rated).map(|it| view! { <p class="earlier-rules">{it}</p> })}
                 {move || rating.get().map(|it| rounds::results(it.scores, is_rated))}
                 {move || (!state.is_exercise()).then(|| panel::further(state))}
                 {move || rounds::table(state, reports.get())}

@@ -13,7 +13,7 @@ use crate::ui::pages::interview::design::pieces::{button, main_button, tick};
 use crate::ui::pages::interview::design::state::{Section, State, begin_at};
 use crate::ui::playground::dialogs::file::save_text;
 
-const SENIOR_DESIGN: &str = "at most one change from meeting all but the staff-level requirements";
+const SENIOR_DESIGN: &str = "meets the mid-level requirements and is at most one change from meeting the senior ones";
 
 /// The requirements that the submitted design missed.
 fn missed(state: State) -> Option<AnyView> {
@@ -36,9 +36,9 @@ fn missed(state: State) -> Option<AnyView> {
     let budget = if question.budget.is_some() { " within the budget" } else { "" };
     let next = rating(state).filter(|_| question.is_rated).map(|rating| match rating.level {
         Some(Level::Staff) => staff,
-        Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows a design that is {SENIOR_DESIGN}. Staff level needs every requirement, prediction and repair."),
+        Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows a design that {SENIOR_DESIGN}. Staff level needs every requirement, prediction and repair."),
         Some(Level::Senior) => staff,
-        _ => format!("Senior level needs a design{budget} that is {SENIOR_DESIGN}. It allows one missed prediction and one missed repair."),
+        _ => format!("Senior level needs a design{budget} that {SENIOR_DESIGN}. It allows one missed prediction and one missed repair."),
     });
     Some(view! { <section><h2>{heading}</h2> {goals} <p class="quiet">{next}</p></section> }.into_any())
 }
