@@ -2,6 +2,7 @@
 //! from up to three sites. It uses the same routers, node queues, cache, work queue and coordinator as a load scenario,
 //! and its run reports what happened in the terms of the business.
 
+mod cases;
 mod fault;
 mod report;
 mod settings;
@@ -15,6 +16,7 @@ use netsplit_sim::base::{Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Role;
 use serde::{Deserialize, Serialize};
 
+pub use cases::{Cases, ChatMessage, Outcome, Seen, TransferOrder, UserRequest, Wait};
 pub use fault::Fault;
 pub use report::{Frame, Harm, Harms, MigrationPhase, RecordEvent, RecordEventKind, Report, SiteCounts, StaleSources};
 pub use settings::{

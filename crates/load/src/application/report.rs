@@ -6,7 +6,7 @@ use std::sync::Arc;
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::words;
 
-use super::Application;
+use super::{Application, Cases};
 use crate::{Halt, SAMPLE_INTERVAL, Sample};
 
 words! {
@@ -246,6 +246,8 @@ pub struct Report {
     pub owners: Vec<Option<u32>>,
     /// The records whose acknowledged claim is missing from the store when the run ends.
     pub lost_records: Vec<u32>,
+    /// What became of each request, message and transfer.
+    pub cases: Cases,
     /// The resource limit that stopped the run early, if any.
     pub halted: Option<Halt>,
 }

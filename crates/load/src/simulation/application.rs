@@ -1,6 +1,7 @@
 //! The running application: its state, its events, and the life of a user's request from arrival to final answer.
 
 mod arrivals;
+mod cases;
 mod chat;
 mod claims;
 mod counting;
@@ -20,9 +21,12 @@ use netsplit_sim::base::{SimDuration, SimTime};
 
 use super::Simulation;
 use super::operations::Failure;
-use crate::application::{AppSettings, Application, Fault, Frame, RecordEvent, RecordEventKind, SiteCounts, Workload};
+use crate::application::{
+    AppSettings, Application, Cases, Fault, Frame, RecordEvent, RecordEventKind, SiteCounts, Workload,
+};
 use crate::layout::Layout;
 use arrivals::Visit;
+pub(super) use cases::Exchange;
 use store::Entry;
 
 /// A timer of the simulated application. A `visit` is the index of one user's request in `State::visits`.
@@ -112,6 +116,8 @@ pub(super) struct State {
     failed_late: u32,
     /// The history of all records so far.
     events: Vec<RecordEvent>,
+    /// The cases that are recorded as they happen. The rest are added when the run is over.
+    cases: Cases,
     /// A snapshot of the application for each sample so far.
     frames: Vec<Frame>,
 }
@@ -231,6 +237,7 @@ impl Simulation {
             }
             Err(_) => Ending::Error,
         };
+        self.app.visit(call - 1).observed.timeouts = u8::from(result == Err(Failure::TimedOut));
         self.end_visit(call - 1, ending);
     }
 
@@ -249,6 +256,7 @@ impl Simulation {
         let site = usize::from(it.site);
         let worked = if it.has_paid { it.work_time } else { SimDuration::ZERO };
         let wait = self.now.since(it.arrives_at + worked) + self.app.user_distances[site];
+        self.app.visit(visit).observed.wait.total = wait;
         let (counts, target) = (&mut self.app.sites[site], self.app.settings.target);
         counts.longest_wait = counts.longest_wait.max(wait);
         counts.slow += u32::from(!target.is_zero() && wait > target);
@@ -263,6 +271,7 @@ impl Simulation {
         let it = self.app.visit(visit);
         debug_assert!(!it.is_done, "a user gets one final answer");
         (it.is_done, it.is_served) = (true, ending == Ending::Served);
+        it.observe_ending(ending, self.now);
         let Visit { site, is_reader, is_repeat, .. } = *it;
         let counts = &mut self.app.sites[usize::from(site)];
         match ending {

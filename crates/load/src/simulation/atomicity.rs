@@ -47,6 +47,11 @@ impl AtomicityMonitor {
         self.record(id, ABORTED)
     }
 
+    /// Whether a transfer was seen to commit.
+    pub(super) fn has_committed(&self, id: u32) -> bool {
+        self.outcomes.get(id as usize).is_some_and(|seen| seen & COMMITTED != 0)
+    }
+
     /// How many transfers have both committed and aborted.
     pub(super) fn conflicting_outcomes(&self) -> u32 {
         self.outcomes.iter().filter(|seen| **seen == COMMITTED | ABORTED).count() as u32

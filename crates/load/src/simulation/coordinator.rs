@@ -130,6 +130,7 @@ impl Simulation {
             replies: 0,
             progress: Progress { began_at: self.now, ..Progress::default() },
         };
+        self.observe_transfer(id, transfer.keys, transfer.amount);
         if self.coordinator.is_down {
             return self.end_call(id, Err(Failure::Rejected));
         }

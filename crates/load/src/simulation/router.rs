@@ -1,8 +1,9 @@
 //! The router: sends each request to a node of its key's shard, and matches the reply or the timeout to it.
 
-use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, Purpose, RequestId, SimTime};
+use netsplit_sim::base::{ClientId, NodeId, NodeSet, OpId, Purpose, RequestId, SimDuration, SimTime};
 use netsplit_sim::protocol::{self, Context, Key, Refusal, Reply};
 
+use super::application::Exchange;
 use super::operations::{Answer, Failure, Owner};
 use super::shard::View;
 use super::{Event, Simulation};
@@ -63,6 +64,8 @@ struct Request {
     /// When the router got it, which is before any wait for its key to move.
     sent_at: SimTime,
     deadline: SimTime,
+    /// How long it waited in its node's queue.
+    queued: SimDuration,
     /// The shard and node. `None` while the request is held because its key is moving.
     to: Option<(u8, NodeId)>,
     /// The key, if this is a client's write that has been sent.
@@ -96,6 +99,13 @@ impl Router {
         Some(self.requests.get(request)?.deadline)
     }
 
+    /// Notes how long a request has waited in its node's queue, unless it has timed out.
+    pub(super) fn set_queued(&mut self, request: u32, queued: SimDuration) {
+        if let Some(request) = self.requests.get_mut(request) {
+            request.queued = queued;
+        }
+    }
+
     /// How many requests have been made since the oldest unanswered one, including it. This measures the table's memory
     /// use.
     pub(super) fn span(&self) -> usize {
@@ -127,6 +137,7 @@ impl Simulation {
             reason,
             sent_at: self.now,
             deadline,
+            queued: SimDuration::ZERO,
             to: None,
             writes: None,
         });
@@ -285,6 +296,11 @@ impl Simulation {
         self.tracer.on_request_ended(self.now, id, result.is_ok());
         if let Some((shard, node)) = request.to {
             self.shards[usize::from(shard)].outstanding[node.slot()] -= 1;
+            if let Some(open) = self.operations.open.get(request.operation).filter(|_| self.app.is_running) {
+                let sites = [request.site, self.shards[usize::from(shard)].node_sites[node.slot()]];
+                let (took, failure) = (self.now.since(request.sent_at), result.as_ref().err().copied());
+                self.observe_exchange(open.owner, Exchange { sites, took, queued: request.queued, failure });
+            }
         }
         if let Some(key) = request.writes {
             self.router.writes_in_flight[key as usize] -= 1;

@@ -58,6 +58,9 @@ impl Simulation {
                 self.counts.dropped += 1;
                 self.release(shard, task.ticket, Release::Drop);
             } else {
+                if let Work::Request { id, .. } = task.work {
+                    self.router.set_queued(id, self.now.since(task.arrived_at));
+                }
                 let (takes, incarnation) = (queue.start(self.now, task, &self.settings), queue.incarnation);
                 self.schedule(takes, Event::Served { shard, node, incarnation, ticket: task.ticket });
             }

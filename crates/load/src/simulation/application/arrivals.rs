@@ -2,6 +2,7 @@
 
 use netsplit_sim::base::{Purpose, SimDuration, SimTime, sort_by_key};
 
+use super::cases::Observed;
 use super::store::Entry;
 use crate::Settings;
 use crate::application::{Application, Pick};
@@ -48,6 +49,8 @@ pub(super) struct Visit {
     pub(super) is_done: bool,
     /// Whether that answer was a success.
     pub(super) is_served: bool,
+    /// What the report will say about it.
+    pub(super) observed: Observed,
 }
 
 /// Whether the item with this index is among a share, in parts per million, that is spread evenly over all items. With

@@ -4,12 +4,12 @@
 //! A message has its user's number. Gateways have no queue or capacity, and a push takes no time. With `request_ids`,
 //! phones show an id only once, however often the log has it.
 
-use netsplit_sim::base::{Purpose as DrawPurpose, SimDuration, SimTime, sort_by_key};
+use netsplit_sim::base::{Purpose as DrawPurpose, SimDuration, sort_by_key};
 
 use super::lists::ListReader;
 use super::store::Purpose;
 use super::{Ending, Event};
-use crate::application::{Delivery, Frame, Harm, MessageOrder, Workload};
+use crate::application::{ChatMessage, Delivery, Frame, Harm, MessageOrder, Workload};
 use crate::draws::Draws;
 use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
@@ -33,24 +33,10 @@ impl Phone {
     }
 }
 
-/// A message that has been sent.
-#[derive(Clone, Copy, Debug)]
-struct Message {
-    channel: u32,
-    sent_at: SimTime,
-    /// What the clock of its phone or gateway showed then, in microseconds.
-    timestamp: i64,
-    acknowledged_at: Option<SimTime>,
-    /// A bit for each member who doesn't have it.
-    missing: u64,
-    /// When the last member got it.
-    delivered_at: Option<SimTime>,
-}
-
 /// The messages of a chat, and the state of its phones.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Chat {
-    messages: Vec<Message>,
+    pub(super) messages: Vec<ChatMessage>,
     /// For each channel, a bit for each member who has no connection.
     offline: Vec<u64>,
     /// How far the faulty clocks are behind.
@@ -94,13 +80,13 @@ impl Simulation {
             MessageOrder::Sequence => false,
         };
         debug_assert_eq!(self.app.chat.messages.len(), id as usize, "users arrive in the order of their numbers");
-        self.app.chat.messages.push(Message {
+        self.app.chat.messages.push(ChatMessage {
             channel: sender.channel,
+            sender: sender.member,
             sent_at: self.now,
             timestamp: self.now.0 as i64 - if is_skewed { self.app.chat.skew.0 as i64 } else { 0 },
             acknowledged_at: None,
-            missing: (1 << settings.members) - 1,
-            delivered_at: None,
+            received_at: vec![None; settings.members as usize],
         });
         self.receive(id, sender.member);
         self.append(Purpose::Send { visit }, sender.channel, id);
@@ -126,11 +112,7 @@ impl Simulation {
 
     /// Notes that a member of its channel has a message.
     pub(super) fn receive(&mut self, message: u32, member: u32) {
-        let message = &mut self.app.chat.messages[message as usize];
-        message.missing &= !(1 << member);
-        if message.missing == 0 {
-            message.delivered_at.get_or_insert(self.now);
-        }
+        self.app.chat.messages[message as usize].received_at[member as usize].get_or_insert(self.now);
     }
 
     /// Reads a phone's channel if it is connected, and schedules its next read.
@@ -163,14 +145,15 @@ impl Simulation {
     /// Fills in a snapshot's messages that are late, shown twice or shown out of order.
     pub(super) fn observe_chat(&self, frame: &mut Frame) {
         let (chat, settings) = (&self.app.chat, &self.app.settings);
-        let is_late = |it: &&Message| {
-            it.acknowledged_at.is_some_and(|at| at + settings.freshness < it.delivered_at.unwrap_or(self.now))
+        let is_late = |it: &&ChatMessage| {
+            let due = it.acknowledged_at.map(|at| at + settings.freshness);
+            due.is_some_and(|due| it.received_at.iter().any(|at| due < at.unwrap_or(self.now)))
         };
         frame.harms[Harm::Undelivered] = chat.messages.iter().filter(is_late).count() as u32;
         frame.offline = chat.offline.iter().map(|members| members.count_ones()).sum();
         for log in (0..settings.records).filter_map(|channel| self.stored_list(channel)) {
             let firsts = log.iter().enumerate().filter(|(at, id)| !log[..*at].contains(id));
-            let mut shown: Vec<&Message> = firsts.map(|(_, id)| &chat.messages[*id as usize]).collect();
+            let mut shown: Vec<&ChatMessage> = firsts.map(|(_, id)| &chat.messages[*id as usize]).collect();
             frame.harms[Harm::Duplicated] += if settings.request_ids { 0 } else { (log.len() - shown.len()) as u32 };
             if settings.message_order != MessageOrder::Sequence {
                 sort_by_key(&mut shown, |it| it.timestamp);
@@ -183,18 +166,18 @@ impl Simulation {
         }
     }
 
-    /// How many acknowledged messages are missing from their channel's log in the store.
-    pub(super) fn lost_messages(&self) -> u32 {
+    /// The acknowledged messages that are missing from their channel's log in the store.
+    pub(super) fn lost_messages(&self) -> Vec<u32> {
         let logs: Vec<_> = (0..self.app.settings.records).map(|channel| self.stored_list(channel)).collect();
-        let is_lost = |(id, it): &(u32, &Message)| {
+        let is_lost = |(id, it): &(u32, &ChatMessage)| {
             it.acknowledged_at.is_some() && logs[it.channel as usize].as_ref().is_some_and(|log| !log.contains(id))
         };
-        (0..).zip(&self.app.chat.messages).filter(is_lost).count() as u32
+        (0..).zip(&self.app.chat.messages).filter(is_lost).map(|(id, _)| id).collect()
     }
 }
 
 /// How many of a channel's messages, given from top to bottom, are above one that was acknowledged before they were sent.
-fn shown_too_early(shown: &[&Message]) -> u32 {
+fn shown_too_early(shown: &[&ChatMessage]) -> u32 {
     let (mut earliest_below, mut count) = (None, 0);
     for message in shown.iter().rev() {
         count += u32::from(earliest_below.is_some_and(|at| at < message.sent_at));

@@ -12,7 +12,7 @@ use super::arrivals::Visit;
 use super::lists::{List, ListReader};
 use super::store::Purpose;
 use super::{Ending, Event};
-use crate::application::{AppSettings, FanOut, Fault, Frame, OwnReads, StaleSources};
+use crate::application::{AppSettings, FanOut, Fault, Frame, OwnReads, Seen, StaleSources};
 use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
 
@@ -52,8 +52,8 @@ impl Source {
 struct Load {
     /// How many lists it still needs.
     lists: usize,
-    /// Why it lacks a post that it should have, if it does.
-    stale: Option<Source>,
+    /// A post that it should have but lacks, and why.
+    stale: Option<(u32, Source)>,
 }
 
 /// The posts of a feed, and the reads that are under way.
@@ -159,22 +159,24 @@ impl Simulation {
             self.app.feed.loads.insert(visit, Load { lists: load.lists - 1, stale });
             return;
         }
-        self.count_stale(stale);
+        self.count_stale(stale.map(|it| it.1));
+        self.observe_read(visit, if stale.is_some() { Seen::Stale } else { Seen::Written });
+        self.app.cases.missed_posts.extend(stale.map(|(post, _)| (visit, post)));
         if list.is_cached { self.answer_locally(visit, Ending::Served) } else { self.end_visit(visit, Ending::Served) }
     }
 
-    /// Why a list lacks a post that a reader should find in it, because it was acknowledged more than `freshness` before
-    /// they arrived. `None` if it lacks none.
-    fn why_incomplete(&self, visit: u32, key: u32, list: &List) -> Option<Source> {
+    /// A post that a list lacks although it was acknowledged more than `freshness` before the reader arrived, and why.
+    /// `None` if it lacks none.
+    fn why_incomplete(&self, visit: u32, key: u32, list: &List) -> Option<(u32, Source)> {
         let (Visit { record: account, arrives_at, .. }, settings) =
             (self.app.visits[visit as usize], &self.app.settings);
-        let (_, missing) = self.app.feed.posts.iter().find(|(id, post)| {
+        let (id, missing) = self.app.feed.posts.iter().find(|(id, post)| {
             post.acknowledged_at + settings.freshness < arrives_at
                 && list_with(post.author, account, settings) == key
                 && followed_by(account, settings).any(|it| it == post.author)
                 && !list.ids.contains(id)
         })?;
-        Some(if missing.pending.contains(&account) { Source::FanOut } else { Source::of(list) })
+        Some((*id, if missing.pending.contains(&account) { Source::FanOut } else { Source::of(list) }))
     }
 
     /// Counts a stale read, if there is a `source` of one.
@@ -205,6 +207,9 @@ impl Simulation {
         let post = self.app.visit(visit).user;
         self.app.sites[0].failed_reads += u32::from(list.is_none());
         self.count_stale(list.filter(|it| !it.ids.contains(&post)).map(Source::of));
+        let seen = list.map_or(Seen::Failed, |it| if it.ids.contains(&post) { Seen::Written } else { Seen::Stale });
+        self.observe_read(visit, seen);
+        self.app.visit(visit).observed.is_cached = list.is_some_and(|it| it.is_cached);
     }
 
     /// Fills in the feed's part of a snapshot.
@@ -213,9 +218,9 @@ impl Simulation {
         frame.fan_out_backlog = self.app.feed.posts.values().map(|it| it.pending.len() as u32).sum();
     }
 
-    /// How many acknowledged posts are missing from their author's list in the store.
-    pub(super) fn lost_posts(&self) -> u32 {
+    /// The acknowledged posts that are missing from their author's list in the store.
+    pub(super) fn lost_posts(&self) -> Vec<u32> {
         let is_lost = |(id, post): &(&u32, &Post)| self.stored_list(post.author).is_some_and(|it| !it.contains(id));
-        self.app.feed.posts.iter().filter(is_lost).count() as u32
+        self.app.feed.posts.iter().filter(is_lost).map(|(id, _)| *id).collect()
     }
 }

@@ -179,7 +179,7 @@ impl Simulation {
     pub(crate) fn into_report(mut self, mut application: Application) -> Report {
         application.faults = self.faults_as_they_happened(&application.faults);
         let mut frame = self.app.frames.pop().expect("a run has a frame");
-        let (mut owners, mut lost_records) = (Vec::new(), Vec::new());
+        let (mut owners, mut lost_records, mut lost_writes) = (Vec::new(), Vec::new(), Vec::new());
         frame.harms[Harm::Waiting] = frame.sum(SiteCounts::waiting);
         match application.settings.workload {
             Workload::Claim => (owners, lost_records) = self.audit_records(&mut frame),
@@ -194,13 +194,16 @@ impl Simulation {
                 let dollars = frame.total.unsigned_abs().div_ceil(100) as u32;
                 frame.harms[if frame.total < 0 { Harm::Lost } else { Harm::Duplicated }] = dollars;
             }
-            Workload::Feed => frame.harms[Harm::Lost] = self.lost_posts(),
-            Workload::Chat => frame.harms[Harm::Lost] = self.lost_messages(),
+            workload @ (Workload::Feed | Workload::Chat) => {
+                lost_writes = if workload == Workload::Feed { self.lost_posts() } else { self.lost_messages() };
+                frame.harms[Harm::Lost] = lost_writes.len() as u32;
+            }
         }
+        let cases = self.take_cases(&lost_writes);
         self.app.frames.push(frame);
         let (frames, mut events) = (self.app.frames, self.app.events);
         forget_confirmed_expiries(&mut events, &owners);
-        Report { application, samples: self.samples, frames, events, owners, lost_records, halted: self.halted }
+        Report { application, samples: self.samples, frames, events, owners, lost_records, cases, halted: self.halted }
     }
 
     /// Whether any live node stores the row that a user adds when the count is kept as one row per user.

@@ -8,7 +8,7 @@ use std::collections::BTreeSet;
 use netsplit_sim::base::SimDuration;
 
 use super::{Ending, Event};
-use crate::application::QueueKind;
+use crate::application::{Outcome, QueueKind};
 use crate::simulation::Simulation;
 
 /// How long the work queue's log takes to replicate an entry.
@@ -99,6 +99,7 @@ impl Simulation {
     pub(super) fn drop_visit(&mut self, visit: u32) {
         let it = self.app.visit(visit);
         it.is_done = true;
+        (it.observed.outcome, it.observed.ended_at) = (Outcome::Dropped, Some(self.now));
         let (site, is_repeat) = (usize::from(it.site), it.is_repeat);
         self.app.sites[site].dropped += u32::from(!is_repeat);
     }

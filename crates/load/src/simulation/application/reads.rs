@@ -5,7 +5,7 @@ use netsplit_sim::protocol::{Update, Value};
 use super::Ending;
 use super::arrivals::Visit;
 use super::store::{Entry, Purpose};
-use crate::application::{Pick, RecordEventKind, Workload};
+use crate::application::{Pick, RecordEventKind, Seen, Workload};
 use crate::simulation::Simulation;
 use crate::simulation::operations::Answer;
 
@@ -58,6 +58,7 @@ impl Simulation {
         it.record = if is_count { 0 } else { it.record };
         let Visit { site, record, .. } = *it;
         if let Some(value) = self.look_up(self.cache_key(site, record), |_, _| true) {
+            self.app.visit(visit).observed.is_cached = true;
             self.judge_read(visit, value.as_ref());
             return self.answer_locally(visit, Ending::Served);
         }
@@ -81,8 +82,13 @@ impl Simulation {
         let Visit { site, record, arrives_at, .. } = *self.app.visit(visit);
         let claimed_at = self.app.stock.first_claimed_at[record as usize];
         let is_overdue = claimed_at.is_some_and(|at| at + self.app.settings.freshness < arrives_at);
-        let is_stale = is_overdue && !matches!(Entry::of(value), Entry::Claimed { .. });
-        self.app.sites[usize::from(site)].stale_reads += u32::from(is_stale);
+        let seen = match Entry::of(value) {
+            Entry::Claimed { .. } => Seen::Written,
+            _ if is_overdue => Seen::Stale,
+            _ => Seen::Unwritten,
+        };
+        self.app.sites[usize::from(site)].stale_reads += u32::from(seen == Seen::Stale);
+        self.observe_read(visit, seen);
     }
 
     /// Reads back the record that a user has just claimed, bypassing the cache, to see whether they can read their own
@@ -96,13 +102,17 @@ impl Simulation {
     pub(super) fn on_reloaded(&mut self, visit: u32, is_at_leader: bool, answer: Option<Answer>) {
         let site = usize::from(self.app.visit(visit).site);
         match answer.map(|it| Entry::of(it.value.as_ref())) {
-            None => self.app.sites[site].failed_reads += 1,
-            Some(Entry::Claimed { .. }) => {}
+            None => {
+                self.app.sites[site].failed_reads += 1;
+                self.observe_read(visit, Seen::Failed);
+            }
+            Some(Entry::Claimed { .. }) => self.observe_read(visit, Seen::Written),
             Some(_) if self.app.settings.read_your_writes && !is_at_leader => {
                 self.ask_for(visit, Purpose::Reload { visit, is_at_leader: true }, Update::Read);
             }
             Some(_) => {
                 self.app.sites[site].stale_reads += 1;
+                self.observe_read(visit, Seen::Stale);
                 self.note(visit, RecordEventKind::StaleRead);
             }
         }
