@@ -1,6 +1,8 @@
 //! The outcome of a run, with the harm as its main picture. After a change, the run before it stands beside it.
 
+mod body;
 mod card;
+mod case;
 mod causes;
 mod chat;
 mod contradictions;
@@ -13,6 +15,7 @@ mod steps;
 mod subject;
 mod successes;
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use netsplit_load::application::{Harm, Report, Workload};
@@ -22,7 +25,12 @@ use netsplit_sim::base::SimTime;
 use super::chart::{left_margin, plot};
 use super::words::{capital, counted, lower, times, whole};
 use super::{Requirement, Run, Verdict};
-pub use card::{Bar, Body, Claimant, OutcomeCard};
+pub use body::{
+    Bar, BigTicket, Body, Bubble, Chat, Claimant, Holders, Line, LoadingPage, Note, Person, Region, ResultPage,
+    SeenAndStored, Statement, Stretch, TornRegions, Version,
+};
+pub use card::{Frequency, OutcomeCard};
+use case::Case;
 pub use steps::Step;
 use subject::Subject;
 
@@ -41,6 +49,10 @@ struct Side {
     harm: Harm,
     /// The record or user that serves as the example, or all users together.
     subject: Subject,
+    /// The users in the subject's story who have a name, in the order of the names. A user has the same one in both runs.
+    cast: Vec<u32>,
+    /// The requests that the card draws.
+    case: Case,
 }
 
 /// The outcome view of a simulation run, judged against one requirement, optionally beside the run of the design before
@@ -54,6 +66,11 @@ pub struct Comparison {
 }
 
 impl Side {
+    /// A side that has no case yet.
+    fn new(run: &Arc<Run>, requirement: usize, verdict: Verdict, harm: Harm, subject: Subject) -> Self {
+        Self { run: run.clone(), requirement, verdict, harm, subject, cast: subject.cast(run), case: Case::default() }
+    }
+
     fn requirement(&self) -> &Requirement {
         &self.run.question.requirements[self.requirement]
     }
@@ -68,13 +85,7 @@ impl Side {
     fn of_miss(run: &Arc<Run>, requirement: usize) -> Option<Self> {
         let it = &run.question.requirements[requirement];
         let harm = it.worst_in(run.harms()).filter(|_| !it.is_met_by(run.harms()))?;
-        Some(Self {
-            run: run.clone(),
-            requirement,
-            verdict: Verdict::Missed,
-            harm,
-            subject: Subject::of_harm(run, harm),
-        })
+        Some(Self::new(run, requirement, Verdict::Missed, harm, Subject::of_harm(run, harm)))
     }
 
     /// The view of a run that stays within the limit of the requirement with this index. If it has none of the bad
@@ -93,7 +104,7 @@ impl Side {
         // An oversold record is a poor example of success, even if this requirement is about another harm.
         let is_oversold = matches!(subject, Subject::Record(record) if run.report.last().oversold.contains(&record));
         let subject = if is_oversold { Subject::Everyone } else { subject };
-        Self { run: run.clone(), requirement, verdict: run.verdict(it), harm, subject }
+        Self::new(run, requirement, run.verdict(it), harm, subject)
     }
 
     /// A sentence that states what went wrong in the run, such as "Ticket 3 was sold twice."
@@ -130,7 +141,14 @@ impl Side {
         let is_once = |record: u32| run.report.last().claims[record as usize] == 1;
         match (before.subject, self.subject) {
             (Subject::Everyone, _) if self.harm == before.harm => {
-                format!("Now it’s {}.", self.figure(run.last_index()).0)
+                let [then, now] = [before, self].map(|side| side.run.records_with(side.harm, side.run.report.last()));
+                let figure = self.figure();
+                match now.cmp(&then) {
+                    _ if now == 0 => "Not any more.".to_owned(),
+                    Ordering::Less => format!("That falls to {figure}."),
+                    Ordering::Equal => format!("It’s still {figure}."),
+                    Ordering::Greater => format!("That rises to {figure}."),
+                }
             }
             (Subject::Record(record), _)
                 if before.harm == Harm::Stuck && before.run.report.owners[record as usize].is_some() =>
@@ -157,11 +175,11 @@ impl Side {
         }
     }
 
-    /// The sentence that counts the bad outcome at the frame `index`, split into its leading number and the rest: "3"
-    /// and "tickets are oversold".
-    fn figure(&self, index: usize) -> (String, String) {
-        let sentence = self.run.sentence(self.harm, &self.run.report.frames[index]);
-        sentence.split_once(' ').map(|(number, rest)| (number.to_owned(), rest.to_owned())).unwrap_or_default()
+    /// How much of the harm there is in the end, as its sentence gives it: "3", or "$120".
+    fn figure(&self) -> String {
+        let (count, records) = (self.run.harms()[self.harm], self.run.records_with(self.harm, self.run.report.last()));
+        let sentence = self.run.words().sentence(self.harm, count, records);
+        sentence.split(' ').next().unwrap_or_default().to_owned()
     }
 
     /// The caption and the values, one for each frame, of a chart of the bad outcome over time. For an outcome that is
@@ -208,7 +226,9 @@ impl Comparison {
         let side = |run: &Arc<Run>, at: usize| {
             misses[at].clone().unwrap_or_else(|| Side::of_success(run, requirement, misses[1 - at].as_ref()))
         };
-        Self { before: before.as_ref().map(|run| side(run, 0)), after: side(&after, 1) }
+        let (mut before, mut after) = (before.as_ref().map(|run| side(run, 0)), side(&after, 1));
+        case::choose(before.as_mut(), &mut after);
+        Self { before, after }
     }
 
     /// The runs to show, each with its title: "Before" and "After", or just "Result".

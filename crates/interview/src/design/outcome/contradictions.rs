@@ -1,10 +1,44 @@
 //! Checks an outcome's headline and picture against the counts of its run.
 
 use netsplit_load::application::Harm;
+use netsplit_view::stage::mechanisms::Tone;
 
 use super::subject::Subject;
-use super::{Body, Comparison};
-use crate::design::words::whole;
+use super::{Body, Comparison, Holders, Side};
+
+impl Body {
+    /// Whether the drawing shows something going wrong. `None` if it can do so for a harm that the card isn't about.
+    #[must_use]
+    pub fn shows_harm(&self) -> Option<bool> {
+        Some(match self {
+            Self::Chat(it) => it.bubbles.iter().any(|it| it.tone == Tone::Bad),
+            Self::Loading(it) => it.is_late,
+            Self::Partition(it) => {
+                it.connected.iter().chain([&it.cut_off]).flat_map(|it| &it.notes).any(|it| it.tone == Tone::Bad)
+            }
+            Self::Stored(it) => it.agree == Some(false),
+            Self::Statement(it) => it.lines.iter().any(|it| it.is_wrong),
+            Self::Result(_) | Self::Ticket(_) => return None,
+        })
+    }
+}
+
+impl Side {
+    /// Whether a drawing agrees with the verdict and with the records.
+    fn is_drawn_truly(&self, body: &Body) -> bool {
+        let frame = self.run.report.last();
+        let is_tolerated = self.is_harmless() && frame.harms[self.harm] > 0;
+        match (body, self.subject) {
+            (Body::Ticket(it), Subject::Record(record)) if let Holders::Named { shown, more } = &it.holders => {
+                let pictured = shown.iter().filter(|it| it.is_claim).count() as u32 + more;
+                pictured == frame.claims[record as usize]
+                    && (self.harm != Harm::Oversold || (pictured <= 1) == self.is_harmless())
+            }
+            (Body::Result(it), _) => it.is_error || self.is_harmless(),
+            _ => is_tolerated || body.shows_harm().is_none_or(|it| it != self.is_harmless()),
+        }
+    }
+}
 
 impl Comparison {
     /// Checks the current run's outcome card against its counts, and returns a message for each inconsistency, or for a
@@ -14,25 +48,8 @@ impl Comparison {
         let (run, frame) = (&side.run, side.run.report.last());
         let card = side.card("", String::new(), run.report.end(), 428.0);
         let (count, claims) = (frame.harms[side.harm], frame.claims.iter().sum::<u32>());
-        let pictured = match &card.body {
-            Body::Claimants { shown, more } => shown.iter().filter(|it| it.is_claim).count() as u32 + more,
-            _ => 0,
-        };
-        let picture_holds = match (side.subject, side.harm, side.is_harmless()) {
-            (Subject::Everyone, Harm::Oversold, _) if run.app().is_fungible() => {
-                count == frame.given_out().saturating_sub(run.app().records())
-                    && card.figure.trim_start_matches('$') == whole(count)
-            }
-            (Subject::Everyone, Harm::Oversold, _) => {
-                [count, frame.oversold.len() as u32].iter().any(|it| card.figure.trim_start_matches('$') == whole(*it))
-            }
-            (Subject::Everyone, ..) => card.figure.trim_start_matches('$') == whole(count),
-            (Subject::Record(record), ..) if pictured != frame.claims[record as usize] => false,
-            (_, Harm::Oversold | Harm::Duplicated, is_harmless) => (pictured <= 1) == is_harmless,
-            _ => true,
-        };
         let checks = [
-            (picture_holds, "its picture shows another number"),
+            (side.is_drawn_truly(&card.body), "its picture shows something else"),
             (side.is_harmless() || count > 0, "that harm didn't happen"),
             (!side.is_harmless() || count <= side.requirement().at_most, "the harm is above the limit"),
             (frame.sum(|it| it.arrived) == run.settings().users, "some users never arrived"),

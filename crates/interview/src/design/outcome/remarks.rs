@@ -19,7 +19,7 @@ impl Side {
     /// The outcome card's line on how the users fared: who owns the featured record in the end, who was rejected, or
     /// else a summary for all users. It comes with the indexes of the names of the users whose avatars precede it.
     pub(super) fn remark(&self) -> (Vec<usize>, Phrase) {
-        let (run, words, cast) = (&self.run, self.run.words(), self.subject.cast(&self.run));
+        let (run, words, cast) = (&self.run, self.run.words(), &self.cast);
         let Subject::Record(record) = self.subject else { return (Vec::new(), self.summary().into()) };
         let index_of = |user: u32| cast.iter().position(|it| *it == user);
         let owner = run.report.owners[record as usize];

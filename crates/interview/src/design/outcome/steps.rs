@@ -101,7 +101,7 @@ impl Side {
     /// What happened to the featured record or user, with the relevant faults, in order and shortened to at most
     /// `STEPS_MAX` steps. Empty if the card is about all users together.
     pub(super) fn steps(&self) -> Vec<Step> {
-        let (run, cast) = (&self.run, self.subject.cast(&self.run));
+        let (run, cast) = (&self.run, &self.cast);
         let (mut steps, mut claimed) = (Vec::<Step>::new(), Vec::new());
         // Reads in a row are one step, and so are the rejections of users who have no name.
         let mut run_of: Option<(RecordEventKind, u32)> = None;

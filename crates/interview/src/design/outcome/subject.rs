@@ -115,6 +115,7 @@ impl Subject {
     /// anyone got it there, and otherwise a comparable record or user.
     pub(super) fn counterpart(self, run: &Run, harm: Harm) -> Self {
         match self {
+            Self::User(user) if !purchases_of(run, user, run.report.end()).is_empty() => self,
             Self::User(_) => {
                 let event = first_mishap(run).or(run.report.events.iter().find(|it| it.is_claim()));
                 event.map_or(Self::Everyone, |it| Self::User(it.user))

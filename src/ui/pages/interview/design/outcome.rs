@@ -1,20 +1,22 @@
 //! The outcome of the run, beside that of the design before the last change, with a timeline of both.
 
+mod harms;
+
 use leptos::html::Div;
 use leptos::prelude::*;
-use netsplit_interview::design::left_margin;
-use netsplit_interview::design::outcome::{Bar, Body, Claimant, Comparison, OutcomeCard, Step};
+use netsplit_interview::design::outcome::{Body, Comparison, Frequency, OutcomeCard, Step};
+use netsplit_interview::design::{Verdict, left_margin};
 
-use super::pieces::{button, head, phrase, picture, strip, verdict};
+use super::pieces::{button, head, phrase, strip, tick, verdict};
 use super::player::timeline;
 use super::state::{State, View};
 use crate::ui::kit::element_size::use_size;
 use crate::ui::pages::load::drawing;
+use harms::{avatar, percent};
 
-/// Below this width, the cards are stacked.
+/// Below this width, only one card is shown at a time.
 const SIDE_BY_SIDE: f64 = 680.0;
 const GAP: f64 = 16.0;
-const HUES: [&str; 4] = ["first", "second", "third", "calm"];
 
 /// The main column that compares the design's outcome with that of the previous design, above a timeline of both.
 pub(super) fn column(state: State) -> AnyView {
@@ -45,6 +47,14 @@ pub(super) fn column(state: State) -> AnyView {
             (_, cards) => cards,
         }
     });
+    let (is_narrow, shows_before) = (Memo::new(move |_| width.get() < SIDE_BY_SIDE), RwSignal::new(false));
+    let in_sight = move || {
+        let mut cards = cards.get();
+        if is_narrow.get() && cards.len() > 1 {
+            cards.remove(usize::from(shows_before.get()));
+        }
+        cards.into_iter().map(card).collect_view()
+    };
     let lanes = Memo::new(move |_| comparison.read().as_ref().map(|it| it.lanes(progress.get())).unwrap_or_default());
     let chart = Memo::new(move |_| {
         match comparison.read().as_ref().filter(|_| lanes.read().is_empty() && chart_width.get() > 0.0) {
@@ -66,7 +76,9 @@ pub(super) fn column(state: State) -> AnyView {
     view! {
         <div class="replay-main has-outcome">
             {head(headline, detail, back)}
-            <div class="before-and-after" node_ref=sheet class:is-stacked=move || width.get() < SIDE_BY_SIDE>{move || cards.get().into_iter().map(card).collect_view()}</div>
+            <div class="before-and-after" node_ref=sheet class:is-narrow=is_narrow>
+                {move || is_narrow.get().then(|| switch(cards, shows_before))} {in_sight}
+            </div>
             {timeline(state, move || comparison.read().as_ref().map(Comparison::screen_seconds), plot, plot_view.into_any(), margins)}
             <p class="unseen" role="status">{headline}</p>
         </div>
@@ -80,48 +92,48 @@ fn lane((name, steps): (&'static str, Vec<Step>)) -> AnyView {
     view! { <div><b>{name}</b> <ol>{steps.into_iter().map(step).collect_view()}</ol></div> }.into_any()
 }
 
-/// A simulated user's coloured avatar, which shows their initial.
-fn avatar(user: usize) -> AnyView {
-    let name = Claimant::name_of(user);
-    view! { <i class=format!("avatar {}", HUES[user % HUES.len()]) role="img" aria-label=name>{&name[..1]}</i> }
-        .into_any()
-}
-
-/// The card that presents one design's outcome: its verdict, main figure, illustration, cause and totals.
-fn card(it: OutcomeCard) -> AnyView {
-    let length = it.figure.chars().count().to_string();
+/// On a narrow screen, the buttons that choose which run's card is in sight.
+fn switch(cards: Memo<Vec<OutcomeCard>>, shows_before: RwSignal<bool>) -> AnyView {
+    let labels = Memo::new(move |_| cards.read().iter().map(|it| (it.title, it.verdict)).collect::<Vec<_>>());
+    let tab = move |(at, (title, verdict)): (usize, (&'static str, Verdict))| {
+        view! {
+            <button type="button" aria-pressed=move || (shows_before.get() == (at == 0)).to_string() on:click=move |_| shows_before.set(at == 0)>
+                {tick(verdict.is_met())} {title}
+            </button>
+        }
+    };
     view! {
-        <article class=format!("result {}", it.verdict.tone().class())>
-            <header><h2>{it.title}</h2> <span>{it.subtitle}</span> {verdict(it.verdict, it.result)}</header>
-            <div class="big-ticket">
-                <p><span>{it.label}</span> <strong style=("--length", length)>{it.figure}</strong> <b>{it.caption}</b></p>
-                {body(it.body)}
-            </div>
-            <p class="remark">{it.about.into_iter().map(avatar).collect_view()} <span>{phrase(it.remark)}</span></p>
-            <p class="cause">{it.cause}</p>
-            <footer><p><b>{phrase(it.totals)}</b> <span>{it.aside}</span></p> {strip(it.strip)}</footer>
-        </article>
+        <div class="run-switch" role="group" aria-label="The run to show" hidden=move || labels.read().len() < 2>
+            {move || labels.get().into_iter().enumerate().map(tab).collect_view()}
+        </div>
     }
     .into_any()
 }
 
-/// The illustration in an outcome card: a list of users, a bar chart or a picture.
-fn body(body: Body) -> AnyView {
-    let percent = |share: f64| format!("{}%", (share * 100.0).round() as u32);
-    match body {
-        Body::Claimants { shown, more } => {
-            let claimant =
-                |it: Claimant| view! { <li>{it.user.map(avatar)} <div><b>{it.name}</b> {it.note}</div></li> };
-            let more = (more > 0).then(|| view! { <li class="more">{format!("and {more} more")}</li> });
-            view! { <ul class="claimants">{shown.into_iter().map(claimant).collect_view()} {more}</ul> }.into_any()
-        }
-        Body::Bars(bars, limit) => {
-            let bar = |it: Bar| {
-                let limit = limit.map(|at| view! { <u style:left=percent(at)></u> });
-                view! { <li class:is-bad=it.is_bad><span>{it.label}</span> <b>{it.text}</b> <i style=("--at", percent(it.share))>{limit}</i></li> }
-            };
-            view! { <ul class="harm-bars">{bars.into_iter().map(bar).collect_view()}</ul> }.into_any()
-        }
-        Body::Picture(it) => picture(it),
+/// The card that presents one design's outcome: its verdict, a drawing of one case, the cause and the frequency.
+fn card(it: OutcomeCard) -> AnyView {
+    let Frequency { count, among, text } = it.frequency;
+    let share = percent(f64::from(count) / f64::from(among.max(1)));
+    let extent = match it.strip.tickets.is_empty() {
+        true => view! { <div class="harm-share">{(count > 0).then(|| view! { <i style:width=share></i> })}</div> }
+            .into_any(),
+        false => strip(it.strip),
+    };
+    let remark = matches!(it.body, Body::Ticket(_)).then(|| {
+        view! { <p class="remark">{it.about.into_iter().map(avatar).collect_view()} <span>{phrase(it.remark)}</span></p> }
+    });
+    view! {
+        <article class=format!("result {}", it.verdict.tone().class())>
+            <header><h2>{it.title}</h2> <span>{it.subtitle}</span> {verdict(it.verdict, it.result)}</header>
+            {harms::drawing(it.body)}
+            {remark}
+            <p class="cause">{it.cause}</p>
+            <footer>
+                <p class="frequency">{phrase(text)}</p>
+                {extent}
+                <p class="totals"><span>{it.totals.text()}</span> <span>{it.aside}</span></p>
+            </footer>
+        </article>
     }
+    .into_any()
 }
