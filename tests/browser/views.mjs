@@ -36,6 +36,13 @@ async function bet(page) {
   await fastForward(page, () => expect(page.locator(".bet").first()).toBeVisible());
 }
 
+/** The outcome of an interview question's starting design with some changes, and the drawing that it must have. */
+const harm = (question, fault, design, drawing) => async (page) => {
+  await page.goto(`./?page=interview&question=${question}&part=faults&fault=${fault}&design=${design}`);
+  await expect(page.locator(`.result ${drawing}`)).toBeVisible({ timeout: 60_000 });
+  await expect(page.locator(".result .cause")).not.toBeEmpty({ timeout: 30_000 });
+};
+
 const ANYWHERE = {
   home: async (page, more) => {
     await open(page, `?${more}`);
@@ -128,6 +135,14 @@ const DESK = {
   server: inside("n1"),
   preference: inside("n3", at("ring-of-seven", 1.2)),
   trees: inside("n1", at("compare-trees", 2)),
+  // The drawings of harms in interviews.
+  "harm-reordered": harm("chat", "clocks", "order.snowflake", ".chat-reply"),
+  "harm-undelivered": harm("chat", "gateway", "delivery.push_shards.2_store.quorum", ".chat-message.is-missing"),
+  "harm-slow": harm("room-booking", "search", "place.home", ".page-spinner"),
+  "harm-partition": harm("room-booking", "partition", "claim.conditional", ".torn-regions"),
+  "harm-lost": harm("bank-migration", "day", "transfer.writes", ".seen-and-stored"),
+  "harm-error": harm("cells", "fault", "cells.five", ".page-answer.is-error"),
+  "harm-duplicated": harm("billing-migration", "run", "claim.none", ".harm-statement"),
   runs: async (page) => {
     await page.goto("./?page=runs&seed=0-9&run=1");
     await expect(page.locator("#state")).toHaveText(/done\.$/);

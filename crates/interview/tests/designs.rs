@@ -126,7 +126,7 @@ fn a_debit_that_was_applied_twice_counts_twice() {
     let it = named("ad-bidding");
     let run = it.run(&it.question.key(&it.changed(it.question.model(), "retry.now"), 3, USUAL_LOAD));
     let card = Comparison::new(None, run, None).cards(1.0, 428.0).remove(0);
-    assert_eq!((card.figure.as_str(), card.totals.strong.as_str()), ("1", "25 debits"));
+    assert_eq!((card.frequency.count, card.totals.strong.as_str()), (1, "25 debits"));
     assert_eq!(card.strip.tickets.iter().map(|ticket| ticket.claims).sum::<u32>(), 25);
 }
 

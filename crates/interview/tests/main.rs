@@ -2,6 +2,7 @@
 
 mod attempts;
 mod designs;
+mod drawings;
 mod first_format;
 mod mistakes;
 mod outcomes;

@@ -1,6 +1,6 @@
 //! What the card of a run's outcome shows, and the cause that it names.
 
-use netsplit_interview::design::outcome::{Body, Comparison, OutcomeCard};
+use netsplit_interview::design::outcome::{BigTicket, Body, Claimant, Comparison, Holders, OutcomeCard, Statement};
 use netsplit_interview::design::{Design, DesignQuestion, USUAL_LOAD, Verdict};
 use netsplit_load::application::{Harm, Harms};
 use netsplit_load_view::load::drawing::Phrase;
@@ -13,6 +13,17 @@ fn card(it: &Tried, design: &Design, requirement: &str) -> OutcomeCard {
     let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this requirement");
     let key = it.question.key(design, it.question.requirements[index].trial, USUAL_LOAD);
     Comparison::new(None, it.run(&key), Some(index)).cards(1.0, 428.0).remove(0)
+}
+
+/// The users on a card's ticket.
+fn claimants(card: &OutcomeCard) -> &[Claimant] {
+    let Body::Ticket(BigTicket { holders: Holders::Named { shown, .. }, .. }) = &card.body else { panic!("{card:?}") };
+    shown
+}
+
+fn statement(card: &OutcomeCard) -> &Statement {
+    let Body::Statement(statement) = &card.body else { panic!("{card:?}") };
+    statement
 }
 
 #[test]
@@ -73,13 +84,10 @@ fn a_cause_names_the_step_that_the_run_took() {
 #[test]
 fn a_percentile_is_drawn_as_a_share_of_the_requests() {
     let it = named("room-booking");
-    let worst_share = |text: &str| {
-        let body = card(&it, &it.changed(it.question.model(), text), "search").body;
-        let Body::Bars(bars, None) = &body else { panic!("{body:?}") };
-        bars.iter().map(|bar| bar.share).fold(0.0, f64::max)
-    };
-    assert!(worst_share("cache.none") > 0.5);
-    assert!(worst_share("cache.regional") < 0.1);
+    let frequency = |text: &str| card(&it, &it.changed(it.question.model(), text), "search").frequency;
+    let (slow, fast) = (frequency("cache.none"), frequency("cache.regional"));
+    assert!(slow.count > 750 && fast.count < 150, "{slow:?} {fast:?}");
+    assert!(slow.text.text().ends_with(" of 1,500 searches took over 50 ms"), "{slow:?}");
 }
 
 #[test]
@@ -90,10 +98,8 @@ fn before_and_after_show_the_same_ticket() {
     assert_eq!(outcome.headline(), "Ticket 1 was sold 4 times. Now it’s sold once.");
     assert!(outcome.detail(false).ends_with("You changed only how a worker claims a ticket."));
     assert!(outcome.detail(true).ends_with("They differ only in how a worker claims a ticket."));
-    let buyers = |progress: f64| {
-        let count = |body: Body| if let Body::Claimants { shown, .. } = body { shown.len() } else { usize::MAX };
-        outcome.cards(progress, 428.0).into_iter().map(|card| count(card.body)).collect::<Vec<_>>()
-    };
+    let buyers =
+        |progress: f64| outcome.cards(progress, 428.0).iter().map(|it| claimants(it).len()).collect::<Vec<_>>();
     assert_eq!((buyers(0.0), buyers(1.0)), (vec![0, 0], vec![4, 1]));
 }
 
@@ -116,8 +122,8 @@ fn the_owner_of_a_stuck_ticket_is_named_before_those_who_only_got_an_error() {
     let steps = outcome.lanes(1.0).remove(0).1;
     assert!(steps.iter().any(|step| step.text == "Alice: error"), "{steps:?}");
     let card = outcome.cards(1.0, 428.0).remove(0);
-    let Body::Claimants { shown, .. } = card.body else { panic!("a ticket shows its claimants") };
-    assert_eq!((shown[0].name.as_str(), shown[0].note.as_str()), ("Alice", "got an error"));
+    let shown = claimants(&card);
+    assert_eq!((shown[0].person.name(), shown[0].note.as_str()), ("Alice", "got an error"));
     assert!(card.cause.contains("the store was overloaded"), "{}", card.cause);
 }
 
@@ -134,18 +140,18 @@ fn a_crashed_workers_payment_is_followed_to_its_end() {
     let it = named("flash-sale");
     let outcome = |text: &str| card(&it, &it.changed(it.question.model(), text), "worker");
     let (twice, stranded, once) = (outcome("jobs.fresh"), outcome("jobs.early"), outcome("jobs.key"));
-    assert_eq!((twice.caption.as_str(), twice.aside.as_str()), ("charged twice", "1 refund"));
-    assert_eq!(stranded.caption, "buyer paid, but got no ticket");
+    assert_eq!((statement(&twice).total.as_str(), twice.aside.as_str()), ("Charged twice", "1 refund"));
+    assert_eq!(statement(&stranded).total, "Paid for nothing");
+    assert_eq!(stranded.frequency.text.text(), "1 buyer paid, but got no ticket");
     assert!(stranded.cause.contains("on receipt"), "{}", stranded.cause);
-    assert_eq!((once.verdict, once.caption.as_str()), (Verdict::Met, "charged once"));
+    assert_eq!((once.verdict, statement(&once).total.as_str()), (Verdict::Met, "Charged once"));
 }
 
 /// The names of a buyer's purchases on a card, and the numbers of the tickets that its row shows in red and outlines.
 fn purchases(card: &OutcomeCard) -> (Vec<&str>, Vec<u32>, Option<u32>) {
-    let Body::Claimants { shown, .. } = &card.body else { panic!("a buyer's card shows her tickets") };
     let tickets = || card.strip.tickets.iter();
     (
-        shown.iter().map(|it| it.name.as_str()).collect(),
+        statement(card).lines.iter().map(|it| it.item.as_str()).collect(),
         tickets().filter(|it| it.tone == Tone::Bad).map(|it| it.number).collect(),
         tickets().find(|it| it.is_marked).map(|it| it.number),
     )
@@ -176,11 +182,10 @@ fn a_payment_key_prevents_a_second_charge_but_not_a_second_sale() {
     let it = named("flash-sale");
     let outcome = |text: &str| {
         let card = card(&it, &it.changed(it.question.model(), text), "reply");
-        let Body::Claimants { shown, .. } = card.body else { panic!("a buyer's card shows her tickets") };
-        [card.caption, shown[1].note.clone(), card.aside]
+        [statement(&card).total.clone(), statement(&card).lines[1].amount.clone(), card.aside]
     };
-    assert_eq!(outcome("retry.now_jobs.late"), ["charged twice", "paid $80", "1 refund"]);
-    assert_eq!(outcome("retry.now_jobs.key"), ["got two tickets", "not paid for", "1 not paid for"]);
+    assert_eq!(outcome("retry.now_jobs.late"), ["Charged twice", "paid $80", "1 refund"]);
+    assert_eq!(outcome("retry.now_jobs.key"), ["Got two tickets", "not paid for", "1 not paid for"]);
     let repaired = compare(&it, ["retry.now", "retry.id"], "reply");
     assert_eq!(repaired.headline(), "Alice got two tickets. Now she gets one.");
     let cause = repaired.cards(1.0, 428.0).remove(0).cause;
@@ -217,7 +222,7 @@ fn feeds_and_chats_are_not_described_as_sales() {
             for requirement in &it.question.requirements {
                 let card = card(&it, &design, &requirement.id);
                 let text =
-                    format!("{} {} {:?} {:?} {}", card.caption, card.cause, card.remark, card.totals, card.aside);
+                    format!("{:?} {:?} {} {:?} {}", card.body, card.frequency, card.cause, card.totals, card.aside);
                 let foreign = ["charge", "refund", "sold", "sale", "ticket", "buyer", "paid"];
                 assert!(!foreign.iter().any(|word| text.contains(word)), "{id}: {text}");
             }
@@ -226,7 +231,7 @@ fn feeds_and_chats_are_not_described_as_sales() {
 }
 
 /// The runs of two designs that differ from the model, on a requirement.
-fn compare(it: &Tried, designs: [&str; 2], requirement: &str) -> Comparison {
+pub(super) fn compare(it: &Tried, designs: [&str; 2], requirement: &str) -> Comparison {
     let index = it.question.requirements.iter().position(|it| it.id == requirement).expect("it has this requirement");
     let [before, after] = designs.map(|text| {
         it.run(&it.question.key(
@@ -248,7 +253,7 @@ fn a_chart_is_captioned_by_the_run_that_has_the_harm() {
 fn an_oversold_record_is_not_shown_as_a_success() {
     let outcome = compare(&named("room-booking"), ["claim.read_retry.wait", "retry.wait"], "reply");
     let before = outcome.cards(1.0, 428.0).remove(0);
-    assert_eq!((before.verdict, before.figure.as_str()), (Verdict::Met, "0"));
+    assert_eq!((before.verdict, before.frequency.count), (Verdict::Met, 0));
     assert!(before.cause.starts_with("The retry succeeded because it wrote without checking"), "{}", before.cause);
 }
 
@@ -275,8 +280,8 @@ fn buyers_who_pay_and_then_get_an_error_are_in_the_figure() {
     let harms = *it.run(&it.question.key(&design, 0, USUAL_LOAD)).harms();
     assert!(harms[Harm::RejectedLate] < 20 && harms[Harm::PaidForNothing] > 100, "{harms:?}");
     let card = card(&it, &design, "refunds");
-    assert_eq!((card.verdict, card.caption.as_str()), (Verdict::Missed, "buyers paid for nothing"));
-    assert_eq!(card.figure.replace(',', ""), harms[Harm::PaidForNothing].to_string());
+    assert_eq!((card.verdict, statement(&card).total.as_str()), (Verdict::Missed, "Paid for nothing"));
+    assert_eq!(card.frequency.count, harms[Harm::PaidForNothing]);
     assert!(card.cause.contains(" got an error after paying. "), "{}", card.cause);
 }
 
@@ -340,6 +345,6 @@ fn rejected_users_who_have_no_avatars_are_counted() {
     let it = named("console-launch");
     let design = it.changed(it.question.model(), "claim.payment_store.quorum_reads.leader_cache.none");
     let card = card(&it, &design, "failover");
-    assert_eq!(card.about, [0_usize; 0]);
+    assert_eq!(card.about, []);
     assert_eq!(card.remark.text(), "3 buyers were rejected, then got consoles 2 to 4.");
 }

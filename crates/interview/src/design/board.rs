@@ -7,8 +7,10 @@ mod store;
 
 use std::collections::BTreeSet;
 
+use netsplit_load::application::AppSetting;
+
 use super::shuffle::shuffled;
-use super::words::{capital, counted, whole};
+use super::words::{capital, counted, plural, whole};
 use super::{Design, DesignQuestion, Opening, Slot, USUAL_LOAD};
 pub use cards::{Board, BoardCard, BoardSetting, Tile};
 pub use price::Price;
@@ -59,6 +61,14 @@ impl DesignQuestion {
         let is_optional = |slot: Slot| self.choices.iter().any(|it| it.slot == slot && it.absent.is_some());
         let slots = self.choices.iter().filter(|it| it.when.is_empty() && !is_optional(it.slot)).map(|it| it.slot);
         slots.filter(|it| *it != Slot::Clients).chain([Slot::Store]).collect()
+    }
+
+    /// The label of the way that reads take around a part. `None` if they pass through it, or the question has none.
+    pub(super) fn bypass(&self, slot: Slot, trial: usize) -> Option<String> {
+        let mut settings = self.trials.iter().map(|it| &it.changes).chain([&self.setup.changes]).flat_map(|it| &it.app);
+        let has_readers = settings.any(|(setting, count)| *setting == AppSetting::Readers && *count > 0);
+        (has_readers && matches!(slot, Slot::Queue | Slot::Coordinator))
+            .then(|| format!("{} skip it", capital(&plural(&self.trials[trial].words.reader, 2))))
     }
 
     /// A complete design as a draft. The choices that it hides are unset, so that they are asked if a change opens them.

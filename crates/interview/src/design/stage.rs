@@ -52,12 +52,14 @@ pub struct Card {
     pub figure: String,
     /// The lines of text at its bottom.
     pub notes: Vec<Phrase>,
+    /// The label of the way around it, if only writes pass through it.
+    pub bypass: Option<String>,
 }
 
 impl Card {
     fn new(slot: Slot, width: f64, subtitle: String) -> Self {
         let (corner, figure, notes) = Default::default();
-        Self { slot, width, is_down: false, subtitle, corner, picture: None, figure, notes }
+        Self { slot, width, is_down: false, subtitle, corner, picture: None, figure, notes, bypass: None }
     }
 }
 
@@ -236,6 +238,7 @@ impl Run {
         let room =
             |cards: &[Card]| width - PADDING - LAST_WIRE + WIRE - cards.iter().map(|it| it.width + WIRE).sum::<f64>();
         cards.extend(moment.queue(room(&cards) - WIRE - store::NARROWEST));
+        cards.iter_mut().for_each(|it| it.bypass = self.question.bypass(it.slot, self.key.trial));
         let is_over = index == self.last_index();
         // A requirement that has held so far may still break, so it gets no verdict before the end.
         let judged = self.requirements().filter(|(_, it)| is_over || !it.is_met_by(&frame.harms));

@@ -52,6 +52,8 @@ pub struct BoardCard {
     pub tiles: Vec<Tile>,
     /// The faults that will strike it.
     pub fault: Option<String>,
+    /// The label of the way around it, if only writes pass through it.
+    pub bypass: Option<String>,
     /// The arrival rate, on the card of the clients.
     pub figure: String,
     /// Whether that rate stands for a higher one.
@@ -198,7 +200,7 @@ impl Sketch<'_> {
             (_, nodes) => (counted(nodes, "node"), String::new()),
         };
         let is_scaled = self.is_scaled && !figure.is_empty();
-        BoardCard { slot, width, note, tiles, fault, figure, is_scaled, rows }
+        BoardCard { slot, width, note, tiles, fault, bypass: None, figure, is_scaled, rows }
     }
 }
 
@@ -270,7 +272,8 @@ impl DesignQuestion {
                 _ if is_narrow => width - 20.0,
                 (own, is_large) => own * if is_large { share } else { 1.0 },
             };
-            sketch.card(slot, own.floor(), settings_of(slot).map(|at| self.board_setting(draft, at)).collect())
+            let settings = settings_of(slot).map(|at| self.board_setting(draft, at)).collect();
+            BoardCard { bypass: self.bypass(slot, key.trial), ..sketch.card(slot, own.floor(), settings) }
         };
         Board { is_narrow, cards: slots.iter().copied().map(card).collect() }
     }

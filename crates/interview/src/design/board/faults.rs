@@ -18,7 +18,11 @@ pub(super) fn announce(fault: Fault, app: &Application, words: &Words) -> (Strin
         Fault::RestartCoordinator => return ("Restart".to_owned(), None),
         Fault::KillLeader => (format!("{leader} dies"), Slot::Store),
         Fault::KillLeaderAfterClaim => (format!("Dies after {}", with_article(&words.claim)), Slot::Store),
-        Fault::Partition(site) => (format!("{} is cut off", app.sites[usize::from(site)].name), Slot::Store),
+        Fault::Partition(site) => {
+            let has_nodes = (0..app.shards()).any(|shard| app.node_sites(shard).contains(&site));
+            let slot = if has_nodes { Slot::Store } else { Slot::Clients };
+            (format!("{} is cut off", app.sites[usize::from(site)].name), slot)
+        }
         Fault::LoseMessages(ppm) => (format!("{} of messages lost", percent(f64::from(ppm) / 1e6)), Slot::Store),
         Fault::LoseReplies(1) => ("A reply is lost".to_owned(), Slot::Store),
         Fault::LoseReplies(_) => ("Replies are lost".to_owned(), Slot::Store),

@@ -175,10 +175,13 @@ impl Side {
         let typical = if is_bounded { all.len() } else { all.len() / 2 };
         sort_by_key(&mut ranked, |(place, at)| {
             let it = &requests[*at];
-            let is_cut_off = partition.is_some_and(|cut| cut.overlaps(it) && cut.site == it.site);
+            // A fresh read is telling on either side, and the side that is cut off may have none.
+            let is_fresh = self.harm == Harm::Stale && self.is_harmless();
+            let is_cut_off = partition.is_some_and(|cut| cut.overlaps(it) && (cut.site == it.site || is_fresh));
+            let outlasts = partition.is_some_and(|cut| it.ended_at > cut.until);
             let has_record = self.subject != Subject::Everyone && it.outcome == Outcome::Served;
             let closeness = self.is_harmless().then(|| self.distance_from_harm(it));
-            (!has_record, it.is_repeat, !is_cut_off, closeness, place.abs_diff(typical))
+            (!has_record, it.is_repeat, !is_cut_off, outlasts, closeness, place.abs_diff(typical))
         });
         ranked.into_iter().map(|it| it.1).collect()
     }
@@ -216,14 +219,24 @@ impl Side {
         self.requests().get(at).is_some_and(is_same).then_some(at).or_else(|| self.requests().iter().position(is_same))
     }
 
+    /// A sort key that is least for a request that shows this side's verdict plainly.
+    fn misfit(&self, request: Option<usize>) -> u8 {
+        let Some(at) = request.filter(|at| self.is_example(*at)) else { return 3 };
+        // Whoever paid for nothing should be seen not to pay.
+        let is_about_paying = matches!(self.harm, Harm::RejectedLate | Harm::PaidForNothing);
+        match self.requests()[at].outcome {
+            _ if !self.is_harmless() || self.subject != Subject::Everyone => 0,
+            Outcome::Served => u8::from(is_about_paying),
+            Outcome::Rejected => u8::from(!is_about_paying),
+            _ => 2,
+        }
+    }
+
     /// Chooses this side's case, if possible one that the `follower` can show too. Users who aren't in a record's story
     /// are named from `first_name` on.
     fn lead(&mut self, follower: Option<&Self>, first_name: usize) {
-        let examples = self.examples();
-        let is_shared = |at: &&usize| {
-            follower.is_some_and(|other| other.same_request(self, **at).is_some_and(|it| other.is_example(it)))
-        };
-        let Some(&main) = examples.iter().find(is_shared).or(examples.first()) else { return };
+        let misfit = |at: &usize| follower.map(|other| other.misfit(other.same_request(self, *at)));
+        let Some(main) = self.examples().into_iter().min_by_key(misfit) else { return };
         self.case.member = self.viewer(main);
         self.add_role(main, first_name);
         for other in self.companions(main) {
@@ -312,13 +325,11 @@ impl Side {
             }
             _ => None,
         };
-        if let Some(write) = writer.and_then(|user| self.write_of(user)) {
-            return vec![write];
-        }
-        let Some(partition) = self.partition() else { return Vec::new() };
+        let write = writer.and_then(|user| self.write_of(user));
+        let Some(partition) = self.partition() else { return write.into_iter().collect() };
         let is_across = |at: &usize| (self.requests()[*at].site == partition.site) != (it.site == partition.site);
         let (across, beside): (Vec<usize>, Vec<usize>) =
-            self.holders().into_iter().filter(|at| *at != main).partition(is_across);
+            write.into_iter().chain(self.holders()).filter(|at| *at != main).partition(is_across);
         if let Some(rival) = across.first() {
             return vec![*rival];
         }
@@ -326,7 +337,8 @@ impl Side {
         let nearest = (0..self.requests().len()).filter(is_comparable).min_by_key(|at| {
             let other = &self.requests()[*at];
             let is_rival = self.subject == Subject::Record(other.record);
-            (!partition.overlaps(other), !is_rival, other.arrived_at.0.abs_diff(it.arrived_at.0))
+            let is_served = other.outcome == Outcome::Served;
+            (!partition.overlaps(other), !is_rival, !is_served, other.arrived_at.0.abs_diff(it.arrived_at.0))
         });
         beside.into_iter().take(1).chain(nearest).collect()
     }

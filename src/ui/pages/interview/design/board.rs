@@ -60,7 +60,14 @@ pub(super) fn sheet(
 }
 
 fn card(it: BoardCard, controls: Controls) -> AnyView {
-    let tile = |Tile { picture: nodes, is_struck }| view! { <div class="tile" class:is-struck=is_struck>{picture(nodes)}</div> };
+    let label = |text: String| view! { <b class="coming-fault">{text}</b> };
+    // Over a shard that the fault spares, the label would seem to be about that one.
+    let is_local = it.tiles.iter().any(|it| it.is_struck) && it.tiles.iter().any(|it| !it.is_struck);
+    let (mut local, general) = if is_local { (it.fault, None) } else { (None, it.fault) };
+    let tile = move |Tile { picture: nodes, is_struck }| {
+        let fault = local.take_if(|_| is_struck).map(label);
+        view! { <div class="tile" class:is-struck=is_struck>{fault} {picture(nodes)}</div> }
+    };
     let row = |row: Vec<BoardSetting>| view! { <div class="settings-row">{row.into_iter().map(|it| setting(it, controls)).collect_view()}</div> };
     let has_tiles = !it.tiles.is_empty();
     let symbol = (it.slot == Slot::Cache).then(|| view! { <div class="tile symbol">{icon(Slot::Cache, false)}</div> });
@@ -68,13 +75,19 @@ fn card(it: BoardCard, controls: Controls) -> AnyView {
         <section class=format!("part-card {}", it.slot.word()) style=("--width", format!("{}px", it.width as u32)) aria-label=it.slot.meaning()>
             <header><h2>{it.slot.meaning()}</h2> <span>{it.note}</span></header>
             <div class="tiles" class:has-pictures=has_tiles>
-                {it.fault.map(|text| view! { <b class="coming-fault">{text}</b> })} {symbol} {it.tiles.into_iter().map(tile).collect_view()}
+                {general.map(label)} {symbol} {it.tiles.into_iter().map(tile).collect_view()}
             </div>
             <b class="rate">{it.figure}</b> {it.is_scaled.then(|| view! { <small class="rate">"Scaled down"</small> })}
             {it.rows.into_iter().map(row).collect_view()}
+            {it.bypass.map(bypass)}
         </section>
     }
     .into_any()
+}
+
+/// The way that reads take around a card.
+pub(super) fn bypass(label: String) -> AnyView {
+    view! { <p class="read-bypass"><span>{label}</span></p> }.into_any()
 }
 
 fn setting(BoardSetting { choice, label, value, width }: BoardSetting, controls: Controls) -> AnyView {

@@ -14,12 +14,37 @@ use super::help::{self, Kind};
 use super::notes;
 use super::panel::titled;
 use super::pieces::{head, interviewer, main_button, phrase, strip};
-use super::state::{Shown, View};
+use super::state::{Shown, State, View};
 use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::icon::Icon;
 use crate::ui::pages::load::drawing;
 pub(super) use form::Form;
 use form::Pointing;
+
+/// How far the candidate has got, such as "Test 2 of 5". A test is asked again while it breaks something else. Tracked.
+fn round_title(state: State) -> Option<String> {
+    let round = state.round.get()?;
+    Some(match round.is_colleagues() {
+        true => {
+            format!("Colleague’s version {}", state.saved.read().rounds.iter().filter(|it| it.is_colleagues()).count())
+        }
+        false => format!("Test {} of {}", round.trial + 1, state.question().trials.len()),
+    })
+}
+
+/// On a phone, the palette opens below the part of the board that is in sight.
+fn reveal_palette(form: Form) {
+    Effect::new(move |_| {
+        if form.pointing.get() == Pointing::MissingPart {
+            form.state.is_raised.set(false);
+            request_animation_frame(|| {
+                if let Ok(Some(palette)) = document().query_selector(".design-board.is-narrow .palette") {
+                    palette.scroll_into_view_with_bool(false);
+                }
+            });
+        }
+    });
+}
 
 /// The board with the fault that is about to strike it.
 pub(super) fn column(form: Form) -> AnyView {
@@ -67,9 +92,11 @@ pub(super) fn column(form: Form) -> AnyView {
         None => Default::default(),
     });
     let shows_price = Memo::new(move |_| state.question().budget.is_some() && form.is_changed());
+    let count = view! { <small class="round-count">{move || round_title(state)}</small> };
+    reveal_palette(form);
     view! {
         <div class="replay-main has-board" class:is-waiting=move || state.round.read().is_none()>
-            {head(Signal::derive(move || texts.get().0), Signal::derive(move || texts.get().1), ().into_any())}
+            {head(Signal::derive(move || texts.get().0), Signal::derive(move || texts.get().1), count.into_any())}
             {sheet(state, controls, records)}
             {move || shows_price.get().then(|| price(state.question().price(&form.repair.read()), state.question().budget))}
             <div class="planned-run" hidden=shows_price>
@@ -92,7 +119,7 @@ pub(super) fn panel(form: Form, clock: Signal<String>) -> AnyView {
             round.answer.is_some(),
         ))
     });
-    let title = move || mode.get().map_or("One moment".to_owned(), |it| format!("Fault {}", it.0));
+    let title = move || round_title(state).unwrap_or("One moment".to_owned());
     let body = move || {
         let (mode, shows_notes) = (mode.get(), shows_notes.get());
         untrack(|| match mode {

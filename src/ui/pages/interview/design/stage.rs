@@ -7,6 +7,7 @@ use leptos::prelude::*;
 use netsplit_interview::design::stage::{Card, ShardTile, Stage, Store};
 use netsplit_interview::design::{Run, Slot, left_margin};
 
+use super::board::bypass;
 use super::pieces::{button, head, phrase, picture, strip, verdict};
 use super::player::timeline;
 use super::state::{State, View};
@@ -88,6 +89,7 @@ fn card_view(card: Card) -> AnyView {
             {card_head(card.slot, card.subtitle, card.corner)}
             {card.picture.map(picture)}
             <footer><strong>{card.figure}</strong> {card.notes.into_iter().map(|note| view! { <p>{phrase(note)}</p> }).collect_view()}</footer>
+            {card.bypass.map(bypass)}
         </div>
     }
     .into_any()

@@ -29,8 +29,8 @@ pub struct Bubble {
     pub note: String,
     /// `Plain` unless the card is about this message.
     pub tone: Tone,
-    /// How many messages between this one and the one above aren't drawn.
-    pub skipped: u32,
+    /// What lies between this one and the one above, such as "4 more missing". Empty if they are neighbours.
+    pub skipped: String,
 }
 
 /// Part of a channel, as one member sees it.
@@ -166,7 +166,11 @@ impl Side {
                 text: has(it).then_some(text),
                 note: if is_featured { self.note_on(id, arrival) } else { String::new() },
                 tone: if is_featured { self.verdict.tone() } else { Tone::Plain },
-                skipped: ids[..at].last().map_or(0, |last| place(*it).saturating_sub(place(*last) + 1) as u32),
+                skipped: match ids[..at].last().map_or(0, |last| place(*it).saturating_sub(place(*last) + 1)) {
+                    0 => String::new(),
+                    count if self.harm == Harm::Undelivered => format!("{count} more missing"),
+                    count => format!("{count} more"),
+                },
             }
         };
         Chat {

@@ -82,7 +82,10 @@ impl Side {
                 .map(stretch)
                 .collect(),
             target: target.map(|it| (format!("Target: {}", length(it)), it.0 as f64 / scale)),
-            total: length(total),
+            total: match target.is_some_and(|it| is_late && length(it) == length(total)) {
+                true => format!("just over {}", length(total)),
+                false => length(total),
+            },
         }
     }
 

@@ -114,7 +114,9 @@ impl Side {
         };
         let when = match () {
             () if it.ended_at < partition.from => ", before the partition",
-            () if it.ended_at > partition.until => ", after the heal",
+            () if it.ended_at > partition.until && it.outcome != Outcome::Error || !partition.overlaps(it) => {
+                ", after the heal"
+            }
             () if it.is_repeat => ", sent again",
             () => "",
         };

@@ -44,7 +44,7 @@ fn screen(class: &'static str, heading: String, content: AnyView) -> AnyView {
 }
 
 fn bubble(Bubble { sender, stamp, text, note, tone, skipped, .. }: Bubble) -> AnyView {
-    let skipped = (skipped > 0).then(|| view! { <p class="skipped">{format!("{skipped} more")}</p> });
+    let skipped = (!skipped.is_empty()).then(|| view! { <p class="skipped">{skipped}</p> });
     let separator = if stamp.is_empty() { "" } else { ", " };
     view! {
         {skipped}
@@ -123,8 +123,9 @@ fn torn_regions(TornRegions { connected, cut_off, balance }: TornRegions) -> Any
         view! { <p class=format!("region-note {}", tone.class())>{person.map(avatar)} <span><b>{topic}</b> " " {text}</span></p> }
     };
     let region = move |Region { name, notes }| {
+        let count = notes.len().to_string();
         view! {
-            <div class="torn-region" style=("--notes", notes.len().to_string())>
+            <div class="torn-region" style=("--notes", count)>
                 <h3><span>{name}</span></h3> <div>{notes.into_iter().map(note).collect_view()}</div>
             </div>
         }
