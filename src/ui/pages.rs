@@ -3,6 +3,7 @@
 
 pub(crate) mod batch_runs;
 pub(crate) mod challenges;
+pub(crate) mod cost;
 pub(crate) mod databases;
 pub(crate) mod embed;
 pub(crate) mod failures;

@@ -6,7 +6,9 @@
 mod assumptions;
 mod figure;
 mod price;
+mod scale;
 
 pub use assumptions::{Assumption, Assumptions, Business};
 pub use figure::{FigureError, Unit, amount, dollars, milliseconds, percent, two_digits};
 pub use price::{ByKind, Cost, Harms, Kind, Measured, Part, Wrong, YEAR_S, cheapest, price};
+pub use scale::Scale;
