@@ -27,6 +27,22 @@ test("a guesser with the model design of global-stock gets no level", async ({ p
   await finishQuestion(page, named("global-stock"));
 });
 
+test("a wrong reason is marked beside the right outcome, and what protects the design waits for the review", async ({ page }) => {
+  await commit(page, "global-stock");
+  for (let round = 0; round < 2; round++) {
+    await predict(page, named("global-stock"), "holds", "place");
+    await closeRound(page);
+  }
+  await predict(page, named("global-stock"), "holds", "place");
+  const verdict = page.locator(".round-verdict");
+  await expect(verdict.getByRole("img", { name: "Right" })).toHaveCount(1);
+  await expect(verdict.getByRole("img", { name: "Missed" })).toHaveCount(1);
+  await expect(verdict).toContainText("even without this fault");
+  await expect(verdict).not.toContainText("asynchronous");
+  await closeRound(page);
+  expect(await saved(page, "global-stock")).toContain("told|failover|");
+});
+
 test("parts are dragged or selected onto an empty board, and nothing runs before the commit", async ({ page }) => {
   await open(page, "flash-sale", "&part=design");
   await expect(page.locator(".part-card h2")).toHaveText(["Clients"]);

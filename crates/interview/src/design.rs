@@ -12,6 +12,7 @@ mod choices;
 pub(crate) mod coverage;
 mod defaults;
 mod earlier;
+mod echo;
 mod export;
 mod guessers;
 mod matrix;
@@ -27,6 +28,7 @@ mod shuffle;
 pub mod stage;
 mod strip;
 mod verdict;
+mod witness;
 mod words;
 
 pub use attempt::{DesignAttempt, EarlierWork, Part};
@@ -42,8 +44,9 @@ pub use question::{
 };
 pub use rating::{Rating, Score};
 pub use review::{ReviewRow, review_headline};
-pub use rounds::{Answer, Contrast, Help, Mark, Repair, Round, RoundReport};
-pub use run::{LOADS, Pending, Run, RunKey, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
+pub use rounds::{Answer, Contrast, Help, Mark, Repair, Round, RoundReport, Told};
+pub use run::{LOADS, Pending, Run, RunKey, RunKind, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
 pub use strip::{DOTS_MAX, Strip, Ticket};
 pub use verdict::Verdict;
+pub use witness::RunSearch;
 pub use words::Words;

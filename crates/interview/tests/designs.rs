@@ -48,33 +48,15 @@ impl Tried {
 }
 
 #[test]
-fn a_race_that_a_run_merely_missed_is_not_met() {
-    let first_row = |id: &str, text: &str| {
+fn a_race_that_no_timing_exposes_meets_the_requirement_with_a_warning() {
+    let first_card = |id: &str| {
         let it = named(id);
-        let review = it.question.review(&it.changed(it.question.model(), text), &it.runs()).expect("no run is pending");
-        (review[0].verdict, review[0].result.clone())
+        let run = it.run(&it.question.key(&it.changed(it.question.model(), "store.multi"), 0, USUAL_LOAD));
+        let card = Comparison::new(None, run, Some(0)).cards(1.0, 428.0).remove(0);
+        (card.verdict, card.cause.contains("That is no guarantee"))
     };
-    assert_eq!(
-        first_row("console-launch", "store.multi"),
-        (Verdict::Lucky, "Not oversold, but only by luck".to_owned())
-    );
-    assert_eq!(
-        first_row("billing-migration", "store.multi"),
-        (Verdict::Met, "Charged once".to_owned()),
-        "the old database decides"
-    );
-}
-
-#[test]
-fn a_lucky_run_is_called_lucky() {
-    let it = named("console-launch");
-    let design = it.changed(it.question.model(), "store.multi");
-    let run = it.run(&it.question.key(&design, it.question.requirements[0].trial, USUAL_LOAD));
-    let verdicts = run.stage(run.index_at(1.0), 872.0).verdicts;
-    assert!(verdicts.contains(&(Verdict::Lucky, "Not oversold, but only by luck".to_owned())), "{verdicts:?}");
-    let outcome = Comparison::new(None, run, Some(0));
-    assert_eq!(outcome.headline(), "Not oversold, but only by luck.");
-    assert_eq!(outcome.cards(1.0, 428.0)[0].verdict, Verdict::Lucky);
+    assert_eq!(first_card("console-launch"), (Verdict::Met, true));
+    assert_eq!(first_card("billing-migration"), (Verdict::Met, false), "the old database decides");
 }
 
 #[test]

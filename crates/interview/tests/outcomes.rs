@@ -196,7 +196,7 @@ fn a_payment_key_prevents_a_second_charge_but_not_a_second_sale() {
 fn the_newer_trials_name_the_mechanism_behind_each_verdict() {
     for (id, design, requirement, verdict, expected) in [
         ("flash-sale", "store.async", "partition", Verdict::Missed, "Split brain"),
-        ("flash-sale", "store.async_replicas.two", "partition", Verdict::Lucky, "cut off"),
+        ("flash-sale", "store.async_replicas.two", "partition", Verdict::Met, "cut off"),
         ("bank-migration", "transfer.commit", "blocked", Verdict::Missed, "stayed locked"),
         ("bank-migration", "transfer.commit_coordinator.replicated", "blocked", Verdict::Met, "The standby"),
         ("bank-migration", "transfer.saga", "crash", Verdict::Met, "got an error until it restarted"),

@@ -1,9 +1,9 @@
 //! The picture's swarm for interviews. Candidates submit random designs and give random answers, and whatever the page then
 //! says is checked against the runs.
 
-use netsplit_interview::design::{
-    Answer, Design, DesignAttempt, Level, Repair, Round, RoundReport, USUAL_LOAD, Verdict,
-};
+mod soundness;
+
+use netsplit_interview::design::{Answer, Design, DesignAttempt, Level, Repair, Round, RoundReport, USUAL_LOAD};
 use netsplit_load::application::QueueKind;
 use netsplit_sim::base::{Purpose, Stream, StreamId, range};
 
@@ -102,13 +102,11 @@ impl Tried {
         let (question, design, answer) =
             (&self.question, &round.design, round.answer.as_ref().expect("it is answered"));
         let (holds, it) = (self.holds(design, round.trial), &question.requirements[report.requirement]);
-        let run = self.run(&question.key(design, round.trial, USUAL_LOAD));
         assert_eq!((it.trial, report.repair.is_none(), report.result == it.goal), (round.trial, holds, holds));
-        let is_lucky = question.verdict(design, report.requirement, &self.runs()) == Ok(Verdict::Lucky);
-        assert_eq!(report.result.contains("only by luck"), is_lucky);
         match answer.harm {
             None => assert!(!report.prediction.is_right || holds),
-            Some(harm) => assert!(!report.prediction.is_right || !holds || run.harms()[harm] > 0),
+            Some(harm) if report.prediction.is_right => self.check_witness(round, harm),
+            Some(_) => {}
         }
         let is_missed = !report.prediction.is_right || report.repair.as_ref().is_some_and(|it| !it.is_right);
         assert!(!is_missed || report.contrast.is_some(), "every miss is explained");
@@ -148,19 +146,24 @@ impl Tried {
         let mut candidate =
             Candidate { it: self, stream: Stream::new(seed, Purpose::Arrival, StreamId(0, 0)), drawn: 0 };
         let design = candidate.vary(&question.model(), 1 + seed as usize % 4);
-        let mut attempt = DesignAttempt { seed, submitted: Some(design.clone()), ..DesignAttempt::new(question) };
+        let mut attempt = DesignAttempt {
+            seed,
+            repeats: seed / 3 % 2,
+            submitted: Some(design.clone()),
+            ..DesignAttempt::new(question)
+        };
         let mut misses = [0, 0];
         self.check_costs(&design);
-        while let Some(mut round) =
-            question.next_round(&design, &attempt.rounds, seed, &runs).expect("no run is pending")
-        {
-            assert!(attempt.rounds.len() < question.trials.len() + question.requirements.len() + 3, "it ends");
+        while let Some(mut round) = question.next_round(&attempt, &runs).expect("no run is pending") {
+            assert!(attempt.rounds.len() < question.trials.len() + question.requirements.len() + 5, "it ends");
             self.check_board(&round.design, round.trial);
             round.answer = Some(candidate.answer(&round));
             let is_right = round.answer == question.right_answer(&round, &runs).ok();
             question.close(&mut round, &runs).expect("no run is pending");
             let report = question.report(&round, &runs).expect("no run is pending").expect("it is answered");
             self.check_report(&round, &report);
+            self.check_reason(&round, &report);
+            attempt.told.extend(question.told_in(&round, false, &runs).expect("no run is pending"));
             let points = [report.prediction.is_right, report.repair.as_ref().is_none_or(|it| it.is_right)];
             assert!(!is_right || points == [true; 2], "{round:?} {report:?}");
             let verdict = question.last_repair_verdict(&round, &runs).expect("no run is pending");
@@ -175,6 +178,7 @@ impl Tried {
         assert_eq!([1, 2].map(|at| rating.scores[at].marks.iter().filter(|it| !**it).count()), misses);
         let cap = [Level::Staff, Level::Senior, Level::Mid].get(misses[0].max(misses[1])).copied();
         assert!(rating.level <= cap, "{rating:?}");
+        self.check_level(&design, &rating);
     }
 }
 

@@ -1,5 +1,7 @@
 //! The board, the rounds and the level: what is asked, which answers are right, and what they earn.
 
+mod verdicts;
+
 use std::collections::BTreeSet;
 
 use netsplit_guide::lessons::course::PARTS;
@@ -160,13 +162,6 @@ fn an_unforeseen_break_or_help_misses_both_points() {
     let hint = Help { hints: 1, previews: 0 };
     assert_eq!(points(&it.report(&Round { help: hint, ..right.clone() })), (false, Some(false)));
     assert_eq!(points(&it.report(&Round { later_help: hint, ..right })), (true, Some(true)));
-}
-
-#[test]
-fn a_lucky_run_accepts_the_harm_that_it_escaped_but_not_holds() {
-    let it = named("console-launch");
-    let prediction = |harm| points(&it.report(&it.answered("launch", "store.multi", harm, "store", "store.quorum"))).0;
-    assert_eq!((prediction(Some(Harm::Oversold)), prediction(None)), (true, false));
 }
 
 #[test]
@@ -342,14 +337,6 @@ fn a_store_protects_a_design_if_another_would_need_a_further_choice_to_be_right(
     assert!(report.prediction.is_right);
     assert!(report.evidence.starts_with("With a quorum store and leader reads, "), "{}", report.evidence);
     assert!(!it.report(&it.answered("peak", "", None, "store", "")).prediction.is_right);
-}
-
-#[test]
-fn a_setting_protects_a_design_from_a_harm_that_is_offered_only_as_a_distractor() {
-    let it = named("console-launch");
-    let report = |cause: &str| it.report(&it.answered("abandon", "", None, cause, ""));
-    assert_eq!(["claim", "expiry", "cache"].map(|it| report(it).prediction.is_right), [true, true, false]);
-    assert_eq!(report("claim").evidence, "With a stock check in the cart instead, 9 consoles are oversold.");
 }
 
 #[test]

@@ -17,12 +17,16 @@ impl DesignQuestion {
         )
     }
 
-    /// A design's choices, each as "Replication: Quorum".
+    /// A design's choices, each as "Store · Replication: Quorum". A part is just named.
     #[must_use]
     pub fn describe(&self, design: &Design) -> Vec<String> {
         let line = |at: usize| {
-            let it = &self.choices[at];
-            format!("{} · {}: {}", it.slot.meaning(), it.label, self.option(design, at).label)
+            let (it, option) = (&self.choices[at], &self.option(design, at).label);
+            match it.absent {
+                Some(_) => option.clone(),
+                None if it.label == it.slot.meaning() => format!("{}: {option}", it.label),
+                None => format!("{} · {}: {option}", it.slot.meaning(), it.label),
+            }
         };
         (0..self.choices.len()).filter(|at| self.is_open(design, *at)).map(line).collect()
     }

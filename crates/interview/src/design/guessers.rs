@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use netsplit_load::application::Harm;
 
 use super::shuffle::shuffled;
-use super::{Answer, Choice, Design, DesignQuestion, Help, Level, Pending, Round, Runs, USUAL_LOAD};
+use super::{Answer, Choice, Design, DesignAttempt, DesignQuestion, Help, Level, Pending, Round, Runs, USUAL_LOAD};
 
 /// How many attempts are played at random.
 pub const RANDOM_ATTEMPTS: u32 = 1_000;
 /// Each fixed strategy is played with this many seeds, because they decide what the colleague changes.
-const SEEDS: u32 = 3;
+pub(super) const SEEDS: u32 = 3;
 
 /// How the guessers fared.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -45,12 +45,39 @@ impl Guessing {
 
 /// A fixed answer to "What happens?".
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Outcome {
+pub(super) enum Outcome {
     Holds,
     First,
     Last,
     /// Where it isn't offered, the first.
     Always(Harm),
+}
+
+impl Outcome {
+    /// The prediction in a trial that offers these harms.
+    pub(super) fn among(self, offered: &[Harm]) -> Option<Harm> {
+        match self {
+            Self::Holds => None,
+            Self::Always(harm) if offered.contains(&harm) => Some(harm),
+            Self::First | Self::Always(_) => offered.first().copied(),
+            Self::Last => offered.last().copied(),
+        }
+    }
+
+    /// Every way to predict harm in trials that offer these.
+    fn harmful(offered: &[Vec<Harm>]) -> impl Iterator<Item = Self> + use<> {
+        let harms: BTreeSet<Harm> = offered.iter().flatten().copied().collect();
+        [Self::First, Self::Last].into_iter().chain(harms.into_iter().map(Self::Always))
+    }
+
+    fn describe(self) -> String {
+        match self {
+            Self::Holds => "“it holds”".to_owned(),
+            Self::First => "the first harm".to_owned(),
+            Self::Last => "the last harm".to_owned(),
+            Self::Always(harm) => format!("`{}`", harm.word()),
+        }
+    }
 }
 
 /// A guesser who gives the same answers in every round.
@@ -80,8 +107,7 @@ impl DesignQuestion {
     }
 
     fn strategies(&self, offered: &[Vec<Harm>]) -> Vec<Strategy> {
-        let harms: BTreeSet<Harm> = offered.iter().flatten().copied().collect();
-        let breaks = [Outcome::First, Outcome::Last].into_iter().chain(harms.into_iter().map(Outcome::Always));
+        let breaks = Outcome::harmful(offered);
         let outcomes = breaks.flat_map(|it| [[it, it], [Outcome::Holds, it]]).chain([[Outcome::Holds; 2]]);
         outcomes.flat_map(|outcomes| (0..self.choices.len()).map(move |cause| Strategy { outcomes, cause })).collect()
     }
@@ -96,12 +122,7 @@ impl DesignQuestion {
     }
 
     fn fixed_answer(&self, round: &Round, strategy: Strategy, offered: &[Harm]) -> Answer {
-        let harm = match strategy.outcomes[usize::from(round.is_colleagues())] {
-            Outcome::Holds => None,
-            Outcome::Always(harm) if offered.contains(&harm) => Some(harm),
-            Outcome::First | Outcome::Always(_) => offered.first().copied(),
-            Outcome::Last => offered.last().copied(),
-        };
+        let harm = strategy.outcomes[usize::from(round.is_colleagues())].among(offered);
         let suspects = self.suspects(round, harm);
         let cause =
             if suspects.contains(&strategy.cause) { strategy.cause } else { suspects.first().copied().unwrap_or(0) };
@@ -139,29 +160,53 @@ impl DesignQuestion {
         if !self.is_within_budget(design) {
             return Ok(false);
         }
-        let (mut rounds, mut predictions, mut repairs) = (Vec::new(), 0, 0);
-        while let Some(mut round) = self.next_round(design, &rounds, seed, runs)? {
-            round.answer = Some(answer(&round, rounds.len()));
+        let (mut attempt, mut predictions, mut repairs) = (self.attempt_with(design, seed), 0, 0);
+        while let Some(mut round) = self.next_round(&attempt, runs)? {
+            round.answer = Some(answer(&round, attempt.rounds.len()));
             predictions += u32::from(!self.is_prediction_right(&round, runs)?);
             repairs += u32::from(predictions < 2 && self.is_repair_right(&round, runs)? == Some(false));
             if predictions.max(repairs) > 1 {
                 return Ok(false);
             }
             self.close(&mut round, runs)?;
-            rounds.push(round);
+            let is_last_trial = round.is_colleagues() || round.trial + 1 == self.trials.len();
+            attempt.rounds.push(round);
+            // Only the colleague needs to know what was told, and most guessers never get that far.
+            for round in attempt.rounds.iter().filter(|_| is_last_trial) {
+                attempt.told.extend(self.told_in(round, false, runs)?);
+            }
         }
         self.is_senior(design, runs)
     }
 
+    fn attempt_with(&self, design: &Design, seed: u32) -> DesignAttempt {
+        DesignAttempt { seed, submitted: Some(design.clone()), ..DesignAttempt::new(self) }
+    }
+
+    /// Plays all the rounds of an attempt whose design is submitted, and reads their review.
+    pub fn play(
+        &self,
+        attempt: &mut DesignAttempt,
+        runs: Runs<'_>,
+        mut answer: impl FnMut(&Round, &DesignAttempt) -> Result<Answer, Pending>,
+    ) -> Result<(), Pending> {
+        while let Some(mut round) = self.next_round(attempt, runs)? {
+            round.answer = Some(answer(&round, attempt)?);
+            self.close(&mut round, runs)?;
+            attempt.told.extend(self.told_in(&round, false, runs)?);
+            attempt.rounds.push(round);
+        }
+        for round in &attempt.rounds {
+            attempt.told.extend(self.told_in(round, true, runs)?);
+        }
+        Ok(())
+    }
+
     /// Every round of a candidate who submits this design and gives only right answers.
     pub fn play_perfectly(&self, design: &Design, seed: u32, runs: Runs<'_>) -> Result<Vec<Round>, Pending> {
-        let mut rounds = Vec::new();
-        while let Some(mut round) = self.next_round(design, &rounds, seed, runs)? {
-            round.answer = Some(self.right_answer(&round, runs)?);
-            self.close(&mut round, runs)?;
-            rounds.push(round);
-        }
-        Ok(rounds)
+        let mut attempt = self.attempt_with(design, seed);
+        self.play(&mut attempt, runs, |round, _| self.right_answer(round, runs))?;
+        Ok(attempt.rounds)
     }
 
     /// Whether the model design with right answers gets staff level in all three results.
@@ -171,7 +216,7 @@ impl DesignQuestion {
         Ok(rating.scores.iter().all(|it| it.level == Some(Level::Staff)))
     }
 
-    /// Plays every fixed design with every fixed answer, and random answers on the `sample` of designs in turn.
+    /// Plays every fixed design with every fixed answer, the guesser who echoes verdicts, and random answers on the `sample` of designs in turn.
     pub(super) fn play_guessers(&self, sample: &[Design], runs: Runs<'_>) -> Result<Guessing, Pending> {
         let offered: Vec<Vec<Harm>> = (0..self.trials.len()).map(|trial| self.offered_harms(trial)).collect();
         let (mut guessing, mut asked) = (Guessing::default(), BTreeSet::new());
@@ -184,6 +229,15 @@ impl DesignQuestion {
                     guessing.winners.push(self.describe_strategy(name, strategy));
                 }
             }
+        }
+        for fallback in Outcome::harmful(&offered).chain([Outcome::Holds]) {
+            guessing.strategies += 1;
+            guessing.winners.extend(self.echoing_win(fallback, runs)?.map(|attempt| {
+                format!(
+                    "echoing earlier verdicts in a {attempt} attempt, and otherwise predicting {}",
+                    fallback.describe()
+                )
+            }));
         }
         for (seed, design) in (0..RANDOM_ATTEMPTS).zip(sample.iter().cycle()) {
             let answer = |round: &Round, place| {
@@ -205,12 +259,7 @@ impl DesignQuestion {
     }
 
     fn describe_strategy(&self, design: &str, Strategy { outcomes, cause }: Strategy) -> String {
-        let [own, colleagues] = outcomes.map(|it| match it {
-            Outcome::Holds => "“it holds”".to_owned(),
-            Outcome::First => "the first harm".to_owned(),
-            Outcome::Last => "the last harm".to_owned(),
-            Outcome::Always(harm) => format!("`{}`", harm.word()),
-        });
+        let [own, colleagues] = outcomes.map(Outcome::describe);
         let other =
             if own == colleagues { String::new() } else { format!(" ({colleagues} for a colleague's version)") };
         format!("{design}, always predicting {own}{other} and blaming `{}`", self.choices[cause].id)

@@ -75,7 +75,7 @@ impl Side {
         &self.run.question.requirements[self.requirement]
     }
 
-    /// Whether the bad outcomes stayed within the requirement's limit, if only by luck.
+    /// Whether the bad outcomes stayed within the requirement's limit.
     fn is_harmless(&self) -> bool {
         self.verdict != Verdict::Missed
     }
@@ -247,7 +247,6 @@ impl Comparison {
             _ => format!("Now {}", lower(&after.complaint())),
         };
         match &self.before {
-            _ if after.verdict == Verdict::Lucky => format!("{}.", after.verdict.qualify(&after.requirement().met)),
             Some(before) if after.is_harmless() && !before.is_harmless() => {
                 format!("{} {}", before.complaint(), after.relief(before))
             }
@@ -304,7 +303,8 @@ impl Comparison {
             [only] => format!("only {preposition}{}", self.after.run.question.choices[only].subject),
             ref several => format!("{preposition}{} choices", several.len()),
         };
-        format!("Two runs with the same load and seed. {verb} {change}.")
+        let has_same_seed = self.before.as_ref().is_some_and(|it| it.run.timing == self.after.run.timing);
+        format!("Two runs with the same load{}. {verb} {change}.", if has_same_seed { " and seed" } else { "" })
     }
 
     /// The result card of each run, the earlier one first, at playback position `progress` (0 to 1). `width` is that of

@@ -5,7 +5,9 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::outcome::Comparison;
-use super::{Design, DesignQuestion, Guessing, LOADS, Opening, Pending, Run, RunKey, Runs, USUAL_LOAD, Verdict};
+use super::{
+    Design, DesignQuestion, Guessing, LOADS, Opening, Pending, Run, RunKey, RunKind, Runs, USUAL_LOAD, Verdict,
+};
 use crate::Proof;
 
 /// Where there are too many designs to run them all, random play starts from at most this many. Each costs dozens of runs.
@@ -51,7 +53,9 @@ impl DesignQuestion {
         let sample: Vec<Design> = designs.iter().step_by(step).cloned().collect();
         let guessing = if proof.is_good() { self.check_rating(&sample, &runs, &mut proof) } else { Ok(None) };
         let guessing = guessing.expect("no run is pending");
-        let known = known.into_inner();
+        let mut known = known.into_inner();
+        proof.runs = known.len();
+        known.retain(|key, _| key.kind == RunKind::Judged);
         for (at, it) in self.requirements.iter().enumerate() {
             if known.values().filter(|run| run.key.trial == it.trial).all(|run| it.is_met_by(run.harms())) {
                 proof.refute(format!("requirement {}", at + 1), "every design meets it, so it tests nothing");
@@ -67,9 +71,8 @@ impl DesignQuestion {
                 outcome.contradictions().into_iter().for_each(|what| proof.refute(self.name_of(&run.key), what));
                 headlines.push(format!("“{}”", outcome.headline()));
             }
-            each(run, format!("{}: {} {}", self.name_of(&run.key), headlines.join(" "), counts(run)));
+            each(run, format!("{}: {} {}{}", self.name_of(&run.key), headlines.join(" "), counts(run), timing(run)));
         }
-        proof.runs = known.len();
         DesignProof { proof, designs: all.len(), designs_run: designs.len(), guessing }
     }
 
@@ -156,6 +159,17 @@ impl DesignQuestion {
             proof.refute(format!("trial `{}`", self.trials[*trial].id), what);
         }
         Ok(Some(guessing))
+    }
+}
+
+/// A note on the search for a harm that depends on timing, if there was one.
+fn timing(run: &Run) -> String {
+    match run.timing {
+        0 if run.requirements().any(|(at, it)| run.meets(at) && run.hazard(it).is_some()) => {
+            " (no timing exposes its flaw)".to_owned()
+        }
+        0 => String::new(),
+        timing => format!(" (with timing {timing})"),
     }
 }
 

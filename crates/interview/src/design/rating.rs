@@ -108,17 +108,6 @@ impl DesignQuestion {
         Ok(Score { name: "Design as submitted", marks, level, note })
     }
 
-    /// Whether a round's first repair earns its point. `None` if the design held.
-    pub(super) fn is_repair_right(&self, round: &Round, runs: Runs<'_>) -> Result<Option<bool>, Pending> {
-        let targets = self.targets(round, runs)?;
-        let repair = round.answer.as_ref().and_then(|it| it.repair.as_ref()).filter(|_| !round.help.is_any());
-        Ok(match repair {
-            _ if targets.is_empty() => None,
-            Some(repair) => Some(self.judge_repair(round, &targets, repair, runs)?.works()),
-            None => Some(false),
-        })
-    }
-
     /// Rates a finished attempt. `help` is what the candidate had before committing the design.
     pub fn rate(&self, submitted: &Design, help: Help, rounds: &[Round], runs: Runs<'_>) -> Result<Rating, Pending> {
         let predictions: Vec<bool> =

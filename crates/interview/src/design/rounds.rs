@@ -3,12 +3,15 @@
 
 mod changes;
 mod colleague;
+mod evidence;
 mod judge;
+mod reasons;
 mod report;
 
 use netsplit_load::application::{Harm, Workload};
 
-use super::{Design, DesignQuestion, Pending, Runs, USUAL_LOAD};
+use super::{Design, DesignAttempt, DesignQuestion, Pending, Runs, USUAL_LOAD};
+pub use evidence::Told;
 pub use judge::Repair;
 pub(super) use judge::first;
 pub use report::{Contrast, Mark, RoundReport};
@@ -101,7 +104,7 @@ impl DesignQuestion {
         (0..self.requirements.len()).filter(move |at| self.requirements[*at].trial == trial)
     }
 
-    /// Those of them that a design doesn't meet, or meets only by luck.
+    /// Those of them that a design doesn't meet.
     pub fn broken(&self, design: &Design, trial: usize, runs: Runs<'_>) -> Result<Vec<usize>, Pending> {
         let run = runs(&self.key(design, trial, USUAL_LOAD))?;
         Ok(run.requirements().filter(|(_, it)| !run.verdict(it).is_met()).map(|(at, _)| at).collect())
@@ -148,15 +151,9 @@ impl DesignQuestion {
         Round { trial, design, marked, own: own.clone(), kept, ..Round::default() }
     }
 
-    /// The round that follows these closed ones, or `None` if the interview is over.
-    pub fn next_round(
-        &self,
-        submitted: &Design,
-        rounds: &[Round],
-        seed: u32,
-        runs: Runs<'_>,
-    ) -> Result<Option<Round>, Pending> {
-        let design = design_after(submitted, rounds);
+    /// The round that follows an attempt's closed ones. `None` if the interview is over, or no design is submitted.
+    pub fn next_round(&self, attempt: &DesignAttempt, runs: Runs<'_>) -> Result<Option<Round>, Pending> {
+        let (Some(design), rounds) = (attempt.design(), &attempt.rounds) else { return Ok(None) };
         let trial = match rounds.last() {
             None => 0,
             Some(last) if last.is_colleagues() => self.trials.len(),
@@ -165,6 +162,6 @@ impl DesignQuestion {
         if trial < self.trials.len() {
             return Ok(Some(self.new_round(trial, design, design.clone(), rounds)));
         }
-        self.colleagues_round(design, rounds, seed, runs)
+        self.colleagues_round(design, attempt, runs)
     }
 }

@@ -1,18 +1,22 @@
 //! The run of a design in a trial.
 
+use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use netsplit_load::Settings;
-use netsplit_load::application::{AppSettings, Application, ApplicationRun, Frame, Harm, Harms, Report};
+use netsplit_load::application::{AppSetting, AppSettings, Application, Fault, Frame, Harm, Harms, Report};
 use netsplit_sim::base::SimTime;
 
 use super::words::{counted, times};
-use super::{Design, DesignQuestion, Requirement, Trial, Words};
+use super::{Design, DesignQuestion, Requirement, RunSearch, Trial, Words};
 
 /// The loads that a candidate can select, in per cent of the question's own number of users.
 pub const LOADS: [u32; 3] = [50, 100, 200];
 /// The question's own load, in per cent. Requirements are judged at this load.
 pub const USUAL_LOAD: u32 = 100;
+
+/// Users who walk away or pay late count as a trial's fault, although they are settings.
+const USER_FAULTS: [AppSetting; 2] = [AppSetting::Abandoned, AppSetting::LatePayments];
 
 /// The shortest time that a run's playback takes, in seconds. A shorter run is played in slow motion.
 const SCREEN_SECONDS_MIN: f64 = 8.0;
@@ -28,6 +32,19 @@ pub struct RunKey {
     pub trial: usize,
     /// The number of users and readers, in per cent of the question's own.
     pub load: u32,
+    pub kind: RunKind,
+}
+
+/// What a run is for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum RunKind {
+    /// The design is judged by it, and the page shows it.
+    Judged,
+    /// It has the trial's load without its faults, to tell whether those are what breaks a design. Its `timing` is
+    /// that of the run which it is compared with.
+    Control { timing: u32 },
+    /// It shows this harm, if the design has a flaw that allows it and any timing brings it about.
+    Witness(Harm),
 }
 
 /// The error for a simulation run that is needed but hasn't finished yet. The caller should ask again later.
@@ -44,6 +61,8 @@ pub type Runs<'r> = &'r dyn Fn(&RunKey) -> Result<Arc<Run>, Pending>;
 pub struct Run {
     pub question: Arc<DesignQuestion>,
     pub key: RunKey,
+    /// 0 for the question's own seed and fault times, and otherwise the number of the timing that exposed a flaw.
+    pub timing: u32,
     /// Everything that the simulation recorded.
     pub report: Report,
 }
@@ -61,7 +80,26 @@ impl DesignQuestion {
     pub fn key(&self, design: &Design, trial: usize, load: u32) -> RunKey {
         let mut applying = Design(vec![0; self.choices.len()]);
         self.applying(design, trial).for_each(|at| applying.0[at] = design.0[at]);
-        RunKey { design: applying, trial, load }
+        RunKey { design: applying, trial, load, kind: RunKind::Judged }
+    }
+
+    /// The key of a run of this kind, at the usual load.
+    #[must_use]
+    pub fn key_of(&self, design: &Design, trial: usize, kind: RunKind) -> RunKey {
+        RunKey { kind, ..self.key(design, trial, USUAL_LOAD) }
+    }
+
+    /// Whether a trial has a fault that a control run can leave out.
+    pub(super) fn has_control(&self, trial: usize) -> bool {
+        let (trial, is_fault) = (&self.trials[trial], |it: &(AppSetting, u64)| USER_FAULTS.contains(&it.0));
+        !trial.faults.is_empty() || trial.changes.app.iter().any(is_fault)
+    }
+
+    /// The faults that are scheduled in a run. A control run keeps a cutover, unless that is all that the trial tests.
+    pub(super) fn planned_faults(&self, key: &RunKey) -> impl Iterator<Item = (SimTime, Fault)> {
+        let (faults, is_control) = (&self.trials[key.trial].faults, matches!(key.kind, RunKind::Control { .. }));
+        let tests_more = faults.iter().any(|it| it.1 != Fault::Cutover);
+        faults.iter().copied().filter(move |it| !is_control || it.1 == Fault::Cutover && tests_more)
     }
 
     /// The full configuration to simulate for a run: the question's setup, overridden by the design's options in their
@@ -79,7 +117,7 @@ impl DesignQuestion {
             load: Settings::default(),
             settings: AppSettings::default(),
             sites: if trial.sites.is_empty() { &setup.sites } else { &trial.sites }.clone(),
-            faults: trial.faults.clone(),
+            faults: self.planned_faults(key).collect(),
         };
         let options = self.applying(&key.design, key.trial).map(|at| &self.option(&key.design, at).changes);
         for changes in [&setup.changes].into_iter().chain(options).chain([&trial.changes]) {
@@ -91,6 +129,9 @@ impl DesignQuestion {
         }
         for count in [&mut it.settings.users, &mut it.settings.readers] {
             *count = (*count * key.load).div_ceil(USUAL_LOAD);
+        }
+        if matches!(key.kind, RunKind::Control { .. }) {
+            USER_FAULTS.into_iter().for_each(|setting| it.settings.set(setting, 0));
         }
         it.validate().map(|()| it)
     }
@@ -108,8 +149,13 @@ impl Run {
     /// # Errors
     /// When that combination can't run.
     pub fn new(question: &Arc<DesignQuestion>, key: RunKey) -> Result<Self, String> {
-        let report = ApplicationRun::new(question.application(&key)?).finish();
-        Ok(Self { question: question.clone(), key, report })
+        let mut search = RunSearch::new(question, key)?;
+        loop {
+            match search.step() {
+                ControlFlow::Continue(rest) => search = rest,
+                ControlFlow::Break(run) => return Ok(run),
+            }
+        }
     }
 
     /// The count of each kind of bad outcome at the end of the run.

@@ -14,10 +14,7 @@ use super::{Design, DesignQuestion, Pending, Requirement, Run, Runs};
 pub enum Verdict {
     /// The bad outcomes exceeded the requirement's limit.
     Missed,
-    /// The run stayed within the limit only through its timing, since the design has a flaw that could break it. It
-    /// doesn't count as met.
-    Lucky,
-    /// The run stayed within the limit, and not by luck.
+    /// They stayed within the limit, with every timing that was tried.
     Met,
 }
 
@@ -30,8 +27,10 @@ pub(super) enum Hazard {
     Failover,
     /// The work queue acknowledges an entry before it is replicated, and the server that has it dies.
     Queue,
-    /// A user whose reply is lost can't find out that the write committed.
+    /// A user whose reply is lost doesn't retry, and so can't find out that the write committed.
     LostReply,
+    /// A user whose reply is lost retries, but can't recognise their own write.
+    BlindRetry,
     /// The new store takes over before it has caught up.
     Cutover,
     /// A partition cuts the leader off from its replicas, and it acknowledges writes without them.
@@ -50,7 +49,7 @@ pub(super) enum Hazard {
 
 impl Hazard {
     /// The harms that it can lead to.
-    pub(super) fn harms(self) -> &'static [Harm] {
+    fn harms(self) -> &'static [Harm] {
         match self {
             Self::Race | Self::Failover | Self::Cutover => &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
             Self::SplitBrain => &[Harm::Oversold, Harm::Lost],
@@ -59,31 +58,26 @@ impl Hazard {
             Self::OldEntry => &[Harm::Stale],
             Self::Clocks => &[Harm::Reordered],
             Self::Gap => &[Harm::Undelivered],
-            Self::LostReply => &[Harm::Duplicated, Harm::Stuck],
+            Self::LostReply => &[Harm::Stuck],
+            Self::BlindRetry => &[Harm::Duplicated, Harm::Stuck],
         }
     }
 }
 
 impl Verdict {
-    /// Whether the requirement counts as met, which a lucky result doesn't.
+    /// Whether the requirement is met.
     #[must_use]
     pub fn is_met(self) -> bool {
         self == Self::Met
     }
 
-    /// The style in which the page shows this verdict: bad, a warning, or good.
+    /// The style in which the page shows this verdict.
     #[must_use]
     pub fn tone(self) -> Tone {
         match self {
             Self::Missed => Tone::Bad,
-            Self::Lucky => Tone::Wait,
             Self::Met => Tone::Ok,
         }
-    }
-
-    /// Returns `result`, a sentence without a full stop, with ", but only by luck" appended if the verdict is `Lucky`.
-    pub(super) fn qualify(self, result: &str) -> String {
-        format!("{result}{}", if self == Self::Lucky { ", but only by luck" } else { "" })
     }
 }
 
@@ -94,36 +88,45 @@ impl DesignQuestion {
         Ok(self.run_for(design, requirement, runs)?.verdict(&self.requirements[requirement]))
     }
 
-    /// Whether a design meets the requirement with this index, and not just by luck.
+    /// Whether a design meets the requirement with this index.
     pub fn meets(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<bool, Pending> {
         self.verdict(design, requirement, runs).map(Verdict::is_met)
     }
 }
 
 impl Run {
-    /// Judges the finished run against a requirement: missed if it exceeds the limit, lucky if a design flaw could have
-    /// made it do so, and otherwise met.
+    /// Judges the finished run against a requirement.
     pub(super) fn verdict(&self, requirement: &Requirement) -> Verdict {
-        match requirement.is_met_by(self.harms()) {
-            false => Verdict::Missed,
-            true if self.hazard(requirement).is_some() => Verdict::Lucky,
-            true => Verdict::Met,
-        }
+        if requirement.is_met_by(self.harms()) { Verdict::Met } else { Verdict::Missed }
+    }
+
+    /// Whether it meets the requirement with this index.
+    #[must_use]
+    pub fn meets(&self, requirement: usize) -> bool {
+        self.question.requirements[requirement].is_met_by(self.harms())
+    }
+
+    /// Whether it misses a requirement, and this harm counts towards that.
+    pub(super) fn is_broken_by(&self, requirement: usize, harm: Harm) -> bool {
+        let is_limited = self.question.requirements[requirement].harms.contains(&harm);
+        is_limited && !self.meets(requirement) && self.harms()[harm] > 0
+    }
+
+    /// The worst harm of the first requirement that it misses.
+    pub(super) fn worst_harm(&self) -> Option<Harm> {
+        self.requirements().find(|(at, _)| !self.meets(*at)).and_then(|(_, it)| it.worst_in(self.harms()))
     }
 
     /// Whether the design meets a requirement up to the time sample `index` of this run, and a sentence to show,
-    /// without a full stop. For a missed requirement, it says how often the bad outcome happened. `Lucky`, within the
-    /// limit only through timing, is returned only for the last sample.
+    /// without a full stop. For a missed requirement, it says how often the bad outcome happened.
     pub(super) fn result(&self, requirement: &Requirement, index: usize) -> (Verdict, String) {
         let frame = &self.report.frames[index];
         if let Some(harm) = requirement.worst_in(&frame.harms).filter(|_| !requirement.is_met_by(&frame.harms)) {
             return (Verdict::Missed, self.sentence(harm, frame));
         }
-        // Luck is only known at the end, since the harm may still happen.
-        let verdict = if index == self.last_index() { self.verdict(requirement) } else { Verdict::Met };
         let kills_queue = self.app().faults.iter().any(|(_, fault)| *fault == Fault::KillQueue);
         let is_moot = kills_queue && !self.app().load.work_queue && requirement.harms == [Harm::Lost];
-        (verdict, verdict.qualify(if is_moot { "No queue to lose" } else { &requirement.met }))
+        (Verdict::Met, if is_moot { "No queue to lose" } else { &requirement.met }.to_owned())
     }
 
     /// Whether requests pass through a work queue with exactly one worker, which serializes them.
@@ -137,18 +140,38 @@ impl Run {
         self.hazards(requirement).first().copied()
     }
 
+    /// The harms of a requirement that such flaws could lead to.
+    pub(super) fn possible_harms(&self, requirement: &Requirement) -> impl Iterator<Item = Harm> {
+        let all = self.hazards(requirement).into_iter().flat_map(Hazard::harms).copied();
+        all.filter(|it| requirement.harms.contains(it))
+    }
+
     /// Every such flaw.
-    pub(super) fn hazards(&self, requirement: &Requirement) -> Vec<Hazard> {
+    fn hazards(&self, requirement: &Requirement) -> Vec<Hazard> {
         match self.settings().workload {
+            // No timing rescues a store that is so overloaded, so there is no claim to repeat or lose.
+            Workload::Claim if self.has_collapsed() => Vec::new(),
             Workload::Claim => self.hazards_to_claims(requirement),
             Workload::Feed | Workload::Chat => self.hazards_to_lists(requirement),
             Workload::Count | Workload::Transfer => Vec::new(),
         }
     }
 
-    /// Whether the trial plans a fault that satisfies the predicate, whether or not it struck.
+    /// Whether the store fails over only when its primary dies, as one with a standby beside read replicas does.
+    pub(super) fn keeps_cut_off_primary(&self) -> bool {
+        let (app, replicas) = (self.app(), self.settings().read_replicas);
+        app.system.capabilities().synchronous_backups().is_some() && replicas > 0 && app.load.nodes >= replicas + 2
+    }
+
+    /// Whether overload kept every claim from being acknowledged.
+    pub(super) fn has_collapsed(&self) -> bool {
+        let has_shed = self.report.samples.iter().any(|it| it.counts.shed > 0);
+        has_shed && self.report.last().claims.iter().all(|it| *it == 0)
+    }
+
+    /// Whether the run plans a fault that satisfies the predicate, whether or not it struck.
     fn plans(&self, is_meant: fn(&Fault) -> bool) -> bool {
-        self.trial().faults.iter().any(|(_, fault)| is_meant(fault))
+        self.question.planned_faults(&self.key).any(|(_, fault)| is_meant(&fault))
     }
 
     /// The flaws of a feed or a chat.
@@ -188,15 +211,17 @@ impl Run {
         let redelivers = app.load.work_queue && settings.redelivery;
         let splits_shard = self.plans(|it| matches!(it, Fault::Partition(_)))
             && settings.regions == Regions::Spread
-            && app.has_leaders();
+            && app.has_leaders()
+            && !self.keeps_cut_off_primary();
         // A trial with a lost reply or a crashed worker is about retries, not races.
         let is_about_races = (limits(Harm::Oversold) || limits(Harm::Duplicated)) && !loses_reply && !crashes_worker;
         // An unconditional write can simply be repeated.
-        let can_retry = app.load.retries > 0 && (settings.request_ids || !self.has_conditional_writes());
+        let (retries, is_repeatable) = (app.load.retries > 0, settings.request_ids || !self.has_conditional_writes());
         let hazards = [
             (Hazard::Failover, limits(Harm::Lost) && kills_leader && app.acknowledges_early()),
             (Hazard::Queue, limits(Harm::Lost) && kills_queue && settings.queue != QueueKind::AllAck),
-            (Hazard::LostReply, limits(Harm::Stuck) && loses_reply && !can_retry),
+            (Hazard::LostReply, limits(Harm::Stuck) && loses_reply && !retries),
+            (Hazard::BlindRetry, limits(Harm::Stuck) && loses_reply && retries && !is_repeatable),
             (Hazard::Race, is_about_races && self.allows_race()),
             (Hazard::Cutover, is_about_races && cuts_over && settings.cutover != Cutover::Drain),
             (Hazard::SplitBrain, limits(Harm::Lost) && splits_shard && app.acknowledges_early()),

@@ -55,7 +55,8 @@ fn a_finished_interview_keeps_its_answers_and_the_level_that_it_earned_then() {
     assert_eq!(attempt.rounds.iter().filter(|it| it.is_colleagues()).count(), 3);
     let submitted = attempt.submitted.as_ref().expect("it was committed");
     let rating = it.question.rate(submitted, attempt.help, &attempt.rounds, &it.runs()).expect("no run is pending");
-    assert_eq!((rating.scores[1].level, rating.scores[1].count().as_str()), (Some(Level::Senior), "7 of 8"));
+    // The first miss had a hint, and the second predicts a duplicate that no run shows.
+    assert_eq!(rating.scores[1].marks, [true, false, true, true, true, true, true, false]);
     assert_eq!(rating.level, None, "its design double-books without a fault, which today's rules don't allow");
 }
 
@@ -67,8 +68,8 @@ fn an_interview_that_was_left_half_way_goes_on_with_its_open_round() {
     let [first, second, third] = &attempt.rounds[..] else { panic!("{:?}", attempt.rounds) };
     assert!([first, second].iter().all(|it| it.is_closed && it.shown_repair.is_some() && it.repaired.is_some()));
     assert_eq!((it.question.trials[third.trial].id.as_str(), &third.answer), ("reply", &None));
-    let submitted = attempt.submitted.as_ref().expect("it was committed");
-    let next = it.question.next_round(submitted, &attempt.rounds[..2], attempt.seed, &it.runs());
+    let earlier = DesignAttempt { rounds: attempt.rounds[..2].to_vec(), ..attempt.clone() };
+    let next = it.question.next_round(&earlier, &it.runs());
     assert_eq!(next.expect("no run is pending").as_ref(), attempt.open_round());
 }
 
@@ -102,5 +103,5 @@ fn a_compiled_list_opens_whole_and_can_be_played() {
     let attempt = open(&it);
     let submitted = attempt.submitted.as_ref().expect("it was committed");
     let rating = it.question.rate(submitted, attempt.help, &attempt.rounds, &it.runs()).expect("no run is pending");
-    assert_eq!(rating.scores[1].level, Some(Level::Senior));
+    assert_eq!(rating.scores[1].level, Some(Level::Mid));
 }

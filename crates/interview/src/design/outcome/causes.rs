@@ -29,8 +29,24 @@ impl Side {
         if self.is_harmless() {
             self.success() + &self.stuck_meanwhile() + &self.refused_meanwhile()
         } else {
-            self.cause_of_harm() + &self.adding_up()
+            self.cause_of_harm() + &self.adding_up() + &self.depending_on_timing()
         }
+    }
+
+    /// A sentence to append if it took several runs to expose the flaw. Otherwise empty.
+    fn depending_on_timing(&self) -> String {
+        match self.run.timing {
+            timing @ 1.. if self.run.hazard(self.requirement()).is_some() => {
+                format!(" This depends on timing: it took {} runs to find it.", spelled(timing as usize + 1))
+            }
+            _ => String::new(),
+        }
+    }
+
+    /// Whether the store's own counter type merges the increments of its replicas.
+    pub(super) fn merges_counts(&self) -> bool {
+        self.run.app().system.capabilities().default_conflict_rule().is_some_and(|rule| rule.is_crdt())
+            && self.run.settings().counting == Counting::Increment
     }
 
     /// A sentence to append if the harm that is shown exceeds the limit only together with others. Otherwise empty.
@@ -303,8 +319,6 @@ impl Side {
     /// Explains why acknowledged writes, queue entries or money were lost in this run.
     fn loss(&self) -> String {
         let (app, settings) = (self.run.app(), self.run.settings());
-        let merges = app.system.capabilities().default_conflict_rule().is_some_and(|rule| rule.is_crdt())
-            && settings.counting == Counting::Increment;
         let repeats_credits = !settings.request_ids && self.has_fault(|it| matches!(it, Fault::LoseReplies(_)));
         let is_in_queue = self.run.report.last().sum(|it| it.dropped) > 0;
         let text = match settings.workload {
@@ -341,7 +355,9 @@ impl Side {
             Workload::Count if settings.counting == Counting::ReadThenWrite => {
                 "Concurrent requests read the same count, and each wrote that count plus one."
             }
-            Workload::Count if !app.has_leaders() && !merges && settings.counting == Counting::Increment => {
+            Workload::Count
+                if !app.has_leaders() && !self.merges_counts() && settings.counting == Counting::Increment =>
+            {
                 "Each site added to its own replica, and last writer wins kept only one site’s version."
             }
             Workload::Count if !settings.batch.is_zero() && app.load.retries == 0 => {

@@ -105,9 +105,13 @@ impl Side {
         let text = match settings.own_reads {
             _ if self.run.harms()[Harm::Unavailable] > 0 => "No read that got a response was staler than allowed.",
             _ if settings.reload_after.is_zero() && has_celebrity_post && !self.has_pushed_celebrity() => {
-                "The celebrity’s post took one write, and readers fetched it when they loaded their feeds."
+                let fetched =
+                    "The celebrity’s post took one write, and readers fetched it when they loaded their feeds.";
+                return fetched.to_owned() + &self.fresh_cache();
             }
-            _ if settings.reload_after.is_zero() => "Every post reached its readers within the target.",
+            _ if settings.reload_after.is_zero() => {
+                return format!("Every post reached its readers within the target.{}", self.fresh_cache());
+            }
             OwnReads::Leader => "Authors read their own posts from the leader, which has every acknowledged write.",
             _ if settings.read_from != ReadFrom::Leader => "The replicas had each post before its author reloaded.",
             OwnReads::Usual if app.load.cache_invalidation => {
@@ -118,6 +122,17 @@ impl Side {
             }
         };
         text.to_owned()
+    }
+
+    /// A sentence to append about what kept the cache from serving an old list. Empty without a cache.
+    fn fresh_cache(&self) -> String {
+        match &self.run.app().load {
+            load if load.cache_ttl.is_zero() => String::new(),
+            load if load.cache_invalidation => {
+                " Each post invalidated its cached list, which was then refilled from the leader.".to_owned()
+            }
+            load => format!(" A cached list expires after {}, so none stayed old for long.", length(load.cache_ttl)),
+        }
     }
 
     fn fast_feeds(&self) -> String {

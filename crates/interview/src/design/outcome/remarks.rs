@@ -131,6 +131,7 @@ impl Side {
         };
         let (all, errors) = (counted(frame.sum(|it| it.arrived), noun), frame.sum(|it| it.errors));
         let aside = match (errors, frame.sum(|it| it.rejected)) {
+            (0, 0) if let waiting @ 1.. = frame.sum(|it| it.waiting()) => format!("{} unanswered", whole(waiting)),
             (0, 0) if frame.harms[Harm::Unavailable] > 0 => "No failed writes".to_owned(),
             (0, 0) => "No errors".to_owned(),
             (0, rejected) if app.load.writes == Writes::TwoPhaseCommit => {

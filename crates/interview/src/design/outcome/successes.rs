@@ -8,16 +8,20 @@ use netsplit_load::settings::Writes;
 use super::Side;
 use super::causes::spelled;
 use crate::design::verdict::Hazard;
+use crate::design::witness::OTHER_TIMINGS;
 use crate::design::words::{counted, whole};
 
 impl Side {
-    /// Explains why the run stayed within the requirement's limit: the mechanism that prevented the bad outcome, that
-    /// it was only luck, or the cause of a tolerated amount.
+    /// Explains why the run stayed within the requirement's limit: the mechanism that prevented the bad outcome, a
+    /// flaw that no timing exposed, or the cause of a tolerated amount.
     pub(super) fn success(&self) -> String {
         let (app, settings, words) = (self.run.app(), self.run.settings(), self.run.words());
         let text = match (self.harm, settings.workload) {
-            _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.luck(hazard),
+            _ if let Some(hazard) = self.run.hazard(self.requirement()) => return self.unexposed(hazard),
             (harm, _) if self.run.harms()[harm] > 0 => return self.within_the_limit(),
+            (Harm::Oversold | Harm::Duplicated | Harm::Lost, Workload::Claim) if self.run.has_collapsed() => {
+                return format!("The store was so overloaded that it acknowledged no {} at all.", words.claim);
+            }
             (_, Workload::Feed) if let Some(reason) = self.why_feed_works() => return reason,
             (_, Workload::Chat) if let Some(reason) = self.why_chat_works() => return reason,
             _ if let Some(reason) = self.after_the_crash().or_else(|| self.why_partition_is_safe()) => return reason,
@@ -37,6 +41,11 @@ impl Side {
             (Harm::Lost | Harm::Duplicated, Workload::Count) if settings.counting == Counting::RunningTotal => {
                 "Each site writes only its own total, so writes never conflict, and sending one again changes nothing."
             }
+            (Harm::Lost | Harm::Errors, Workload::Count)
+                if self.merges_counts() && self.partitioned_site().is_some() =>
+            {
+                "The count is a CRDT counter: each replica adds to its own share, and a merge sums the shares. Last write wins would have kept only one side’s count."
+            }
             (Harm::Lost | Harm::Duplicated, Workload::Transfer) if self.run.harms()[Harm::Errors] > 0 => {
                 "Every transfer that had begun was completed or undone in the end."
             }
@@ -50,14 +59,7 @@ impl Side {
                 return format!("The count is no lower than what was acknowledged.{}", self.committed_anyway());
             }
             (Harm::Lost | Harm::Duplicated, _) => "The store holds exactly what was acknowledged.",
-            (Harm::Stale, _)
-                if settings.read_your_writes
-                    && !settings.reload_after.is_zero()
-                    && !self.has_fault(|it| matches!(it, Fault::BatchJob(_))) =>
-            {
-                "A replica that lacked the user’s own write passed the read on to the leader."
-            }
-            (Harm::Stale, _) => "No read that got a response was staler than allowed.",
+            (Harm::Stale, _) => self.why_fresh(),
             (Harm::Waiting, _) if self.total(|it| it.cache_hits) > 0 => {
                 return format!(
                     "Once the {} were gone, the cache answered everyone else without asking the store.",
@@ -76,6 +78,21 @@ impl Side {
         text.to_owned()
     }
 
+    /// Explains what kept reads from being stale.
+    fn why_fresh(&self) -> &'static str {
+        let settings = self.run.settings();
+        match self.has_fault(|it| matches!(it, Fault::BatchJob(_))) {
+            true if settings.fallback => "While the replicas were too far behind, reads went to the primary.",
+            true if !settings.lag_limit.is_zero() => {
+                "The batch job was throttled whenever the replicas fell behind, so no read was staler than allowed."
+            }
+            false if settings.read_your_writes && !settings.reload_after.is_zero() => {
+                "A replica that lacked the user’s own write passed the read on to the leader."
+            }
+            _ => "No read that got a response was staler than allowed.",
+        }
+    }
+
     /// The explanation for a bad outcome that happened but is tolerated: its count, the requirement's limit, and its
     /// cause.
     fn within_the_limit(&self) -> String {
@@ -92,8 +109,8 @@ impl Side {
         format!("{harm}, within the limit of {}. {cause}", whole(self.requirement().at_most))
     }
 
-    /// Explains that the run only met the limit by luck, and names the design flaw that could have broken it.
-    fn luck(&self, hazard: Hazard) -> String {
+    /// Says that no timing broke the limit, and names the flaw that could under other conditions.
+    fn unexposed(&self, hazard: Hazard) -> String {
         let words = self.run.words();
         let twice = format!("No {} was {} twice", words.record, words.claimed);
         let (result, flaw) = match hazard {
@@ -113,19 +130,26 @@ impl Side {
             Hazard::Clocks => ("No message was out of order", "the order depends on clocks that disagree"),
             Hazard::Gap => ("Every message arrived", "a phone that reconnects can miss the latest ones"),
             Hazard::Queue => ("No acknowledged entry was lost", "the queue acknowledges before it replicates"),
-            Hazard::LostReply => {
+            Hazard::LostReply | Hazard::BlindRetry => {
                 ("The lost reply stranded nothing", "its user can’t find out that the write committed")
             }
         };
-        format!("{result} in this run. That was luck: {flaw}.")
+        format!(
+            "{result} in this run, or in {OTHER_TIMINGS} others with different timing. That is no guarantee: {flaw}."
+        )
     }
 
     /// Explains why a partition through a shard, behind a queue, repeated and lost no claim. `None` for any other run
-    /// or harm, and for a store that acknowledges before it replicates.
+    /// or harm, and for a store that could have had two leaders.
     fn why_partition_is_safe(&self) -> Option<String> {
         let (app, site) = (self.run.app(), self.partitioned_site()?);
         let is_split = app.settings.regions == Regions::Spread && app.has_leaders() && app.load.work_queue;
-        if !is_split || app.acknowledges_early() || !matches!(self.harm, Harm::Oversold | Harm::Lost) {
+        let is_about_claims = matches!(self.harm, Harm::Oversold | Harm::Lost);
+        if is_about_claims && app.acknowledges_early() && self.run.keeps_cut_off_primary() {
+            let safe = "This store doesn’t replace a primary that is merely cut off, so there was never a second one.";
+            return Some(safe.to_owned() + &self.price_in_errors());
+        }
+        if !is_split || app.acknowledges_early() || !is_about_claims {
             return None;
         }
         let price = self.price_in_errors();
@@ -214,8 +238,14 @@ impl Side {
                 "Every acknowledged write reached the new store, and no duplicate was taken for a new request."
             }
             (Harm::Oversold, _) if app.is_escrow() => {
+                let closed = self
+                    .partitioned_site()
+                    .filter(|_| settings.overdraft == 0 && settings.reclaim_after.is_zero())
+                    .map_or(String::new(), |site| {
+                        format!(" {site} kept its share while it was cut off, and gave out no more than that.")
+                    });
                 return Some(format!(
-                    "Each {} belongs to one region at a time, and only that region’s store can give it out.",
+                    "Each {} belongs to one region at a time, and only that region’s store can give it out.{closed}",
                     words.record
                 ));
             }
@@ -240,6 +270,16 @@ impl Side {
             _ => return None,
         };
         Some(text.to_owned())
+    }
+
+    /// A sentence to append about what a region does when its own share runs low. Empty if it just rejects users.
+    fn when_empty(&self) -> &'static str {
+        match self.run.settings().when_empty {
+            WhenEmpty::Reject => "",
+            WhenEmpty::Forward => " One that ran out forwarded its requests to another.",
+            WhenEmpty::ConfirmLater => " One that ran out gave a provisional response, and then asked another.",
+            WhenEmpty::Refill => " One that ran low took over part of another’s share in the background.",
+        }
     }
 
     /// Explains why requests succeeded in time, such as a cache or a queue protecting the store, and adds the longest
@@ -272,7 +312,7 @@ impl Side {
             None if self.has_fault(|it| *it == Fault::CrashCoordinator) => {
                 "No account stayed locked while the coordinator was down.".to_owned()
             }
-            None if app.is_escrow() => "Each region responded from its own store.".to_owned(),
+            None if app.is_escrow() => format!("Each region responded from its own store.{}", self.when_empty()),
             None if !app.settings.batch.is_zero() && self.harm != Harm::Unavailable => {
                 return format!("Each site wrote once per batch, so no {} waited for the store.", words.user);
             }

@@ -1,9 +1,12 @@
 //! Judges predictions and repairs by running them. It asks for as few runs as it can, because the page waits for each.
 
+use std::sync::Arc;
+
 use netsplit_load::application::Harm;
 
-use super::{Answer, Round, WRONG_DATA};
-use crate::design::{Design, DesignQuestion, Pending, Run, Runs, USUAL_LOAD, Verdict};
+use super::reasons::Reason;
+use super::{Answer, Round};
+use crate::design::{Design, DesignQuestion, Pending, Run, RunKind, Runs, USUAL_LOAD};
 
 /// What the runs say about a repair. The numbers are indexes of requirements, except in `Needless`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,13 +58,6 @@ pub(in crate::design) fn first<T>(
 }
 
 impl Run {
-    /// Whether a harm breaks a requirement in this run, or would with other timing.
-    fn is_broken_by(&self, requirement: usize, harm: Harm) -> bool {
-        let it = &self.question.requirements[requirement];
-        let has_happened = self.verdict(it) == Verdict::Missed && it.harms.contains(&harm) && self.harms()[harm] > 0;
-        has_happened || it.harms.contains(&harm) && self.hazards(it).iter().any(|it| it.harms().contains(&harm))
-    }
-
     /// Whether a harm happened that none of the trial's requirements limit.
     pub(in crate::design) fn tolerates(&self, harm: Harm) -> bool {
         self.harms()[harm] > 0 && !self.question.limits(self.key.trial, harm)
@@ -69,12 +65,32 @@ impl Run {
 }
 
 impl DesignQuestion {
+    /// A run of a design in which a harm breaks a requirement. Other timings are tried only if the design misses that
+    /// requirement anyway, and has a flaw that allows the harm.
+    pub(super) fn witness(
+        &self,
+        design: &Design,
+        requirement: usize,
+        harm: Harm,
+        runs: Runs<'_>,
+    ) -> Result<Option<Arc<Run>>, Pending> {
+        let (mut run, it) = (self.run_for(design, requirement, runs)?, &self.requirements[requirement]);
+        if !run.meets(requirement) && run.harms()[harm] == 0 && run.possible_harms(it).any(|it| it == harm) {
+            run = runs(&self.key_of(design, it.trial, RunKind::Witness(harm)))?;
+        }
+        Ok(run.is_broken_by(requirement, harm).then_some(run))
+    }
+
     /// The broken requirements that a predicted harm accounts for. A distractor that really happened counts for all.
-    pub(super) fn foreseen(&self, round: &Round, harm: Option<Harm>, runs: Runs<'_>) -> Result<Vec<usize>, Pending> {
-        let run = runs(&self.key(&round.design, round.trial, USUAL_LOAD))?;
-        let mut broken = self.broken(&round.design, round.trial, runs)?;
-        broken.retain(|at| harm.is_some_and(|harm| run.is_broken_by(*at, harm) || run.tolerates(harm)));
-        Ok(broken)
+    fn foreseen(&self, round: &Round, harm: Option<Harm>, runs: Runs<'_>) -> Result<Vec<usize>, Pending> {
+        let Some(harm) = harm else { return Ok(Vec::new()) };
+        let (run, mut foreseen) = (runs(&self.key(&round.design, round.trial, USUAL_LOAD))?, Vec::new());
+        for at in self.broken(&round.design, round.trial, runs)? {
+            if run.tolerates(harm) || self.witness(&round.design, at, harm, runs)?.is_some() {
+                foreseen.push(at);
+            }
+        }
+        Ok(foreseen)
     }
 
     /// The requirements of which the first answer's repair has to meet one. There are none if the design holds.
@@ -90,153 +106,34 @@ impl DesignQuestion {
         Ok(run.tolerates(harm) || !self.foreseen(round, Some(harm), runs)?.is_empty())
     }
 
-    /// A design that differs in one choice and reverses the verdict on one of these requirements, with that requirement.
-    pub(super) fn reversal(
-        &self,
-        design: &Design,
-        choice: usize,
-        requirements: &[usize],
-        runs: Runs<'_>,
-    ) -> Result<Option<(Design, usize)>, Pending> {
-        let pairs =
-            self.variants(design, choice).flat_map(|other| requirements.iter().map(move |at| (other.clone(), *at)));
-        first(pairs, |(other, at)| Ok(self.meets(other, *at, runs)? != self.meets(design, *at, runs)?))
-    }
-
-    /// A change to the blamed choice that ends the wrong data which the answer predicts, even if the requirement then
-    /// fails in another way. Merely serving fewer users doesn't count.
-    pub(super) fn partial_cure(
-        &self,
-        round: &Round,
-        answer: &Answer,
-        target: usize,
-        runs: Runs<'_>,
-    ) -> Result<Option<Design>, Pending> {
-        let run = self.run_for(&round.design, target, runs)?;
-        let is_shown = |it: &Harm| WRONG_DATA.contains(it) && run.harms()[*it] > 0 && run.is_broken_by(target, *it);
-        let Some(harm) = answer.harm.filter(is_shown) else { return Ok(None) };
-        let served = |run: &Run| run.report.last().sum(|it| it.served);
-        first(self.variants(&round.design, answer.cause), |other| {
-            let other = self.run_for(other, target, runs)?;
-            Ok(!other.is_broken_by(target, harm) && served(&other) * 10 >= served(&run) * 9)
-        })
-    }
-
-    /// A change to one choice that breaks a design which holds, with the requirement that it breaks. Where either of two
-    /// parts is enough, both protect the design, and the change is to remove both. A choice also protects it if another
-    /// option would bring a further choice that can break it.
-    pub(super) fn protection(
-        &self,
-        round: &Round,
-        choice: usize,
-        runs: Runs<'_>,
-    ) -> Result<Option<(Design, usize)>, Pending> {
-        let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
-        let removal = |at: usize| Some((at, self.choices[at].absent.filter(|it| *it != design.0[at])?));
-        let mut alone = self.reversal(design, choice, &all, runs)?;
-        for other in self.variants(design, choice) {
-            for opened in self.applying(&other, round.trial).filter(|at| !self.is_open(design, *at)) {
-                if alone.is_none() {
-                    alone = self.reversal(&other, opened, &all, runs)?;
-                }
-            }
-        }
-        let Some(own) = removal(choice).filter(|_| alone.is_none()) else { return Ok(alone) };
-        for other in self.applying(design, round.trial).filter(|at| *at != choice).filter_map(removal) {
-            let without_both = self.changed(design, &[own, other]);
-            if self.broken(&self.changed(design, &[other]), round.trial, runs)?.is_empty()
-                && let Some(&broken) = self.broken(&without_both, round.trial, runs)?.first()
-            {
-                return Ok(Some((without_both, broken)));
-            }
-        }
-        Ok(None)
-    }
-
-    /// A change to one choice that brings wrong data which the trial offers as a prediction, with that harm. The choice
-    /// prevents it, even if only the requirements of other trials rule it out.
-    pub(super) fn prevented_harm(
-        &self,
-        round: &Round,
-        choice: usize,
-        runs: Runs<'_>,
-    ) -> Result<Option<(Design, Harm)>, Pending> {
-        let tolerates =
-            |design: &Design, harm: Harm| Ok(runs(&self.key(design, round.trial, USUAL_LOAD))?.tolerates(harm));
-        let mut harms = self.offered_harms(round.trial);
-        harms.retain(|it| WRONG_DATA.contains(it));
-        let pairs =
-            self.variants(&round.design, choice).flat_map(|other| harms.iter().map(move |it| (other.clone(), *it)));
-        first(pairs, |(other, harm)| Ok(tolerates(other, *harm)? && !tolerates(&round.design, *harm)?))
-    }
-
-    /// A single change that breaks a design which holds, with the requirement that it breaks.
-    pub(in crate::design) fn weak_point(
-        &self,
-        round: &Round,
-        runs: Runs<'_>,
-    ) -> Result<Option<(Design, usize)>, Pending> {
-        self.weak_point_in(round, &self.requirements_of(round.trial).collect::<Vec<_>>(), runs)
-    }
-
-    /// The same, for some of the trial's requirements.
-    pub(super) fn weak_point_in(
-        &self,
-        round: &Round,
-        requirements: &[usize],
-        runs: Runs<'_>,
-    ) -> Result<Option<(Design, usize)>, Pending> {
-        let mut choices: Vec<usize> = self.applying(&round.design, round.trial).collect();
-        netsplit_sim::base::sort_by_key(&mut choices, |choice| {
-            requirements.iter().all(|at| self.requirements[*at].choice != *choice)
-        });
-        for choice in choices {
-            if let Some(found) = self.reversal(&round.design, choice, requirements, runs)? {
-                return Ok(Some(found));
-            }
-        }
-        Ok(None)
-    }
-
-    /// Whether changing the blamed choice can reverse the verdict, or end the predicted harm. Where no single change
-    /// reverses it, any choice of a smallest repair is right, and so is any choice at all if the design holds.
-    pub(super) fn is_cause_right(&self, round: &Round, answer: &Answer, runs: Runs<'_>) -> Result<bool, Pending> {
-        let (design, cause, targets) = (&round.design, answer.cause, self.targets(round, runs)?);
-        let Some(&target) = targets.first() else {
-            let protects = answer.harm.is_some()
-                || self.protection(round, cause, runs)?.is_some()
-                || self.prevented_harm(round, cause, runs)?.is_some();
-            return Ok(protects || self.weak_point(round, runs)?.is_none());
-        };
-        if let Some(repair) = &answer.repair
-            && self.changes_between(design, repair).contains(&cause)
-            && let Some(met) = first(targets.iter().copied(), |at| self.meets(repair, *at, runs))?
-            && !self.meets(&self.undone(design, repair, cause), met, runs)?
-        {
-            return Ok(true);
-        }
-        if self.reversal(design, cause, &targets, runs)?.is_some()
-            || self.partial_cure(round, answer, target, runs)?.is_some()
-        {
-            return Ok(true);
-        }
-        let size = self.changes_between(design, &self.smallest_repair(round, target, runs)?).len();
-        let others = if size > 1 { self.steps_towards_model(design, size - 1) } else { Vec::new() };
-        let with_cause = others.iter().filter(|set| set.iter().all(|(at, _)| *at != cause)).flat_map(|set| {
-            self.other_options(design, cause)
-                .map(move |option| self.changed(design, &[set, &[(cause, option)][..]].concat()))
-        });
-        Ok(first(with_cause, |repair| self.is_sound(round, target, repair, runs))?.is_some())
-    }
-
     /// Whether the first answer has both the outcome and its cause right, without help.
     pub(in crate::design) fn is_prediction_right(&self, round: &Round, runs: Runs<'_>) -> Result<bool, Pending> {
         let Some(answer) = round.answer.as_ref().filter(|_| !round.help.is_any()) else { return Ok(false) };
-        Ok(self.is_outcome_right(round, answer.harm, runs)? && self.is_cause_right(round, answer, runs)?)
+        Ok(self.is_outcome_right(round, answer.harm, runs)? && self.judge_reason(round, answer, runs)? != Reason::Wrong)
+    }
+
+    /// Whether a repair only takes back changes that a colleague has marked.
+    pub(super) fn merely_undoes(&self, round: &Round, repair: &Design) -> bool {
+        let is_undone = |at: &usize| round.marked.contains(at) && repair.0[*at] == round.own.0[*at];
+        round.is_colleagues() && self.changes_between(&round.design, repair).iter().all(is_undone)
+    }
+
+    /// Whether a round's first repair earns its point. `None` if there is none to earn: the design held, or the repair
+    /// works by taking back a colleague's change, which only repeats the answer about the cause.
+    pub(in crate::design) fn is_repair_right(&self, round: &Round, runs: Runs<'_>) -> Result<Option<bool>, Pending> {
+        let targets = self.targets(round, runs)?;
+        let repair = round.answer.as_ref().and_then(|it| it.repair.as_ref()).filter(|_| !round.help.is_any());
+        Ok(match repair {
+            _ if targets.is_empty() => None,
+            Some(repair) if self.judge_repair(round, &targets, repair, runs)?.works() => {
+                (!self.merely_undoes(round, repair)).then_some(true)
+            }
+            _ => Some(false),
+        })
     }
 
     /// A repair with one of its changes taken back.
-    fn undone(&self, design: &Design, repair: &Design, choice: usize) -> Design {
+    pub(super) fn undone(&self, design: &Design, repair: &Design, choice: usize) -> Design {
         let mut undone = repair.with(choice, design.0[choice]);
         (0..self.choices.len()).filter(|at| !self.is_open(repair, *at)).for_each(|at| undone.0[at] = design.0[at]);
         undone
@@ -312,20 +209,25 @@ impl DesignQuestion {
         self.judge_repair(round, &targets, repair, runs).map(Some)
     }
 
-    /// A sound repair with as few changes as possible. Those with several are steps towards the model design, which is
-    /// the last resort.
+    /// The designs to try for a requirement, with the fewest changes first. Those with several are steps towards the
+    /// model design.
+    pub(super) fn candidate_repairs(&self, round: &Round, target: usize) -> impl Iterator<Item = Design> {
+        let design = &round.design;
+        let mut singles = self.single_changes(design, target);
+        netsplit_sim::base::sort_by_key(&mut singles, |(at, _)| !round.marked.contains(at));
+        let several = (2..=self.choices.len()).flat_map(|count| self.steps_towards_model(design, count));
+        singles.into_iter().map(|it| vec![it]).chain(several).map(|set| self.changed(design, &set))
+    }
+
+    /// A sound repair with as few changes as possible. The model design is the last resort.
     pub(in crate::design) fn smallest_repair(
         &self,
         round: &Round,
         target: usize,
         runs: Runs<'_>,
     ) -> Result<Design, Pending> {
-        let design = &round.design;
-        let mut singles = self.single_changes(design, target);
-        netsplit_sim::base::sort_by_key(&mut singles, |(at, _)| !round.marked.contains(at));
-        let several = (2..=self.choices.len()).flat_map(|count| self.steps_towards_model(design, count));
-        let repairs = singles.into_iter().map(|it| vec![it]).chain(several).map(|set| self.changed(design, &set));
-        Ok(first(repairs, |repair| self.is_sound(round, target, repair, runs))?.unwrap_or_else(|| self.model()))
+        let found = first(self.candidate_repairs(round, target), |it| self.is_sound(round, target, it, runs))?;
+        Ok(found.unwrap_or_else(|| self.model()))
     }
 
     /// The repair that is shown to a candidate who asks for one. `None` if the design holds.
@@ -337,7 +239,8 @@ impl DesignQuestion {
     pub fn right_answer(&self, round: &Round, runs: Runs<'_>) -> Result<Answer, Pending> {
         let (design, broken) = (&round.design, self.broken(&round.design, round.trial, runs)?);
         let Some(&target) = broken.first() else {
-            let weak = self.weak_point(round, runs)?.and_then(|(other, _)| self.changes_between(design, &other).pop());
+            let weak = self.weak_point(round, None, runs)?;
+            let weak = weak.and_then(|(other, _)| self.changes_between(design, &other).pop());
             return Ok(Answer {
                 harm: None,
                 cause: weak.or(self.applying(design, round.trial).next()).unwrap_or(0),

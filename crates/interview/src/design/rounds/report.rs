@@ -2,16 +2,16 @@
 
 use netsplit_load::application::Harm;
 
-use super::judge::first;
+use super::reasons::Reason;
 use super::{Answer, Repair, Round};
 use crate::design::outcome::Comparison;
 use crate::design::words::{capital, counted, lower};
-use crate::design::{Design, DesignQuestion, Pending, Runs, USUAL_LOAD, Verdict};
+use crate::design::{Design, DesignQuestion, Pending, Runs, USUAL_LOAD};
 
 /// An answer of the candidate's, with a line of detail under it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// Whether it earned its point.
+    /// Whether it was right, and given without help.
     pub is_right: bool,
     pub text: String,
     pub detail: String,
@@ -38,9 +38,15 @@ pub struct RoundReport {
     pub result: String,
     /// What another run showed, or the cause.
     pub evidence: String,
+    /// What to say instead until the attempt is finished, because the evidence could give away a colleague's version.
+    pub interim_evidence: Option<&'static str>,
     /// `None` if the design held.
     pub repair: Option<Mark>,
     pub contrast: Option<Contrast>,
+    /// The other design whose run the evidence describes.
+    pub(super) cited_by_evidence: Option<Design>,
+    /// The same for the contrast, with its trial.
+    pub(super) cited_by_contrast: Option<(usize, Design)>,
 }
 
 impl DesignQuestion {
@@ -78,7 +84,7 @@ impl DesignQuestion {
     }
 
     /// A design's option for a choice, as a noun phrase. Format 3 also has infinitives, such as "to retry at once".
-    fn noun_phrase(&self, design: &Design, choice: usize) -> String {
+    pub(super) fn noun_phrase(&self, design: &Design, choice: usize) -> String {
         let phrase = &self.option(design, choice).phrase;
         let is_infinitive = ["to ", "not to ", "never to "].iter().any(|start| phrase.starts_with(start));
         format!("{}{phrase}", if is_infinitive { "the choice " } else { "" })
@@ -113,7 +119,8 @@ impl DesignQuestion {
     }
 
     /// How `other` differs, to begin a sentence: "Without the cache", or "With a quorum".
-    fn supposing(&self, design: &Design, other: &Design) -> String {
+    #[must_use]
+    pub fn supposing(&self, design: &Design, other: &Design) -> String {
         let changes = self.changes_between(design, other);
         // A choice that a change brings with it goes without saying if it has the model's option.
         let is_unusual = |at: &usize| {
@@ -125,11 +132,12 @@ impl DesignQuestion {
             let is_swap = changes.len() + opened.len() == 1 && self.choices[at].absent != Some(design.0[at]);
             let instead = if is_swap { " instead" } else { "" };
             let (phrase, option) = (self.noun_phrase(other, at), self.option(other, at));
-            // "With retrying at once" isn't English.
+            // Neither "With retrying at once" nor "With a store with a quorum" is good English.
             let is_verb = phrase != option.phrase || phrase.split([' ', ',']).take(2).any(|word| word.ends_with("ing"));
+            let is_clumsy = is_verb || phrase.contains(" with ") || phrase.contains(" without ");
             match self.choices[at].absent == Some(other.0[at]) {
                 true => format!("without {}", self.choices[at].subject),
-                false if is_verb => format!("with “{}”{instead}", option.label),
+                false if is_clumsy => format!("with “{}”{instead}", option.label),
                 false => format!("with {phrase}{instead}"),
             }
         };
@@ -142,13 +150,9 @@ impl DesignQuestion {
     }
 
     /// The same, to follow a comma.
-    fn then_shows(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<String, Pending> {
+    pub(super) fn then_shows(&self, design: &Design, requirement: usize, runs: Runs<'_>) -> Result<String, Pending> {
         let sentence = self.shows(design, requirement, runs)?;
-        Ok(match self.verdict(design, requirement, runs)? {
-            Verdict::Lucky => "only luck prevents the harm.".to_owned(),
-            _ if sentence.starts_with("Alice") => sentence,
-            _ => lower(&sentence),
-        })
+        Ok(if sentence.starts_with("Alice") { sentence } else { lower(&sentence) })
     }
 
     /// The verdict on a repair, as a sentence.
@@ -185,154 +189,92 @@ impl DesignQuestion {
         let Some(answer) = &round.answer else { return Ok(None) };
         let (design, targets) = (&round.design, self.targets(round, runs)?);
         let is_outcome_right = self.is_outcome_right(round, answer.harm, runs)?;
-        let is_cause_right = is_outcome_right && self.is_cause_right(round, answer, runs)?;
-        let (requirement, evidence) = self.evidence_for(round, answer, &targets, is_cause_right, runs)?;
-        let link = if answer.harm.is_some() { "because of" } else { "thanks to" };
-        let prediction = Mark {
-            is_right: is_cause_right && !round.help.is_any(),
-            text: self.outcome_label(round.trial, answer.harm),
-            detail: format!("{link} {}", self.noun_phrase(design, answer.cause)),
-            is_detail_wrong: is_outcome_right && !is_cause_right,
-        };
+        let reason = is_outcome_right.then(|| self.judge_reason(round, answer, runs)).transpose()?;
+        let evidence = self.evidence_for(round, answer, reason, runs)?;
+        let requirement = evidence.requirement;
         let verdict = match &answer.repair {
             Some(repair) if !targets.is_empty() => Some((repair, self.judge_repair(round, &targets, repair, runs)?)),
             _ => None,
         };
-        let own_run = |sentence: &str| Some(Contrast { sentence: sentence.to_owned(), other: None, requirement });
-        let contrast = match (answer.harm, verdict) {
-            (None, _) if !is_outcome_right => own_run(
-                "You expected the design to hold. A failure that you didn’t foresee costs the prediction and the repair.",
-            ),
-            (Some(_), _) if !is_outcome_right && targets.is_empty() => {
-                own_run("You expected harm, but the design met every requirement that this fault tests.")
+        let (contrast, cited) = match (reason, verdict) {
+            (Some(Reason::Wrong), _) => {
+                let (contrast, cited) = self.wrong_reason(round, answer, requirement, runs)?;
+                (Some(contrast), Some(cited))
             }
-            (Some(_), _) if !is_outcome_right => {
-                own_run("You expected another harm than the one that broke the requirement.")
+            (Some(_), Some((repair, verdict))) if !verdict.works() => {
+                let sentence = self.repair_sentence(round, repair, verdict, runs)?;
+                let requirement =
+                    if let Repair::Breaks { broken, .. } = verdict { broken } else { verdict.requirement() };
+                (Some(Contrast { sentence, other: Some(repair.clone()), requirement }), Some(repair.clone()))
             }
-            _ if !is_cause_right => Some(self.wrong_cause(round, answer, requirement, runs)?),
-            (_, Some((repair, verdict))) if !verdict.works() => Some(Contrast {
-                sentence: self.repair_sentence(round, repair, verdict, runs)?,
-                other: Some(repair.clone()),
-                requirement: if let Repair::Breaks { broken, .. } = verdict { broken } else { verdict.requirement() },
-            }),
-            _ if round.help.is_any() => {
-                own_run("Your answer was right, but you had help before it, so it doesn’t count.")
+            _ => {
+                let remark = self.remark_on(round, answer, is_outcome_right, requirement, runs)?;
+                (remark.map(|sentence| Contrast { sentence, other: None, requirement }), None)
             }
-            (Some(_), _) if targets.is_empty() => own_run("That did happen, but no requirement rules it out here."),
-            (Some(harm), _) if self.run_for(design, requirement, runs)?.harms()[harm] == 0 => {
-                own_run("The same flaw also allows the harm that you named, so your prediction counts.")
-            }
-            _ => None,
         };
-        let repair = (!targets.is_empty()).then(|| self.repair_mark(round, verdict));
+        let is_withheld = targets.is_empty() && evidence.other.is_some() && self.has_colleague();
+        let run = self.run_for(design, requirement, runs)?;
         Ok(Some(RoundReport {
-            prediction,
+            prediction: self.prediction_mark(round, answer, reason),
             requirement,
-            result: Comparison::new(None, self.run_for(design, requirement, runs)?, Some(requirement))
-                .result(answer.harm),
-            evidence,
-            repair,
+            result: Comparison::new(None, run, Some(requirement)).result(answer.harm),
+            evidence: evidence.sentence,
+            interim_evidence: is_withheld.then_some(match reason {
+                Some(Reason::Right) => "The review shows what would happen with a different setting.",
+                _ => "The review shows what protects it. Saying so now could give away a later answer.",
+            }),
+            repair: (!targets.is_empty()).then(|| self.repair_mark(round, verdict)),
+            cited_by_evidence: evidence.other,
+            cited_by_contrast: contrast.as_ref().map(|it| self.requirements[it.requirement].trial).zip(cited),
             contrast,
         }))
     }
 
-    /// The requirement that a round is about, and a sentence on what its verdict depends on.
-    fn evidence_for(
-        &self,
-        round: &Round,
-        answer: &Answer,
-        targets: &[usize],
-        is_cause_right: bool,
-        runs: Runs<'_>,
-    ) -> Result<(usize, String), Pending> {
-        let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
-        let own = match targets {
-            _ if !is_cause_right => None,
-            [] => self.protection(round, answer.cause, runs)?,
-            // The candidate's own repair is the best evidence, if it changes just what they blamed.
-            _ if let Some(repair) = &answer.repair
-                && self.changes_between(design, repair) == [answer.cause]
-                && let Some(&met) = first(targets, |at| self.meets(repair, **at, runs))? =>
-            {
-                Some((repair.clone(), met))
-            }
-            _ => self.reversal(design, answer.cause, targets, runs)?,
-        };
-        let shown = match (own, targets.first()) {
-            (Some(own), _) => Some(own),
-            (None, None)
-                if answer.harm.is_none()
-                    && let Some((other, harm)) = self.prevented_harm(round, answer.cause, runs)? =>
-            {
-                let run = self.run_for(&other, all[0], runs)?;
-                let sentence = run.sentence(harm, run.report.last());
-                return Ok((all[0], format!("{}, {sentence}.", self.supposing(design, &other))));
-            }
-            // A candidate who expected harm wants to know what prevented that one.
-            (None, None) => {
-                let is_feared = |at: &usize| answer.harm.is_some_and(|it| self.requirements[*at].harms.contains(&it));
-                let feared: Vec<usize> = all.iter().copied().filter(is_feared).collect();
-                match self.weak_point_in(round, &feared, runs)? {
-                    None => self.weak_point(round, runs)?,
-                    found => found,
-                }
-            }
-            (None, Some(&target))
-                if is_cause_right && let Some(other) = self.partial_cure(round, answer, target, runs)? =>
-            {
-                let rest = match self.verdict(&other, target, runs)? {
-                    Verdict::Lucky => "only luck prevents another.".to_owned(),
-                    _ => self.then_shows(&other, target, runs)?,
-                };
-                return Ok((target, format!("{}, that harm is gone, but {rest}", self.supposing(design, &other))));
-            }
-            (None, Some(&target)) => {
-                let changes = self.changes_between(design, &self.smallest_repair(round, target, runs)?);
-                let causes: Vec<String> = changes.into_iter().map(|at| self.noun_phrase(design, at)).collect();
-                return Ok((target, format!("The cause was {}.", causes.join(", together with "))));
-            }
-        };
-        Ok(match shown {
-            Some((other, at)) => {
-                (at, format!("{}, {}", self.supposing(design, &other), self.then_shows(&other, at, runs)?))
-            }
-            None => (all[0], "No single change would break it.".to_owned()),
-        })
+    /// `reason` is `None` if the predicted outcome was wrong.
+    fn prediction_mark(&self, round: &Round, answer: &Answer, reason: Option<Reason>) -> Mark {
+        let link = if answer.harm.is_some() { "because of" } else { "thanks to" };
+        Mark {
+            is_right: reason.is_some_and(|it| it != Reason::Wrong) && !round.help.is_any(),
+            text: self.outcome_label(round.trial, answer.harm),
+            detail: match reason {
+                Some(Reason::Moot) => "the reason isn’t scored".to_owned(),
+                _ => format!("{link} {}", self.noun_phrase(&round.design, answer.cause)),
+            },
+            is_detail_wrong: reason == Some(Reason::Wrong),
+        }
     }
 
-    /// Shows that the verdict stays the same when the blamed choice is changed.
-    fn wrong_cause(
+    /// What there is to say about a predicted outcome, beyond what the round's own run shows.
+    fn remark_on(
         &self,
         round: &Round,
         answer: &Answer,
+        is_right: bool,
         requirement: usize,
         runs: Runs<'_>,
-    ) -> Result<Contrast, Pending> {
-        let (design, choice) = (&round.design, &self.choices[answer.cause]);
-        let own = answer.repair.clone().filter(|it| self.changes_between(design, it) == [answer.cause]);
-        let other = own.or_else(|| self.variants(design, answer.cause).next()).expect("a choice has two options");
-        let supposing = match choice.absent == Some(other.0[answer.cause]) {
-            true => "Without it".to_owned(),
-            false => self.supposing(design, &other),
-        };
-        let blamed = if choice.absent.is_some_and(|it| it != design.0[answer.cause]) {
-            choice.subject.clone()
-        } else {
-            self.noun_phrase(design, answer.cause)
-        };
-        let sentence = match answer.harm {
-            Some(_) => format!(
-                "You blamed {blamed}. {supposing}, it still fails: {}",
-                self.then_shows(&other, requirement, runs)?
-            ),
-            None if choice.options.len() > 2 => {
-                format!(
-                    "You credited {blamed}. {supposing}, the design still holds, as it does with any option of this setting."
-                )
+    ) -> Result<Option<String>, Pending> {
+        let run = self.run_for(&round.design, requirement, runs)?;
+        let holds = run.worst_harm().is_none();
+        let text = match answer.harm {
+            None if !is_right => {
+                "You expected the design to hold. A failure that you didn’t foresee costs the prediction and the repair."
             }
-            None => format!("You credited {blamed}. {supposing}, the design still holds."),
+            Some(_) if !is_right && holds => {
+                "You expected harm, but the design met every requirement that is tested here."
+            }
+            Some(_) if !is_right => "The harm that you named isn’t the one that broke the requirement.",
+            _ if round.help.is_any() => "Your answer was right, but you had help before it, so it doesn’t count.",
+            Some(_) if holds => "That did happen, but no requirement rules it out here.",
+            Some(harm)
+                if run.harms()[harm] == 0
+                    && let Some(witness) = self.witness(&round.design, requirement, harm, runs)? =>
+            {
+                let sentence = lower(&witness.sentence(harm, witness.report.last()));
+                return Ok(Some(format!("In a run with different timing, {sentence}, so your prediction counts.")));
+            }
+            _ => return Ok(None),
         };
-        Ok(Contrast { sentence, other: Some(other), requirement })
+        Ok(Some(text.to_owned()))
     }
 
     /// The first repair of a round that broke, and what followed it.
@@ -344,6 +286,9 @@ impl DesignQuestion {
         };
         let later = round.last_repair().filter(|_| round.shown_repair.is_some() || !round.retries.is_empty());
         let detail = match (first, later) {
+            (Some((repair, Repair::Works(_))), _) if self.merely_undoes(round, repair) && !round.help.is_any() => {
+                "Undoing the change works, but isn’t scored".to_owned()
+            }
             (Some((_, Repair::Works(met))), _) => self.requirements[met].met.clone(),
             (_, Some(later)) => format!("{lead}: {}", lower(&self.changes_label(&round.design, later))),
             _ => String::new(),

@@ -77,7 +77,10 @@ pub(super) fn tick(is_right: bool) -> AnyView {
 
 /// An answer with its tick or cross, and a line under it.
 pub(super) fn marked(is_right: bool, text: String, detail: String, is_detail_wrong: bool) -> AnyView {
-    view! { <p class="judged">{tick(is_right)} <span>{text}</span> " " <small class:is-wrong=is_detail_wrong>{detail}</small></p> }.into_any()
+    match is_detail_wrong {
+        true => view! { <p class="judged">{tick(true)} <span>{text}</span> " " {tick(false)} <span class="is-wrong">{detail}</span></p> }.into_any(),
+        false => view! { <p class="judged">{tick(is_right)} <span>{text}</span> " " <small>{detail}</small></p> }.into_any(),
+    }
 }
 
 /// Renders a phrase, with its emphasized part in bold and in the colour of its tone.

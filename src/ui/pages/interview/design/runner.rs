@@ -1,12 +1,12 @@
 //! Simulates runs in the background, as they are asked for, and keeps them.
 
 use std::collections::BTreeMap;
+use std::ops::ControlFlow;
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_interview::design::{DesignQuestion, Pending, Run, RunKey};
-use netsplit_load::application::ApplicationRun;
+use netsplit_interview::design::{DesignQuestion, Pending, Run, RunKey, RunSearch};
 
 use crate::ui::kit::time_slice::TimeSlice;
 
@@ -66,21 +66,23 @@ impl Runner {
             // Yielding first gives everything on the page a chance to ask.
             slice.yield_now().await;
             let Some(key) = self.next.get_value() else { break };
-            let application = match question.application(&key) {
-                Ok(application) => application,
+            let mut search = match RunSearch::new(&question, key.clone()) {
+                Ok(search) => search,
                 Err(why) => {
                     self.error.set(Some(format!("this design can’t run: {why}")));
                     self.next.set_value(None);
                     break;
                 }
             };
-            let mut run = ApplicationRun::new(application);
-            while run.tick() {
+            let run = loop {
+                match search.step() {
+                    ControlFlow::Continue(rest) => search = rest,
+                    ControlFlow::Break(run) => break Arc::new(run),
+                }
                 if slice.is_over() {
                     slice.yield_now().await;
                 }
-            }
-            let run = Arc::new(Run { question: question.clone(), key: key.clone(), report: run.finish() });
+            };
             self.next.set_value(None);
             self.done.write().insert(key, run);
         }

@@ -86,19 +86,31 @@ impl Form {
 
     /// Begins the next round, or ends the attempt, once the runs that decide that are there. Tracked.
     fn advance(self) {
-        let (state, saved) = (self.state, self.state.saved.get());
+        let (state, mut saved) = (self.state, self.state.saved.get());
         let is_due = state.part.get() == Part::Faults && saved.open_round().is_none() && !saved.is_finished;
-        let Some(submitted) = saved.submitted.as_ref().filter(|_| is_due) else { return };
-        let Some(next) =
-            state.with_runs(|question, runs| question.next_round(submitted, &saved.rounds, saved.seed, runs))
-        else {
+        if !is_due || saved.submitted.is_none() {
             return;
-        };
+        }
+        let next = state.with_runs(|question, runs| {
+            if let Some(last) = saved.rounds.last() {
+                saved.told.extend(question.told_in(last, false, runs)?);
+            }
+            let next = question.next_round(&saved, runs)?;
+            for round in saved.rounds.iter().filter(|_| next.is_none()) {
+                saved.told.extend(question.told_in(round, true, runs)?);
+            }
+            Ok(next)
+        });
+        let Some(next) = next else { return };
         let is_over = next.is_none();
-        state.save(|attempt| match next {
-            _ if attempt.rounds != saved.rounds => {}
-            Some(round) => attempt.begin(round),
-            None => attempt.is_finished = true,
+        state.save(|attempt| {
+            if attempt.rounds == saved.rounds {
+                attempt.told.append(&mut saved.told);
+                match next {
+                    Some(round) => attempt.begin(round),
+                    None => attempt.is_finished = true,
+                }
+            }
         });
         if is_over { state.go_to(Part::Review) } else { begin_at("headline") }
     }

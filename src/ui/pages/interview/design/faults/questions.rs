@@ -123,7 +123,7 @@ fn cause(form: Form, round: &Round) -> AnyView {
             </button>
         </div>
         {move || is_at_part().then(|| view! { <p class="quiet">"Now pick one of the parts below the diagram."</p> })}
-        {move || (form.holds() && !is_at_part()).then(|| view! { <p class="quiet if-it-breaks">"Pick any one setting that it would break without. If the design does break, that costs the repair too."</p> })}
+        {move || (form.holds() && !is_at_part()).then(|| view! { <p class="quiet if-it-breaks">"Pick a setting that protects it from this test in particular. If the design does break, that costs the repair too."</p> })}
     };
     section(
         form,

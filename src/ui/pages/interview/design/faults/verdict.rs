@@ -56,7 +56,7 @@ pub(super) fn sections(form: Form) -> AnyView {
         };
         view! {
             <h2>"You said"</h2> {marked(said.is_right, said.text, said.detail, said.is_detail_wrong)}
-            <h2>"It did"</h2> <p>{report.result} <small>{report.evidence}</small></p>
+            <h2>"It did"</h2> <p>{report.result} <small>{report.interim_evidence.map_or(report.evidence, str::to_owned)}</small></p>
             {remark} {repair_view} {evidence} {lesson_link(state, report.requirement).map(|it| view! { <p class="to-lesson">{it}</p> })}
         }
         .into_any()
