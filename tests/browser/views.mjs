@@ -136,7 +136,7 @@ const DESK = {
   preference: inside("n3", at("ring-of-seven", 1.2)),
   trees: inside("n1", at("compare-trees", 2)),
   // The drawings of harms in interviews.
-  "harm-reordered": harm("chat", "clocks", "order.snowflake", ".chat-reply"),
+  "harm-reordered": harm("chat", "clocks", "order.snowflake_delivery.push", ".chat-reply"),
   "harm-undelivered": harm("chat", "gateway", "delivery.push_shards.2_store.quorum", ".chat-message.is-missing"),
   "harm-slow": harm("room-booking", "search", "place.home", ".page-spinner"),
   "harm-partition": harm("room-booking", "partition", "claim.conditional", ".torn-regions"),

@@ -181,7 +181,8 @@ impl Side {
             let outlasts = partition.is_some_and(|cut| it.ended_at > cut.until);
             let has_record = self.subject != Subject::Everyone && it.outcome == Outcome::Served;
             let closeness = self.is_harmless().then(|| self.distance_from_harm(it));
-            (!has_record, it.is_repeat, !is_cut_off, outlasts, closeness, place.abs_diff(typical))
+            let is_reply = self.harm == Harm::Reordered && self.is_misplaced_reply(it.user);
+            (!has_record, !is_reply, it.is_repeat, !is_cut_off, outlasts, closeness, place.abs_diff(typical))
         });
         ranked.into_iter().map(|it| it.1).collect()
     }

@@ -84,6 +84,12 @@ impl Side {
         below.filter(|it| self.precedes(*it, id)).min_by_key(|it| !self.can_reply(id, *it))
     }
 
+    /// Whether a message is shown above one that it can be a reply to. Never outside a chat.
+    pub(in crate::design::outcome) fn is_misplaced_reply(&self, id: u32) -> bool {
+        self.run.settings().workload == Workload::Chat
+            && self.question_below(id).is_some_and(|it| self.can_reply(id, it))
+    }
+
     /// The message right above this one, if this one can be a reply to it.
     pub(in crate::design::outcome) fn question_of(&self, id: u32) -> Option<u32> {
         self.channel_of(id).windows(2).find(|pair| pair[1] == id && self.can_reply(id, pair[0])).map(|pair| pair[0])
@@ -146,10 +152,12 @@ impl Side {
             let distinct = (0..members.len()).filter(|at| !members[..*at].contains(&members[*at]));
             Person(distinct.take_while(|at| members[*at] != member).count())
         };
+        let has_reply = question.is_some_and(|question| self.can_reply(id, question));
         let bubble = |(at, it): (usize, &u32)| {
             let is_copy = at > 0 && ids[at - 1] == *it;
             let text = match () {
-                () if *it == id && question.is_some() => REPLY,
+                () if *it == id && has_reply => REPLY,
+                () if *it == id && question.is_some() => LATER,
                 () if *it == id || Some(*it) == question => QUESTION,
                 () if Some(*it) == above => EARLIER,
                 () => LATER,
@@ -176,7 +184,7 @@ impl Side {
         Chat {
             heading: format!("{}’s phone", person(member).name()),
             bubbles: ids.iter().enumerate().map(bubble).collect(),
-            has_reply: question.is_some_and(|question| self.can_reply(id, question)),
+            has_reply,
         }
     }
 
@@ -191,6 +199,9 @@ impl Side {
                 format!("Shown once, after {}", counted(attempts, "failed attempt"))
             }
             (Harm::Duplicated, _) => "Shown once".to_owned(),
+            (Harm::Reordered, _) if self.question_below(id).is_some() && !self.is_misplaced_reply(id) => {
+                "Sent after the one below".to_owned()
+            }
             _ => String::new(),
         }
     }

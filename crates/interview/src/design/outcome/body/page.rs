@@ -98,8 +98,10 @@ impl Side {
             true => "Failed attempts",
             false if request.is_cached => "From the cache",
             false if wait.answered.is_zero() && app.load.work_queue && !request.is_reader => "Joining the queue",
-            false if wait.answered.is_zero() && app.settings.workload != Workload::Feed => "In the web server",
-            false => "Waiting for other requests",
+            // A feed that asked no node was cached, or shared another reader's miss.
+            false if wait.answered.is_zero() && app.settings.workload == Workload::Feed => "Through the cache",
+            false if wait.answered.is_zero() => "In the web server",
+            false => "Waiting its turn",
         };
         // Only another region can keep an idle leader busy for as long as a round trip to one.
         let nearest = (0..app.sites.len()).flat_map(|one| (0..one).filter_map(move |it| app.round_trip(one, it))).min();

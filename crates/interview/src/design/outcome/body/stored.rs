@@ -99,6 +99,8 @@ impl Side {
     fn written(&self, role: Role, it: &UserRequest) -> Option<(Version, Version)> {
         let (words, topic, answer) = (self.run.words(), self.topic(it), self.answer(it));
         let is_served = it.outcome == Outcome::Served;
+        // A record that another user overwrote is oversold, which is a different harm.
+        let is_settled = || self.suffers(role.request) || self.run.report.owners[it.record as usize] == Some(it.user);
         let has_queued =
             self.run.app().load.work_queue && it.has_response && self.has_fault(|it| *it == Fault::KillQueue);
         Some(match self.run.settings().workload {
@@ -129,7 +131,7 @@ impl Side {
                 };
                 (version(&topic, "You’re in line", "Acknowledged"), stored)
             }
-            Workload::Claim if is_served => {
+            Workload::Claim if is_served && is_settled() => {
                 (version(&topic, answer, capital(&words.receipt)), self.ownership(role, it))
             }
             _ => return None,
