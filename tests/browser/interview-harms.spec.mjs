@@ -42,10 +42,12 @@ test("on a phone, the count of tests and the palette are in sight, and Before is
   await expect(page.locator(".round-count")).toHaveText("Test 2 of 5");
   await expect(page.locator(".round-count")).toBeInViewport();
   await choose(page, "slow");
+  await press(page, "Next: Because of what?");
   await press(page, "A part is missing");
   const cache = page.locator(".palette").getByRole("button", { name: /^Add Search cache/ });
   await expect(cache).toBeInViewport({ ratio: 0.9 });
   await cache.click();
+  await press(page, "Next: What would you change?");
   await goOn(page);
   await expect(page.locator(".result h2")).toHaveText(["After"], { timeout: 60_000 });
   await expect(page.locator(".wait-parts")).toHaveText("From the cache");

@@ -337,7 +337,9 @@ fn a_run_whose_reads_fail_does_not_claim_to_have_no_errors() {
 fn a_hold_that_is_confirmed_after_its_deadline_was_never_freed() {
     let outcome = compare(&named("console-launch"), ["store.redis", "store.quorum"], "failover");
     let steps: Vec<String> = outcome.lanes(1.0).remove(1).1.into_iter().map(|it| it.text).collect();
-    assert_eq!(steps[3..], ["Leader dies", "Expired, not freed", "Alice ok"]);
+    assert_eq!(steps[3..5], ["Leader dies", "Expired, not freed"]);
+    let holder = steps.iter().find_map(|it| it.strip_suffix(" holds it")).expect("someone holds it");
+    assert_eq!(steps[5..], [format!("{holder} ok")]);
 }
 
 #[test]

@@ -59,6 +59,7 @@ impl Side {
             (Body::Statement(_), Subject::User(user)) => {
                 run.strip(index, purchases_of(run, user, time).last().copied().flatten())
             }
+            (Body::Statement(_), _) if self.harm == Harm::Duplicated => run.strip(index, None),
             (Body::Ticket(_), _) => run.strip(index, None),
             _ => Strip::default(),
         };
