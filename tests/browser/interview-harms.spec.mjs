@@ -50,7 +50,7 @@ test("on a phone, the count of tests and the palette are in sight, and Before is
   await press(page, "Next: What would you change?");
   await goOn(page);
   await expect(page.locator(".result h2")).toHaveText(["After"], { timeout: 60_000 });
-  await expect(page.locator(".wait-parts")).toHaveText("From the cache");
+  await expect(page.locator(".wait-key")).toContainText("From the cache");
   const user = await page.locator(".user-screen figcaption").textContent();
   await page.locator(".run-switch").getByRole("button", { name: /Before/ }).click();
   await expect(page.locator(".result h2")).toHaveText(["Before"]);
