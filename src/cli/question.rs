@@ -4,6 +4,7 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use netsplit_interview::design::cost::CostProof;
 use netsplit_interview::design::{DESIGN_FORMAT, DesignProof, FIRST_DESIGN_FORMAT, Guessing};
 use netsplit_interview::{
     AnyQuestion, CountedRun, INTERVIEW_FORMAT, Interview, Interviews, Proof, QuestionList, QuestionV1, QuestionsV1,
@@ -52,7 +53,7 @@ fn prove_all(mut questions: Vec<Loaded>, each: bool, out: &mut dyn Write) -> Res
         interrupt::check()?;
         progress.set(done);
         let mut lines = Vec::new();
-        let (proof, extent, guessing) = prove_one(question, first.as_ref(), each.then_some(&mut lines));
+        let (proof, extent, guessing, cost) = prove_one(question, first.as_ref(), each.then_some(&mut lines));
         lines.iter().try_for_each(|line| writeln!(out, "  {line}"))?;
         if proof.is_good() {
             writeln!(out, "{}: good ({extent}, {} runs)", question.text.id, proof.runs)?;
@@ -65,6 +66,7 @@ fn prove_all(mut questions: Vec<Loaded>, each: bool, out: &mut dyn Write) -> Res
                     }
                 }
             }
+            cost.iter().try_for_each(|it| writeln!(out, "  cost round: {}", it.finding()))?;
             continue;
         }
         is_good = false;
@@ -80,16 +82,16 @@ fn prove_one(
     question: &AnyQuestion,
     first: Option<&QuestionV1>,
     mut lines: Option<&mut Vec<String>>,
-) -> (Proof, String, Option<Guessing>) {
+) -> (Proof, String, Option<Guessing>, Option<CostProof>) {
     let text = &question.text;
     if let Some(design) = &question.design {
-        let DesignProof { proof, designs, designs_run, guessing } =
+        let DesignProof { proof, designs, designs_run, guessing, cost } =
             Arc::new(design.clone()).prove(|_, line| lines.iter_mut().for_each(|lines| lines.push(line.clone())));
         let extent = match designs_run == designs {
             true => format!("all {designs} designs"),
             false => format!("{designs} designs are too many, so {designs_run} that have every pair of options"),
         };
-        return (proof, extent, guessing);
+        return (proof, extent, guessing, cost);
     }
     let proof = match (first, lines) {
         (Some(first), lines) => {
@@ -101,7 +103,7 @@ fn prove_one(
         (None, Some(lines)) => text.prove(|id, played| lines.push(run_summary_line(text, id, played))),
         (None, None) => text.prove(|_, _| {}),
     };
-    (proof, format!("{} operations", text.tasks.iter().filter(|task| task.follows.is_none()).count()), None)
+    (proof, format!("{} operations", text.tasks.iter().filter(|task| task.follows.is_none()).count()), None, None)
 }
 
 /// A line of output for one simulated run of an interview question: its name, its outcome's headline and its counts.

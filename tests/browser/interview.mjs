@@ -15,7 +15,7 @@ export const addPart = (page, name) => page.locator(".palette").getByRole("butto
 
 /** Waits until every run that the page needs has been simulated. */
 export async function simulated(page) {
-  await expect(page.locator("#headline, #panel-title").filter({ hasText: /^(Simulating|Running|Preparing|One moment)/ })).toHaveCount(0, { timeout: 90_000 });
+  await expect(page.locator("#headline, #panel-title").filter({ hasText: /^(Simulating|Running|Measuring|Preparing|One moment)/ })).toHaveCount(0, { timeout: 90_000 });
   await expect(next(page)).not.toHaveText(/^One moment/, { timeout: 90_000 });
   await expect(page.locator("main")).toHaveAttribute("aria-busy", "false", { timeout: 90_000 });
 }
@@ -70,7 +70,19 @@ export async function closeRound(page) {
   await goOn(page);
 }
 
-/** Says in every round that the design holds, thanks to the last setting. Returns the rounds' headlines. */
+/** Types the same figure everywhere in the cost round, and always recommends the candidate's own design. */
+async function guessCosts(page, look) {
+  for (const step of ["cost figures", "cost sums"]) {
+    await expect(page.locator(".cost-field input").first()).toBeVisible({ timeout: 90_000 });
+    for (const field of await page.locator(".cost-field input").all()) await field.fill("1M");
+    await choose(page, "own");
+    await look?.(step);
+    await goOn(page);
+  }
+  await goOn(page);
+}
+
+/** Says in every round that the design holds, thanks to the last setting, and guesses any costs. Returns the rounds' headlines. */
 export async function guessThrough(page, look) {
   const titles = [];
   while (await page.locator(".design-panel.at-faults").count()) {
@@ -86,6 +98,7 @@ export async function guessThrough(page, look) {
     await look?.(`outcome ${titles.length}`);
     await closeRound(page);
   }
+  if (await page.locator(".design-panel.at-cost").count()) await guessCosts(page, look);
   return titles;
 }
 

@@ -169,7 +169,7 @@ test("the review of a linked design prices the harm, and gives no level", { tag:
   await price.fill("3");
   await expect(page.locator(".proved")).toContainText("about $300,000 for this run of 12 s, scaled to the real traffic");
   await price.fill("abc");
-  await expect(page.locator(".prices")).toContainText("A price is a number");
+  await expect(page.locator(".prices")).toContainText("The last price still counts.");
 });
 
 test("a level from before there were predictions is labelled, and its design and explanations are kept", { tag: "@rare" }, async ({ page }) => {

@@ -9,6 +9,7 @@ mod attempt;
 pub mod board;
 mod chart;
 mod choices;
+pub mod cost;
 pub(crate) mod coverage;
 mod defaults;
 mod earlier;
@@ -43,7 +44,7 @@ pub use question::{
     Group, HarmPrice, Level, Listing, Opening, Requirement, Setup, Slot, Trial, Whiteboard,
 };
 pub use rating::{Rating, Score};
-pub use review::{ReviewRow, review_headline};
+pub use review::{ReviewRow, ToleratedHarm, review_headline};
 pub use rounds::{Answer, Contrast, Help, Mark, Repair, Round, RoundReport, Told};
 pub use run::{LOADS, Pending, Run, RunKey, RunKind, Runs, SCREEN_SECONDS_MAX, USUAL_LOAD};
 pub use strip::{DOTS_MAX, Strip, Ticket};

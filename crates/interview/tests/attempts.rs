@@ -1,5 +1,6 @@
 //! What is saved of an attempt, what earlier releases saved, and the copy for a reviewer.
 
+mod cost_round;
 mod fourth_format;
 mod levels;
 

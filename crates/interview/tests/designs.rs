@@ -229,7 +229,7 @@ fn the_stage_says_how_often_a_ticket_was_sold_and_why_another_is_red() {
     assert_eq!(stage.caption.text(), "Tickets · × counts its sales · red without a dot: written, never acknowledged");
     let rows = it.question.review(&it.question.start(), &it.runs()).expect("no run is pending");
     let costs: Vec<String> = rows.iter().filter_map(|row| it.question.cost(row, |it| it.cents)).collect();
-    let of_rush = costs.iter().filter(|it| *it == "about $4 million for this run of 18 s, scaled to the real traffic");
+    let of_rush = costs.iter().filter(|it| *it == "about $4M for this run of 18 s, scaled to the real traffic");
     assert_eq!(of_rush.count(), 1, "{costs:?}");
 }
 

@@ -135,7 +135,7 @@ impl Tried {
             let prices = question.prices.iter().filter(|it| it.harm == harm && it.trial.is_none_or(|it| it == trial));
             let cents = prices.max_by_key(|it| it.trial).expect("it has a price").cents;
             let count = self.run(&question.key(design, trial, USUAL_LOAD)).harms()[harm];
-            let exact = (f64::from(count) * f64::from(question.setup.scale) * cents as f64 / 100.0).ceil();
+            let exact = f64::from(count) * f64::from(question.setup.scale) * cents as f64 / 100.0;
             let number = netsplit_interview::number_in(&cost).expect("it names a sum");
             assert!((number - exact).abs() <= exact * 0.05, "{cost} for {exact}");
         }

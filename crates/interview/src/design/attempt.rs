@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use netsplit_load::application::Harm;
 use netsplit_sim::words;
 
+use super::cost::{CostAnswers, Estimates, Revision};
 use super::rounds::design_after;
 use super::words::counted;
 use super::{Design, DesignQuestion, Draft, HarmPrice, Help, Level, Round};
@@ -18,6 +19,7 @@ words! {
         Requirements = "requirements", "Requirements";
         Design = "design", "Design";
         Faults = "faults", "Faults";
+        Cost = "cost", "Cost";
         Review = "review", "Review";
         Answer = "answer", "Model answer";
         TakeAway = "take-away", "Take away";
@@ -70,7 +72,7 @@ impl EarlierWork {
 }
 
 /// A candidate's saved progress in a question.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct DesignAttempt {
     /// The part that was open last; `None` until the candidate has begun.
     pub part: Option<Part>,
@@ -90,7 +92,9 @@ pub struct DesignAttempt {
     pub submitted: Option<Design>,
     /// Only the last may be open.
     pub rounds: Vec<Round>,
-    /// Whether the last round is behind them.
+    /// `None` until the cost round begins, and if there is none.
+    pub cost: Option<CostAnswers>,
+    /// Whether they have given their last answer.
     pub is_finished: bool,
     /// The level of the review, for the list of questions.
     pub level: Option<Level>,
@@ -116,6 +120,7 @@ impl DesignAttempt {
             told: BTreeSet::new(),
             submitted: None,
             rounds: Vec::new(),
+            cost: None,
             is_finished: false,
             level: None,
             has_earlier_rules: false,
@@ -162,6 +167,34 @@ impl DesignAttempt {
         self.rounds.push(round);
     }
 
+    /// Goes on from the last fault to the cost round, or finishes the attempt if the question has none.
+    pub fn end_faults(&mut self, question: &DesignQuestion) {
+        match question.cost_round {
+            Some(_) => _ = self.cost.get_or_insert_default(),
+            None => self.is_finished = true,
+        }
+    }
+
+    #[must_use]
+    pub fn are_faults_over(&self) -> bool {
+        self.is_finished || self.cost.is_some()
+    }
+
+    /// Records the first answers of the cost round, unless it has them already.
+    pub fn estimate(&mut self, estimates: Estimates) {
+        if let Some(cost) = &mut self.cost {
+            cost.estimates.get_or_insert(estimates);
+        }
+    }
+
+    /// Records the answers that follow those, which finishes the attempt.
+    pub fn revise(&mut self, revision: Revision) {
+        if let Some(cost) = self.cost.as_mut().filter(|it| it.estimates.is_some()) {
+            cost.revision.get_or_insert(revision);
+            self.is_finished = true;
+        }
+    }
+
     /// Records that the candidate has watched a trial outside its round. That is help until they have answered it.
     pub fn record_preview(&mut self, trial: usize) {
         let is_asked = self.rounds.iter().any(|it| it.trial == trial);
@@ -175,7 +208,7 @@ impl DesignAttempt {
     /// Whether the model answer and the rubric can be read without that counting as help.
     #[must_use]
     pub fn may_read_answer(&self) -> bool {
-        self.is_finished || self.earlier.is_reviewed && self.submitted.is_none()
+        self.are_faults_over() || self.earlier.is_reviewed && self.submitted.is_none()
     }
 
     /// Records that they were opened, as a hint for the design and for a round that awaits its answer.

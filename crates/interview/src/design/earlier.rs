@@ -9,6 +9,9 @@ use super::{Design, DesignAttempt, DesignQuestion, Part};
 /// an alternative's id and display text, and the equivalent options, if any.
 const ALTERNATIVES: &str = include_str!("earlier.tsv");
 
+/// The parts that format 2 saved by position.
+const PARTS: [Part; 6] = [Part::Requirements, Part::Design, Part::Faults, Part::Review, Part::Answer, Part::TakeAway];
+
 /// The key of each priced format 2 metric, with the bad outcomes that correspond to it now.
 const METRICS: [(&str, &[Harm]); 7] = [
     ("twice", &[Harm::Oversold, Harm::Duplicated]),
@@ -38,7 +41,7 @@ impl DesignAttempt {
     fn apply_earlier_line(&mut self, question: &DesignQuestion, design: &mut Design, line: &str) -> Option<()> {
         let mut parts = line.splitn(3, '|');
         match (parts.next()?, parts.next()?, parts.next()?) {
-            ("part", index, _) => self.part = Some(Part::ALL.get(index.parse::<usize>().ok()?)?.1),
+            ("part", index, _) => self.part = Some(*PARTS.get(index.parse::<usize>().ok()?)?),
             ("pick", decision, id) => {
                 let start = format!("{}\t{decision}\t{id}\t", question.id);
                 let row = ALTERNATIVES.lines().find_map(|row| row.strip_prefix(&start))?;

@@ -13,7 +13,7 @@ impl DesignQuestion {
             "?page=interview&question={}&part=design&design={}&fault={}",
             self.id,
             self.encode(design),
-            self.trials[trial].id
+            self.trial(trial).id
         )
     }
 
@@ -69,8 +69,9 @@ impl DesignQuestion {
         page: &str,
         runs: Runs<'_>,
     ) -> Result<Option<String>, Pending> {
-        let Some(design) = &attempt.submitted else { return Ok(None) };
-        let rating = self.rate(design, attempt.help, &attempt.rounds, runs)?;
+        let Some((design, rating)) = attempt.submitted.as_ref().zip(self.rate_attempt(attempt, runs)?) else {
+            return Ok(None);
+        };
         let mut lines = vec![
             format!("# {}: a system design interview to review\n", text.title),
             "Netsplit simulated this design and judged the predictions and repairs by running them. It doesn’t judge prose. \
@@ -95,6 +96,9 @@ impl DesignQuestion {
         lines.push("\n## Faults".to_owned());
         for (at, round) in attempt.rounds.iter().enumerate() {
             lines.extend(self.round_markdown(round, at + 1, page, runs)?);
+        }
+        if let Some((problem, answers)) = self.cost_problem(attempt, runs)?.zip(attempt.cost) {
+            lines.extend(problem.markdown(answers));
         }
         lines.push("\n## The candidate’s own words (not simulated)".to_owned());
         lines.extend(notes.iter().map(|(heading, note)| format!("\n### {heading}\n\n{}", fenced(note))));

@@ -56,6 +56,9 @@ impl Run {
         let missed = self.requirements().map(|(_, it)| self.result(it, index)).filter(|(verdict, _)| !verdict.is_met());
         let missed = missed.min_by_key(|(verdict, _)| *verdict).map(|(_, sentence)| format!("{sentence}."));
         if index == self.last_index() {
+            if self.question.cost_trials().contains(&self.key.trial) {
+                return self.cost_headline();
+            }
             let mut goals = self.requirements().map(|(_, it)| it.goal.clone());
             return missed
                 .or(goals.next().filter(|_| goals.next().is_none()))

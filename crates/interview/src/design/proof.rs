@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::cost::CostProof;
 use super::outcome::Comparison;
 use super::{
     Design, DesignQuestion, Guessing, LOADS, Opening, Pending, Run, RunKey, RunKind, Runs, USUAL_LOAD, Verdict,
@@ -24,6 +25,8 @@ pub struct DesignProof {
     pub designs_run: usize,
     /// `None` if the question wants no level, or has other problems.
     pub guessing: Option<Guessing>,
+    /// `None` without a cost round, or if the question has other problems.
+    pub cost: Option<CostProof>,
 }
 
 impl DesignQuestion {
@@ -33,7 +36,7 @@ impl DesignQuestion {
         let (all, mut proof) = (self.all_designs(), Proof::default());
         if let Some((place, problem)) = self.first_that_cannot_run(&all) {
             proof.refute(place, problem);
-            return DesignProof { proof, designs: all.len(), designs_run: 0, guessing: None };
+            return DesignProof { proof, designs: all.len(), designs_run: 0, guessing: None, cost: None };
         }
         let known = RefCell::new(BTreeMap::<RunKey, Arc<Run>>::new());
         let runs = |key: &RunKey| {
@@ -53,6 +56,8 @@ impl DesignQuestion {
         let sample: Vec<Design> = designs.iter().step_by(step).cloned().collect();
         let guessing = if proof.is_good() { self.check_rating(&sample, &runs, &mut proof) } else { Ok(None) };
         let guessing = guessing.expect("no run is pending");
+        let cost = if proof.is_good() { self.check_cost_round(&runs, &mut proof) } else { Ok(None) };
+        let cost = cost.expect("no run is pending");
         let mut known = known.into_inner();
         proof.runs = known.len();
         known.retain(|key, _| key.kind == RunKind::Judged);
@@ -73,7 +78,7 @@ impl DesignQuestion {
             }
             each(run, format!("{}: {} {}{}", self.name_of(&run.key), headlines.join(" "), counts(run), timing(run)));
         }
-        DesignProof { proof, designs: all.len(), designs_run: designs.len(), guessing }
+        DesignProof { proof, designs: all.len(), designs_run: designs.len(), guessing, cost }
     }
 
     /// A run's name, made of the ids in its file: "reply: queue.kafka, workers.4".
@@ -81,15 +86,15 @@ impl DesignQuestion {
         let pair = |at: usize| format!("{}.{}", self.choices[at].id, self.option(&key.design, at).id);
         let load = if key.load == USUAL_LOAD { String::new() } else { format!(" at {}% load", key.load) };
         let options: Vec<String> = self.applying(&key.design, key.trial).map(pair).collect();
-        format!("{}{load}: {}", self.trials[key.trial].id, options.join(", "))
+        format!("{}{load}: {}", self.trial(key.trial).id, options.join(", "))
     }
 
     /// Validates every design in every trial at the highest load, without simulating. Returns the name and the error of
     /// the first invalid combination, or `None` if all are valid.
     fn first_that_cannot_run(&self, all: &[Design]) -> Option<(String, String)> {
         let load = LOADS[LOADS.len() - 1];
-        let mut keys =
-            (0..self.trials.len()).flat_map(|trial| all.iter().map(move |design| self.key(design, trial, load)));
+        let mut keys = (0..self.all_trials().count())
+            .flat_map(|trial| all.iter().map(move |design| self.key(design, trial, load)));
         keys.find_map(|key| Some((self.application(&key).err()?, RunKey { load: USUAL_LOAD, ..key })))
             .map(|(problem, key)| (self.name_of(&key), problem))
     }

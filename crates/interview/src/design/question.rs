@@ -7,6 +7,7 @@ use netsplit_sim::base::SimTime;
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
+use super::cost::CostRound;
 use super::{Design, Words};
 
 /// The current format version of question files, and of compiled lists that can hold designs.
@@ -128,6 +129,8 @@ pub struct DesignQuestion {
     pub is_format_3: bool,
     #[serde(default)]
     pub mistakes: Vec<EstimateMistake>,
+    #[serde(default)]
+    pub cost_round: Option<CostRound>,
 }
 
 /// A wrong answer to an estimate that has a known cause, however near it is to the right one.
@@ -294,8 +297,7 @@ impl Requirement {
         self.harms.iter().map(|harm| harms[*harm]).sum()
     }
 
-    /// Whether these counts of bad outcomes are within the requirement's limit. It doesn't consider whether that was
-    /// only luck.
+    /// Whether these counts of bad outcomes are within the requirement's limit.
     #[must_use]
     pub fn is_met_by(&self, harms: &Harms) -> bool {
         self.harm_in(harms) <= self.at_most

@@ -1,10 +1,10 @@
-//! The level: the lowest of three results, for the design as submitted, the predictions and the repairs.
+//! The level: the lowest of the results for the design as submitted, the predictions, the repairs and any cost round.
 
 use super::rounds::first;
 use super::words::{capital, counted};
-use super::{Design, DesignQuestion, Help, Level, Pending, Round, Runs};
+use super::{Design, DesignAttempt, DesignQuestion, Help, Level, Pending, Round, Runs};
 
-/// One of the three results.
+/// One of the results.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Score {
     pub name: &'static str,
@@ -19,16 +19,19 @@ pub struct Score {
 /// The result of a finished attempt.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rating {
-    pub scores: [Score; 3],
+    pub scores: Vec<Score>,
     /// `None` below mid-level, and in a question that isn't rated.
     pub level: Option<Level>,
     pub headline: String,
 }
 
 impl Score {
-    /// "4 of 6".
+    /// "4 of 6", or "None scored".
     #[must_use]
     pub fn count(&self) -> String {
+        if self.marks.is_empty() {
+            return "None scored".to_owned();
+        }
         format!("{} of {}", self.marks.iter().filter(|it| **it).count(), self.marks.len())
     }
 
@@ -62,7 +65,7 @@ impl DesignQuestion {
     }
 
     /// The first requirement of a level, or of a lower one, that a design misses.
-    fn first_missed(&self, design: &Design, level: Level, runs: Runs<'_>) -> Result<Option<usize>, Pending> {
+    pub(super) fn first_missed(&self, design: &Design, level: Level, runs: Runs<'_>) -> Result<Option<usize>, Pending> {
         let needed = (0..self.requirements.len()).filter(|at| self.requirements[*at].level <= level);
         first(needed, |at| Ok(!self.meets(design, *at, runs)?))
     }
@@ -108,18 +111,33 @@ impl DesignQuestion {
         Ok(Score { name: "Design as submitted", marks, level, note })
     }
 
-    /// Rates a finished attempt. `help` is what the candidate had before committing the design.
+    /// Rates a design and its faults. `help` is what the candidate had before committing the design.
     pub fn rate(&self, submitted: &Design, help: Help, rounds: &[Round], runs: Runs<'_>) -> Result<Rating, Pending> {
         let predictions: Vec<bool> =
             rounds.iter().map(|it| self.is_prediction_right(it, runs)).collect::<Result<_, _>>()?;
         let repairs: Vec<Option<bool>> =
             rounds.iter().map(|it| self.is_repair_right(it, runs)).collect::<Result<_, _>>()?;
-        let to_study = predictions.iter().chain(repairs.iter().flatten()).filter(|is_right| !**is_right).count();
-        let scores = [
+        let scores = vec![
             self.design_score(submitted, help, runs)?,
             Score::of_answers("Predictions right at first attempt", predictions),
             Score::of_answers("Repairs right at first attempt", repairs.into_iter().flatten().collect()),
         ];
+        Ok(self.rating(scores))
+    }
+
+    /// Rates a whole attempt, with its cost round. `None` before a design is submitted.
+    pub fn rate_attempt(&self, attempt: &DesignAttempt, runs: Runs<'_>) -> Result<Option<Rating>, Pending> {
+        let Some(submitted) = &attempt.submitted else { return Ok(None) };
+        let mut scores = self.rate(submitted, attempt.help, &attempt.rounds, runs)?.scores;
+        if let Some((estimates, revision)) = attempt.cost.and_then(|it| it.estimates.zip(it.revision)) {
+            scores.extend(self.cost_problem(attempt, runs)?.map(|it| it.card.score(estimates, revision)));
+        }
+        Ok(Some(self.rating(scores)))
+    }
+
+    /// The first of the scores is the design's, and the others are for answers.
+    fn rating(&self, scores: Vec<Score>) -> Rating {
+        let to_study = scores[1..].iter().flat_map(|it| &it.marks).filter(|is_right| !**is_right).count();
         let level = scores.iter().map(|it| it.level).min().flatten().filter(|_| self.is_rated);
         let lead = match level {
             Some(level) => capital(level.phrase()),
@@ -132,6 +150,6 @@ impl DesignQuestion {
             1 => format!("{lead}, with one answer to study."),
             count => format!("{lead}, with {count} answers to study."),
         };
-        Ok(Rating { scores, level, headline })
+        Rating { scores, level, headline }
     }
 }

@@ -1,10 +1,10 @@
 //! What the runs prove about a design, requirement by requirement, and what its harms would cost.
 
+use netsplit_cost::dollars;
 use netsplit_load::application::Harm;
-use netsplit_view::text::numbers::format_number;
 
 use super::words::{counted, whole};
-use super::{Design, DesignQuestion, HarmPrice, Pending, Runs, USUAL_LOAD, Verdict};
+use super::{Design, DesignQuestion, HarmPrice, Pending, Run, Runs, USUAL_LOAD, Verdict};
 
 /// How a design fared against one requirement.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,17 +20,26 @@ pub struct ReviewRow {
     /// Whether that harm also exceeds the limit in the question's first trial, so that the faults of this
     /// requirement's trial aren't its only cause.
     pub is_also_in_first_trial: bool,
+    /// The run's other harms that have a price. Only the last row of a trial has them.
+    pub tolerated: Vec<ToleratedHarm>,
 }
 
-/// An amount with two significant digits, since prices are guesses: "$840", "$8,000", "$4 million".
-fn rough_dollars(cents: u64) -> String {
-    let dollars = cents.div_ceil(100);
-    let unit = 10_u64.pow(dollars.max(10).ilog10() - 1);
-    let rounded = ((dollars + unit / 2) / unit * unit) as f64;
-    match [(1e12, "trillion"), (1e9, "billion"), (1e6, "million")].into_iter().find(|(size, _)| rounded >= *size) {
-        Some((size, name)) => format!("${} {name}", format_number(rounded / size)),
-        None => format!("${}", format_number(rounded)),
-    }
+/// A harm that costs money although it breaks no requirement.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ToleratedHarm {
+    pub harm: Harm,
+    pub count: u32,
+    /// "50 guests got an error".
+    pub sentence: String,
+}
+
+/// Whether one case can count as both harms, as a record that is sold again because its first sale was lost.
+fn overlaps(one: Harm, other: Harm) -> bool {
+    const GROUPS: [&[Harm]; 2] = [
+        &[Harm::Oversold, Harm::Duplicated, Harm::Lost],
+        &[Harm::Errors, Harm::Unsold, Harm::Waiting, Harm::PaidForNothing],
+    ];
+    GROUPS.iter().any(|it| it.contains(&one) && it.contains(&other))
 }
 
 impl DesignQuestion {
@@ -57,19 +66,53 @@ impl DesignQuestion {
                 is_comparable && harm.is_some_and(|(harm, _)| first.harms()[harm] > it.at_most);
             let harm = harm.filter(|(harm, _)| !priced.contains(&(it.trial, *harm)));
             priced.extend(harm.map(|(harm, _)| (it.trial, harm)));
-            rows.push(ReviewRow { requirement, verdict, result, harm, is_also_in_first_trial });
+            let is_last = self.requirements_of(it.trial).last() == Some(requirement);
+            let tolerated = if is_last { self.tolerated_in(&run) } else { Vec::new() };
+            rows.push(ReviewRow { requirement, verdict, result, harm, is_also_in_first_trial, tolerated });
         }
         Ok(rows)
+    }
+
+    fn price_in(&self, harm: Harm, trial: usize) -> Option<&HarmPrice> {
+        let price_in = |trial| self.prices.iter().find(|it| (it.harm, it.trial) == (harm, trial));
+        price_in(Some(trial)).or(price_in(None))
+    }
+
+    /// The harms of a run that have a price and break no requirement, without those that may count the same cases again.
+    fn tolerated_in(&self, run: &Run) -> Vec<ToleratedHarm> {
+        let harms = run.harms();
+        let missed = run.requirements().filter(|(_, it)| !it.is_met_by(harms));
+        let mut counted: Vec<Harm> =
+            missed.flat_map(|(_, it)| it.harms.iter().copied()).filter(|it| harms[*it] > 0).collect();
+        let mut tolerated = Vec::new();
+        for (_, harm, _) in Harm::ALL {
+            let is_counted = counted.iter().any(|it| *it == harm || overlaps(*it, harm));
+            if harms[harm] > 0 && !is_counted && self.price_in(harm, run.key.trial).is_some() {
+                counted.push(harm);
+                let sentence = run.sentence(harm, run.report.last());
+                tolerated.push(ToleratedHarm { harm, count: harms[harm], sentence });
+            }
+        }
+        tolerated
     }
 
     /// What a row's harm would cost at full scale, as a phrase. `cents` gives the candidate's figure for a
     /// price. `None` if the row has no harm, or that has no price.
     #[must_use]
     pub fn cost(&self, row: &ReviewRow, cents: impl Fn(&HarmPrice) -> u64) -> Option<String> {
-        let ((harm, count), trial) = (row.harm?, self.requirements[row.requirement].trial);
-        let price_in = |trial| self.prices.iter().find(|it| (it.harm, it.trial) == (harm, trial));
-        let each = cents(price_in(Some(trial)).or(price_in(None))?);
-        let sum = rough_dollars(each.saturating_mul(u64::from(count) * u64::from(self.setup.scale)));
+        self.cost_of(row.harm?, self.requirements[row.requirement].trial, cents)
+    }
+
+    /// The same for any count of a harm in a trial.
+    #[must_use]
+    pub fn cost_of(
+        &self,
+        (harm, count): (Harm, u32),
+        trial: usize,
+        cents: impl Fn(&HarmPrice) -> u64,
+    ) -> Option<String> {
+        let each = cents(self.price_in(harm, trial)?);
+        let sum = dollars(each as f64 / 100.0 * f64::from(count) * f64::from(self.setup.scale));
         let seconds = self.trials[trial].until.unwrap_or(self.setup.until).0.div_ceil(1_000_000);
         let scaled = if self.setup.scale > 1 { ", scaled to the real traffic" } else { "" };
         Some(format!("about {sum} for this run of {seconds} s{scaled}"))
@@ -82,16 +125,5 @@ pub fn review_headline(rows: &[ReviewRow]) -> String {
     match rows.iter().filter(|it| it.verdict.is_met()).count() {
         met if met == rows.len() => "This design meets every requirement.".to_owned(),
         met => format!("This design meets {met} of {}.", counted(rows.len() as u32, "requirement")),
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_cost_has_two_significant_digits() {
-        let written = [0, 950, 84_000, 402_000, 399_260_000, 125_000_000, 99_990_000].map(rough_dollars);
-        assert_eq!(written, ["$0", "$10", "$840", "$4,000", "$4 million", "$1.3 million", "$1 million"]);
     }
 }

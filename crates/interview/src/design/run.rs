@@ -97,7 +97,7 @@ impl DesignQuestion {
 
     /// The faults that are scheduled in a run. A control run keeps a cutover, unless that is all that the trial tests.
     pub(super) fn planned_faults(&self, key: &RunKey) -> impl Iterator<Item = (SimTime, Fault)> {
-        let (faults, is_control) = (&self.trials[key.trial].faults, matches!(key.kind, RunKind::Control { .. }));
+        let (faults, is_control) = (&self.trial(key.trial).faults, matches!(key.kind, RunKind::Control { .. }));
         let tests_more = faults.iter().any(|it| it.1 != Fault::Cutover);
         faults.iter().copied().filter(move |it| !is_control || it.1 == Fault::Cutover && tests_more)
     }
@@ -108,7 +108,7 @@ impl DesignQuestion {
     /// # Errors
     /// When that combination can't run.
     pub fn application(&self, key: &RunKey) -> Result<Application, String> {
-        let (setup, trial) = (&self.setup, &self.trials[key.trial]);
+        let (setup, trial) = (&self.setup, self.trial(key.trial));
         let mut it = Application {
             seed: setup.seed,
             until: trial.until.unwrap_or(setup.until),
@@ -167,7 +167,7 @@ impl Run {
     /// The trial (the test with its load and faults) that was simulated.
     #[must_use]
     pub fn trial(&self) -> &Trial {
-        &self.question.trials[self.key.trial]
+        self.question.trial(self.key.trial)
     }
 
     /// The nouns and sentences that describe this run, such as "buyer" and "ticket".

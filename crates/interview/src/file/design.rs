@@ -1,6 +1,7 @@
 //! Question files of formats 3 and 4: the texts of format 2, with choices, trials and requirements instead of operations.
 
 mod choice;
+mod cost;
 mod flow;
 mod setup;
 mod trial;
@@ -118,8 +119,9 @@ fn require_review_texts(form: &mut Form<'_, '_>, is_exercise: bool) {
     }
 }
 
-/// What follows the last fault: the prices, the rubric, the model answer and the flashcards.
+/// What follows the last fault: the cost round, the prices, the rubric, the model answer and the flashcards.
 struct Ending {
+    cost: Option<cost::WrittenCost>,
     prices: Vec<(HarmPrice, Option<String>)>,
     points: Vec<RubricPoint>,
     whiteboard: Option<Whiteboard>,
@@ -128,6 +130,10 @@ struct Ending {
 }
 
 fn ending(form: &mut Form<'_, '_>, is_exercise: bool) -> Ending {
+    let cost = form.optional("cost", cost::COST, "The cost round, if some design is a real rival to the model.");
+    if is_exercise && cost.is_some() {
+        form.problem("cost", "an exercise has no cost round");
+    }
     let prices = form.optional("price", List { of: PRICE, min: 0, max: 16 }, "What harms cost.").unwrap_or_default();
     let points = form
         .optional("point", List { of: POINT, min: 1, max: 14 }, "What candidates grade themselves on.")
@@ -138,7 +144,7 @@ fn ending(form: &mut Form<'_, '_>, is_exercise: bool) -> Ending {
     let cards = form.optional("card", List { of: CARD, min: 1, max: 12 }, "Flashcards.").unwrap_or_default();
     reject_duplicate_cards(form, &cards);
     require_review_texts(form, is_exercise);
-    Ending { prices, points, whiteboard, answer, cards }
+    Ending { cost, prices, points, whiteboard, answer, cards }
 }
 
 fn resolve_estimates(form: &mut Form<'_, '_>, ids: &[String], estimates: &[Estimate]) -> Option<Vec<usize>> {
@@ -177,12 +183,13 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
     let trials = form.required("trial", List { of: trial::TRIAL, min: 1, max: 10 }, doc);
     let doc = "What a design must achieve, in the order in which the interviewer raises it.";
     let requirements = form.required("requirement", List { of: trial::REQUIREMENT, min: 1, max: 12 }, doc);
-    let Ending { prices, points, whiteboard, answer, cards } = ending(form, is_exercise);
+    let Ending { cost, prices, points, whiteboard, answer, cards } = ending(form, is_exercise);
     let trials = trial::resolve_trials(form, trials?, &words);
     let choices = choice::resolve_choices(form, choices?, &trials)?;
     let requirements = trial::resolve_requirements(form, requirements?, &trials, &choices, is_exercise)?;
     let later_estimates = resolve_estimates(form, &later.unwrap_or_default(), &estimates)?;
     let prices = resolve_prices(form, prices, &trials)?;
+    let cost_round = cost.and_then(|it| it.resolve(form, &choices, &trials, &words));
     let (id, listing, setup, evidence) = (id?, listing?, setup?, Vec::new());
     let mut design = DesignQuestion {
         id: id.clone(),
@@ -201,6 +208,7 @@ fn question(form: &mut Form<'_, '_>) -> Option<AnyQuestion> {
         is_rated: false,
         is_format_3: format == Some(FIRST_DESIGN_FORMAT),
         mistakes: Vec::new(),
+        cost_round,
     };
     flow.apply(form, &mut design, &estimates, is_exercise)?;
     let answer = resolve(form, "answer", answer?, |at, (passage, claim): WrittenPassage, _| {

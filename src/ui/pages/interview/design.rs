@@ -4,6 +4,7 @@
 mod address;
 mod answer;
 mod board;
+mod cost;
 mod designing;
 mod faults;
 mod help;
@@ -64,6 +65,7 @@ pub(super) fn page(text: Arc<Interview>, question: Arc<DesignQuestion>) -> AnyVi
             Column::Of(Part::Requirements) => requirements(state),
             Column::Of(Part::Design) => designing::column(state, selected),
             Column::Of(Part::Faults) => faults::column(form),
+            Column::Of(Part::Cost) => cost::column(state),
             Column::Of(Part::Review) => review::column(state),
             Column::Of(Part::Answer) => answer::column(state),
             Column::Of(Part::TakeAway) => answer::take_away(state),

@@ -17,8 +17,8 @@ use crate::ui::playground::side_panel::settings::classes::ToggleButton;
 #[derive(Clone, PartialEq, Eq)]
 enum Status {
     New,
-    /// With the index of the tab that was open last.
-    Begun(usize),
+    /// With the tab that was open last.
+    Begun(Part),
     /// With its level, in words.
     Done(Option<String>),
     DueAgain,
@@ -34,9 +34,9 @@ fn status(question: &AnyQuestion) -> Status {
         (_, Some(saved)) if saved.is_finished || saved.earlier.is_reviewed && saved.submitted.is_none() => {
             Status::Done(rating)
         }
-        (_, Some(saved)) => saved.part.map_or(Status::New, |part| Status::Begun(part.tab() as usize)),
+        (_, Some(saved)) => saved.part.map_or(Status::New, |part| Status::Begun(part.tab())),
         (_, None) if storage::load_attempt(&question.text).picks.is_empty() => Status::New,
-        (_, None) => Status::Begun(Part::Design as usize),
+        (_, None) => Status::Begun(Part::Design),
     }
 }
 
@@ -119,10 +119,14 @@ fn card(question: &AnyQuestion, number: usize, status: Status, is_next: bool) ->
     let address = format!("{LIST_ADDRESS}&question={}", text.id);
     let summary = question.search_document().summary;
     let topics = listing.into_iter().flat_map(|it| &it.topics).map(|topic| view! { <span>{topic.clone()}</span> });
-    let pips = |open: Option<usize>| {
+    let has_cost_round = question.design.as_ref().is_some_and(|it| it.cost_round.is_some());
+    let parts = Part::ALL.into_iter().map(|it| it.1);
+    let tabs: Vec<Part> = parts.filter(|it| it.tab() == *it && (*it != Part::Cost || has_cost_round)).collect();
+    let pips = |open: Option<Part>| {
+        let open = tabs.iter().position(|it| Some(*it) == open);
         let pip = |at: usize| view! { <i class:done={open > Some(at)} class:here={open == Some(at)}></i> };
-        let label = open.map_or("Not begun".to_owned(), |at| format!("At step {} of 4", at + 1));
-        view! { <span class="lesson-progress" role="img" aria-label=label>{(0..4).map(pip).collect_view()}</span> }
+        let label = open.map_or("Not begun".to_owned(), |at| format!("At step {} of {}", at + 1, tabs.len()));
+        view! { <span class="lesson-progress" role="img" aria-label=label>{(0..tabs.len()).map(pip).collect_view()}</span> }
             .into_any()
     };
     let done = |text: String| view! { <span class="promised">{text}</span> }.into_any();

@@ -1,7 +1,7 @@
 //! The field in which the candidate says what one case of a harm costs.
 
 use leptos::prelude::*;
-use netsplit_interview::number_in;
+use netsplit_cost::{Assumption, FigureError, Unit};
 
 /// A price as its input field shows it.
 fn price_text(cents: u64) -> String {
@@ -9,8 +9,8 @@ fn price_text(cents: u64) -> String {
 }
 
 /// The price in an input field, in cents.
-fn cents_in(typed: &str) -> Option<u64> {
-    number_in(typed).filter(|_| !typed.contains('-')).map(|dollars| (dollars * 100.0 + 0.5) as u64)
+fn cents_in(typed: &str) -> Result<u64, FigureError> {
+    Unit::Dollars.read_within(typed, Assumption::LostWrite.limits()).map(|dollars| (dollars * 100.0).round() as u64)
 }
 
 /// `source` says where the price comes from. `set` is called with each valid price that is typed.
@@ -24,7 +24,7 @@ pub(super) fn price_field(
     // Another tab may change the price. What is being typed here stays as it is.
     Effect::new(move |_| {
         let cents = cents.get();
-        if cents_in(&text.read_untracked()) != Some(cents) {
+        if cents_in(&text.read_untracked()) != Ok(cents) {
             text.set(price_text(cents));
         }
     });
@@ -32,13 +32,10 @@ pub(super) fn price_field(
         text.set(event_target_value(&event));
         cents_in(&text.get_untracked()).into_iter().for_each(&set);
     };
-    let is_invalid = move || cents_in(&text.read()).is_none();
-    let note = move || {
-        if is_invalid() {
-            "A price is a number, from 0 up. The last one still counts.".to_owned()
-        } else {
-            source.get()
-        }
+    let is_invalid = move || cents_in(&text.read()).is_err();
+    let note = move || match cents_in(&text.read()) {
+        Ok(_) => source.get(),
+        Err(problem) => format!("{problem} The last price still counts."),
     };
     view! {
         <label class="price">

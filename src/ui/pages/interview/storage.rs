@@ -89,6 +89,11 @@ pub(super) fn estimate(id: &str, at: usize) -> StoredText {
     StoredText::new(format!("{ESTIMATE_KEY_PREFIX}{id}.{at}"))
 }
 
+/// What the candidate has typed into a field of the cost round.
+pub(super) fn cost_estimate(id: &str, field: &str) -> StoredText {
+    StoredText::new(format!("{ESTIMATE_KEY_PREFIX}{id}.cost.{field}"))
+}
+
 /// The name under which the candidate's `Attempt` at a question is kept in local storage.
 fn attempt_key(question: &Interview) -> String {
     format!("{ATTEMPT_KEY_PREFIX}{}", question.id)

@@ -3,6 +3,7 @@
 use netsplit_load::application::Harm;
 
 use super::{DesignAttempt, Part};
+use crate::design::cost::{CostAnswers, Estimates, Revision, Side};
 use crate::design::{Answer, Design, DesignQuestion, Help, Level, Round, Slot};
 
 /// The version of the rules by which attempts are judged. The first version wasn't written down.
@@ -14,6 +15,24 @@ fn harm_named(word: &str) -> Option<Harm> {
 
 fn level_named(word: &str) -> Option<Level> {
     Level::ALL.into_iter().find(|it| it.0 == word).map(|it| it.1)
+}
+
+fn side_named(word: &str) -> Option<Side> {
+    Side::BOTH.into_iter().find(|it| it.word() == word)
+}
+
+/// Exactly `N` amounts of dollars, separated by bars.
+fn amounts<const N: usize>(text: &str) -> Option<[f64; N]> {
+    let amount = |it: &str| it.parse().ok().filter(|it: &f64| it.is_finite() && *it >= 0.0);
+    text.split('|').map(amount).collect::<Option<Vec<f64>>>()?.try_into().ok()
+}
+
+fn cost_lines(CostAnswers { estimates, revision }: CostAnswers) -> impl Iterator<Item = String> {
+    let estimates = estimates.map(|Estimates { totals: [own, other], break_even, recommended }| {
+        format!("estimates|{}|{own}|{other}|{break_even}", recommended.word())
+    });
+    let revision = revision.map(|it| format!("revision|{}|{}", it.recommended.word(), it.total));
+    ["cost||".to_owned()].into_iter().chain(estimates).chain(revision)
 }
 
 fn help_line(kind: &str, help: Help) -> Option<String> {
@@ -79,6 +98,7 @@ impl DesignAttempt {
         );
         lines.extend(self.submitted.iter().map(|it| format!("submitted||{}", question.encode(it))));
         lines.extend(self.rounds.iter().flat_map(|it| question.round_lines(it)));
+        lines.extend(self.cost.into_iter().flat_map(cost_lines));
         let rules = if self.has_earlier_rules { "" } else { RULES };
         lines.extend(self.is_finished.then(|| format!("finished|{}|{rules}", self.level.map_or("", Level::word))));
         lines.extend(self.prices.iter().map(|((harm, trial), cents)| {
@@ -144,6 +164,12 @@ impl DesignAttempt {
             "previewed" => _ = self.previewed.insert(question.trial_named(id)?),
             "told" => _ = self.told.insert((question.trial_named(id)?, question.design_named(rest))),
             "submitted" => self.submitted = Some(question.design_named(rest)),
+            "cost" if self.submitted.is_some() => self.end_faults(question),
+            "estimates" => {
+                let [own, other, break_even] = amounts(rest)?;
+                self.estimate(Estimates { totals: [own, other], break_even, recommended: side_named(id)? });
+            }
+            "revision" => self.revise(Revision { total: amounts::<1>(rest)?[0], recommended: side_named(id)? }),
             "finished" => {
                 (self.is_finished, self.level) = (self.submitted.is_some(), level_named(id));
                 self.has_earlier_rules = self.is_finished && rest != RULES;

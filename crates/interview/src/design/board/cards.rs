@@ -237,7 +237,7 @@ impl DesignQuestion {
         let sets = |setting: Setting| move |it: &Changes| it.load.iter().any(|(other, _)| *other == setting);
         let sketch = Sketch {
             app: &app,
-            words: &self.trials[key.trial].words,
+            words: &self.trial(key.trial).words,
             faults: trial.map(|_| app.faults.iter().map(|it| it.1).collect()).unwrap_or_default(),
             is_narrow,
             lacks_system: lacks(&|it| it.system.is_some()),

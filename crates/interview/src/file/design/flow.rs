@@ -12,6 +12,7 @@ use crate::file::shared::{ID, SENTENCE};
 fn needs_format_4(it: &DesignQuestion) -> bool {
     let has_own_keys = it.opening.is_some() || !it.task.is_empty() || it.budget.is_some() || !it.mistakes.is_empty();
     has_own_keys
+        || it.cost_round.is_some()
         || it.requirements.iter().any(|it| it.lesson.is_some())
         || it.prices.iter().any(|it| it.trial.is_some())
         || it.choices.iter().any(|it| it.absent.is_some() || it.slot == Slot::Gateway)

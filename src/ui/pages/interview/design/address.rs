@@ -27,7 +27,7 @@ impl Address {
             let value = if value.starts_with('-') { &value } else { trim_punctuation(&value) };
             let known = match name.as_str() {
                 "part" => Part::named(value).map(|part| it.part = Some(part)),
-                "fault" => question.trials.iter().position(|trial| trial.id == value).map(|at| it.trial = Some(at)),
+                "fault" => question.all_trials().position(|trial| trial.id == value).map(|at| it.trial = Some(at)),
                 "load" => value.parse().ok().filter(|load| LOADS.contains(load)).map(|load| it.load = Some(load)),
                 "design" => {
                     unknown
@@ -46,7 +46,7 @@ impl Address {
         let mut url = format!("{LIST_ADDRESS}&question={}", question.id);
         url.extend(self.part.map(|part| format!("&part={}", part.word())));
         url.extend(self.design.as_ref().map(|design| format!("&design={}", question.encode(design))));
-        url.extend(self.trial.filter(|at| *at > 0).map(|at| format!("&fault={}", question.trials[at].id)));
+        url.extend(self.trial.filter(|at| *at > 0).map(|at| format!("&fault={}", question.trial(at).id)));
         url.extend(self.load.filter(|load| *load != USUAL_LOAD).map(|load| format!("&load={load}")));
         url.extend(Query::read().theme.map(|theme| format!("&theme={}", js_sys::encode_uri_component(&theme))));
         let record = if is_new { History::push_state_with_url } else { History::replace_state_with_url };

@@ -8,7 +8,7 @@ use super::designing::{self, Selected};
 use super::faults::{self, Form};
 use super::pieces::button;
 use super::state::{Section, State};
-use super::{notes, replay, review};
+use super::{cost, notes, replay, review};
 use crate::ui::kit::time_slice::now;
 use crate::ui::pages::interview::LIST_ADDRESS;
 use crate::ui::pages::interview::progress::not_saved;
@@ -21,8 +21,11 @@ pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
     let (is_raised, clock) = (state.is_raised, clock(state));
     let part = Memo::new(move |_| state.replay.read().is_none().then_some(state.part.get()));
     let tabs = state.parts().into_iter().filter(|it| it.tab() == *it).map(|tab| {
-        let is_closed =
-            move || tab == Part::Faults && (state.saved.read().submitted.is_none() || state.saved.read().is_finished);
+        let is_closed = move || match tab {
+            Part::Faults => state.saved.with(|it| it.submitted.is_none() || it.are_faults_over()),
+            Part::Cost => state.saved.read().cost.is_none(),
+            _ => false,
+        };
         let open = move |_| {
             if !untrack(is_closed) {
                 state.section.set(Section::Rounds);
@@ -34,12 +37,15 @@ pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
                 aria-disabled=move || is_closed().then_some("true") on:click=open>{tab.meaning()}</button>
         }
     });
+    let is_measuring = Memo::new(move |_| state.replays_cost_run());
     let content = move || {
-        let part = part.get();
+        let (part, is_measuring) = (part.get(), is_measuring.get());
         untrack(|| match part {
+            None if is_measuring => cost::replay_panel(state, clock),
             None => replay::panel(state, clock),
             Some(Part::Design) => designing::panel(state, selected, clock),
             Some(Part::Faults) => faults::panel(form, clock),
+            Some(Part::Cost) => cost::panel(state, clock),
             Some(Part::Review) => review::panel(state, clock),
             Some(part) => beside_text(state, part, clock),
         })
@@ -55,14 +61,14 @@ pub(super) fn panel(form: Form, selected: Selected) -> AnyView {
         <aside class=class aria-label="The interview">
             <button type="button" class="handle" aria-label="Show the whole panel" aria-expanded=move || is_raised.get().to_string() on:click=move |_| is_raised.update(|it| *it = !*it)></button>
             <nav aria-label="Parts of the question">{tabs.collect_view()}</nav>
-            {move || matches!(part.get(), Some(Part::Design | Part::Faults)).then(|| not_saved(Vec::new()))}
+            {move || matches!(part.get(), Some(Part::Design | Part::Faults | Part::Cost)).then(|| not_saved(Vec::new()))}
             {content}
         </aside>
     }
     .into_any()
 }
 
-/// "12 of 35 min", counted while the question is open, until the last fault is over.
+/// "12 of 35 min", counted while the question is open, until the last answer is in.
 fn clock(state: State) -> Signal<String> {
     let (opened_at, mut counted, limit) = (now(), 0, state.question().listing.minutes);
     let timer = Interval::new(5_000, move || {

@@ -1,4 +1,4 @@
-//! The review: the level with its three results, every round, and the pages that the panel leads to.
+//! The review: the level with its results, every round, and the pages that the panel leads to.
 
 mod panel;
 mod requirements;
@@ -20,8 +20,20 @@ const WAITING: &str = "Running your answers …";
 /// The rating of a finished attempt, once its runs are there. Tracked.
 pub(super) fn rating(state: State) -> Option<Rating> {
     let saved = state.saved.get();
-    let submitted = saved.submitted.as_ref().filter(|_| saved.is_finished)?;
-    state.with_runs(|question, runs| question.rate(submitted, saved.help, &saved.rounds, runs))
+    saved.is_finished.then(|| state.with_runs(|question, runs| question.rate_attempt(&saved, runs)))??
+}
+
+/// The same, which also saves the level for the list of questions.
+pub(super) fn use_saved_rating(state: State) -> Memo<Option<Rating>> {
+    let rating = Memo::new(move |_| rating(state));
+    Effect::new(move |_| {
+        let is_new =
+            |level: &Option<Level>| state.saved.with_untracked(|it| !it.has_earlier_rules && it.level != *level);
+        if let Some(level) = rating.get().map(|it| it.level).filter(is_new) {
+            state.save(|attempt| attempt.level = level.filter(|_| attempt.is_finished));
+        }
+    });
+    rating
 }
 
 pub(super) fn column(state: State) -> AnyView {
@@ -37,16 +49,9 @@ pub(super) fn column(state: State) -> AnyView {
     column.into_any()
 }
 
-/// The level, and what it follows from. It also saves the level, for the list of questions.
+/// The level, and what it follows from.
 fn result(state: State) -> AnyView {
-    let (rating, is_rated) = (Memo::new(move |_| rating(state)), state.question().is_rated);
-    Effect::new(move |_| {
-        let is_new =
-            |level: &Option<Level>| state.saved.with_untracked(|it| !it.has_earlier_rules && it.level != *level);
-        if let Some(level) = rating.get().map(|it| it.level).filter(is_new) {
-            state.save(|attempt| attempt.level = level.filter(|_| attempt.is_finished));
-        }
-    });
+    let (rating, is_rated) = (use_saved_rating(state), state.question().is_rated);
     let reports = Memo::new(move |_| {
         let report =
             |round: &Round| Some((round.clone(), state.with_runs(|question, runs| question.report(round, runs))??));
@@ -54,7 +59,7 @@ fn result(state: State) -> AnyView {
     });
     let headline = Signal::derive(move || rating.get().map_or(WAITING.to_owned(), |it| it.headline));
     let lead = match (is_rated, state.is_exercise()) {
-        (true, _) => "Your level is the lowest of these three results.",
+        (true, _) => "Your level is the lowest of these results.",
         (_, true) => "A warm-up gives no level.",
         _ => "This question gives no level, because it isn’t known to be safe from guessing.",
     };
@@ -89,16 +94,15 @@ fn earlier_work(state: State) -> Option<AnyView> {
 }
 
 fn unfinished(state: State) -> AnyView {
+    let (headline, answers) = match state.question().cost_round {
+        Some(_) => ("The review comes after the cost round.", "your repairs, and your costs and decisions"),
+        None => ("The review comes after the last fault.", "and your repairs"),
+    };
     let body = view! {
-        <p>"It rates three things: your design as you committed it, your predictions, and your repairs. Only first answers count."</p>
+        <p>{format!("It rates your design as you committed it, your predictions, {answers}. Only first answers count.")}</p>
         {earlier_work(state)}
     };
-    text_column(
-        "The review comes after the last fault.".to_owned().into(),
-        String::new().into(),
-        ().into_any(),
-        body.into_any(),
-    )
+    text_column(headline.to_owned().into(), String::new().into(), ().into_any(), body.into_any())
 }
 
 /// One of the pages that the panel leads to.
@@ -113,7 +117,7 @@ fn further(state: State, section: Section) -> AnyView {
             let list = submitted.map(|design| requirements::list(state, design)).into_any();
             (
                 "Requirements and costs.",
-                "Each is one run of the design that you committed, at the usual load. Only a miss has a cost.",
+                "Each is one run of the design that you committed, at the usual load. A harm costs money even if the requirement tolerates it.",
                 list,
             )
         }

@@ -46,9 +46,12 @@ pub(super) fn column(state: State) -> AnyView {
     let detail = Signal::derive(move || run.get().map(|run| run.detail()).unwrap_or_default());
     let seconds = move || wanted.get().map(|run| run.screen_seconds());
     let margins = Signal::derive(move || [left_margin(plot_width.get()), 0.0]);
+    let outcome = move || {
+        (!state.replays_cost_run()).then(|| button("See the outcome", "go quiet", move || state.show(View::Outcome)))
+    };
     view! {
         <div class="replay-main">
-            {head(headline.into(), detail, button("See the outcome", "go quiet", move || state.show(View::Outcome)))}
+            {head(headline.into(), detail, outcome.into_any())}
             <div class="request-path" node_ref=sheet class:is-waiting=move || wanted.read().is_none()>{move || stage.get().map(sheet_view)}</div>
             {timeline(state, seconds, plot, drawing::picture(chart, [plot_width, plot_height]).into_any(), margins)}
             <p class="unseen" role="status">{move || (progress() >= 1.0).then(|| headline.get())}</p>

@@ -146,8 +146,17 @@ impl State {
 
     /// The parts that this question has, in order.
     pub(super) fn parts(self) -> Vec<Part> {
-        let has = |part: &Part| !self.is_exercise() || matches!(part, Part::Design | Part::Faults | Part::Review);
+        let has = |part: &Part| match part {
+            Part::Design | Part::Faults | Part::Review => true,
+            Part::Cost => self.question().cost_round.is_some(),
+            Part::Requirements | Part::Answer | Part::TakeAway => !self.is_exercise(),
+        };
         Part::ALL.into_iter().map(|it| it.1).filter(has).collect()
+    }
+
+    /// Whether the replay is of a run that the cost round measures. Those have no requirement, and so no outcome. Tracked.
+    pub(super) fn replays_cost_run(self) -> bool {
+        self.replay.read().as_ref().is_some_and(|it| it.trial >= self.question().trials.len())
     }
 
     /// The run of the replay or of the open round. `None` while it isn't known yet which that is. Tracked.
@@ -243,12 +252,16 @@ impl State {
         address.write(&self.question(), is_new);
     }
 
-    /// Shows a part in place of any replay. The faults need a committed design, and are over once the review is there.
+    /// Shows a part in place of any replay. One that hasn't been reached, or can't be opened again, gives way to the
+    /// one that is due.
     fn show_part(self, part: Part) {
         let saved = self.saved.get_untracked();
         self.part.set(match part {
-            Part::Faults if saved.submitted.is_none() => Part::Design,
-            Part::Faults if saved.is_finished => Part::Review,
+            Part::Cost if saved.cost.is_some() => Part::Cost,
+            Part::Faults | Part::Cost if saved.submitted.is_none() => Part::Design,
+            Part::Faults | Part::Cost if saved.is_finished => Part::Review,
+            Part::Faults if saved.are_faults_over() => Part::Cost,
+            Part::Cost => Part::Faults,
             part => part,
         });
         self.replay.set(None);
@@ -272,7 +285,8 @@ impl State {
 
     /// Plays the run from its start, or skips to its end for any other view.
     pub(super) fn show(self, view: View) {
-        self.view.set(view);
+        let has_no_outcome = view == View::Outcome && untrack(|| self.replays_cost_run());
+        self.view.set(if has_no_outcome { View::Stage { goes_on: false } } else { view });
         if matches!(view, View::Stage { .. }) {
             self.player.restart()
         } else {

@@ -87,7 +87,7 @@ impl Form {
     /// Begins the next round, or ends the attempt, once the runs that decide that are there. Tracked.
     fn advance(self) {
         let (state, mut saved) = (self.state, self.state.saved.get());
-        let is_due = state.part.get() == Part::Faults && saved.open_round().is_none() && !saved.is_finished;
+        let is_due = state.part.get() == Part::Faults && saved.open_round().is_none() && !saved.are_faults_over();
         if !is_due || saved.submitted.is_none() {
             return;
         }
@@ -108,11 +108,11 @@ impl Form {
                 attempt.told.append(&mut saved.told);
                 match next {
                     Some(round) => attempt.begin(round),
-                    None => attempt.is_finished = true,
+                    None => attempt.end_faults(&state.question()),
                 }
             }
         });
-        if is_over { state.go_to(Part::Review) } else { begin_at("headline") }
+        if is_over { state.go_to(Part::Cost) } else { begin_at("headline") }
     }
 
     /// Whether the first answer is in, so that only a repair is asked for. Tracked.

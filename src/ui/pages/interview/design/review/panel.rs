@@ -15,6 +15,8 @@ use crate::ui::playground::dialogs::file::save_text;
 
 const SENIOR_DESIGN: &str = "meets the mid-level requirements and is at most one change from meeting the senior ones";
 
+const COST_LEVELS: &str = "In the cost round, senior level needs four of the six answers, including a decision. Staff level needs both decisions and three numbers.";
+
 /// The requirements that the submitted design missed.
 fn missed(state: State) -> Option<AnyView> {
     let design = state.saved.with(|it| it.submitted.clone().filter(|_| it.is_finished))?;
@@ -34,13 +36,17 @@ fn missed(state: State) -> Option<AnyView> {
     };
     let staff = format!("Staff level needs {needs} and every prediction and repair right at the first attempt.");
     let budget = if question.budget.is_some() { " within the budget" } else { "" };
-    let next = rating(state).filter(|_| question.is_rated).map(|rating| match rating.level {
+    let scores = rating(state).filter(|_| question.is_rated).map(|it| it.scores).unwrap_or_default();
+    let (of_faults, of_costs) = scores.split_at(scores.len().min(3));
+    let next = of_faults.iter().map(|it| it.level).min().map(|level| match level {
         Some(Level::Staff) => staff,
         Some(Level::Senior) if rows.iter().any(|it| !it.verdict.is_met()) => format!("Senior level allows a design that {SENIOR_DESIGN}. Staff level needs every requirement, prediction and repair."),
         Some(Level::Senior) => staff,
         _ => format!("Senior level needs a design{budget} that {SENIOR_DESIGN}. It allows one missed prediction and one missed repair."),
     });
-    Some(view! { <section><h2>{heading}</h2> {goals} <p class="quiet">{next}</p></section> }.into_any())
+    let costs =
+        of_costs.iter().any(|it| it.level < Some(Level::Staff)).then(|| view! { <p class="quiet">{COST_LEVELS}</p> });
+    Some(view! { <section><h2>{heading}</h2> {goals} <p class="quiet">{next}</p> {costs}</section> }.into_any())
 }
 
 /// The list of the review's other pages. Until the attempt is over, those that give the design away say so.
@@ -63,6 +69,8 @@ pub(super) fn further(state: State) -> AnyView {
     let entries = [
         (!text.estimates.is_empty() && saved.submitted.is_some())
             .then(|| section("Your estimates".to_owned(), Section::Estimates)),
+        (saved.is_finished && saved.cost.is_some())
+            .then(|| entry("Your answers in the cost round".to_owned(), Box::new(move || state.go_to(Part::Cost)))),
         saved.is_finished.then(|| section("Requirements and costs".to_owned(), Section::Costs)),
         Some(section(format!("Check your notes against the rubric{cost}"), Section::Rubric)),
         Some(part("The model answer", Part::Answer)),

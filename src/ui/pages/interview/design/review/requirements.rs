@@ -1,7 +1,7 @@
 //! What the runs prove about one design: each requirement with its verdict and its cost, or the decision matrix.
 
 use leptos::prelude::*;
-use netsplit_interview::design::{Design, HarmPrice, MatrixCell, ReviewRow};
+use netsplit_interview::design::{Design, HarmPrice, MatrixCell, ReviewRow, ToleratedHarm};
 use netsplit_view::text::numbers::format_number;
 
 use crate::ui::pages::interview::design::pieces::{button, verdict};
@@ -16,7 +16,8 @@ pub(super) fn list(state: State, design: Design) -> AnyView {
     }
     let rows = Memo::new(move |_| state.with_runs(|question, runs| question.review(&design.read_value(), runs)));
     let has_costs = Memo::new(move |_| {
-        !state.question().prices.is_empty() && rows.read().iter().flatten().any(|it| it.harm.is_some())
+        !state.question().prices.is_empty()
+            && rows.read().iter().flatten().any(|it| it.harm.is_some() || !it.tolerated.is_empty())
     });
     view! {
         <ul class="proved">{move || rows.get().into_iter().flatten().map(|row| row_view(state, design.get_value(), row)).collect_view()}</ul>
@@ -31,11 +32,17 @@ fn row_view(state: State, design: Design, row: ReviewRow) -> AnyView {
     let (shown, it) = (Shown::test(&question, design, row.requirement), &question.requirements[row.requirement]);
     let result = verdict(row.verdict, row.result.clone());
     let also = row.is_also_in_first_trial.then(|| format!(" · also happens in “{}”", question.trials[0].name));
+    let trial = it.trial;
+    let tolerated = row.tolerated.iter().cloned().map(|ToleratedHarm { harm, count, sentence }| {
+        let cost = move || state.question().cost_of((harm, count), trial, |price| state.saved.read().price(price));
+        view! { <small class="tolerated"><b>"Tolerated: " {sentence}</b> " · " {cost}</small> }
+    });
+    let tolerated = tolerated.collect_view();
     let cost =
         move || state.question().cost(&row, |price| state.saved.read().price(price)).map(|cost| format!(" · {cost}"));
     view! {
         <li>
-            <p>{it.goal.clone()} <small>{format!("{} · {}", it.level.meaning(), question.trials[it.trial].name)} {also} {cost}</small></p>
+            <p>{it.goal.clone()} <small>{format!("{} · {}", it.level.meaning(), question.trials[it.trial].name)} {also} {cost}</small> {tolerated}</p>
             {result}
             {button("See the run", "link", move || state.watch(shown.clone(), View::Stage { goes_on: true }))}
         </li>

@@ -1,4 +1,4 @@
-//! The three results, and the table of rounds under them.
+//! The results that make up the level, and the table of rounds under them.
 
 use leptos::prelude::*;
 use netsplit_interview::design::{Contrast, Level, Mark, Round, RoundReport, Score};
@@ -6,7 +6,7 @@ use netsplit_interview::design::{Contrast, Level, Mark, Round, RoundReport, Scor
 use crate::ui::pages::interview::design::pieces::{button, marked, tick};
 use crate::ui::pages::interview::design::state::{Shown, State, View};
 
-pub(super) fn results(scores: [Score; 3], is_rated: bool) -> AnyView {
+pub(super) fn results(scores: Vec<Score>, is_rated: bool) -> AnyView {
     let card = |it: Score| {
         let level = view! { <b>{it.level.map_or("Below mid-level", Level::meaning)}</b> " · " {it.note.clone()} };
         view! {
@@ -17,7 +17,7 @@ pub(super) fn results(scores: [Score; 3], is_rated: bool) -> AnyView {
             </section>
         }
     };
-    view! { <div class="three-results">{scores.map(card)}</div> }.into_any()
+    view! { <div class="level-results">{scores.into_iter().map(card).collect_view()}</div> }.into_any()
 }
 
 /// Why an answer was wrong, with a button for the runs that show it.
