@@ -60,7 +60,7 @@ fn zones(pricing: Pricing) -> Vec<PriceZone> {
     let zone = |from: f64, side: Side| PriceZone {
         from,
         label: format!("{} is cheaper", side.meaning()),
-        short_label: if side == Side::Own { "Yours" } else { "Alternative" }.to_owned(),
+        short_label: if side == Side::Own { "Yours" } else { "Other" }.to_owned(),
     };
     let above = free.break_even().map(|even| zone(even, free.winner().other()));
     [zone(0.0, free.winner())].into_iter().chain(above).collect()
