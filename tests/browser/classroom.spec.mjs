@@ -31,7 +31,15 @@ test("after the run, the wall shows the right answer with its letter", { tag: "@
 /** The nodes from left to right, and from top to bottom. */
 async function arrangement(page) {
   const names = ["n1", "n2", "n3", "n4", "n5"];
-  const places = await Promise.all(names.map(async (name) => ({ name, ...(await middle(node(page, name).locator(".disc"))) })));
+  const ground = page.locator(".stage .ground > svg").first();
+  let places = [];
+  // Until the stage has been measured, all nodes are drawn in one place.
+  await expect(async () => {
+    expect(await ground.evaluate((it) => Math.abs(it.viewBox.baseVal.width - it.clientWidth))).toBeLessThan(2);
+    places = await Promise.all(names.map(async (name) => ({ name, ...(await middle(node(page, name).locator(".disc"))) })));
+    const gaps = places.flatMap((one, at) => places.slice(0, at).map((other) => Math.hypot(one.x - other.x, one.y - other.y)));
+    expect(Math.min(...gaps)).toBeGreaterThan(40);
+  }).toPass({ timeout: 20_000 });
   return ["x", "y"].map((axis) => places.toSorted((one, other) => Math.round(one[axis] - other[axis])).map((it) => it.name));
 }
 
