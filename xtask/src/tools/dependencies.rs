@@ -17,8 +17,11 @@ use std::path::{Path, PathBuf};
 /// How the names of these folders start in the cache.
 pub(crate) const PREFIX: &str = "dependencies";
 
-/// The folder of a profile in which Cargo notes what it has finished compiling.
-const FINGERPRINTS: &str = ".fingerprint";
+/// The folder of a profile that has a folder `PACKAGE/HASH` for each unit that Cargo compiles or runs.
+const UNITS: &str = "build";
+
+/// The folder of a unit in which Cargo notes that it has finished.
+const FINGERPRINT: &str = "fingerprint";
 
 /// Copies the cached dependencies of each profile that this clone hasn't built yet.
 pub(crate) fn restore() {
@@ -43,7 +46,7 @@ fn restore_into(cache: &Path, target: &Path) -> io::Result<()> {
         let (from, to) = (cache.join(&profile), target.join(&profile));
         if dependencies(&to).is_empty() {
             // The fingerprints come last, so that Cargo never trusts half a copy.
-            copy_parts(&from, &to, &["deps", "build", FINGERPRINTS], &dependencies(&from))?;
+            copy_parts(&from, &to, &["out", "run", FINGERPRINT], &dependencies(&from))?;
         }
     }
     Ok(())
@@ -56,7 +59,7 @@ fn save_from(target: &Path, cache: &Path) -> io::Result<()> {
         if !built.is_subset(&dependencies(&to)) {
             let _ = fs::remove_dir_all(&fresh);
             // The fingerprints come first, so that a crate which is being compiled meanwhile counts as unfinished.
-            copy_parts(&from, &fresh, &[FINGERPRINTS, "build", "deps"], &built)?;
+            copy_parts(&from, &fresh, &[FINGERPRINT, "run", "out"], &built)?;
             let _ = fs::remove_dir_all(&to);
             fs::create_dir_all(to.parent().unwrap_or(cache))?;
             fs::rename(&fresh, &to)?;
@@ -67,7 +70,7 @@ fn save_from(target: &Path, cache: &Path) -> io::Result<()> {
 
 /// The profiles' folders up to `depth` levels below a build folder, such as `debug` and `wasm32-unknown-unknown/page`.
 fn profiles(folder: &Path, depth: u32) -> Vec<PathBuf> {
-    let below = |name: String| match folder.join(&name).join(FINGERPRINTS).is_dir() {
+    let below = |name: String| match folder.join(&name).join(UNITS).is_dir() {
         true => vec![PathBuf::from(name)],
         false if depth > 1 => {
             profiles(&folder.join(&name), depth - 1).iter().map(|it| Path::new(&name).join(it)).collect()
@@ -77,31 +80,22 @@ fn profiles(folder: &Path, depth: u32) -> Vec<PathBuf> {
     names_in(folder).flat_map(below).collect()
 }
 
-/// The hashes by which Cargo names the compiled dependencies of a profile. It writes a JSON file when it has finished one.
-fn dependencies(profile: &Path) -> BTreeSet<String> {
-    let folder = profile.join(FINGERPRINTS);
-    let is_finished = |name: &String| names_in(&folder.join(name)).any(|file| file.ends_with(".json"));
-    let others = names_in(&folder).filter(|name| !name.starts_with("netsplit-") && !name.starts_with("xtask-"));
-    others.filter(is_finished).filter_map(|name| Some(hash_in(&name)?.to_owned())).collect()
-}
-
-/// The hash in a name such as `libserde-0123456789abcdef.rlib`.
-fn hash_in(name: &str) -> Option<&str> {
-    Some(name.split('.').next()?.rsplit_once('-')?.1)
+/// The folders of the compiled dependencies, from their profile's. Cargo writes a JSON file when it has finished one.
+fn dependencies(profile: &Path) -> BTreeSet<PathBuf> {
+    let packages = names_in(&profile.join(UNITS)).filter(|name| !name.starts_with("netsplit") && name != "xtask");
+    let units = packages
+        .map(|name| Path::new(UNITS).join(name))
+        .flat_map(|package| names_in(&profile.join(&package)).map(move |hash| package.join(hash)));
+    units.filter(|unit| names_in(&profile.join(unit).join(FINGERPRINT)).any(|file| file.ends_with(".json"))).collect()
 }
 
 fn names_in(folder: &Path) -> impl Iterator<Item = String> + use<> {
     fs::read_dir(folder).into_iter().flatten().flatten().filter_map(|entry| entry.file_name().into_string().ok())
 }
 
-fn copy_parts(from: &Path, to: &Path, parts: &[&str], hashes: &BTreeSet<String>) -> io::Result<()> {
-    for part in parts {
-        fs::create_dir_all(to.join(part))?;
-        for name in names_in(&from.join(part)).filter(|name| hash_in(name).is_some_and(|hash| hashes.contains(hash))) {
-            copy(&from.join(part).join(&name), &to.join(part).join(&name))?;
-        }
-    }
-    Ok(())
+fn copy_parts(from: &Path, to: &Path, parts: &[&str], units: &BTreeSet<PathBuf>) -> io::Result<()> {
+    let paths = parts.iter().flat_map(|part| units.iter().map(move |unit| unit.join(part)));
+    paths.filter(|path| from.join(path).exists()).try_for_each(|path| copy(&from.join(&path), &to.join(&path)))
 }
 
 /// Copies a file or a folder with the times of its files, which Cargo compares.
@@ -122,10 +116,18 @@ mod tests {
 
     /// Writes what Cargo would for a compiled crate.
     fn compile(profile: &Path, name: &str, text: &str) {
-        for file in [format!("{FINGERPRINTS}/{name}/lib.json"), format!("deps/lib{name}.rlib")] {
+        for file in [format!("build/{name}/fingerprint/lib.json"), format!("build/{name}/out/lib.rlib")] {
             fs::create_dir_all(profile.join(&file).parent().expect("it has a folder")).expect("it can be made");
             fs::write(profile.join(file), text).expect("it can be written");
         }
+    }
+
+    #[test]
+    fn cargo_lays_out_its_build_folder_as_expected() {
+        let program = std::env::current_exe().expect("the test has a program");
+        let unit = program.ancestors().nth(2).expect("it is in the folder `out` of its unit");
+        let is_listed = unit.ancestors().nth(2).is_some_and(|units| units.ends_with(UNITS));
+        assert!(is_listed && unit.join(FINGERPRINT).is_dir(), "{}", program.display());
     }
 
     #[test]
@@ -134,20 +136,22 @@ mod tests {
         let _ = fs::remove_dir_all(&folder);
         let [first, second, third, cache] = ["first", "second", "third", "cache"].map(|name| folder.join(name));
         for profile in ["debug", "wasm32-unknown-unknown/page"] {
-            compile(&first.join(profile), "serde-aa", "first");
-            compile(&first.join(profile), "netsplit-sim-bb", "first");
+            compile(&first.join(profile), "serde/aa", "first");
+            compile(&first.join(profile), "netsplit-sim/bb", "first");
         }
-        compile(&second.join("debug"), "xtask-cc", "second");
-        compile(&third.join("debug"), "serde-aa", "third");
+        compile(&second.join("debug"), "xtask/cc", "second");
+        compile(&third.join("debug"), "serde/aa", "third");
         save_from(&first, &cache).expect("it can be saved");
         [&second, &third].into_iter().try_for_each(|clone| restore_into(&cache, clone)).expect("it can be restored");
-        for file in ["debug/deps/libserde-aa.rlib", "wasm32-unknown-unknown/page/.fingerprint/serde-aa/lib.json"] {
+        for file in
+            ["debug/build/serde/aa/out/lib.rlib", "wasm32-unknown-unknown/page/build/serde/aa/fingerprint/lib.json"]
+        {
             assert_eq!(
                 version_of(&second.join(file)).expect("it was copied"),
                 version_of(&first.join(file)).expect("it is there")
             );
         }
-        assert!(!second.join("debug/deps/libnetsplit-sim-bb.rlib").exists());
-        assert_eq!(fs::read_to_string(third.join("debug/deps/libserde-aa.rlib")).expect("it is there"), "third");
+        assert!(!second.join("debug/build/netsplit-sim").exists());
+        assert_eq!(fs::read_to_string(third.join("debug/build/serde/aa/out/lib.rlib")).expect("it is there"), "third");
     }
 }
