@@ -4,6 +4,7 @@
 mod answers;
 mod authors;
 mod check;
+mod cost;
 mod courses;
 mod files;
 mod find;

@@ -12,6 +12,7 @@ use netsplit_check::Dialect;
 use netsplit_session::lesson::Scenario;
 use netsplit_sim::base::{SimDuration, SimTime};
 
+use crate::cost::CostArguments;
 use crate::record::RecordArguments;
 use crate::under_load::parse_change;
 use crate::under_load::sweep::SweepArguments;
@@ -54,6 +55,11 @@ pub(super) enum CliCommand {
     /// Runs the cluster with a test client beside every node: first on a healthy network, to measure latency and stale
     /// reads, then with each node in turn on the minority side of a partition, to see which requests still succeed.
     Place(PlaceArguments),
+    /// Price failed requests, wrong data and slowness for each PACELC class, in dollars a year
+    ///
+    /// Measures the cluster's nodes and network under the four classes, on all cores, and scales the results to a business. The
+    /// business's figures are examples until you replace them. See docs/cost.md.
+    Cost(CostArguments),
     /// Search for the shortest sequence of faults that loses a write or makes a read stale
     ///
     /// Tries partitions, crashes, pauses, slow clocks, writes and reads on a healthy cluster, on all cores. The result is about

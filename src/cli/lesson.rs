@@ -292,7 +292,8 @@ fn prove_all(lessons: &Lessons, out: &mut dyn Write) -> Result<bool, Failure> {
     for (done, (id, (LessonSource { source, .. }, OwnLesson { lesson, .. }))) in (0..).zip(lessons) {
         interrupt::check()?;
         progress.set(done);
-        let proof = prove(lesson);
+        let mut proof = prove(lesson);
+        netsplit_cost::lesson::prove(lesson, &mut proof);
         if proof.is_good() {
             writeln!(out, "{id}: good ({} steps, {} things proven)", lesson.steps.len(), proof.proven.len())?;
             continue;

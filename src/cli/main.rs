@@ -5,6 +5,7 @@ mod args;
 mod challenge;
 mod check;
 mod compile;
+mod cost;
 mod encoding;
 mod exit_codes;
 mod find;
@@ -79,6 +80,7 @@ fn main() -> ExitCode {
     let result = match &arguments.task {
         CliCommand::Run(run) => run::run(run),
         CliCommand::Place(place) => place::run(place).map(code),
+        CliCommand::Cost(cost) => cost::run(cost).map(code),
         CliCommand::Find(find) => find::run(find),
         CliCommand::Challenge { task: ChallengeCommand::Check { files } } => challenge::check(&expand(files)).map(code),
         CliCommand::Challenge { task: ChallengeCommand::Build { files, out, no_proof } } => {

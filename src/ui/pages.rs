@@ -1,5 +1,5 @@
 //! Everything that the playground doesn't need: lessons, challenges, the search for failures, interviews, embeds and the lists. In the
-//! release page their code is in four WebAssembly modules, and an address loads the smallest that has its page.
+//! release page their code is in five WebAssembly modules, and an address loads the smallest that has its page.
 
 pub(crate) mod batch_runs;
 pub(crate) mod challenges;
@@ -21,6 +21,7 @@ pub(crate) mod thumbnails;
 pub(crate) mod walkthrough;
 
 use leptos::prelude::*;
+use netsplit_session::lesson::Lesson;
 
 use self::batch_runs::RunsPage;
 use self::challenges::{ChallengePage, ChallengePanel, ChallengesPage};
@@ -29,6 +30,7 @@ use self::embed::ScenePage;
 use self::failures::FailuresTab;
 use self::gallery::GalleryPage;
 use self::interview::{InterviewPage, InterviewPanel};
+use self::lessons::costs::DrawCosts;
 use self::lessons::{CataloguePage, HandIn, LessonPage, LessonPanel, LoadLessonCode, TeachersPage};
 use self::recording::RecordingPage;
 use self::walkthrough::EditorPage;
@@ -39,7 +41,7 @@ use crate::ui::playground::later::runs::{self, RunCode};
 use crate::ui::playground::later::{self, LaterCode};
 use crate::ui::playground::page_panels::{FetchPanels, PagePanel, RenderPanel};
 
-/// The modules. Each includes those before it.
+/// The modules. Each includes those before it, except that the last two don't include each other.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Module {
     /// Lessons, walkthroughs and embeds.
@@ -50,6 +52,8 @@ pub(crate) enum Module {
     OtherPages,
     /// Interviews, and what web workers do.
     Interviews,
+    /// What a cluster costs, as a page and in lessons.
+    Cost,
 }
 
 impl Module {
@@ -58,6 +62,7 @@ impl Module {
         match query.route() {
             Route::NotFound => None,
             Route::Load => Some(Self::Load),
+            Route::Cost => Some(Self::Cost),
             Route::Main if query.lesson.is_some() || query.has_walkthrough() => Some(Self::Lessons),
             Route::Main if query.challenge.is_some() => Some(Self::OtherPages),
             Route::Main if query.is_scene => Some(Self::Lessons),
@@ -72,6 +77,7 @@ impl Module {
             Self::Load => load_under_load().await.map(|(code, _)| code),
             Self::OtherPages => load_other_pages().await,
             Self::Interviews => load_interviews().await.map(|(code, _)| code),
+            Self::Cost => load_cost().await.map(|(code, _)| code),
         }
     }
 }
@@ -90,6 +96,10 @@ later_module!(lessons: fn load_lessons() -> PageCode = link_lessons);
 later_module!(load: fn load_under_load() -> (PageCode, &'static LoadLessonCode) = link_under_load);
 later_module!(other_pages: fn load_other_pages() -> PageCode = link_other_pages);
 later_module!(interviews: fn load_interviews() -> (PageCode, fn()) = link_interviews);
+later_module!(cost: fn load_cost() -> (PageCode, StartCosts) = link_cost);
+
+/// Starts measuring the cluster of a lesson that shows costs.
+type StartCosts = fn(&Lesson) -> Result<DrawCosts, String>;
 
 fn link_lessons() -> PageCode {
     PageCode { render: render_lesson, render_panel: lesson_panel, runs: runs::link_with_analysis(), playground: None }
@@ -107,6 +117,10 @@ fn link_other_pages() -> PageCode {
 
 fn link_interviews() -> (PageCode, fn()) {
     (PageCode { render: render_interview, render_panel: any_panel, ..link_other_pages() }, run_pool::serve)
+}
+
+fn link_cost() -> (PageCode, StartCosts) {
+    (PageCode { render: render_cost, ..link_other_pages() }, cost::lesson::start)
 }
 
 /// What the program does in a web worker.
@@ -169,6 +183,11 @@ fn render_interview(query: Query) -> AnyView {
         Some(Module::Interviews) => view! { <InterviewPage query /> }.into_any(),
         _ => render_other_page(query),
     }
+}
+
+fn render_cost(query: Query) -> AnyView {
+    embed::leave_keys_to_deck();
+    cost::page(query)
 }
 
 fn lesson_panel(panel: PagePanel) -> AnyView {

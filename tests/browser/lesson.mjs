@@ -92,7 +92,8 @@ export async function doStep(page, step, goal) {
     case "run":
       // Where "Next: watch" has led here it plays already.
       if ((await next(page).textContent()) === "Play") await next(page).click();
-      await skipRun(page);
+      // A step that reveals costs plays nothing.
+      if (!step.cost) await skipRun(page);
       break;
     case "goal":
       await expect(next(page)).toHaveAttribute("aria-disabled", "true");
@@ -128,7 +129,8 @@ export async function finishLesson(page, id, { goal, look }) {
     await settled(page);
     await expect(stepLine(page)).toContainText(`Step ${at + 1} of ${steps.length}`);
     await expect(page.locator("#step-title")).toHaveText(step.title);
-    if (look && step.kind.run && at > 0) {
+    if (step.cost) await expect(page.locator(".cost-sheet")).toHaveAttribute("aria-busy", "false", { timeout: 120_000 });
+    if (look && step.kind.run && !step.cost && at > 0) {
       // "Next: watch" has started the run already.
       await page.locator("#again").click();
       await expect(next(page)).toHaveText("Play");

@@ -48,8 +48,9 @@ for (const id of ids) {
   test(`the pack of ${id} has a still of each run, and its answers last`, packs(id), async ({ page }) => {
     const { steps } = lesson(id);
     await page.goto(`./?page=pack&lesson=${id}`);
-    const runs = steps.reduce((sum, { kind }) => sum + (kind.vary?.options.length ?? (kind.twin ? 2 : 1)), 0);
+    const runs = steps.filter((step) => !step.cost).reduce((sum, { kind }) => sum + (kind.vary?.options.length ?? (kind.twin ? 2 : 1)), 0);
     await expect(page.locator(".still:has([id$=node-n1], .space-time .arrow)")).toHaveCount(runs, { timeout: 60_000 });
+    await expect(page.locator('.cost-sheet[aria-busy="false"]')).toHaveCount(steps.filter((step) => step.cost).length, { timeout: 60_000 });
     await expect(page.locator(".notes:not(.further)")).toHaveCount(steps.filter((step) => step.notes).length);
     await expect(page.locator(".further")).toHaveCount(steps.filter((step) => step.further).length);
     await expect(page.locator("main > table tr").last()).toContainText("42 to 45");

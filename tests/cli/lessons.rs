@@ -76,6 +76,7 @@ fn the_page_reads_what_is_compiled() {
         "causal-chat",
         "tombstones",
         "map",
+        "what-consistency-costs",
         "raft-hard-cases",
         "truetime",
     ];

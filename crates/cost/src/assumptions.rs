@@ -83,12 +83,14 @@ impl Assumption {
     #[must_use]
     pub fn limits(self) -> (f64, f64) {
         match self {
-            Self::Margin => (1.0, 1e12),
+            // A smaller margin is most likely meant in thousands or millions.
+            Self::Margin => (1_000.0, 1e12),
             Self::Requests => (0.001, 1e9),
             Self::WriteShare | Self::GivingUp => (0.0, 1.0),
             Self::WriteInterval => (1.0, 100.0 * YEAR_S),
             Self::Partitions => (0.0, 10_000.0),
-            Self::PartitionLength => (5.0, 30.0 * DAY_S),
+            // Shorter partitions aren't measured, and may end before a failover.
+            Self::PartitionLength => (10.0, 30.0 * DAY_S),
             Self::LostWrite | Self::StaleRead => (0.0, 1e9),
             Self::Slowness => (0.0, 0.1),
         }
@@ -186,7 +188,7 @@ impl Business {
     pub fn assumptions(self) -> Assumptions {
         let (requests_per_s, write_share, write_interval_s, prices) = match self {
             Self::Cart => (200.0, 0.5, 30.0 * DAY_S, ByKind { writes: 2.0, reads: 0.1 }),
-            Self::Checkout => (5.0, 0.2, HOUR_S, ByKind { writes: 50.0, reads: 1.0 }),
+            Self::Checkout => (5.0, 0.2, HOUR_S, ByKind { writes: 100.0, reads: 1.0 }),
             Self::AdBudget => (2_000.0, 0.5, 10.0, ByKind { writes: 0.002, reads: 0.0001 }),
             Self::Feed => (5_000.0, 0.02, DAY_S, ByKind { writes: 0.05, reads: 0.0001 }),
         };

@@ -4,11 +4,19 @@
 //! assumption never needs a run.
 
 mod assumptions;
+mod decision;
+mod estimate;
 mod figure;
+mod inputs;
+pub mod lesson;
+pub mod measure;
 mod price;
 mod scale;
 
 pub use assumptions::{Assumption, Assumptions, Business};
+pub use decision::{CLEAR_SHARE, Comparison, Confidence, DRAWS, Flip, Zone};
+pub use estimate::{Cell, Estimate, Memo, Section, Source, Sum, Table, Term, Verdict, cell};
 pub use figure::{FigureError, Unit, amount, dollars, milliseconds, percent, two_digits};
+pub use inputs::{InputError, Inputs};
 pub use price::{ByKind, Cost, Harms, Kind, Measured, Part, Wrong, YEAR_S, cheapest, price};
 pub use scale::Scale;

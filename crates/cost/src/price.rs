@@ -30,10 +30,12 @@ pub struct Measured {
     pub failing: f64,
     /// The seconds of traffic that fail once in each partition, as during a failover.
     pub outage_s: f64,
-    /// The share that is wrong in a partition even if nobody else writes the record, as when a failover discards writes.
-    pub discarded: f64,
-    /// The further share that is wrong in a partition once the record has been written during it.
+    /// The seconds of traffic that are acknowledged and then discarded by a failover, once in each partition.
+    pub discarded_s: f64,
+    /// The share that is wrong in a partition once the record has been written during it.
     pub conflicting: f64,
+    /// The share of writes that fails in a partition, and so leaves its record as it was.
+    pub unwritten: f64,
     /// For how many seconds a write can be missed on a healthy network.
     pub window_s: f64,
     /// The mean latency on a healthy network.
@@ -146,7 +148,8 @@ impl Measured {
         let (length, interval) = (assumed.partition_s, assumed.write_interval_s);
         Harms {
             failed: (self.failing + self.outage_s / length).max(0.0),
-            wrong_in_partition: self.discarded + self.conflicting * share_written(length / interval),
+            wrong_in_partition: self.discarded_s / length
+                + self.conflicting * share_written((1.0 - self.unwritten) * length / interval),
             wrong_normally: -libm::expm1(-self.window_s / interval),
             latency_ms: self.latency_ms,
         }

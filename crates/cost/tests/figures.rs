@@ -39,7 +39,7 @@ fn shares_and_times_have_units() {
 #[test]
 fn a_figure_that_is_ambiguous_negative_or_absurd_says_so() {
     let refused = [
-        (Unit::Dollars, "1.200", "Do you mean 1,200 or 1.2000?"),
+        (Unit::Dollars, "1.200", "Do you mean 1,200 or 1.2?"),
         (Unit::Share, "0,5", "Do you mean 0.5% or 50%?"),
         (Unit::Time, "20", "Add a unit: s, min, hours or days."),
         (Unit::Dollars, "-5", "This can’t be negative."),
@@ -75,7 +75,7 @@ fn what_is_written_reads_back_the_same() {
     }
     let checkout = Business::Checkout.assumptions();
     let texts: Vec<String> = Assumption::all().map(|it| checkout.text(it)).collect();
-    assert_eq!(texts, ["$50M", "5", "20%", "1 hour", "6", "20 min", "50%", "$50", "$1", "0.1%"]);
+    assert_eq!(texts, ["$50M", "5", "20%", "1 hour", "6", "20 min", "50%", "$100", "$1", "0.1%"]);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! The formulas, against two examples that were worked out separately.
 
-use netsplit_cost::{Assumptions, Business, ByKind, Cost, Kind, Measured, cheapest, price};
+use netsplit_cost::{Assumption, Assumptions, Business, ByKind, Cost, Kind, Measured, cheapest, price};
 
 const PC_EL: usize = 1;
 const PA_EL: usize = 3;
@@ -10,8 +10,9 @@ pub(crate) fn designs() -> [ByKind<Measured>; 4] {
     let measured = |[failing, outage_s, conflicting, window_s, latency_ms]: [f64; 5]| Measured {
         failing,
         outage_s,
-        discarded: 0.0,
+        discarded_s: 0.0,
         conflicting,
+        unwritten: 0.0,
         window_s,
         latency_ms,
     };
@@ -24,6 +25,11 @@ pub(crate) fn designs() -> [ByKind<Measured>; 4] {
     .map(|(writes, reads)| ByKind { writes: measured(writes), reads: measured(reads) })
 }
 
+/// The checkout that was worked out, in which a lost write costs $50.
+pub(crate) fn checkout() -> Assumptions {
+    Business::Checkout.assumptions().with(Assumption::LostWrite, 50.0)
+}
+
 fn costs(assumed: &Assumptions) -> Vec<Cost> {
     price(&designs().map(|it| it.scaled(assumed)), assumed)
 }
@@ -34,7 +40,7 @@ fn parts(cost: &Cost) -> [f64; 3] {
 
 #[test]
 fn a_checkout_is_cheapest_with_consistent_writes() {
-    let assumed = Business::Checkout.assumptions();
+    let assumed = checkout();
     let costs = costs(&assumed);
     assert_eq!(cheapest(&costs), Some(PC_EL));
     assert_eq!(parts(&costs[PC_EL]), [560.0, 2_800.0, 11_600.0]);

@@ -1,4 +1,6 @@
 //! The tests of the crate, as one program.
 
+mod decisions;
 mod figures;
 mod formulas;
+mod measuring;

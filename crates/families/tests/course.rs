@@ -104,7 +104,7 @@ fn the_course_has_every_lesson_after_its_prerequisites() {
     for lesson in lesson_texts() {
         assert!(course.iter().any(|it| it.id == lesson.id), "{} has no place in the course", lesson.id);
     }
-    assert_eq!(PARTS[0].1.len(), 12, "the manual says how long the core path is");
+    assert_eq!(PARTS[0].1.len(), 13, "the manual says how long the core path is");
 }
 
 #[test]

@@ -1,6 +1,7 @@
 //! The authors' format for lessons: parses Markdown with embedded TOML into a [`Lesson`]. As strict as the format for scenarios:
 //! reports all problems at once, with their positions. Does not check whether the lesson's claims hold; a proof does that.
 
+mod cost;
 mod follow_on;
 mod front;
 mod outline;

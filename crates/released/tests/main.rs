@@ -99,6 +99,9 @@ fn the_library_can_read_every_system_file_that_it_has() {
 fn every_lesson_converts_and_ends_alike() {
     let all = assets::lessons();
     assert!(all.len() > 30, "only {} lessons", all.len());
+    let (later, all): (Vec<_>, Vec<_>) =
+        all.into_iter().partition(|it| it.steps.iter().any(|step| step.cost.is_some()));
+    assert!(!later.is_empty() && later.iter().all(|lesson| Lesson::down(lesson).is_none()));
     for lesson in all.iter().map(|it| Arc::new(without_further(it))) {
         let (released, last) = (Arc::new(convert::<Lesson>(&lesson, &lesson.id)), lesson.steps.len() - 1);
         let own = engine::session::walk::Walk::jump_to(&lesson, last).and_then(engine::session::walk::Walk::finish);

@@ -5,6 +5,7 @@ mod catalogue;
 mod change;
 mod claim;
 mod compiled;
+mod cost;
 mod defaults;
 mod distance;
 mod duration;
@@ -37,6 +38,7 @@ pub use claim::{
 pub use compiled::{
     Citation, GlossaryEntry, LESSON_FORMAT, LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Level, Section,
 };
+pub use cost::{CostClaim, CostFigure, CostScene, Priced};
 pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
 pub use duration::estimated_minutes;
 pub use family::{

@@ -12,7 +12,7 @@ use web_sys::UrlSearchParams;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
     /// A part of the page by name: `lessons`, `explore`, `challenges`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`,
-    /// `walkthrough`.
+    /// `walkthrough`, `cost`.
     pub(crate) page: Option<String>,
     /// A lesson's id.
     pub(crate) lesson: Option<String>,
@@ -74,6 +74,8 @@ pub(crate) enum Route {
     Teacher,
     /// The editor of a walkthrough.
     Walkthrough,
+    /// What a cluster costs under each PACELC class.
+    Cost,
     /// No page has the name that the address gives.
     NotFound,
 }
@@ -186,7 +188,7 @@ impl Query {
             Route::Main if self.scenario.as_ref().is_some_and(|id| id != "own-cluster" && !is_home(id)) => {
                 Section::Lessons
             }
-            Route::Main | Route::Walkthrough => Section::Playground,
+            Route::Main | Route::Walkthrough | Route::Cost => Section::Playground,
         })
     }
 
@@ -206,6 +208,7 @@ impl Query {
             Some("pack") => Route::TeacherPack,
             Some("teacher") => Route::Teacher,
             Some("walkthrough") => Route::Walkthrough,
+            Some("cost") => Route::Cost,
             _ if self.run => Route::Runs,
             None | Some("" | "interview") => Route::Main,
             Some(_) if self.is_scene || self.names_run() => Route::Main,

@@ -5,6 +5,7 @@ mod back_and_next;
 mod catalogue;
 mod comparison;
 mod compute;
+pub(crate) mod costs;
 mod fetching;
 mod for_teachers;
 mod going_further;

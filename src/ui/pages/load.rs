@@ -60,7 +60,7 @@ fn framed(query: &Query, content: AnyView) -> AnyView {
 }
 
 /// An error message of the engine, as a sentence.
-fn sentence(message: &str) -> String {
+pub(super) fn sentence(message: &str) -> String {
     let mut letters = message.chars().filter(|letter| *letter != '`');
     letters.next().map(|first| first.to_ascii_uppercase()).into_iter().chain(letters).chain(['.']).collect()
 }

@@ -46,6 +46,7 @@ pub(crate) struct LaterCode {
     pub(crate) open_scenario: fn(RunState, &'static str) -> Task,
     pub(crate) open_dropped_file: fn(SavedRuns, RunState, File) -> Task,
     pub(crate) present: fn(RunState, String) -> Task,
+    pub(crate) price: fn(RunState) -> Task,
     pub(crate) restore_entry: fn(RunState, SavedView) -> Task,
 }
 
@@ -67,6 +68,7 @@ static CODE: LaterCode = LaterCode {
     open_scenario: |run_state, id| Box::pin(replace::open_scenario(run_state, id)),
     open_dropped_file: |saved, run_state, file| Box::pin(saved.open_dropped(run_state, file)),
     present: |run_state, fragment| Box::pin(async move { present::present(run_state, &fragment) }),
+    price: |run_state| Box::pin(async move { setup::cost_link::open(run_state) }),
     restore_entry: |run_state, saved| Box::pin(replace::restore_entry(run_state, saved)),
 };
 

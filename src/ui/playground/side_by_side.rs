@@ -57,10 +57,11 @@ pub(crate) fn Stages() -> impl IntoView {
         }
         Some(true)
     });
-    let pair = move || run_state.comparison.get();
+    let (pair, cover) = (move || run_state.comparison.get(), run_state.guided.cover);
     let has_two_stores = move || run_state.comparison.read().as_ref().is_some_and(ComparisonRun::is_second_store);
     view! {
-        <div class="stages" class:two=has_twin class:stores=has_two_stores>
+        <div class="stages" class:two=has_twin class:stores=has_two_stores class:covered=move || cover.read().is_some()>
+            {move || cover.get().map(|cover| untrack(|| cover.run()))}
             <div class="beside" class:run-card=has_twin>
                 {move || pair().map(|pair| (code().heading)(run_state, &pair, found))}
                 <RulesOff />

@@ -70,8 +70,8 @@ impl Unit {
                 let (before, mark, after) = (&digits[..at], &digits[at..=at], &digits[at + 1..]);
                 let may_be_thousands = after.len() == 3 && is_first_group(before);
                 if may_be_thousands && mark == "." && !has_suffix {
-                    // The zero makes the second reading one that can be typed.
-                    let (one, other) = (format!("{before},{after}"), format!("{before}.{after}0"));
+                    let (one, other) =
+                        (format!("{before},{after}"), Self::Count.write(digits.parse().unwrap_or_default()));
                     return Err(FigureError::Ambiguous { one, other });
                 }
                 if before.contains(mark) || may_be_thousands && mark == "," { (digits, "") } else { (before, after) }

@@ -2,12 +2,13 @@
 
 use netsplit_session::lesson::text::Block;
 use netsplit_session::lesson::{
-    AnswerChoice, Claim, DecidingRecord, LessonStep, MultipleChoice, Panel, Reading, ScriptAction, StageHighlight,
-    StepKeyword, StepKind, StepSetup, StepView, Tool, WaitUntil,
+    AnswerChoice, Claim, CostClaim, DecidingRecord, LessonStep, MultipleChoice, Panel, Reading, ScriptAction,
+    StageHighlight, StepKeyword, StepKind, StepSetup, StepView, Tool, WaitUntil,
 };
 use netsplit_sim::base::{Endpoint, SimDuration};
 use netsplit_sim::sim::DropReason;
 
+use super::cost;
 use super::follow_on::with_verdict;
 use super::recording::{later_run, stop};
 use super::script::{CHANGE, CLAIMS, SCRIPT, VARIANT, end_condition, final_predicate, set_node_count, start};
@@ -57,8 +58,9 @@ fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<LessonStep> {
     let setup = StepSetup { recording, ..setup(form) };
     let (id, say) = Default::default();
     let (hints, claims, kind) = (Vec::new(), Vec::new(), StepKind::Explore);
+    let cost = cost::scene(form, word);
     let (title, alt) = (title?, alt?);
-    Some(LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further })
+    Some(LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further, cost })
 }
 
 /// Reads the text of *Going further*. A prediction can't have one, because it would appear before the run that decides it.
@@ -115,13 +117,20 @@ fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
 /// Reads a `{predict}` lesson step, in which the learner answers a multiple-choice question on what will happen.
 fn predict(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, StepKeyword::Predict);
-    let question = question(form, true)?;
-    Some(LessonStep { kind: StepKind::Predict(question?), ..step? })
+    let (question, answers) = question(form, true)??;
+    let mut step = step?;
+    if answers.len() != step.cost.as_ref().map_or(0, |_| question.choices.len()) {
+        form.problem("choice", "in a step with `cost`, every choice has `costs`; in any other step, none does");
+    }
+    if let Some(cost) = &mut step.cost {
+        cost.answers = answers;
+    }
+    Some(LessonStep { kind: StepKind::Predict(question), ..step })
 }
 
-/// Reads a lesson step's multiple-choice question. `None` if it is optional and absent, `Some(None)` if it is invalid.
+/// Reads a lesson step's multiple-choice question, and what its answers say about costs. `None` if it is optional and absent, `Some(None)` if it is invalid.
 #[expect(clippy::option_option, reason = "left out and wrong are two things")]
-fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<MultipleChoice>> {
+fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<(MultipleChoice, Vec<CostClaim>)>> {
     let is_there = is_required || form.table().is_none_or(|table| table.get("question").is_some());
     let choices = List { of: CHOICE, min: 2, max: 4 };
     let (doc, choices_doc) = ("The question.", "The answers, of which one is right.");
@@ -131,8 +140,9 @@ fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<Multipl
         true => form.required("choice", choices, choices_doc),
         false => form.optional("choice", choices, choices_doc),
     });
+    let (choices, costs): (Option<Vec<_>>, Option<Vec<_>>) = choices.map(|it| it.into_iter().unzip()).unzip();
     if let Some(choices) = choices.as_ref().filter(|_| are_valid) {
-        let right = choices.iter().filter(|choice| choice.is_right).count();
+        let right = choices.iter().filter(|choice: &&AnswerChoice| choice.is_right).count();
         if right != 1 {
             form.problem("choice", format!("exactly one choice must have `right = true`, but {right} do"));
         }
@@ -140,12 +150,13 @@ fn question(form: &mut Form<'_, '_>, is_required: bool) -> Option<Option<Multipl
     if !is_there {
         return None;
     }
-    Some(text.zip(choices).map(|(text, choices)| MultipleChoice { text, choices }))
+    let costs = costs.into_iter().flatten().flatten().collect();
+    Some(text.zip(choices).map(|(text, choices)| (MultipleChoice { text, choices }, costs)))
 }
 
 /// A `[[choice]]` table: one answer to a multiple-choice question, with its feedback and the condition that makes it
 /// right.
-const CHOICE: TableDef<AnswerChoice> = TableDef {
+const CHOICE: TableDef<(AnswerChoice, Option<CostClaim>)> = TableDef {
     name: "choice",
     heading: "[[choice]]",
     doc: "One answer.",
@@ -153,10 +164,16 @@ const CHOICE: TableDef<AnswerChoice> = TableDef {
         let text = form.required("text", Paragraph { words: 20 }, "The answer.");
         let why = form.required("why", Paragraph { words: 60 }, "The feedback for learners who choose it.");
         let is_right = form.with_default("right", Flag, "Whether it is the right one.", false);
+        let doc =
+            "In a prediction with `cost`, instead of `shows`: what holds in the next step if and only if it is right.";
+        let costs = form.optional("costs", cost::CLAIM, doc);
+        if form.table().is_some_and(|table| table.get("costs").is_some()) {
+            return Some((AnswerChoice { text: text?, why: why?, is_right, ..AnswerChoice::default() }, Some(costs?)));
+        }
         let doc = "What holds at the end of the deciding run if and only if this answer is right.";
         let shows = form.required("shows", PREDICATE, doc)?;
         let shows = final_predicate(form, "shows", shows.into())?;
-        Some(AnswerChoice { text: text?, why: why?, is_right, shows })
+        Some((AnswerChoice { text: text?, why: why?, is_right, shows }, None))
     },
 };
 
@@ -166,7 +183,12 @@ fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let script = form.optional("script", SCRIPT, "Actions that run while the learner watches.").unwrap_or_default();
     let to = stop(form, "to", "In a lesson with a `run`, instead of `until`: the stop up to which it is replayed.");
     let has = |form: &Form<'_, '_>, key: &str| form.table().is_some_and(|table| table.get(key).is_some());
-    let until = if has(form, "to") { to.map(WaitUntil::replayed_to) } else { end_condition(form) };
+    let until = match () {
+        () if has(form, "to") => to.map(WaitUntil::replayed_to),
+        // The stage is hidden, so there is nothing to watch.
+        () if has(form, "cost") => Some(WaitUntil::elapsed(SimDuration::ZERO)),
+        () => end_condition(form),
+    };
     if has(form, "to") && has(form, "script") {
         form.problem("script", "a step that replays the run has its recorded commands, so it can't have a `script`");
     }
@@ -180,7 +202,11 @@ fn observe(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let question = question(form, false);
     let doc = "The deciding record: the last one of its kind since the last run began.";
     let deciding = form.required("deciding", DECIDING_RECORD, doc);
-    Some(LessonStep { kind: StepKind::Observe { question: question.flatten(), deciding: deciding? }, ..step? })
+    let (question, costs) = question.flatten().unzip();
+    if costs.is_some_and(|costs| !costs.is_empty()) {
+        form.problem("choice", "only the choices of a `{predict}` step can have `costs`");
+    }
+    Some(LessonStep { kind: StepKind::Observe { question, deciding: deciding? }, ..step? })
 }
 
 /// The `deciding` table of an `{observe}` lesson step: how to find the trace event that decided the run's outcome.

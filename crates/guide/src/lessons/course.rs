@@ -25,6 +25,7 @@ pub const PARTS: [(&str, &[&str]); 9] = [
             "logical-clocks",
             "crdts",
             "map",
+            "what-consistency-costs",
         ],
     ),
     (

@@ -45,7 +45,7 @@ pub const WEEKS: [Week; 13] = [
         &["control-plane", "split-brain-fencing", "zab", "raft-paxos-zab"],
         "ZooKeeper watches and ephemeral znodes",
     ),
-    week("Quorums and Dynamo", &["r-plus-w", "hinted-handoff", "anti-entropy", "map"], ""),
+    week("Quorums and Dynamo", &["r-plus-w", "hinted-handoff", "anti-entropy", "map", "what-consistency-costs"], ""),
     week("CRDTs and causal consistency", &["cart", "siblings", "crdts", "causal-chat"], ""),
     week(
         "Sharding and overload",

@@ -14,7 +14,7 @@ const WIDE_AREA_DELAY: Distribution =
     Distribution::Uniform { min: SimDuration::from_millis(40), max: SimDuration::from_millis(80) };
 
 /// A delay that is slow enough to watch.
-pub(crate) const TEACHING_DELAY: Distribution =
+pub const TEACHING_DELAY: Distribution =
     Distribution::Uniform { min: SimDuration::from_millis(15), max: SimDuration::from_millis(25) };
 
 /// Whether the user has spread the cluster over the globe. A scenario that comes with a map has regions too, but no

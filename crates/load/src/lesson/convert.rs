@@ -136,6 +136,6 @@ impl Step {
             _ => vec![Tool::Play, Tool::Timeline],
         };
         let (view, setup, claims) = Default::default();
-        LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further }
+        LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further, cost: None }
     }
 }

@@ -9,6 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::change::{ScenarioChange, ScriptAction, WaitUntil};
 use super::claim::{Claim, Predicate};
+use super::cost::CostScene;
 use super::recording::{Recording, Stop};
 use super::text::{Block, TextSpan};
 
@@ -45,6 +46,9 @@ pub struct LessonStep {
     /// Optional reading on the theory behind the step, which is offered once the step is done.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub further: Option<Vec<Block>>,
+    /// The costs that it shows in place of the stage.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub cost: Option<Box<CostScene>>,
 }
 
 impl LessonStep {

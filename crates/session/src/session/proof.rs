@@ -157,6 +157,8 @@ impl Prover {
         self.check_scene(&state.trunk, "");
         let this = &lesson.steps[step];
         match &this.kind {
+            // The crate `cost` proves what a step says about costs.
+            StepKind::Predict(_) if this.cost.is_some() => {}
             StepKind::Predict(question) => self.pending_prediction = Some(question.clone()),
             StepKind::Run { until, .. } => return Ok(self.check_run_step(this, until, state)),
             StepKind::Goal { reach, solution, limit } => {

@@ -51,7 +51,8 @@ fn questions(lesson: &mut Lesson) -> Vec<&mut MultipleChoice> {
             _ => None,
         }
     }
-    lesson.steps.iter_mut().filter_map(|step| question(&mut step.kind)).collect()
+    // The crate `cost` proves the answers about costs, and tests that.
+    lesson.steps.iter_mut().filter(|step| step.cost.is_none()).filter_map(|step| question(&mut step.kind)).collect()
 }
 
 #[test]

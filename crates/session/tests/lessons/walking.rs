@@ -73,7 +73,8 @@ fn slices_of_any_size_come_to_the_same_place() {
 fn a_step_plays_to_the_same_end_in_frames_of_any_size() {
     for lesson in netsplit_test_assets::lessons() {
         for (step, place) in step_by_step(&lesson).into_iter().enumerate() {
-            let StepKind::Run { .. } = &lesson.steps[step].kind else { continue };
+            // A step that reveals costs plays nothing.
+            let (StepKind::Run { .. }, None) = (&lesson.steps[step].kind, &lesson.steps[step].cost) else { continue };
             let until = end_condition(&lesson.steps[step], 0).expect("a run has an end");
             let solved = Walk::solve(&lesson, place.clone()).and_then(Walk::finish).expect("the run can be solved");
             let since = place.since();

@@ -149,7 +149,7 @@ impl Batch {
             let outcome = match report {
                 Report::Traced(outcome) => outcome,
                 Report::Refused(why) => return self.fail(why),
-                Report::UnderLoad(_) | Report::Search(_) | Report::Remedy(_) => return,
+                Report::UnderLoad(_) | Report::Search(_) | Report::Remedy(_) | Report::Cost(_) => return,
             };
             let (id, title) = (scenario.id.clone(), scenario.title.clone());
             early.insert(run as usize, FinishedRun { generation, scenario: id, title, seed: *seed, outcome });

@@ -14,7 +14,7 @@ const ROOM_FOR_SHORT_LABEL: f64 = 0.15;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct PriceZone {
     pub(crate) from: f64,
-    /// "PA/EL is cheapest", and "PA/EL" for a narrow zone or screen.
+    /// "PA/EL is cheapest", and "PA/EL wins" for a narrow zone or screen.
     pub(crate) label: String,
     pub(crate) short_label: String,
 }
@@ -74,7 +74,7 @@ fn zone_views(zones: &[PriceZone], scale: Scale) -> impl IntoView + use<> {
         let label = if width >= ROOM_FOR_LABEL { &zone.label } else { &zone.short_label };
         let labels = (width >= ROOM_FOR_SHORT_LABEL)
             .then(|| view! { <span>{label.clone()}</span> <span>{zone.short_label.clone()}</span> });
-        view! { <p style=("--share", format!("{width:.4}")) title=zone.label.clone()>{labels}</p> }
+        view! { <p style=("--share", format!("{width:.4}")) class:is-narrow={width < ROOM_FOR_LABEL} title=zone.label.clone()>{labels}</p> }
     };
     zones.iter().zip(ends).map(zone).collect_view()
 }

@@ -13,6 +13,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 
 use super::back_and_next::LessonFooter;
+use super::costs::LessonCosts;
 use super::going_further::GoingFurther;
 use super::hand_in::HandInButton;
 use super::homework::{AskName, load_homework, progress_name};
@@ -73,6 +74,9 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
     provide_context(UserDatabase::fetch(run_state));
     if let Some(scene) = use_scene() {
         scene.attach_player(player);
+    }
+    if let Some(costs) = LessonCosts::start(&player.lesson()) {
+        costs.cover_stage(player);
     }
     player.watch_homework();
     player.start(linked);

@@ -87,7 +87,10 @@ impl LessonPlayer {
         let (lesson, here) = (self.lesson(), self.current_step.get_untracked());
         let Some(asked) = relevant_prediction(&lesson, here).filter(|asked| asked.decided_by == here) else { return };
         let StepKind::Predict(question) = &lesson.steps[asked.step].kind else { return };
-        if self.shown_option.get_untracked().is_some_and(|option| option != 0) {
+        // The learner can't change the costs that a prediction is about.
+        if self.shown_option.get_untracked().is_some_and(|option| option != 0)
+            || lesson.steps[asked.step].cost.is_some()
+        {
             return;
         }
         let seen = self.runs.with_value(|keep| {

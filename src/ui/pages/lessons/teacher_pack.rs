@@ -8,6 +8,7 @@ use netsplit_guide::lessons::plan::{self, CLASS_MINUTES, INTRO_OUTRO_MINUTES};
 use netsplit_session::lesson::text::{Block, TextSpan, before_and_after, plain_text};
 use netsplit_session::lesson::{COURSES, Lesson, LessonStep, StepKind};
 
+use super::costs::LessonCosts;
 use super::for_teachers::is_local;
 use super::prose::{blocks, line};
 use super::snapshots::StepSnapshots;
@@ -24,7 +25,8 @@ pub(super) fn TeacherPack(lesson: Arc<Lesson>) -> impl IntoView {
     prefs::use_light_theme_for_print();
     let id = &lesson.id;
     let minutes = plan::step_minutes(&lesson);
-    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, at, minutes[at]));
+    let costs = LessonCosts::start(&lesson);
+    let steps = (0..lesson.steps.len()).map(|at| step_section(&lesson, at, minutes[at], costs));
     view! {
         <div class="catalogue pack">
             <Header />
@@ -124,9 +126,14 @@ fn plan_table(lesson: &Lesson, minutes: &[u32]) -> impl IntoView + use<> {
 
 /// The section of the teacher's pack for the step with index `at`: its text, question, pictures, notes and planned
 /// minutes.
-fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
+fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32, costs: Option<LessonCosts>) -> AnyView {
     let step = &lesson.steps[at];
     let (before, after) = before_and_after(&step.say);
+    let pictures = match costs.filter(|_| step.cost.is_some()) {
+        Some(costs) => costs.view(step.clone()),
+        None if lesson.scenario.load.is_some() => stills(step),
+        None => view! { <StepSnapshots lesson=lesson.clone() step=at /> }.into_any(),
+    };
     view! {
         <article>
             <h3>
@@ -135,7 +142,7 @@ fn step_section(lesson: &Arc<Lesson>, at: usize, minutes: u32) -> AnyView {
             </h3>
             {blocks(before)}
             {question_text(step).map(|text| view! { <p><strong>{line(text)}</strong></p> })}
-            {if lesson.scenario.load.is_some() { stills(step) } else { view! { <StepSnapshots lesson=lesson.clone() step=at /> }.into_any() }}
+            {pictures}
             {(!after.is_empty()).then(|| view! { <div class="meant">{blocks(after)}</div> })}
             {step.further.as_deref().map(further_card)}
             {step.notes.as_ref().map(|notes| view! { <div class="card notes"><b>"Notes"</b> {blocks(notes)}</div> })}

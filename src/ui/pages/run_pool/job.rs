@@ -6,6 +6,7 @@ use std::sync::Arc;
 use netsplit_challenge::remedy::{Remedy, RemedySearch};
 use netsplit_challenge::search::{Findings, Part, PartRun, Query, Search};
 use netsplit_challenge::{Attempt, Move};
+use netsplit_cost::measure::{Experiment, ExperimentRun, Tally};
 use netsplit_load::sweep::Outcome;
 use netsplit_load::{LoadScenario, Simulation};
 use netsplit_session::lesson::Scenario;
@@ -25,6 +26,7 @@ pub(crate) enum Job {
     Search(Box<Query>, Part),
     /// Finds a setting that prevents the sequence which a search has found, in the known database with this id.
     Remedy(Box<Query>, Vec<Move>, Option<String>),
+    Cost(Box<Experiment>),
 }
 
 /// The result of a job in the worker pool.
@@ -34,6 +36,7 @@ pub(crate) enum Report {
     Traced(RunSummary),
     Search(Findings),
     Remedy(Option<Box<Remedy>>),
+    Cost(Tally),
     /// Why the scenario can't run.
     Refused(String),
 }
@@ -64,6 +67,7 @@ pub(super) enum Running {
     Traced(Box<Session>),
     Search(PartRun),
     Remedy(Box<RemedySearch>),
+    Cost(Box<ExperimentRun>),
     Refused(String),
 }
 
@@ -89,6 +93,7 @@ impl Running {
                 .map_or_else(Self::Refused, |attempt| {
                     Self::Remedy(Box::new(RemedySearch::new(attempt, database.as_deref())))
                 }),
+            Job::Cost(experiment) => Self::Cost(Box::new(experiment.start())),
         }
     }
 
@@ -99,6 +104,7 @@ impl Running {
             Self::Traced(session) => !session.advance_some(session.scenario().until, EVENTS_PER_STEP),
             Self::Search(run) => run.step(),
             Self::Remedy(search) => search.step(),
+            Self::Cost(run) => run.step(),
             Self::Refused(_) => false,
         }
     }
@@ -110,6 +116,7 @@ impl Running {
             Self::Traced(session) => Report::Traced(summarize(&session)),
             Self::Search(run) => Report::Search(run.findings),
             Self::Remedy(search) => Report::Remedy(search.best.map(Box::new)),
+            Self::Cost(run) => run.finish().map_or_else(|error| Report::Refused(error.to_string()), Report::Cost),
             Self::Refused(why) => Report::Refused(why),
         }
     }

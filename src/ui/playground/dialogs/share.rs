@@ -2,7 +2,7 @@
 //! its preview and options.
 
 mod choice;
-mod embed;
+pub(crate) mod embed;
 mod figures;
 mod recordings;
 pub(crate) mod source;

@@ -36,6 +36,8 @@ pub(crate) struct Guidance {
     /// How many commands of the run are the lesson's own: undo stops there.
     pub(crate) undo_floor: RwSignal<usize>,
     pub(crate) moves: RwSignal<Option<Arc<dyn MovesOnStage>>>,
+    /// What a lesson shows in place of the stage, its headline and its timeline.
+    pub(crate) cover: RwSignal<Option<ViewFn>>,
 }
 
 impl Guidance {
@@ -54,6 +56,7 @@ impl Guidance {
             is_confined: RwSignal::new(false),
             undo_floor: RwSignal::new(0),
             moves: RwSignal::new(None),
+            cover: RwSignal::new(None),
         }
     }
 }

@@ -1,6 +1,7 @@
 //! The CP | AP | PACELC switch and the Setup tab. Each control stands for one [`Change`], which replays the run.
 
 mod controls;
+pub(crate) mod cost_link;
 mod load;
 mod protocol_menu;
 mod widgets;
@@ -161,7 +162,7 @@ pub(crate) fn SetupTab() -> impl IntoView {
             {counter.map(|(who, how)| view! { <p class="setup-counter"><b>"One counter."</b> " " {who} <small>{how}</small></p> })}
         })
     };
-    view! { <div class="setup"><ProtocolMenu /> {content}</div> }
+    view! { <div class="setup"><ProtocolMenu /> {content} {cost_link::cost_link(run_state)}</div> }
 }
 
 /// The controls for the clients, in All settings: their load, and the button that adds one.

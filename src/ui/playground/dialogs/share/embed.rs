@@ -10,7 +10,7 @@ use crate::ui::playground::dialogs::page_url;
 
 /// The kind of document that an embed snippet is written for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum EmbedTarget {
+pub(crate) enum EmbedTarget {
     Page,
     Reveal,
     Slidev,
@@ -21,13 +21,21 @@ impl EmbedTarget {
     const ALL: [(Self, &'static str); 4] =
         [(Self::Reveal, "reveal.js"), (Self::Slidev, "Slidev"), (Self::Page, "Web page"), (Self::Markdown, "Markdown")];
 
+    /// The buttons that choose one.
+    pub(crate) fn chooser(target: RwSignal<Self>) -> impl IntoView {
+        let button = |(own, name): (Self, &'static str)| {
+            view! { <button type="button" aria-pressed=move || (target.get() == own).to_string() on:click=move |_| target.set(own)>{name}</button> }
+        };
+        view! { <div class="segmented" role="group" aria-label="Embed in">{Self::ALL.map(button)}</div> }
+    }
+
     /// Whether the snippet is for a slide deck, in reveal.js or Slidev.
     fn is_slide(self) -> bool {
         matches!(self, Self::Reveal | Self::Slidev)
     }
 
     /// Where the snippet goes.
-    fn instructions(self) -> &'static str {
+    pub(crate) fn instructions(self) -> &'static str {
         match self {
             Self::Reveal => "Paste the section among your slides, and the script once. Both load from this site.",
             Self::Slidev => "Paste this between two slides. It loads from this site.",
@@ -37,7 +45,7 @@ impl EmbedTarget {
     }
 
     /// The address with which this kind of document shows the page at `address`.
-    fn address(self, address: &str) -> Result<String, String> {
+    pub(crate) fn address(self, address: &str) -> Result<String, String> {
         let Ok(address) = Url::new(address) else { return Err("this page has no address".to_owned()) };
         if self != Self::Markdown {
             address.search_params().set("embed", "1");
@@ -49,7 +57,7 @@ impl EmbedTarget {
     }
 
     /// The HTML or Markdown to paste into this kind of document to embed the URL `address`.
-    fn snippet(self, address: &str, title: &str) -> String {
+    pub(crate) fn snippet(self, address: &str, title: &str) -> String {
         let (address, title) = (escape_html(address), escape_html(title));
         match self {
             Self::Page => format!(
@@ -131,13 +139,10 @@ impl Sharing {
 
     pub(super) fn embed_options(self) -> AnyView {
         let Embedding { target, replays } = self.embedding;
-        let button = |(own, name): (EmbedTarget, &'static str)| {
-            view! { <button type="button" aria-pressed=move || (target.get() == own).to_string() on:click=move |_| target.set(own)>{name}</button> }
-        };
         let can_replay = move || matches!(self.steps, Steps::Proposed { .. }) && target.get().is_slide();
         let shows_talk = Memo::new(move |_| self.embedding.shows_talk());
         view! {
-            <div class="segmented" role="group" aria-label="Embed in">{EmbedTarget::ALL.map(button)}</div>
+            {EmbedTarget::chooser(target)}
             <Show when=can_replay>
                 <label class="check"><input type="checkbox" id="embed-replays" bind:checked=replays /> "Replay the run from its start, one step for each press"</label>
             </Show>
