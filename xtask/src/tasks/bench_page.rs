@@ -13,14 +13,17 @@ use std::path::PathBuf;
 use std::process::Command;
 
 /// The task `bench-page`. Its table goes to stdout, and all figures go to a file in the build folder. With `--start`, it only
-/// measures how soon the page is usable on slow connections, with `--load` runs under load, and with `--search` the search for failures.
-/// With `--against`, it compares the main thread's load and the scenarios with those of the page that was packed at a revision.
+/// measures how soon the page is usable on slow connections, with `--load` runs under load, with `--search` the search for failures,
+/// and with `--cost` the table of costs. With `--against`, it compares the main thread's load and the scenarios with those of the page that was packed at a revision.
 pub(super) fn run(args: &Args) -> Outcome {
     let earlier = args.last("--against").map(unpack_page).transpose()?;
     Page::Release.build()?;
     tools::ensure(&browser_test::CHROMIUM)?;
     if args.has("--start") {
         return process::run(&mut browser_test::script("bench/start.mjs")?, "the bench of the page's start");
+    }
+    if args.has("--cost") {
+        return process::run(&mut browser_test::script("bench/cost.mjs")?, "the bench of the page of costs");
     }
     if args.has("--search") {
         return process::run(&mut browser_test::script("bench/search.mjs")?, "the bench of the search");
