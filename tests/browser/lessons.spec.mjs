@@ -351,7 +351,7 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
 
 test("the list opens with the core path, and a subject stays unfolded after a visit to a pack", async ({ page }) => {
   await page.goto("./?page=lessons");
-  await expect(page.locator(".lessons > .card:visible")).toHaveCount(12);
+  await expect(page.locator(".lessons > .card:visible")).toHaveCount(13);
   await page.getByRole("navigation", { name: "Parts of the course" }).getByRole("button", { name: /Conflicts and repair/ }).click();
   await expect(page.locator("#cart .thumbnail svg")).toBeVisible({ timeout: 20_000 });
   await page.goto("./?page=pack&lesson=cart");
