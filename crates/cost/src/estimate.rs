@@ -8,7 +8,9 @@ use netsplit_session::lesson::Priced;
 use netsplit_sim::protocol::Class;
 
 use crate::measure::Survey;
-use crate::{Assumption, ByKind, Comparison, Confidence, Cost, Flip, Inputs, Kind, Measured, Zone, cheapest, dollars};
+use crate::{
+    Assumption, ByKind, Comparison, Confidence, Cost, DRAWS, Flip, Inputs, Kind, Measured, Zone, cheapest, dollars,
+};
 pub use cells::{Cell, cell};
 pub use memo::{Memo, Section, Table};
 pub use sums::{Source, Sum, Term};
@@ -91,14 +93,15 @@ impl Estimate {
             .iter()
             .zip(&self.costs)
             .find(|(class, cost)| **class != winner && !cost.is_ruled_out && cost.total() == least);
+        let varied = format!("In {} variations of your figures", crate::amount(DRAWS.into()));
         let range = match [low, high].map(dollars) {
-            [low, high] if low == high => format!("it still costs about {low} a year"),
-            [low, high] => format!("it may cost {low} to {high} a year"),
+            [low, high] if low == high => format!("costs about {low} a year"),
+            [low, high] => format!("mostly costs {low} to {high} a year"),
         };
         let (headline, detail, is_clear) = match (tied, rival) {
             _ if allowed.count() == 1 => (
                 format!("For this {business}, only {winner} is acceptable."),
-                format!("The others have a harm that you never accept. If the assumptions are off, {range}."),
+                format!("The others have a harm that you never accept. {varied}, it {range}."),
                 true,
             ),
             (Some((other, _)), _) => (
@@ -108,14 +111,12 @@ impl Estimate {
             ),
             (None, Some(rival)) if !confidence.is_clear() => (
                 format!("Too close to call: {winner} or {}.", self.classes[rival]),
-                format!(
-                    "{winner} costs the least on these figures. If they are off, it’s cheapest in only {wins} of cases."
-                ),
+                format!("{winner} costs the least on these figures. {varied}, it’s cheapest only {wins} of the time."),
                 false,
             ),
             _ => (
                 format!("For this {business}, {winner} costs the least."),
-                format!("If the assumptions are off, {range}. It’s still cheapest in {wins} of cases."),
+                format!("{varied}, it’s cheapest {wins} of the time, and {range}."),
                 true,
             ),
         };

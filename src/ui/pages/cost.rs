@@ -9,7 +9,7 @@ pub(super) mod lesson;
 mod memo;
 mod sheet;
 mod state;
-mod sums;
+pub(crate) mod sums;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;

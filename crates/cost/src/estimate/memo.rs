@@ -54,8 +54,8 @@ impl Estimate {
         let verdict = self.verdict()?;
         let flips = self.flip_sentences().into_iter().take(FLIPS_MAX);
         let uncertainty = format!(
-            "The range and the share of cases come from {} draws, in which the partitions, the time between writes and the \
-             prices are off by up to a factor of three, and the cost of slowness by up to ten.",
+            "In the {} variations, the partitions, the time between writes and the prices are off by up to a factor of three, \
+             and the cost of slowness by up to ten. The range covers the middle 80% of them.",
             crate::amount(DRAWS.into())
         );
         let text = |heading, paragraphs| Section { heading, paragraphs, table: None };

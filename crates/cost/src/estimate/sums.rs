@@ -23,6 +23,18 @@ pub struct Term {
     pub text: String,
 }
 
+impl Term {
+    #[must_use]
+    pub fn measured(text: String) -> Self {
+        Self { source: Source::Measured, text }
+    }
+
+    #[must_use]
+    pub fn assumed(text: String) -> Self {
+        Self { source: Source::Assumed, text }
+    }
+}
+
 /// Factors, and their product in dollars a year.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sum {
@@ -40,14 +52,6 @@ impl Sum {
     }
 }
 
-fn measured(text: String) -> Term {
-    Term { source: Source::Measured, text }
-}
-
-fn assumed(text: String) -> Term {
-    Term { source: Source::Assumed, text }
-}
-
 fn frequency(share: f64) -> String {
     if share < RARE { format!("1 in {}", amount(share.recip())) } else { percent(share) }
 }
@@ -59,9 +63,9 @@ impl Estimate {
         let (Some(cost), figures) = (self.cost_of(class), self.inputs.assumed) else { return Vec::new() };
         let margin_at_risk = figures.margin * figures.partitioned_s() / YEAR_S;
         let terms = vec![
-            assumed(format!("{} of margin in partitions", dollars(margin_at_risk))),
-            measured(format!("{} fail", frequency(cost.failed_share))),
-            assumed(format!("{} give up", figures.text(Assumption::GivingUp))),
+            Term::assumed(format!("{} of margin in partitions", dollars(margin_at_risk))),
+            Term::measured(format!("{} fail", frequency(cost.failed_share))),
+            Term::assumed(format!("{} give up", figures.text(Assumption::GivingUp))),
         ];
         let mut sums = vec![Sum { part: Part::Failed, terms, dollars: cost.failed }];
         for kind in Kind::ALL {
@@ -73,17 +77,17 @@ impl Estimate {
             for (period, seconds, count) in periods {
                 let requests = figures.rate_of(kind) * seconds;
                 let terms = vec![
-                    assumed(format!("{} {} {period}", amount(requests), kind.plural())),
-                    measured(format!("{} {harm}", frequency(count / requests))),
-                    assumed(figures.text(Assumption::price_of(kind))),
+                    Term::assumed(format!("{} {} {period}", amount(requests), kind.plural())),
+                    Term::measured(format!("{} {harm}", frequency(count / requests))),
+                    Term::assumed(figures.text(Assumption::price_of(kind))),
                 ];
                 sums.push(Sum { part: Part::Wrong, terms, dollars: count * figures.prices[kind] });
             }
         }
         let terms = vec![
-            assumed(format!("{} of margin", figures.text(Assumption::Margin))),
-            measured(format!("{} slower", milliseconds(cost.slower_ms))),
-            assumed(format!("{} lost per 100 ms", figures.text(Assumption::Slowness))),
+            Term::assumed(format!("{} of margin", figures.text(Assumption::Margin))),
+            Term::measured(format!("{} slower", milliseconds(cost.slower_ms))),
+            Term::assumed(format!("{} lost per 100 ms", figures.text(Assumption::Slowness))),
         ];
         sums.push(Sum { part: Part::Slow, terms, dollars: cost.slow });
         sums.retain(|sum| sum.dollars > 0.0);

@@ -2,9 +2,7 @@
 
 use netsplit_guide::settings::TEACHING_DELAY;
 use netsplit_guide::setup::{Change, Mode, least_nodes, prepare_change};
-use netsplit_session::lesson::{
-    Region, SCENARIO_FORMAT, Scenario, ScenarioError, Story, System, one_way_delay, region, region_links,
-};
+use netsplit_session::lesson::{Region, Scenario, ScenarioError, System, one_way_delay, region, region_links};
 use netsplit_session::session::{RunRecord, Session};
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::Class;
@@ -124,23 +122,8 @@ fn nodes(world: &WorldConfig) -> impl Iterator<Item = NodeId> + Clone + use<> {
 
 /// A scenario in which nothing happens.
 fn idle(world: WorldConfig, system: System) -> Scenario {
-    Scenario {
-        format: SCENARIO_FORMAT,
-        id: "cost".to_owned(),
-        title: "What it costs".to_owned(),
-        summary: String::new(),
-        seed: 1,
-        until: SimTime::from_secs(1),
-        system,
-        world,
-        faults: None,
-        claims: Vec::new(),
-        stores: None,
-        story: Story::default(),
-        counter: None,
-        extras: Vec::new(),
-        load: None,
-    }
+    let (id, title) = ("cost".to_owned(), "What it costs".to_owned());
+    Scenario { id, title, until: SimTime::from_secs(1), system, world, ..Scenario::default() }
 }
 
 /// A scenario as the playground's switch would change it.

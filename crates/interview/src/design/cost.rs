@@ -17,7 +17,7 @@ use super::{Design, DesignAttempt, DesignQuestion, Pending, Runs, Trial};
 pub use cards::CARDS;
 pub use check::CostProof;
 pub use marks::{CostAnswers, CostMark, Estimates, Revision};
-pub use sums::{Factor, Sum};
+pub use sums::Sum;
 
 /// Amounts in a question file are stored in millionths of a dollar.
 pub(crate) const MICROS: f64 = 1e6;

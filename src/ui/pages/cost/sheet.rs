@@ -146,7 +146,9 @@ fn break_even(costs: Costs) -> AnyView {
     let remark = move || match zones.read().len() {
         0 => None,
         1 => Some("No price changes the winner.".to_owned()),
-        _ => costs.estimate.read().flip_sentences().into_iter().next(),
+        2 => costs.estimate.read().flip_sentences().into_iter().next(),
+        // A zone between two others may be too narrow for its label.
+        _ => Some(costs.estimate.read().break_even_sentence()),
     };
     let price = Signal::derive(move || costs.inputs.read().assumed.prices.writes);
     let on_drag = Callback::new(move |price| costs.inputs.write().assumed.prices.writes = price);
@@ -158,7 +160,7 @@ fn break_even(costs: Costs) -> AnyView {
     };
     view! {
         <section class="cost-even" class:is-pending=move || !is_complete.get()>
-            <header><h2>"What does one lost write cost you?"</h2> <small class:is-final=move || zones.read().len() == 1>{remark}</small></header>
+            <header><h2>"What does one lost write cost you?"</h2> <small class:is-final=move || zones.read().len() != 2>{remark}</small></header>
             {scale}
         </section>
     }

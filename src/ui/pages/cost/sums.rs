@@ -29,18 +29,22 @@ pub(super) fn legend() -> impl IntoView {
     view! { <p class="cost-legend"><b>"Bold"</b> " figures are from the runs, scaled to this business. " <em>"Blue"</em> " ones follow from the assumptions."</p> }
 }
 
-/// A class's sums, one to a line.
-pub(super) fn lines(costs: Costs, class: Class) -> AnyView {
-    let term = |(at, Term { source, text }): (usize, Term)| {
-        let factor = match source {
+/// The factors of a product, in the colours of measurements and assumptions.
+pub(crate) fn factors(terms: Vec<Term>) -> impl IntoView {
+    let factor = |(at, Term { source, text }): (usize, Term)| {
+        let figure = match source {
             Source::Measured => view! { <b>{text}</b> }.into_any(),
             Source::Assumed => view! { <em>{text}</em> }.into_any(),
         };
-        ((at > 0).then_some(" × "), factor)
+        ((at > 0).then_some(" × "), figure)
     };
+    terms.into_iter().enumerate().map(factor).collect_view()
+}
+
+/// A class's sums, one to a line.
+pub(super) fn lines(costs: Costs, class: Class) -> AnyView {
     let line = move |Sum { part, terms, dollars: product }| {
-        let factors = terms.into_iter().enumerate().map(term).collect_view();
-        view! { <li><span>{swatch(part)} {part.short_name()}</span> <span>{factors}</span> <span>{dollars(product)}</span></li> }
+        view! { <li><span>{swatch(part)} {part.short_name()}</span> <span>{factors(terms)}</span> <span>{dollars(product)}</span></li> }
     };
     view! { <ul class="cost-sums">{move || costs.estimate.read().sums(class).into_iter().map(line).collect_view()}</ul> }.into_any()
 }

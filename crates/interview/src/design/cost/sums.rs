@@ -1,18 +1,12 @@
 //! The cost round in words: the rates, the assumptions, the sums and the fact that changes.
 
-use netsplit_cost::{Assumption, Assumptions, Harms, Part, Unit, YEAR_S, amount, dollars, milliseconds, percent};
+use netsplit_cost::{
+    Assumption, Assumptions, Harms, Part, Source, Term, Unit, YEAR_S, amount, dollars, milliseconds, percent,
+};
 
 use super::cards::RARE;
 use super::{CostAnswers, CostMark, CostProblem, Pricing, Side};
 use crate::design::words::{capital, plural};
-
-/// One figure of a sum, with its words.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Factor {
-    pub text: String,
-    /// Whether it is from the runs, and not an assumption.
-    pub is_measured: bool,
-}
 
 /// One part of a design's yearly cost, as a product.
 #[derive(Clone, Debug, PartialEq)]
@@ -20,16 +14,8 @@ pub struct Sum {
     pub part: Part,
     /// What it prices, within a sentence: "the failed bookings".
     pub subject: String,
-    pub factors: Vec<Factor>,
+    pub terms: Vec<Term>,
     pub dollars: f64,
-}
-
-fn assumed(text: String) -> Factor {
-    Factor { text, is_measured: false }
-}
-
-fn measured(text: String) -> Factor {
-    Factor { text, is_measured: true }
 }
 
 /// "25%", "1 in 20,000" or "None".
@@ -111,21 +97,22 @@ impl CostProblem {
     pub fn sums(&self, pricing: &Pricing, side: Side) -> Vec<Sum> {
         let (it, rates, cost) = (&pricing.assumed, pricing.rates[side as usize], pricing.costs()[side as usize]);
         let (requests, harms, wrong) = (self.requests(), plural(&self.round.harm, 2), cost.wrong_requests.writes);
-        let count =
-            |seconds: f64, when: &str| assumed(format!("{} {requests} {when}", amount(it.requests_per_s * seconds)));
+        let count = |seconds: f64, when: &str| {
+            Term::assumed(format!("{} {requests} {when}", amount(it.requests_per_s * seconds)))
+        };
         let (in_partitions, all_year) = (count(it.partitioned_s(), "in partitions"), count(YEAR_S, "a year"));
-        let [margin, price] = [Assumption::Margin, Assumption::LostWrite].map(|one| assumed(figure(it, one)));
-        let harmed = |share: f64| measured(format!("{} {}", rate(share), self.round.harmed));
-        let sum = |part, subject: String, dollars, factors: &[&Factor]| Sum {
+        let [margin, price] = [Assumption::Margin, Assumption::LostWrite].map(|one| Term::assumed(figure(it, one)));
+        let harmed = |share: f64| Term::measured(format!("{} {}", rate(share), self.round.harmed));
+        let sum = |part, subject: String, dollars, terms: &[&Term]| Sum {
             part,
             subject,
-            factors: factors.iter().copied().cloned().collect(),
+            terms: terms.iter().copied().cloned().collect(),
             dollars,
         };
-        let failing = measured(format!("{} fail", rate(rates.failed)));
-        let giving_up = assumed(format!("{} lost for good", percent(it.giving_up)));
-        let slower = measured(format!("{} slower", milliseconds(cost.slower_ms)));
-        let leaving = assumed(format!("{} lost per 100 ms", percent(it.lost_per_100_ms)));
+        let failing = Term::measured(format!("{} fail", rate(rates.failed)));
+        let giving_up = Term::assumed(format!("{} lost for good", percent(it.giving_up)));
+        let slower = Term::measured(format!("{} slower", milliseconds(cost.slower_ms)));
+        let leaving = Term::assumed(format!("{} lost per 100 ms", percent(it.lost_per_100_ms)));
         let (split, usual) = (harmed(rates.wrong_in_partition), harmed(rates.wrong_normally));
         let [in_split, normally] = [wrong.in_partitions, wrong.normally].map(|count| count * it.prices.writes);
         let mut sums = vec![
@@ -178,8 +165,11 @@ impl CostProblem {
             let total = dollars(self.card.before.totals()[side as usize]);
             lines.push(format!("- {}: {}, at {total} a year", side.meaning(), self.title(side)));
             lines.extend(self.sums(&self.card.before, side).iter().map(|sum| {
-                let bold = |it: &Factor| if it.is_measured { format!("**{}**", it.text) } else { it.text.clone() };
-                let factors: Vec<String> = sum.factors.iter().map(bold).collect();
+                let bold = |it: &Term| match it.source {
+                    Source::Measured => format!("**{}**", it.text),
+                    Source::Assumed => it.text.clone(),
+                };
+                let factors: Vec<String> = sum.terms.iter().map(bold).collect();
                 format!("  - {}: {} = {}", sum.part.short_name(), factors.join(" × "), dollars(sum.dollars))
             }));
         }

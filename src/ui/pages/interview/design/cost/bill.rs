@@ -2,10 +2,11 @@
 
 use leptos::prelude::*;
 use netsplit_cost::{Assumption, Unit, dollars};
-use netsplit_interview::design::cost::{CostProblem, Estimates, Factor, Pricing, Revision, Side, Sum};
+use netsplit_interview::design::cost::{CostProblem, Estimates, Pricing, Revision, Side, Sum};
 
 use crate::ui::pages::cost::bar::{CostBar, swatch};
 use crate::ui::pages::cost::break_even::{BreakEven, PriceZone};
+use crate::ui::pages::cost::sums::factors;
 use crate::ui::pages::interview::design::pieces::button;
 use crate::ui::playground::side_panel::settings::classes::ToggleButton;
 
@@ -100,14 +101,6 @@ fn sums_of_part(sums: &[Sum]) -> AnyView {
     view! { <dt>{swatch(part)} {part.short_name()}</dt> {sums.iter().cloned().map(sum).collect_view()} }.into_any()
 }
 
-fn sum(Sum { factors, dollars: result, .. }: Sum) -> AnyView {
-    let factor = |(at, Factor { text, is_measured }): (usize, Factor)| {
-        let figure =
-            if is_measured { view! { <b>{text}</b> }.into_any() } else { view! { <em>{text}</em> }.into_any() };
-        view! { {(at > 0).then_some(" × ")} {figure} }
-    };
-    view! {
-        <dd>{factors.into_iter().enumerate().map(factor).collect_view()} " " <span>"= " {dollars(result)}</span></dd>
-    }
-    .into_any()
+fn sum(Sum { terms, dollars: result, .. }: Sum) -> AnyView {
+    view! { <dd>{factors(terms)} " " <span>"= " {dollars(result)}</span></dd> }.into_any()
 }
