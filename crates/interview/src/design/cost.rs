@@ -83,6 +83,8 @@ pub struct CostProblem {
     pub designs: [Design; 2],
     pub names: [String; 2],
     pub card: Card,
+    /// Whether a design fails in the partition because a region has used up its share.
+    pub runs_out: bool,
 }
 
 /// The assumptions of one attempt, and the fact that changes afterwards.
@@ -158,6 +160,12 @@ impl DesignQuestion {
         let Some(pair) = self.pair(round, design, runs)? else { return Ok(None) };
         let card = round.card(&pair.measured, cards::number(attempt.seed, attempt.repeats));
         let names = pair.designs.each_ref().map(|it| self.option(it, pair.choice).label.clone());
-        Ok(card.map(|card| CostProblem { round: round.clone(), designs: pair.designs, names, card }))
+        Ok(card.map(|card| CostProblem {
+            round: round.clone(),
+            designs: pair.designs,
+            names,
+            card,
+            runs_out: pair.runs_out,
+        }))
     }
 }

@@ -208,6 +208,9 @@ impl Side {
             (harm, _) if self.run.report.frames.iter().all(|it| it.harms[harm] == 0) => {
                 (NO_HARM, frames.map(|_| 0).collect())
             }
+            (harm, _) if frames.clone().rev().skip(1).all(|it| it.harms[harm] == 0) => {
+                ("This harm can only be counted at the end", frames.map(|it| it.harms[harm]).collect())
+            }
             (harm, _) => ("How the harm builds up", frames.map(|it| it.harms[harm]).collect()),
         }
     }

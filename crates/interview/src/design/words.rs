@@ -34,6 +34,9 @@ pub struct Words {
     /// Texts that replace the default for predicting a harm. The last one for a harm wins.
     #[serde(default)]
     pub predictions: Vec<(Harm, String)>,
+    /// What makes a user's request and waits for it, such as "ad auction". Empty for a browser or a phone.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub device: String,
 }
 
 impl Default for Words {
@@ -51,6 +54,7 @@ impl Default for Words {
             shard_names: Vec::new(),
             sentences: Vec::new(),
             predictions: Vec::new(),
+            device: String::new(),
         }
     }
 }

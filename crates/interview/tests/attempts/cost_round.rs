@@ -47,6 +47,12 @@ fn both_sides_have_a_price_in_every_cost_round() {
     }
 }
 
+#[test]
+fn failures_from_a_used_up_share_are_called_a_worst_case() {
+    let is_worst_case = |id: &str| reached(&named(id), 1).1.scaling().contains("a worst case");
+    assert_eq!(["global-stock", "room-booking"].map(is_worst_case), [true, false]);
+}
+
 /// Half the guests want any room. Of those, London's fail for two rooms in three, and the others for one in three.
 #[test]
 fn the_rates_agree_with_the_geography() {

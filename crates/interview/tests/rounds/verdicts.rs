@@ -213,3 +213,25 @@ fn no_setting_is_named_twice_in_a_list_or_a_sentence() {
         }
     }
 }
+
+#[test]
+fn a_request_that_times_out_was_slow_too() {
+    let it = named("chat");
+    let report =
+        it.report(&it.answered("herd", "reconnect.now_store.async", Some(Harm::Slow), "reconnect", "reconnect.jitter"));
+    assert_eq!(points(&report), (true, Some(true)), "{report:?}");
+}
+
+#[test]
+fn a_lost_debit_that_overspends_nothing_is_explained() {
+    let it = named("ad-bidding");
+    let report = it.report(&it.answered(
+        "failover",
+        "replication.async",
+        Some(Harm::Oversold),
+        "replication",
+        "replication.sync",
+    ));
+    let sentence = report.contrast.expect("a miss is explained").sentence;
+    assert!(!report.prediction.is_right && sentence.contains("of 30 dollars were spent"), "{sentence}");
+}

@@ -4,6 +4,7 @@ use netsplit_cost::{Cost, Kind, Unit, Wrong, dollars};
 
 use super::cards::ratio;
 use super::{Card, CostProblem, Pricing, Side};
+use crate::design::words::plural;
 use crate::design::{Level, Score};
 
 /// An estimate counts within this factor.
@@ -86,7 +87,8 @@ impl Card {
             (2, 2) | (1, 3..) => Level::Senior,
             _ => Level::Mid,
         };
-        let note = format!("{} of 2 decisions, {} of 4 numbers", count(&decisions), count(&numbers));
+        let floor = if level == Level::Mid { "; mid-level doesn’t require costs" } else { "" };
+        let note = format!("{} of 2 decisions, {} of 4 numbers{floor}", count(&decisions), count(&numbers));
         let marks = vec![numbers[0], numbers[1], numbers[2], decisions[0], numbers[3], decisions[1]];
         Score { name: "Costs and decisions", marks, level: Some(level), note }
     }
@@ -109,7 +111,7 @@ impl CostProblem {
             total(Side::Own),
             total(Side::Alternative),
             CostMark { label: "Break-even".to_owned(), said, is_right: numbers[2], note },
-            decision_mark("Your recommendation", pricing, estimates.recommended),
+            self.decision_mark("Your recommendation", pricing, estimates.recommended),
         ]
     }
 
@@ -119,7 +121,7 @@ impl CostProblem {
         let Card { after, affected, .. } = &self.card;
         vec![
             self.total_mark(&format!("{} now", affected.meaning()), after, *affected, revision.total),
-            decision_mark("Your final choice", after, revision.recommended),
+            self.decision_mark("Your final choice", after, revision.recommended),
         ]
     }
 
@@ -134,12 +136,18 @@ impl CostProblem {
         };
         CostMark { label: label.to_owned(), said: Unit::Dollars.write(said), is_right, note }
     }
-}
 
-fn decision_mark(label: &str, pricing: &Pricing, said: Side) -> CostMark {
-    let (winner, totals) = (pricing.winner(), pricing.totals());
-    let [less, more] = [winner, winner.other()].map(|side| dollars(totals[side as usize]));
-    let note =
-        if said == winner { String::new() } else { format!("{} costs {less}, against {more}.", winner.meaning()) };
-    CostMark { label: label.to_owned(), said: said.meaning().to_owned(), is_right: said == winner, note }
+    fn decision_mark(&self, label: &str, pricing: &Pricing, said: Side) -> CostMark {
+        let (winner, totals, costs) = (pricing.winner(), pricing.totals(), pricing.costs());
+        let [less, more] = [winner, winner.other()].map(|side| dollars(totals[side as usize]));
+        let mut note = String::new();
+        if said != winner {
+            note = format!("{} costs {less}, against {more}.", winner.meaning());
+            if costs[winner as usize].wrong > costs[said as usize].wrong {
+                note +=
+                    &format!(" That includes its {}, which the VP has agreed to accept.", plural(&self.round.harm, 2));
+            }
+        }
+        CostMark { label: label.to_owned(), said: said.meaning().to_owned(), is_right: said == winner, note }
+    }
 }

@@ -1,7 +1,7 @@
 //! Measures a design in the cost round's two runs, and finds the alternative to it.
 
 use netsplit_cost::{Assumptions, Cost, Measured, milliseconds};
-use netsplit_load::application::{Harm, Outcome};
+use netsplit_load::application::{Harm, Outcome, Regions};
 
 use super::CostRound;
 use crate::design::words::{capital, counted, plural, whole};
@@ -12,6 +12,8 @@ pub(super) struct Pair {
     pub(super) designs: [Design; 2],
     pub(super) measured: [Measured; 2],
     pub(super) choice: usize,
+    /// Whether a design's failures in the partition are mostly due to a region that has used up its share.
+    pub(super) runs_out: bool,
 }
 
 impl Run {
@@ -34,6 +36,11 @@ impl Run {
         unsold.max(self.harms()[Harm::Errors] + self.harms()[Harm::Waiting])
     }
 
+    /// Whether requests failed although each region has a share of a count, which it can use without the others.
+    fn has_used_up_a_share(&self) -> bool {
+        self.app().is_fungible() && self.settings().regions == Regions::PerSite && self.failures() > 0
+    }
+
     /// The headline at the end of one of the cost round's runs, which no requirement judges.
     pub(in crate::design) fn cost_headline(&self) -> String {
         let (request, harm) = self.question.cost_round.as_ref().map_or(("", ""), |it| (&it.request, &it.harm));
@@ -45,13 +52,17 @@ impl Run {
 
     /// What one of the cost round's runs measured, before any scaling: each figure with its name.
     #[must_use]
-    pub fn measurements(&self) -> [(&'static str, String); 3] {
+    pub fn measurements(&self) -> Vec<(&'static str, String)> {
         let among = |count: u32, all: u32| format!("{} of {}", whole(count), whole(all));
-        [
-            ("Requests that failed", among(self.failures(), self.settings().users)),
+        let users = self.settings().users;
+        let turned_away = users.saturating_sub(self.failures() + self.report.last().given_out());
+        let mut all = vec![("Requests that failed", among(self.failures(), users))];
+        all.extend((turned_away > 0).then(|| ("Requests beyond what there was to give", among(turned_away, users))));
+        all.extend([
             ("Granted requests that were wrong", among(self.wrong_claims(), self.report.last().given_out())),
             ("Mean latency of those granted", milliseconds(self.mean_latency_ms())),
-        ]
+        ]);
+        all
     }
 
     /// The mean time that a successful request took.
@@ -103,7 +114,10 @@ impl DesignQuestion {
                 // Slowness is relative within a pair, so only differences compare across pairs.
                 let extra = costs[1].total() - costs[0].total();
                 if is_trade_off(costs) && best.as_ref().is_none_or(|(least, _)| extra < *least) {
-                    best = Some((extra, Pair { designs: [design.clone(), other], measured, choice }));
+                    let [_, partition] = self.cost_trials();
+                    let [one, another] = [design, &other].map(|it| runs(&self.key(it, partition, USUAL_LOAD)));
+                    let runs_out = one?.has_used_up_a_share() || another?.has_used_up_a_share();
+                    best = Some((extra, Pair { designs: [design.clone(), other], measured, choice, runs_out }));
                 }
             }
         }

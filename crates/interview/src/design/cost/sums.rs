@@ -69,10 +69,26 @@ impl CostProblem {
     #[must_use]
     pub fn scaling(&self) -> String {
         let (requests, interval) = (self.requests(), self.card.before.assumed.text(Assumption::WriteInterval));
+        let premise = match self.runs_out {
+            true => {
+                "Failures are a worst case: as in the run, the region that is cut off is about to use up its share."
+            }
+            false => "They assume that every partition is like the one in the run.",
+        };
         format!(
-            "Rates are shares of {requests}. They assume that every partition is like the one in the run, and that requests for \
-             {} come {interval} apart.",
+            "Rates are shares of {requests}. {premise} Conflicts are scaled to requests for {} that come {interval} apart.",
             self.round.record
+        )
+    }
+
+    /// What the VP asks at first. The requirements may rule out either harm, so the VP has to lift them.
+    #[must_use]
+    pub fn opening(&self) -> String {
+        format!(
+            "Never mind the requirements: I’ll accept {} or failed {} if that’s cheaper. What does each design cost us, and \
+             which should we run?",
+            plural(&self.round.harm, 2),
+            self.requests()
         )
     }
 

@@ -108,10 +108,11 @@ impl Side {
     /// The heading of a user's screen: "Alice’s browser, in Tokyo".
     fn screen_of(&self, role: Role) -> String {
         let it = &self.requests()[role.request];
-        let device = match self.run.settings().workload {
-            _ if self.is_machine(it) => "",
-            Workload::Chat => "’s phone",
-            _ => "’s browser",
+        let device = match (self.run.settings().workload, &self.run.words().device) {
+            _ if self.is_machine(it) => String::new(),
+            (_, device) if !device.is_empty() => format!("’s {device}"),
+            (Workload::Chat, _) => "’s phone".to_owned(),
+            _ => "’s browser".to_owned(),
         };
         let place =
             if self.run.app().sites.len() > 1 { format!(", in {}", self.place(it.site)) } else { String::new() };

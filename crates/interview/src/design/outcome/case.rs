@@ -182,7 +182,9 @@ impl Side {
             let has_record = self.subject != Subject::Everyone && it.outcome == Outcome::Served;
             let closeness = self.is_harmless().then(|| self.distance_from_harm(it));
             let is_reply = self.harm == Harm::Reordered && self.is_misplaced_reply(it.user);
-            (!has_record, !is_reply, it.is_repeat, !is_cut_off, outlasts, closeness, place.abs_diff(typical))
+            // A request that is turned away writes nothing, so it doesn't show what a write waits for.
+            let is_brief = self.harm == Harm::Slow && !self.is_harmless() && it.outcome == Outcome::Rejected;
+            (!has_record, !is_reply, is_brief, it.is_repeat, !is_cut_off, outlasts, closeness, place.abs_diff(typical))
         });
         ranked.into_iter().map(|it| it.1).collect()
     }
@@ -226,6 +228,7 @@ impl Side {
         // Whoever paid for nothing should be seen not to pay.
         let is_about_paying = matches!(self.harm, Harm::RejectedLate | Harm::PaidForNothing);
         match self.requests()[at].outcome {
+            Outcome::Rejected if self.harm == Harm::Slow => 1,
             _ if !self.is_harmless() || self.subject != Subject::Everyone => 0,
             Outcome::Served => u8::from(is_about_paying),
             Outcome::Rejected => u8::from(!is_about_paying),

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use netsplit_load::application::Harm;
+use netsplit_load::application::{Harm, Outcome};
 
 use super::reasons::Reason;
 use super::{Answer, Round};
@@ -62,6 +62,13 @@ impl Run {
     pub(in crate::design) fn tolerates(&self, harm: Harm) -> bool {
         self.harms()[harm] > 0 && !self.question.limits(self.key.trial, harm)
     }
+
+    /// Whether it misses a requirement on latency with requests that timed out. They count as errors, but were slow too.
+    pub(super) fn times_out_in(&self, requirement: usize) -> bool {
+        self.question.requirements[requirement].harms.contains(&Harm::Slow)
+            && !self.meets(requirement)
+            && self.report.cases.requests.iter().any(|it| it.outcome == Outcome::Error && it.timeouts > 0)
+    }
 }
 
 impl DesignQuestion {
@@ -86,7 +93,8 @@ impl DesignQuestion {
         let Some(harm) = harm else { return Ok(Vec::new()) };
         let (run, mut foreseen) = (runs(&self.key(&round.design, round.trial, USUAL_LOAD))?, Vec::new());
         for at in self.broken(&round.design, round.trial, runs)? {
-            if run.tolerates(harm) || self.witness(&round.design, at, harm, runs)?.is_some() {
+            let has_timed_out = harm == Harm::Slow && run.times_out_in(at);
+            if run.tolerates(harm) || has_timed_out || self.witness(&round.design, at, harm, runs)?.is_some() {
                 foreseen.push(at);
             }
         }

@@ -5,7 +5,7 @@ use netsplit_load::application::Harm;
 use super::reasons::Reason;
 use super::{Answer, Repair, Round};
 use crate::design::outcome::Comparison;
-use crate::design::words::{capital, counted, lower};
+use crate::design::words::{capital, counted, lower, whole};
 use crate::design::{Design, DesignQuestion, Pending, Runs, USUAL_LOAD};
 
 /// An answer of the candidate's, with a line of detail under it.
@@ -221,7 +221,7 @@ impl DesignQuestion {
             evidence: evidence.sentence,
             interim_evidence: is_withheld.then_some(match reason {
                 Some(Reason::Right) => "The review shows what would happen with a different setting.",
-                _ => "The review shows what protects it. Saying so now could give away a later answer.",
+                _ => "The review at the end shows what protects it.",
             }),
             repair: (!targets.is_empty()).then(|| self.repair_mark(round, verdict)),
             cited_by_evidence: evidence.other,
@@ -262,9 +262,25 @@ impl DesignQuestion {
             Some(_) if !is_right && holds => {
                 "You expected harm, but the design met every requirement that is tested here."
             }
+            Some(Harm::Oversold)
+                if !is_right
+                    && run.app().is_fungible()
+                    && run.harms()[Harm::Lost] > 0
+                    && run.harms()[Harm::Oversold] == 0 =>
+            {
+                let (words, given) = (run.words(), whole(run.report.last().given_out()));
+                return Ok(Some(format!(
+                    "What was forgotten could be {claimed} again, but that didn’t exceed the limit here: only {given} of {} were {claimed}.",
+                    counted(run.app().records(), &words.record),
+                    claimed = words.claimed
+                )));
+            }
             Some(_) if !is_right => "The harm that you named isn’t the one that broke the requirement.",
             _ if round.help.is_any() => "Your answer was right, but you had help before it, so it doesn’t count.",
             Some(_) if holds => "That did happen, but no requirement rules it out here.",
+            Some(Harm::Slow) if run.harms()[Harm::Slow] == 0 && run.times_out_in(requirement) => {
+                "Requests waited until they timed out, so your prediction counts."
+            }
             Some(harm)
                 if run.harms()[harm] == 0
                     && let Some(witness) = self.witness(&round.design, requirement, harm, runs)? =>

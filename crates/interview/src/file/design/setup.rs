@@ -77,7 +77,7 @@ impl WrittenWords {
 }
 
 /// Each single word that a `words` table can set: its key, the accessor of its field, and its documentation.
-const NOUNS: [(&str, Noun, &str); 9] = [
+const NOUNS: [(&str, Noun, &str); 10] = [
     ("user", |it| &mut it.user, "Someone who writes."),
     ("reader", |it| &mut it.reader, "Someone who only reads."),
     ("record", |it| &mut it.record, "What is claimed or counted, or an account."),
@@ -87,6 +87,7 @@ const NOUNS: [(&str, Noun, &str); 9] = [
     ("receipt", |it| &mut it.receipt, "What stands under the name of a user who has claimed it."),
     ("refund", |it| &mut it.refund, "What an extra claim leads to."),
     ("shard", |it| &mut it.shard, "A shard."),
+    ("device", |it| &mut it.device, "What waits for a user's request, if it isn't a browser or a phone."),
 ];
 
 /// The `words` table of a question or a trial: its own nouns, shard names, and sentences for bad outcomes.

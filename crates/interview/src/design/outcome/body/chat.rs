@@ -44,10 +44,12 @@ pub struct Chat {
     pub has_reply: bool,
 }
 
-/// A timestamp as a time of day, for a run that begins at noon.
-fn clock(microseconds: i64) -> String {
-    let tenths = 12 * 36_000 + microseconds.div_euclid(100_000);
-    format!("{}:{:02}:{:02}.{}", tenths / 36_000, tenths / 600 % 60, tenths / 10 % 60, tenths % 10)
+/// A timestamp as a time of day, for a run that begins at noon, with one or three decimals.
+fn clock(microseconds: i64, is_precise: bool) -> String {
+    let milliseconds = 12 * 3_600_000 + microseconds.div_euclid(1_000);
+    let (seconds, fraction) = (milliseconds / 1_000, milliseconds % 1_000);
+    let fraction = if is_precise { format!("{fraction:03}") } else { (fraction / 100).to_string() };
+    format!("{}:{:02}:{:02}.{fraction}", seconds / 3_600, seconds / 60 % 60, seconds % 60)
 }
 
 impl Side {
@@ -153,6 +155,8 @@ impl Side {
             Person(distinct.take_while(|at| members[*at] != member).count())
         };
         let has_reply = question.is_some_and(|question| self.can_reply(id, question));
+        let rough = |id: u32| clock(self.message(id).timestamp, false);
+        let are_close = ids.windows(2).any(|pair| pair[0] != pair[1] && rough(pair[0]) == rough(pair[1]));
         let bubble = |(at, it): (usize, &u32)| {
             let is_copy = at > 0 && ids[at - 1] == *it;
             let text = match () {
@@ -169,7 +173,7 @@ impl Side {
                 stamp: match self.run.settings().message_order {
                     MessageOrder::Sequence if is_copy || !order.contains(it) => String::new(),
                     MessageOrder::Sequence => format!("no. {}", place(*it) + 1),
-                    _ => clock(self.message(*it).timestamp),
+                    _ => clock(self.message(*it).timestamp, are_close),
                 },
                 text: has(it).then_some(text),
                 note: if is_featured { self.note_on(id, arrival) } else { String::new() },

@@ -71,7 +71,8 @@ impl Side {
             topic: self.topic(it),
             status: match wait {
                 None if is_late => self.answer(it),
-                _ if is_late => "Still loading",
+                _ if is_late && self.run.words().device.is_empty() => "Still loading",
+                _ if is_late => "Still waiting",
                 Some(_) if self.run.app().load.work_queue && !it.is_reader && took > total => "You’re in line",
                 _ => self.answer(it),
             },

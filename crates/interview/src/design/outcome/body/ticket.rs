@@ -66,13 +66,22 @@ impl Side {
         let more = shown.len().saturating_sub(CLAIMANTS_MAX) as u32;
         shown.truncate(CLAIMANTS_MAX);
         let (words, holders) = (self.run.words(), Holders::Named { shown, more });
-        // The units of a count have no numbers.
-        let (label, figure) = match self.run.app().is_fungible() && self.subject == Subject::Everyone {
-            true => (String::new(), "1".to_owned()),
-            false => (capital(&words.record), (record + 1).to_string()),
+        if !self.run.app().is_fungible() || self.subject != Subject::Everyone {
+            return BigTicket { label: capital(&words.record), figure: (record + 1).to_string(), caption, holders };
+        }
+        // The units of a count have no numbers, so the ticket stands for all that share this one's fate.
+        let count = match self.is_unclaimed(record) {
+            true => (0..self.run.app().records()).filter(|it| self.is_unclaimed(*it)).count() as u32,
+            false => self.run.report.last().given_out(),
         };
-        let caption = if label.is_empty() { format!("{} {caption}", words.record) } else { caption };
-        BigTicket { label, figure, caption, holders }
+        let caption = format!("{} {caption}", plural(&words.record, count));
+        BigTicket { label: String::new(), figure: whole(count), caption, holders }
+    }
+
+    /// Whether a record is still free at the end.
+    fn is_unclaimed(&self, record: u32) -> bool {
+        let (report, frame) = (&self.run.report, self.run.report.last());
+        frame.claims[record as usize] == 0 && report.owners[record as usize].is_none() && !frame.stuck.contains(&record)
     }
 
     /// The caption for one record as of `time`, such as "sold twice", and the users who were given it.
@@ -109,20 +118,18 @@ impl Side {
 
     /// A record that stayed free although this user was turned away, or else the one that they got.
     fn missed_sale(&self, role: Role, it: &UserRequest) -> Option<(u32, (String, Vec<Claimant>))> {
-        let (report, words) = (&self.run.report, self.run.words());
+        let words = self.run.words();
         let place = if self.run.app().sites.len() > 1 { format!(" in {}", self.place(it.site)) } else { String::new() };
-        let is_free = |record: &u32| {
-            let frame = report.last();
-            frame.claims[*record as usize] == 0
-                && report.owners[*record as usize].is_none()
-                && !frame.stuck.contains(record)
-        };
         let (record, caption, note) = match it.outcome {
             Outcome::Served => (it.record, words.claimed.clone(), words.receipt.as_str()),
             _ if self.is_harmless() => return None,
             outcome => {
                 let note = if outcome == Outcome::Error { "got an error" } else { "was told no" };
-                ((0..self.run.app().records()).find(is_free)?, format!("never {}", words.claimed), note)
+                (
+                    (0..self.run.app().records()).find(|it| self.is_unclaimed(*it))?,
+                    format!("never {}", words.claimed),
+                    note,
+                )
             }
         };
         let is_claim = it.outcome == Outcome::Served;

@@ -92,7 +92,7 @@ fn first_question(problem: &CostProblem, entries: Entries) -> AnyView {
     let total = |side: Side| field(side.word(), format!("{}, per year", side.meaning()), entries.totals[side as usize]);
     view! {
         <section class="cost-answers">
-            <blockquote>"“What do failures, wrong results and slowness cost us with each design? Which should we run?”"</blockquote>
+            <blockquote>"“" {problem.opening()} "”"</blockquote>
             {Side::BOTH.map(total)}
             {field("break-even", "Break-even".to_owned(), entries.break_even)}
             <small>{format!("That is the cost per {} at which the two designs cost the same.", problem.round.harm)}</small>

@@ -42,7 +42,9 @@ pub(in crate::ui::pages::interview::design) fn panel(state: State, clock: Signal
         let run = state.runner.get(&state.question().key(&shown.design, shown.trial, shown.load)).ok()?;
         Some(
             run.measurements()
-                .map(|(name, figure)| view! { <p class="fact"><span>{name}</span> " " <b>{figure}</b></p> }),
+                .into_iter()
+                .map(|(name, figure)| view! { <p class="fact"><span>{name}</span> " " <b>{figure}</b></p> })
+                .collect_view(),
         )
     };
     let back = Signal::derive(move || {
