@@ -165,6 +165,7 @@ fn render_other_page(query: Query) -> AnyView {
     match query.route() {
         Route::Runs => view! { <div class="runs"><RunsPage query /></div> }.into_any(),
         Route::Catalogue => view! { <RecordingDrop /> <CataloguePage /> }.into_any(),
+        Route::Summary => view! { <lessons::SummaryPage query /> }.into_any(),
         Route::TeacherPack => view! { <TeachersPage query is_pack=true /> }.into_any(),
         Route::Teacher => view! { <TeachersPage query is_pack=false /> }.into_any(),
         Route::Gallery => view! { <RecordingDrop /> <GalleryPage /> }.into_any(),

@@ -11,6 +11,8 @@ export const allIds = readdirSync(join(dist, "lessons")).filter((file) => /^(?!i
 export const [ids, loadIds] = [1, 2].map((format) => allIds.filter((id) => lesson(id).format === format));
 
 export const next = (page) => page.locator("#next");
+/** What the main button says until a step's runs have been watched. */
+export const STILL_TO_PLAY = /^(Play|Play on|Play both|Skip to the end)$/;
 export const stepLine = (page) => page.locator("#step-line");
 
 /** An init script. A short run can start and end between two polls, so the page itself notes whether one has started since the last click. */
@@ -45,13 +47,14 @@ export async function open(page, id, step = "") {
   await settled(page);
 }
 
-/** Runs every option of a step that compares. */
-async function compare(page) {
+/** Runs every option of a step that compares, and calls `look` after each but the last. */
+async function compare(page, look) {
   const options = page.locator(".option");
   for (let at = 0; at < (await options.count()); at += 1) {
     await options.nth(at).click();
     await skipRun(page);
     await expect(page.locator(".came")).toHaveCount(at + 1);
+    if (at + 1 < (await options.count())) await look?.(`option=${at + 1} after`);
   }
 }
 
@@ -77,7 +80,7 @@ export async function watchPair(page) {
 }
 
 /** Does the present step so that it can be left. `goal` reaches a goal; without it, the page shows how. */
-export async function doStep(page, step, goal) {
+export async function doStep(page, step, goal, look) {
   const kind = Object.keys(step.kind)[0] ?? step.kind;
   const word = typeof step.kind === "string" ? step.kind : kind;
   switch (word) {
@@ -87,10 +90,10 @@ export async function doStep(page, step, goal) {
       break;
     case "observe":
       await page.locator(".question .answer").last().click();
-      await expect(page.locator(".lit")).toBeVisible();
+      await expect(page.locator(".question .feedback")).toBeVisible();
       break;
     case "run":
-      // Where "Next: watch" has led here it plays already.
+      // Where the button has led here, it plays already.
       if ((await next(page).textContent()) === "Play") await next(page).click();
       // A step that reveals costs plays nothing.
       if (!step.cost) await skipRun(page);
@@ -102,7 +105,7 @@ export async function doStep(page, step, goal) {
       await skip(page);
       break;
     case "vary":
-      await compare(page);
+      await compare(page, look);
       break;
     case "twin":
       await watchPair(page);
@@ -117,7 +120,7 @@ export async function doStep(page, step, goal) {
     default:
       throw new Error(`a step of an unknown kind: ${word}`);
   }
-  await expect(next(page)).toHaveText(/^(Next|All lessons)/, { timeout: 30_000 });
+  await expect(next(page)).not.toHaveText(STILL_TO_PLAY, { timeout: 30_000 });
   await expect(next(page)).toHaveAttribute("aria-disabled", "false");
 }
 
@@ -131,18 +134,21 @@ export async function finishLesson(page, id, { goal, look }) {
     await expect(page.locator("#step-title")).toHaveText(step.title);
     if (step.cost) await expect(page.locator(".cost-sheet")).toHaveAttribute("aria-busy", "false", { timeout: 120_000 });
     if (look && step.kind.run && !step.cost && at > 0) {
-      // "Next: watch" has started the run already.
+      // The button that led here has started the run already.
       await page.locator("#again").click();
       await expect(next(page)).toHaveText("Play");
     }
     await look?.(`step=${step.id} before`);
-    await doStep(page, step, goal);
+    await doStep(page, step, goal, look && ((moment) => look(`step=${step.id}&${moment}`)));
     // The picture, for those who do not see it.
     if (step.kind.run || step.kind.goal || step.kind.twin) await expect(page.locator("#spoken")).toHaveText(step.alt);
     await look?.(`step=${step.id} after`);
     if (at + 1 < steps.length) await next(page).click();
   }
-  await expect(page.locator(".learnt")).toContainText("Now you can:");
+  await next(page).click();
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^Done\./);
+  await expect(page.locator(".learnt li").first()).toBeVisible();
+  await look?.("summary");
   await page.goto("./?page=lessons");
   await expect(page.locator(`#${id}`)).toContainText("Done");
 }

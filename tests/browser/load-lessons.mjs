@@ -12,7 +12,7 @@ async function skipToEnd(page) {
 }
 
 /** Does what a step asks for. A prediction gets the right answer. */
-export async function doStep(page, { task }) {
+export async function doStep(page, { task }, look) {
   await idle(page);
   if (task.predict) {
     await page.locator(".question .answer").nth(task.predict.choices.findIndex((choice) => choice.is_right)).click();
@@ -30,18 +30,29 @@ export async function doStep(page, { task }) {
     await page.locator(".option").nth(at).click();
     await skipToEnd(page);
     await expect(page.locator(".came")).toHaveCount(at + 1, SLOW);
+    await idle(page);
+    if (at + 1 < task.vary.length) await look?.(`option=${at + 1} after`);
   }
   await idle(page);
 }
 
-/** Goes through a whole lesson, and calls `look` after each step. */
-export async function finishLoadLesson(page, { id, steps }, look = async () => {}) {
+/** Goes through a whole lesson. `look` is called before and after each step, with the name of that moment. */
+export async function finishLoadLesson(page, { id, steps }, look) {
   await page.goto(`./?lesson=${id}`);
   for (const [at, step] of steps.entries()) {
     await expect(stepLine(page)).toHaveText(`Step ${at + 1} of ${steps.length}`, SLOW);
-    await doStep(page, step);
-    await look(step.id);
+    if (look && step.task === "run" && at > 0) {
+      // The button that led here has started the run already.
+      await page.locator("#again").click();
+      await expect(next(page)).toHaveText("Play", SLOW);
+    }
+    await idle(page);
+    await look?.(`step=${step.id} before`);
+    await doStep(page, step, look && ((moment) => look(`step=${step.id}&${moment}`)));
+    await look?.(`step=${step.id} after`);
     await expect(next(page)).toHaveAttribute("aria-disabled", "false");
-    if (at + 1 < steps.length) await next(page).click();
+    await next(page).click();
   }
+  await expect(page.getByRole("heading", { level: 1 })).toHaveText(/^Done\./, SLOW);
+  await look?.("summary");
 }

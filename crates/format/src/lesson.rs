@@ -2,6 +2,7 @@
 //! reports all problems at once, with their positions. Does not check whether the lesson's claims hold; a proof does that.
 
 mod cost;
+mod evidence;
 mod follow_on;
 mod front;
 mod outline;
@@ -346,7 +347,7 @@ fn read_step_block<S>(
 /// Assembles a lesson from its parsed front matter, scenario and steps.
 fn lesson(front: FrontMatter, scenario: Scenario, steps: Vec<LessonStep>) -> Lesson {
     let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
-    let FrontMatter { glossary, sources, topics, seeds, .. } = front;
+    let FrontMatter { glossary, sources, topics, seeds, takeaways, challenge, .. } = front;
     Lesson {
         format: LESSON_FORMAT,
         id,
@@ -365,5 +366,7 @@ fn lesson(front: FrontMatter, scenario: Scenario, steps: Vec<LessonStep>) -> Les
         topics,
         seeds,
         recording: None,
+        takeaways,
+        challenge,
     }
 }

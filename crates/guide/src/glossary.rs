@@ -18,6 +18,16 @@ pub struct Term {
     pub meaning: &'static str,
 }
 
+impl Term {
+    /// Whether a text uses it, in any of its forms.
+    #[must_use]
+    pub fn is_in(&self, text: &str) -> bool {
+        let starts = text.char_indices().map(|(at, _)| at).filter(|at| !text[..*at].ends_with(is_in_word));
+        let forms = || [self.name].into_iter().chain(self.forms.iter().copied());
+        starts.into_iter().any(|at| forms().any(|form| leading_len(&text[at..], form).is_some()))
+    }
+}
+
 /// Every term of the glossary.
 #[must_use]
 pub fn terms() -> Vec<Term> {

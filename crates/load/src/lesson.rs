@@ -7,7 +7,7 @@
 mod convert;
 
 use netsplit_session::lesson::text::{Block, TextSpan};
-use netsplit_session::lesson::{Citation, GlossaryEntry, Level, Section, Topic};
+use netsplit_session::lesson::{Citation, Evidence, GlossaryEntry, Level, Section, Topic};
 use netsplit_sim::base::{SimDuration, SimTime};
 use serde::{Deserialize, Serialize};
 
@@ -48,6 +48,12 @@ pub struct LoadLesson {
     /// Whether its one scenario is a run that was recorded on the page.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_recorded: bool,
+    /// What the learner should remember, for the summary.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub takeaways: Vec<Vec<TextSpan>>,
+    /// The id of the challenge to take after it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub challenge: Option<String>,
 }
 
 /// One step of a lesson: its text, the part of a run that it shows, and what the learner does.
@@ -71,6 +77,12 @@ pub struct Step {
     /// Optional reading on the theory behind the step, which is offered once the step is done.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub further: Option<Vec<Block>>,
+    /// What shows its result. It is highlighted once the step's run has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub shown_by: Vec<Evidence>,
+    /// The label of the button that leads to it, if that starts its run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub button: Option<String>,
 }
 
 /// The part of a run that a step shows. It doesn't depend on what the learner did in earlier steps.

@@ -61,19 +61,21 @@ fn every_system_converts_and_runs_alike() {
     }
 }
 
-fn without_further(lesson: &engine::lesson::Lesson) -> engine::lesson::Lesson {
+fn as_released(lesson: &engine::lesson::Lesson) -> engine::lesson::Lesson {
     let mut lesson = lesson.clone();
     for step in &mut lesson.steps {
-        step.further = None;
+        (step.further, step.button) = (None, None);
+        step.shown_by.clear();
     }
+    (lesson.takeaways, lesson.challenge) = (Vec::new(), None);
     lesson
 }
 
 #[test]
-fn a_lesson_is_read_without_its_optional_reading() {
+fn a_lesson_is_read_without_the_keys_that_only_the_page_uses() {
     let lesson = assets::lesson("the-cut");
     let step = lesson.steps.iter().find(|step| step.further.is_some()).expect("a step goes further");
-    let expected: Lesson = back(without_further(&lesson));
+    let expected: Lesson = back(as_released(&lesson));
     let source = std::fs::read(root().join("assets/lessons/the-cut.md")).expect("it can be read");
     let library = format::lesson::Library { scenarios: &[], lessons: &[], load: &|id| Err(id.to_owned()) };
     assert!(format::lesson::parse(&source, "a.md", None, &library).is_ok_and(|read| read == expected));
@@ -102,7 +104,7 @@ fn every_lesson_converts_and_ends_alike() {
     let (later, all): (Vec<_>, Vec<_>) =
         all.into_iter().partition(|it| it.steps.iter().any(|step| step.cost.is_some()));
     assert!(!later.is_empty() && later.iter().all(|lesson| Lesson::down(lesson).is_none()));
-    for lesson in all.iter().map(|it| Arc::new(without_further(it))) {
+    for lesson in all.iter().map(|it| Arc::new(as_released(it))) {
         let (released, last) = (Arc::new(convert::<Lesson>(&lesson, &lesson.id)), lesson.steps.len() - 1);
         let own = engine::session::walk::Walk::jump_to(&lesson, last).and_then(engine::session::walk::Walk::finish);
         // Step by step, so that the learner's state is converted both ways each time.

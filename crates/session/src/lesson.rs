@@ -11,6 +11,7 @@ mod distance;
 mod duration;
 #[doc(hidden)]
 pub mod editions;
+mod evidence;
 mod family;
 pub mod hands;
 mod known;
@@ -41,6 +42,7 @@ pub use compiled::{
 pub use cost::{CostClaim, CostFigure, CostScene, Priced};
 pub use distance::{current_sites, move_command, one_way_delay, round_trip_between};
 pub use duration::estimated_minutes;
+pub use evidence::{Area, Evidence};
 pub use family::{
     Election, Family, FamilyConfig, FamilyNode, MeasureQuestion, Part, ReadFreshness, ReplicatedLog, SettingValue,
 };

@@ -147,6 +147,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
             has_counter: false,
             selected: None,
             planned: &[],
+            hides_terms: false,
         };
         let mut window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 60.0, scroll_left: 0.0 };
         let mut seen = 0;
@@ -196,6 +197,7 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 has_counter: false,
                 selected: None,
                 planned: &[],
+                hides_terms: false,
             };
             Lanes::lay_out(&sight, window, &|text| measure(text, false)).0.messages
         };

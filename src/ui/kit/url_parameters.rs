@@ -54,6 +54,8 @@ pub(crate) enum Route {
     Main,
     /// The list of lessons.
     Catalogue,
+    /// The end of a lesson.
+    Summary,
     /// The gallery of scenarios.
     Gallery,
     /// The list of challenges.
@@ -177,7 +179,7 @@ impl Query {
     pub(crate) fn section(&self) -> Option<Section> {
         Some(match self.route() {
             Route::Runs | Route::NotFound => return None,
-            Route::Catalogue | Route::TeacherPack | Route::Teacher => Section::Lessons,
+            Route::Catalogue | Route::Summary | Route::TeacherPack | Route::Teacher => Section::Lessons,
             Route::Gallery | Route::Load | Route::Sweep => Section::Lessons,
             Route::Challenges => Section::Challenges,
             Route::Databases | Route::Recording => Section::Databases,
@@ -209,6 +211,7 @@ impl Query {
             Some("teacher") => Route::Teacher,
             Some("walkthrough") => Route::Walkthrough,
             Some("cost") => Route::Cost,
+            Some("summary") => Route::Summary,
             _ if self.run => Route::Runs,
             None | Some("" | "interview") => Route::Main,
             Some(_) if self.is_scene || self.names_run() => Route::Main,

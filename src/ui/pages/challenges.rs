@@ -76,6 +76,23 @@ pub(crate) fn ChallengePage(query: Query) -> impl IntoView {
     }
 }
 
+/// A card that offers a challenge at the end of a lesson. It stays away if the site has no such challenge.
+pub(crate) fn invitation(id: String) -> AnyView {
+    let fetched = fetch_all();
+    let card = move || {
+        let all = fetched.get()?.ok()?;
+        let (at, it) = all.iter().enumerate().find(|(_, it)| it.id == id)?;
+        Some(view! {
+            <div class="next-up">
+                <small>"Now do it yourself: challenge " {at + 1}</small>
+                <b>{it.task.clone()}</b>
+                <p>{pips(it, 0, "")} {it.par_name()} ": " {it.count(it.par())} <a class="go quiet" href=address_of(it)>"Start"</a></p>
+            </div>
+        })
+    };
+    card.into_any()
+}
+
 /// A mark for each move or change up to par, and for each beyond it. `used` of them have the class `class`.
 fn pips(challenge: &Challenge, used: usize, class: &'static str) -> AnyView {
     /// More would push the text beside them out of its card.

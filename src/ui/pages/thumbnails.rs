@@ -41,6 +41,13 @@ impl Picture {
     }
 }
 
+/// A box for the thumbnail that `run` computes, on a page that has only a few.
+pub(crate) fn thumbnail_box(run: impl Future<Output = Option<Picture>> + 'static) -> AnyView {
+    let result = RwSignal::new(None);
+    spawn_local(async move { _ = result.try_set(run.await) });
+    view! { <div class="thumbnail">{move || result.get().map(Picture::view)}</div> }.into_any()
+}
+
 /// A thumbnail that hasn't been drawn yet.
 struct Pending {
     element: NodeRef<Div>,

@@ -32,7 +32,12 @@ pub(crate) fn Legend() -> impl IntoView {
         let is_same_run = held.0 == scenario.id && held.2 == scenario.system.name();
         held.0.clone_from(&scenario.id);
         held.2 = scenario.system.name();
-        held.1.update(legend_entries(&frame, &scenario.system, &also_drawn), now(), is_playing && is_same_run)
+        let (all, untaught) = (legend_entries(&frame, &scenario.system, &also_drawn), run_state.guided.untaught.get());
+        held.1.update(
+            all.into_iter().filter_map(|entry| untaught.legend_entry(entry)).collect(),
+            now(),
+            is_playing && is_same_run,
+        )
     });
     let stepping_down =
         Memo::new(move |_| run_state.frame.read().mechanisms.step_down.as_ref().map(StepDown::captions));

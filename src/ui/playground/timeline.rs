@@ -56,7 +56,12 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
     let (seen_by, hides) = (second.seen_by.get_untracked(), second.main().guided.hides_outcomes.get_untracked());
     second.with_playback(|playback| {
         let wrong = find_bad_responses(playback);
-        let input = TimelineInput { bad_responses: &wrong, ..TimelineInput::from_playback(playback, seen_by, hides) };
+        let hides_terms = second.main().guided.untaught.get_untracked().terms;
+        let input = TimelineInput {
+            bad_responses: &wrong,
+            hides_terms,
+            ..TimelineInput::from_playback(playback, seen_by, hides)
+        };
         Timeline::on_scale(&input, size, scale, &measure)
     })
 }
@@ -80,7 +85,7 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         };
         let (size, second) = (TimelineSize { width, shape }, second.filter(|_| shape == TimelineShape::Half));
         let selected = if let Some(Selected::Client(client)) = run_state.selected.get() { Some(client) } else { None };
-        let planned = run_state.planned_commands();
+        let (planned, hides_terms) = (run_state.planned_commands(), run_state.guided.untaught.get().terms);
         let is_other = timelines.read_untracked().first().is_none_or(|timeline| timeline.size != size);
         if width < 1.0 {
             return;
@@ -114,7 +119,7 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
             }
             made_of.set_value(parts);
             let (own, scale) = Timeline::lay_out(
-                &TimelineInput { bad_responses: &wrong, selected, planned: &planned, ..*sight },
+                &TimelineInput { bad_responses: &wrong, selected, planned: &planned, hides_terms, ..*sight },
                 size,
                 &measure,
             );

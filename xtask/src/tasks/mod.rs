@@ -35,7 +35,7 @@ struct Task {
     run: fn(&Args) -> Outcome,
 }
 
-const TASKS: [Task; 19] = [
+const TASKS: [Task; 20] = [
     Task {
         name: "serve",
         usage: "[--port N] [--open] [--release]",
@@ -141,6 +141,13 @@ const TASKS: [Task; 19] = [
         summary: "Photograph the named views in five sizes, light and dark, into target/screenshots",
         accepts: Accepts::NOTHING,
         run: screenshots::run,
+    },
+    Task {
+        name: "contact-sheets",
+        usage: "[--lesson ID] [--phone]",
+        summary: "Photograph every step of every lesson as it opens and once it is done, into target/contact-sheets",
+        accepts: Accepts { flags: &["--phone"], options: &["--lesson"] },
+        run: screenshots::contact_sheets,
     },
     Task {
         name: "animation",

@@ -40,6 +40,8 @@ pub(super) struct FrontMatter {
     pub(super) sources: Vec<Citation>,
     pub(super) topics: Vec<Topic>,
     pub(super) seeds: Vec<u32>,
+    pub(super) takeaways: Vec<Vec<TextSpan>>,
+    pub(super) challenge: Option<String>,
 }
 
 /// The scenario of a lesson: a reference by id, an inline definition, or that of a recorded run.
@@ -119,6 +121,7 @@ pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
     let objectives = required_unless_recorded(form, "objectives", lines(5), "What the learner can do afterwards.");
     let doc = "Common misconceptions that the lesson corrects.";
     let misconceptions = required_unless_recorded(form, "misconceptions", lines(5), doc);
+    let (takeaways, challenge) = ending(form);
     let prereqs = List { of: LessonId, min: 0, max: 5 };
     let prereqs = form.optional("prereqs", prereqs, "Prerequisite lessons, by id.").unwrap_or_default();
     if id.as_ref().is_some_and(|id| prereqs.contains(id)) {
@@ -151,7 +154,21 @@ pub(super) fn about(form: &mut Form<'_, '_>) -> Option<FrontMatter> {
         sources: sources.into_iter().map(|(_, source)| source).collect(),
         topics,
         seeds,
+        takeaways,
+        challenge,
     })
+}
+
+/// Reads the keys of the summary that follows the last step.
+fn ending(form: &mut Form<'_, '_>) -> (Vec<Vec<TextSpan>>, Option<String>) {
+    let doc = "True statements to remember, for the summary at the end. Without them, it lists the `objectives`.";
+    let takeaways = form.optional("takeaways", List { of: Paragraph { words: 25 }, min: 1, max: 3 }, doc);
+    let doc = "The id of the [challenge](challenges.md) that the summary offers.";
+    let challenge = form.optional("challenge", Text { min: 1, max: 60 }, doc);
+    if challenge.as_ref().is_some_and(|id| !is_id(id)) {
+        form.problem("challenge", "this is not a valid challenge id");
+    }
+    (takeaways.unwrap_or_default(), challenge)
 }
 
 /// Reads the keys that place a lesson in the author's own course.

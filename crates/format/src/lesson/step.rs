@@ -9,6 +9,7 @@ use netsplit_sim::base::{Endpoint, SimDuration};
 use netsplit_sim::sim::DropReason;
 
 use super::cost;
+use super::evidence::{EvidenceKind, button, shown_by};
 use super::follow_on::with_verdict;
 use super::recording::{later_run, stop};
 use super::script::{CHANGE, CLAIMS, SCRIPT, VARIANT, end_condition, final_predicate, set_node_count, start};
@@ -56,11 +57,23 @@ fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<LessonStep> {
     let notes = form.optional("notes", Prose { words: 200 }, "Notes for the teacher.");
     let further = further(form, word);
     let setup = StepSetup { recording, ..setup(form) };
-    let (id, say) = Default::default();
-    let (hints, claims, kind) = (Vec::new(), Vec::new(), StepKind::Explore);
+    let (shown_by, button) = (shown_by(form, word, EvidenceKind), button(form, word));
     let cost = cost::scene(form, word);
     let (title, alt) = (title?, alt?);
-    Some(LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further, cost })
+    Some(LessonStep {
+        title,
+        view,
+        allow,
+        sources,
+        notes,
+        alt,
+        setup,
+        further,
+        cost,
+        shown_by,
+        button,
+        ..LessonStep::default()
+    })
 }
 
 /// Reads the text of *Going further*. A prediction can't have one, because it would appear before the run that decides it.
@@ -360,7 +373,7 @@ const EVENT: TableDef<StageHighlight> = TableDef {
 
 /// Parses what a lesson step highlights: a node, a client, a link or a diagram's event.
 #[derive(Clone, Copy)]
-struct MarkKind;
+pub(super) struct MarkKind;
 
 impl FieldKind for MarkKind {
     type Value = StageHighlight;

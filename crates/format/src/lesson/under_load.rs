@@ -129,7 +129,7 @@ pub fn parse(source: &[u8], file: &str, stem: Option<&str>, lessons: &[String]) 
 /// Builds the lesson from its parsed parts. The scenarios lose their names and take the lesson's title.
 fn assemble(front: FrontMatter, scenarios: Vec<(String, LoadScenario)>, steps: Vec<Step>) -> LoadLesson {
     let FrontMatter { id, title, summary, section, minutes, level, objectives, misconceptions, prereqs, .. } = front;
-    let FrontMatter { glossary, sources, topics, .. } = front;
+    let FrontMatter { glossary, sources, topics, takeaways, challenge, .. } = front;
     let scenarios = scenarios.into_iter().map(|(_, it)| LoadScenario { title: title.clone(), ..it }).collect();
     LoadLesson {
         format: LOAD_LESSON_FORMAT,
@@ -148,6 +148,8 @@ fn assemble(front: FrontMatter, scenarios: Vec<(String, LoadScenario)>, steps: V
         scenarios,
         steps,
         is_recorded: false,
+        takeaways,
+        challenge,
     }
 }
 

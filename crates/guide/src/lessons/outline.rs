@@ -34,11 +34,17 @@ pub fn name_in_homework(lesson: &Lesson, step: usize, open: Option<usize>) -> &s
     }
 }
 
-/// The label of the Next button that leads to step `step`: its title if that fits on one line, otherwise its task.
-/// A run is always announced as one, because it starts playing at once.
+/// The label of a Next button that names what it leads to, if that fits on one line.
+#[must_use]
+pub fn named_button(title: &str) -> Option<String> {
+    (title.chars().count() <= MAX_TITLE_ON_BUTTON).then(|| format!("Next: {title}"))
+}
+
+/// The label of the Next button that leads to step `step`: its title if that fits, otherwise its task. A run starts
+/// playing at once, so its button says what it sets off.
 #[must_use]
 pub fn next_label(lesson: &Lesson, step: usize) -> String {
-    let (title, word) = (&lesson.steps[step].title, lesson.steps[step].kind.word());
-    let is_named = word != StepKeyword::Run && title.chars().count() <= MAX_TITLE_ON_BUTTON;
-    if is_named { format!("Next: {title}") } else { word.properties().leads_to.to_owned() }
+    let (step, word) = (&lesson.steps[step], lesson.steps[step].kind.word());
+    let own = if word == StepKeyword::Run { step.button.clone() } else { named_button(&step.title) };
+    own.unwrap_or_else(|| word.properties().leads_to.to_owned())
 }

@@ -44,6 +44,8 @@ impl LoadLesson {
             topics: self.topics.clone(),
             seeds: Vec::new(),
             recording: None,
+            takeaways: self.takeaways.clone(),
+            challenge: self.challenge.clone(),
         }
     }
 
@@ -95,7 +97,7 @@ impl Step {
     /// The same step for the engine, except for its scenes, which need the lesson's scenarios.
     #[must_use]
     pub fn without_scenes(&self) -> LessonStep {
-        let Self { id, title, say, alt, sources, notes, scene, task, further, .. } = self.clone();
+        let Self { id, title, say, alt, sources, notes, scene, task, further, shown_by, button, .. } = self.clone();
         let limit = scene.until.since(scene.start);
         let until = || WaitUntil::elapsed(limit);
         let choice =
@@ -135,7 +137,20 @@ impl Step {
             StepKind::Explore => Vec::new(),
             _ => vec![Tool::Play, Tool::Timeline],
         };
-        let (view, setup, claims) = Default::default();
-        LessonStep { id, title, say, view, allow, hints, sources, notes, alt, setup, kind, claims, further, cost: None }
+        LessonStep {
+            id,
+            title,
+            say,
+            allow,
+            hints,
+            sources,
+            notes,
+            alt,
+            kind,
+            further,
+            shown_by,
+            button,
+            ..LessonStep::default()
+        }
     }
 }

@@ -3,7 +3,7 @@
 use netsplit_session as engine;
 
 use crate::frozen::{Frozen, back};
-use crate::lesson::step::drop_further;
+use crate::lesson::step::drop_later_keys;
 use crate::lesson::text::TextSpan;
 use crate::lesson::{Citation, GlossaryEntry, LessonStep, Scenario};
 
@@ -45,7 +45,14 @@ frozen! {
     }
 }
 
-frozen!(@serde Lesson, |lesson: &mut engine::lesson::Lesson| lesson.steps.iter_mut().for_each(drop_further));
+frozen!(@serde Lesson, drop_later_parts);
+
+/// Removes the ending, and the later keys of the steps. Only the page uses them.
+pub(crate) fn drop_later_parts(lesson: &mut engine::lesson::Lesson) {
+    lesson.steps.iter_mut().for_each(drop_later_keys);
+    lesson.takeaways.clear();
+    lesson.challenge = None;
+}
 
 impl Lesson {
     /// The same lesson with a different default seed.

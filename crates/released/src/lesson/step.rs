@@ -42,11 +42,12 @@ frozen! {
     }
 }
 
-frozen!(@serde LessonStep, drop_further);
+frozen!(@serde LessonStep, drop_later_keys);
 
-/// Built-in lessons have gained optional reading, and a program that could read them must still be able to.
-pub(crate) fn drop_further(step: &mut engine::lesson::LessonStep) {
-    step.further = None;
+/// Built-in lessons have gained keys that only the page uses, and a program that could read them must still be able to.
+pub(crate) fn drop_later_keys(step: &mut engine::lesson::LessonStep) {
+    (step.further, step.button) = (None, None);
+    step.shown_by.clear();
 }
 
 frozen! {

@@ -52,6 +52,12 @@ pub struct Lesson {
     /// The run that it replays. Its scenario is then the recording's.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub recording: Option<Box<Recording>>,
+    /// What the learner should remember, for the summary.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub takeaways: Vec<Vec<TextSpan>>,
+    /// The id of the challenge to take after it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub challenge: Option<String>,
 }
 
 words! {
@@ -100,6 +106,16 @@ pub struct Citation {
 }
 
 impl Lesson {
+    /// What its summary tells the learner to remember, under which heading. Without takeaways, that is its objectives.
+    #[must_use]
+    pub fn to_remember(&self) -> (&'static str, &[Vec<TextSpan>]) {
+        if self.takeaways.is_empty() {
+            ("Now you can", &self.objectives)
+        } else {
+            ("What to remember", &self.takeaways)
+        }
+    }
+
     /// The same lesson with a different default seed.
     #[must_use]
     pub fn with_seed(&self, seed: u32) -> Self {
@@ -188,7 +204,7 @@ impl LessonEntry {
         let terms = lesson.glossary.iter().map(|entry| entry.word.clone());
         let subjects: Vec<String> = lesson.objectives.iter().map(|line| plain_text(line)).chain(terms).collect();
         let mut keywords = vec![subjects.join(" ")];
-        keywords.extend(lesson.misconceptions.iter().map(|line| plain_text(line)));
+        keywords.extend(lesson.misconceptions.iter().chain(&lesson.takeaways).map(|line| plain_text(line)));
         for step in &lesson.steps {
             keywords.push(step.title.clone());
             let blocks = step.say.iter().chain(step.further.iter().flatten());

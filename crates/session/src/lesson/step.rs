@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::change::{ScenarioChange, ScriptAction, WaitUntil};
 use super::claim::{Claim, Predicate};
 use super::cost::CostScene;
+use super::evidence::Evidence;
 use super::recording::{Recording, Stop};
 use super::text::{Block, TextSpan};
 
@@ -49,9 +50,24 @@ pub struct LessonStep {
     /// The costs that it shows in place of the stage.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cost: Option<Box<CostScene>>,
+    /// What shows its result. It is highlighted once the step's run has ended.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub shown_by: Vec<Evidence>,
+    /// The label of the button that leads to it, if that starts its run.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub button: Option<String>,
 }
 
 impl LessonStep {
+    /// What is highlighted on the stage once its run has ended.
+    #[must_use]
+    pub fn closing_highlights(&self) -> Vec<StageHighlight> {
+        if self.shown_by.is_empty() {
+            return self.view.highlight.clone();
+        }
+        self.shown_by.iter().filter_map(|it| if let Evidence::Mark(mark) = it { Some(*mark) } else { None }).collect()
+    }
+
     /// The stop up to which it replays a recorded run, if that is what it does.
     #[must_use]
     pub fn stop(&self) -> Option<Stop> {

@@ -1,6 +1,7 @@
 //! Proves a lesson: walks through it as its author would, with its own seed, and checks that its claims, answers and goals
 //! agree with what happens. Knows nothing of the authors' format.
 
+mod evidence;
 mod goal;
 mod recording;
 mod seeds;
@@ -156,6 +157,8 @@ impl Prover {
         self.milestones.push(Milestone::of(&state.trunk));
         self.check_scene(&state.trunk, "");
         let this = &lesson.steps[step];
+        let decided = self.pending_prediction.clone().filter(|_| this.kind.word().settles_prediction());
+        self.check_evidence(this, decided.as_ref());
         match &this.kind {
             // The crate `cost` proves what a step says about costs.
             StepKind::Predict(_) if this.cost.is_some() => {}

@@ -55,6 +55,8 @@ pub struct TimelineInput<'a> {
     pub selected: Option<ClientId>,
     /// What the script will do next, while a question about it is open.
     pub planned: &'a [(SimTime, Command)],
+    /// Whether to leave out terms and epochs, which a learner hasn't met yet.
+    pub hides_terms: bool,
 }
 
 /// The space available for the timeline.
@@ -126,6 +128,7 @@ impl<'a> TimelineInput<'a> {
             has_counter: session.scenario().counter.is_some(),
             selected: None,
             planned: &[],
+            hides_terms: false,
         }
     }
 

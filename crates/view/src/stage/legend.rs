@@ -7,6 +7,9 @@ use crate::stage::client_cards::Sibling;
 use crate::stage::{LinkState, NodeFrame, StageFrame};
 use crate::text::describe::capitalize;
 
+/// What the legend calls the value that every replica of a consensus protocol has.
+pub(crate) const COMMITTED: &str = "Committed";
+
 /// How long an entry stays after its mark has left the stage during playback, in milliseconds. Marks that come and go
 /// with every request would otherwise make the legend flicker.
 const HOLD_MS: f64 = 8_000.0;
@@ -78,7 +81,7 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
     let writer = frame.cards.iter().find(|card| card.hue == hue);
     match (hue, version, writer) {
         (Hue::Neutral, ..) if frame.lock.is_some() => "No token".to_owned(),
-        (Hue::Neutral, ..) if system.has_elections() => "Committed".to_owned(),
+        (Hue::Neutral, ..) if system.has_elections() => COMMITTED.to_owned(),
         (Hue::Neutral, ..) => "Stored value".to_owned(),
         (Hue::Stale, ..) => "Stale value".to_owned(),
         _ if is_lagging_map(frame) => "Latest value".to_owned(),

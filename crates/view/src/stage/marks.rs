@@ -74,6 +74,8 @@ pub struct RolePill {
     pub name: String,
     /// What follows the name: "term 2", "paused", "clock +500 ms".
     pub detail: String,
+    /// Whether the detail is the node's term or epoch.
+    pub names_term: bool,
 }
 
 /// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
@@ -116,6 +118,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
         let lease_end = node
             .lease_end
             .filter(|end| (is_in_minority || has_primary && *end == SimTime::ZERO) && node.role == DisplayRole::Leader);
+        let is_busy = has_term && (node.is_paused || node.is_slow);
+        let names_term = term.is_some() && clock.is_none() && lease_end.is_none() && !is_busy;
         // The pill has room for one detail.
         let detail = match term {
             _ if mark == RoleMark::Removed && node.is_removal_pending => "if committed".to_owned(),
@@ -141,7 +145,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
                 RoleMark::Named | RoleMark::Candidate | RoleMark::Leader | RoleMark::Zombie | RoleMark::Fenced
             );
         let name = if is_named { capitalize(&node.role_label) } else { mark.look().0.to_owned() };
-        Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail) })
+        Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail), names_term })
     };
     frame.nodes.iter().filter_map(pill).collect()
 }

@@ -22,7 +22,7 @@ pub(super) enum NextAction {
     NextStep,
     /// Returns to the guided lesson.
     Return,
-    /// Opens the next lesson, or the list of lessons.
+    /// Opens the summary, the next lesson or the list of lessons, or ends a retry.
     Leave,
 }
 
@@ -73,8 +73,10 @@ impl LessonPlayer {
             NextButton::blocked(&about)
         };
         let onward = || match (self.is_last(here), self.next_lesson.get()) {
+            _ if let Some((label, _)) = self.way_from_retry(here) => open(label, NextAction::Leave),
             (false, _) => open(&next_label(&self.lesson(), here + 1), NextAction::NextStep),
             (true, _) if self.is_homework() => open("Hand in", NextAction::Leave),
+            (true, _) if self.has_summary() => open("Next: your summary", NextAction::Leave),
             (true, next) => NextButton::leaving_for(next),
         };
         match phase {
@@ -154,7 +156,7 @@ pub(super) fn LessonFooter() -> impl IntoView {
                     type="button"
                     class="go quiet"
                     id="back"
-                    hidden=player.is_exploring
+                    hidden=move || player.is_exploring.get() || player.is_retry()
                     aria-disabled=move || (player.current_step.get() == 0).to_string()
                     on:click=move |_| player.go_back()
                 >

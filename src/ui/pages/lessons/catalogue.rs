@@ -8,6 +8,8 @@ use netsplit_guide::lessons::course::Part;
 use netsplit_guide::lessons::syllabus::{WEEKS, Week};
 use netsplit_session::lesson::{LessonEntry, Topic};
 
+use super::resume::TakenLessons;
+use super::retry::summary_address;
 use super::saved_progress::{self, LessonProgress};
 use super::{fetching, thumbnail};
 use crate::ui::kit::header::Header;
@@ -96,7 +98,8 @@ pub(crate) fn CataloguePage() -> impl IntoView {
 fn course_view(all: Vec<Part>, filter: RwSignal<Filter>, thumbnails: ThumbnailQueue) -> AnyView {
     list_place::restore_and_keep();
     let (progress, status) = (RwSignal::new(saved_progress::load_all()), RwSignal::new(String::new()));
-    let plan = plan_view(&all, filter);
+    let (plan, taken) = (plan_view(&all, filter), TakenLessons::new());
+    let strip = taken.strip(all.iter().flat_map(|part| part.lessons.clone()).collect(), progress);
     let parts = move || {
         let (cards, filter) = (cards(&all, &progress.read()), filter.read());
         status.set(match cards.iter().filter(|card| filter.passes(card)).count() {
@@ -104,10 +107,13 @@ fn course_view(all: Vec<Part>, filter: RwSignal<Filter>, thumbnails: ThumbnailQu
             _ => String::new(),
         });
         let (links, sections): (Vec<_>, Vec<_>) =
-            all.iter().enumerate().map(|(at, part)| part_views(at, part, &cards, &filter, thumbnails)).unzip();
+            all.iter().enumerate().map(|(at, part)| part_views(at, part, &cards, &filter, (thumbnails, taken))).unzip();
         view! { <nav class="course-parts" aria-label="Parts of the course">{links}</nav> {sections} }
     };
-    let reload = move || progress.set(saved_progress::load_all());
+    let reload = move || {
+        progress.set(saved_progress::load_all());
+        taken.reload();
+    };
     saved_progress::follow(reload);
     let is_asking = RwSignal::new(false);
     let forget = move |_| {
@@ -118,6 +124,7 @@ fn course_view(all: Vec<Part>, filter: RwSignal<Filter>, thumbnails: ThumbnailQu
         is_asking.update(|is_asking| *is_asking = !*is_asking);
     };
     view! {
+        {strip}
         {plan}
         <p id="found" role="status">{move || status.get()}</p>
         {parts}
@@ -183,7 +190,7 @@ fn part_views(
     part: &Part,
     cards: &[Card],
     filter: &Filter,
-    thumbnails: ThumbnailQueue,
+    (thumbnails, taken): (ThumbnailQueue, TakenLessons),
 ) -> (AnyView, AnyView) {
     let own: Vec<&Card> = cards.iter().filter(|card| card.part == at).collect();
     let (title, id) = match part.number {
@@ -209,7 +216,7 @@ fn part_views(
     let was_open = document().get_element_by_id(&id).is_some_and(|it| it.has_attribute("open"));
     let is_open = was_open || filter.is_for_teachers || own.iter().any(|it| it.is_next || it.left_at.is_some());
     let shown: Vec<AnyView> =
-        own.into_iter().filter(|card| filter.passes(card)).map(|card| card_view(card, thumbnails)).collect();
+        own.into_iter().filter(|card| filter.passes(card)).map(|card| card_view(card, thumbnails, taken)).collect();
     let is_empty = shown.is_empty();
     let heading = view! { <h2>{part.number.map(|_| "Part ")} {title} " " <small>{state}</small></h2> };
     let list = view! { <ol class="lessons">{shown}</ol> };
@@ -225,26 +232,30 @@ fn part_views(
 }
 
 /// A lesson's card, all of which is a link to it.
-fn card_view(card: &Card, thumbnails: ThumbnailQueue) -> AnyView {
+fn card_view(card: &Card, thumbnails: ThumbnailQueue, taken: TakenLessons) -> AnyView {
     let LessonEntry { id, title, summary, minutes, steps, .. } = &card.lesson;
     let begin = format!("?lesson={id}");
     let of_lesson = || view! { <span class="unseen">": " {title.clone()}</span> };
-    let (length, way) = match card.left_at {
-        Some(at) => {
-            (format!("Step {} of {}", at + 1, steps.len()), Some(("Continue", format!("{begin}&step={}", steps[at]))))
+    let address = card.left_at.map_or(begin.clone(), |at| format!("{begin}&step={}", steps[at]));
+    let way = (card.is_next && card.left_at.is_none()).then_some("Start");
+    let state = match card.left_at {
+        Some(at) => view! { <b class="left-at">"At step " {at + 1}</b> }.into_any(),
+        None if card.is_done => {
+            let (id, summary) = (id.clone(), summary_address(id));
+            let results =
+                move || taken.brief(&id).map(|text| view! { <a class="to-summary" href=summary.clone()>{text}</a> });
+            view! { <span class="promised"><Icon name="check" />"Done"</span> {results} }.into_any()
         }
-        None => (format!("{minutes} min"), card.is_next.then(|| ("Start", begin.clone()))),
+        None => format!("{minutes} min").into_any(),
     };
-    let class = if card.is_next { "go" } else { "go quiet" };
     view! {
         <li class=if card.is_next { "card next" } else { "card" } id=id.clone()>
             {thumbnails.view(thumbnail::compute(id.clone()))}
-            <h3><span class="number">{card.number}</span> " " <a href=begin>{title.clone()}</a></h3>
+            <h3><span class="number">{card.number}</span> " " <a href=address>{title.clone()}</a></h3>
             <p>{summary.clone()}</p>
             <div class="facts">
-                {length}
-                {card.is_done.then(|| view! { <span class="promised"><Icon name="check" />"Done"</span> })}
-                {way.map(|(label, address)| view! { <a class=class href=address>{label} {of_lesson()}</a> })}
+                {state}
+                {way.map(|label| view! { <a class="go" href=begin.clone()>{label} {of_lesson()}</a> })}
                 <a class="to-pack" href=format!("?page=pack&lesson={id}")>"Teacher’s pack" {of_lesson()}</a>
             </div>
         </li>

@@ -16,9 +16,10 @@ use web_sys::{History, UrlSearchParams};
 use super::compute::{ComputedStep, StepRequest};
 use super::load_stage::LoadStage;
 use super::remote_control::LearnerActivity;
+use super::retry::summary_address;
 use super::state::{LessonPlayer, StepPhase};
-use crate::ui::kit::time_slice;
 use crate::ui::kit::url_parameters::Query;
+use crate::ui::kit::{storage, time_slice};
 use crate::ui::playground::run_state::{RunState, Selected};
 
 impl LessonPlayer {
@@ -54,7 +55,7 @@ impl LessonPlayer {
                 }
             }
         };
-        // The button said "Next: watch", so play at once.
+        // The button said that it starts the run.
         self.navigate_then(request, move || {
             if self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Run { .. })) {
                 self.play();
@@ -88,9 +89,13 @@ impl LessonPlayer {
         run_state.announcement.set("Everything is allowed now. The lesson will wait for you.".to_owned());
     }
 
-    /// Leaves the lesson for the next one, or for the list of lessons.
+    /// Leaves the lesson for its summary or, where it has none, for the next lesson.
     pub(super) fn leave_lesson(self) {
         let step = self.current_step.get_untracked();
+        if let Some((_, address)) = self.way_from_retry(step) {
+            let _ = window().location().set_href(&address);
+            return;
+        }
         self.update_progress(|done| {
             done.completed_steps.insert(self.step_id(step));
             // A lesson of one step has no earlier step that could finish it.
@@ -99,7 +104,16 @@ impl LessonPlayer {
         if self.is_homework() {
             return self.hand_in();
         }
-        open_next_lesson(self.next_lesson.get_untracked());
+        if !self.has_summary() {
+            return open_next_lesson(self.next_lesson.get_untracked());
+        }
+        let id = &self.lesson().id;
+        let mut address = summary_address(id);
+        if storage::is_disabled() || !storage::is_available() {
+            let line = self.progress.read_untracked().to_line(id);
+            address += &format!("&progress={}", String::from(js_sys::encode_uri_component(&line)));
+        }
+        let _ = window().location().set_href(&address);
     }
 
     /// Goes to a step, wherever the learner is, but in homework not past an open question.
@@ -112,7 +126,7 @@ impl LessonPlayer {
         let lesson = self.lesson();
         let is_right = |step: &LessonStep| {
             let question = step.kind.question()?;
-            let answer = self.progress.read_untracked().answers.get(&step.id).copied().flatten();
+            let answer = self.progress.read_untracked().first_answer(&step.id);
             Some(answer.is_some_and(|choice| question.choices.get(choice).is_some_and(|choice| choice.is_right)))
         };
         let answers: Vec<bool> = lesson.steps.iter().filter_map(is_right).collect();
@@ -239,7 +253,7 @@ impl LessonPlayer {
         }
         self.update_progress(|done| done.current_step = self.step_id(step));
         self.update_url(step);
-        if self.is_last(step) {
+        if self.is_last(step) && !self.has_summary() {
             super::fetching::find_next_lesson(self.lesson().id.clone(), self.next_lesson);
         }
     }

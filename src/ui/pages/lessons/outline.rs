@@ -13,6 +13,7 @@ use crate::ui::kit::icon::Icon;
 #[derive(Clone, Copy)]
 pub(super) struct Outline {
     pub(super) lesson: StoredValue<Arc<Lesson>>,
+    /// In the summary, this is one past the last step.
     pub(super) current_step: RwSignal<usize>,
     pub(super) progress: RwSignal<LessonProgress>,
     /// In homework, the first step whose question is still open. The steps after it are disabled.
@@ -43,13 +44,20 @@ impl Outline {
             is_listed.update(|is_listed| *is_listed = !*is_listed);
             super::scroll_text_to_top();
         };
-        let step_title = move || self.lesson.get_value().steps.get(self.current_step.get()).map(|it| it.title.clone());
+        let step_title = move || {
+            let lesson = self.lesson.get_value();
+            lesson.steps.get(self.current_step.get()).map_or(&lesson.title, |it| &it.title).clone()
+        };
+        let counter = move || match self.current_step.get() {
+            here if here < count => format!("Step {} of {count}", here + 1),
+            _ => "Summary".to_owned(),
+        };
         view! {
             <header class="so-far">
                 <b class="lesson-name" data-step=step_title>{lesson.title.clone()}</b>
                 {extra}
                 <button type="button" id="step-line" aria-expanded=move || is_listed.get().to_string() on:click=toggle>
-                    {move || format!("Step {} of {count}", self.current_step.get() + 1)}
+                    {counter}
                     <Icon name="down" />
                 </button>
                 <div class="lesson-progress" aria-hidden="true">{segments}</div>

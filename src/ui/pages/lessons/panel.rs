@@ -6,8 +6,9 @@ use std::sync::Arc;
 use leptos::html::H2;
 use leptos::prelude::*;
 use netsplit_guide::glossary::TermFinder;
-use netsplit_session::lesson::text::{TextSpan, before_and_after};
-use netsplit_session::lesson::{Lesson, StepKind};
+use netsplit_guide::lessons::vocabulary::untaught;
+use netsplit_session::lesson::text::before_and_after;
+use netsplit_session::lesson::{Evidence, Lesson, LessonStep, StepKind};
 use netsplit_session::session::homework::HomeworkFile;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -71,6 +72,7 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
     let run_state = use_run_state();
     let player = LessonPlayer::new(run_state, lesson, step, homework);
     provide_context(player);
+    run_state.guided.untaught.set(untaught(&player.lesson()));
     provide_context(UserDatabase::fetch(run_state));
     if let Some(scene) = use_scene() {
         scene.attach_player(player);
@@ -94,21 +96,44 @@ fn GuidedLesson(lesson: Arc<Lesson>, step: usize, linked: SharedRun, homework: O
     let LessonPlayer { lesson, current_step, progress, open_question, .. } = player;
     let go_to = Callback::new(move |step| player.go_to(step));
     let outline = Outline { lesson, current_step, progress, open_question: open_question.into(), go_to };
+    let header = match player.is_retry() {
+        true => view! { <header class="so-far"><b>{player.lesson().title.clone()}</b> <span class="retrying">"Trying again"</span></header> }.into_any(),
+        false => outline.view(player.is_homework().then(|| view! { <HandInButton /> }).into_any()),
+    };
+    let evidence =
+        move || player.shows_result().then(|| player.with_step(player.current_step.get(), highlighted_areas));
+    let cited = move || {
+        let lesson = player.lesson();
+        sources(&lesson.sources, &lesson.steps[player.current_step.get()].sources)
+    };
     view! {
-        <section class="lesson" aria-labelledby="step-title">
+        <section class="lesson" aria-labelledby="step-title" data-shows=evidence>
             <div class="lesson-column" tabindex="0" role="group" aria-labelledby="step-title">
-                {outline.view(player.is_homework().then(|| view! { <HandInButton /> }).into_any())}
+                {header}
                 {move || {
                     let here = player.current_step.get();
                     view! { {step_text(&player.lesson(), here, heading)} {space_time::table()} <StepControls here /> }
                 }}
-                {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details())}
-                <SecondaryActions />
+                <div class="on-request">
+                    {cited}
+                    {player.under_load.map_or_else(|| view! { <LessonDetails /> }.into_any(), |runs| runs.details())}
+                    <SecondaryActions />
+                </div>
                 {player.linked.map(LinkedWalkthrough::byline)}
             </div>
             <LessonFooter />
         </section>
     }
+}
+
+/// The parts of the page that show a step's result, as the words by which the style sheet highlights them.
+fn highlighted_areas(step: &LessonStep) -> String {
+    let word = |evidence: &Evidence| match evidence {
+        Evidence::Mark(_) => "marks",
+        Evidence::Area(area) => area.word(),
+        Evidence::Reading(_) => "readings",
+    };
+    step.shown_by.iter().map(word).collect::<Vec<_>>().join(" ")
 }
 
 /// Focuses the heading of each step that the learner enters, and scrolls to new feedback whenever something changes that
@@ -198,11 +223,8 @@ fn StepControls(here: usize) -> impl IntoView {
     let player = use_lesson_player();
     let lesson = player.lesson();
     let step = &lesson.steps[here];
-    // A step's own question or runs come first; the earlier prediction is the subject only of a step that has neither.
-    let is_recap_first = matches!(step.kind, StepKind::Run { .. } | StepKind::Twin { .. });
-    let recap = |is_here: bool| is_here.then(|| view! { <PredictionRecap /> });
     let is_about_recording = matches!(step.kind, StepKind::Explain { .. });
-    let has_takeaways = player.is_last(here) && !lesson.objectives.is_empty();
+    let has_takeaways = player.is_last(here) && !player.has_summary() && !lesson.to_remember().1.is_empty();
     // A recording would give away the end of a run.
     let is_run = matches!(step.kind, StepKind::Run { .. });
     let is_due = Memo::new(move |_| !is_run || player.phase.get() == StepPhase::Done);
@@ -222,18 +244,16 @@ fn StepControls(here: usize) -> impl IntoView {
                 }),
                 _ => None,
             }}
-            {recap(is_recap_first)}
+            <PredictionRecap />
             {is_about_recording.then_some(recordings)}
             {player.under_load.map(|runs| player.with_step(here, |step| runs.settings(step)))}
             {controls(step)}
-            {recap(!is_recap_first)}
             {(!is_about_recording).then_some(recordings)}
             {move || (has_takeaways && player.progress.read().is_finished).then(|| takeaways(&player.lesson()))}
             {move || player.is_changed.get().then(|| view! { <ChangedRunNotice /> })}
             {move || (player.ended_unexpectedly.get() && !player.is_changed.get()).then(|| view! { <UnexpectedEndNotice /> })}
         </div>
         <GoingFurther here />
-        {sources(&lesson.sources, &step.sources)}
     }
 }
 
@@ -272,7 +292,7 @@ fn SecondaryActions() -> impl IntoView {
         }
         view! {
             <p class="asides">
-                <button type="button" class="link" id="again" on:click=move |_| player.restart_step()>"Restart this step"</button>
+                <button type="button" class="link" id="again" on:click=move |_| player.restart_step()>"Restart" <span class="unseen">" this step"</span></button>
                 {own.button(player)}
                 // A phone has no room for this button above the stage.
                 <button type="button" class="link on-phones" hidden=move || player.under_load.is_some() || player.run_state.guided.is_confined.get() on:click=move |_| open_in_playground(player.run_state)>"Open in Playground"</button>
@@ -282,15 +302,13 @@ fn SecondaryActions() -> impl IntoView {
     }
 }
 
-/// What the lesson has taught, shown in the last step once the others are done.
-fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
-    let items = |lines: &[Vec<TextSpan>]| lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view();
+/// What the lesson has taught. Where there is no summary, the last step has it.
+pub(super) fn takeaways(lesson: &Lesson) -> impl IntoView + use<> {
+    let (heading, lines) = lesson.to_remember();
     view! {
-        <section class="feedback learnt" aria-label="What you have learnt">
-            <p><strong>"Common misconceptions:"</strong></p>
-            <ul class="disproved">{items(&lesson.misconceptions)}</ul>
-            <p><strong>"Now you can:"</strong></p>
-            <ul>{items(&lesson.objectives)}</ul>
+        <section class="learnt" aria-labelledby="to-remember">
+            <h2 id="to-remember">{heading}</h2>
+            <ul>{lines.iter().map(|it| view! { <li>{line(it)}</li> }).collect_view()}</ul>
         </section>
     }
 }

@@ -11,7 +11,7 @@ use netsplit_view::playback::decisive_moment::{MomentSubject, describe_moment};
 use netsplit_view::stage::client_cards::{CardPrediction, only_request};
 
 use super::prose::line;
-use super::questions::{answer_content, choice_feedback, choice_text, correct_choice, feedback, letter_on_slide};
+use super::questions::{answer_content, choice_text, correct_choice, letter_on_slide, verdict_word};
 use super::state::{LessonPlayer, StepPhase, use_lesson_player};
 use crate::ui::playground::run_state::Selected;
 
@@ -30,9 +30,7 @@ fn relevant_prediction(lesson: &Lesson, here: usize) -> Option<PredictionSteps> 
     let step = (0..here).rev().find(is_question)?;
     let decides = |at: &usize| lesson.steps[*at].kind.word().settles_prediction();
     let decided_by = (step + 1..lesson.steps.len()).find(decides)?;
-    // Show a question until it is decided, and where the learner then looks closer at that run.
-    let looks_closer = here == decided_by + 1 && matches!(lesson.steps[here].kind, StepKind::Observe { .. });
-    (here <= decided_by || looks_closer).then_some(PredictionSteps { step, decided_by })
+    (here <= decided_by).then_some(PredictionSteps { step, decided_by })
 }
 
 /// The step whose run decides the prediction that a step asks for, if it asks for one.
@@ -111,8 +109,8 @@ impl LessonPlayer {
         let Some(asked) = relevant_prediction(&lesson, here).filter(|asked| asked.decided_by == here) else { return };
         self.run_state.set_perspective(SeenBy::Observer);
         let step = &lesson.steps[asked.step];
-        // A walkthrough's author has chosen what to highlight.
-        if self.stop().is_none() && matches!(&step.kind, StepKind::Predict(question) if is_about_requests(question)) {
+        let has_own_highlights = self.stop().is_some() || !lesson.steps[here].shown_by.is_empty();
+        if !has_own_highlights && matches!(&step.kind, StepKind::Predict(question) if is_about_requests(question)) {
             self.show_outcome(step.view.see_as);
         }
     }
@@ -136,83 +134,86 @@ impl LessonPlayer {
             self.run_state.selected.set(Some(Selected::Operation(operation)));
         }
         self.run_state.guided.highlights.set(vec![StageHighlight::End(client.into())]);
-        self.deciding_moment.set(Some(format!(
-            "At {}: {}.",
-            crate::ui::kit::time_labels::format_time(moment.at),
-            moment.description
-        )));
     }
 }
 
-/// Reminds the learner of their prediction and, once the run is over, says whether it was right.
+/// A prediction whose run has ended.
+struct Verdict {
+    question: MultipleChoice,
+    /// The learner's choice, unless they skipped the question.
+    answer: Option<usize>,
+    /// The choice that came true, if any.
+    seen: Option<usize>,
+}
+
+impl LessonPlayer {
+    /// The prediction that this step shows. Of several runs, only the first is the question's. Tracked.
+    fn shown_prediction(self) -> Option<(PredictionSteps, MultipleChoice)> {
+        let lesson = self.lesson();
+        let asked = relevant_prediction(&lesson, self.current_step.get_untracked())?;
+        let question = lesson.steps[asked.step].kind.question()?.clone();
+        self.shown_option.get().is_none_or(|option| option == 0).then_some((asked, question))
+    }
+
+    /// The verdict on the prediction that this step's run has decided. Tracked.
+    fn verdict(self) -> Option<Verdict> {
+        let (asked, question) = self.shown_prediction().filter(|(asked, _)| self.is_decided(*asked))?;
+        // After opening a link, the learner has not watched the run: assume the lesson's own.
+        let seen = self.actual_answers.read().get(&asked.step).copied().unwrap_or_else(|| correct_choice(&question));
+        Some(Verdict { answer: self.answer(asked.step).flatten(), question, seen })
+    }
+
+    /// How a step's one box of feedback begins, if its run has decided a prediction. `has_text` says whether the
+    /// step's own explanation follows. A slide shows the verdict by itself instead. Tracked.
+    pub(super) fn feedback_lead(self, has_text: bool) -> Option<AnyView> {
+        self.verdict().filter(|_| !self.is_slide)?.view(has_text)
+    }
+}
+
+impl Verdict {
+    /// The right answer's own explanation would repeat the step's, so it is left out if that follows.
+    fn view(&self, has_text: bool) -> Option<AnyView> {
+        let right = correct_choice(&self.question)?;
+        let expected = &self.question.choices[right];
+        let (lead, why) = match self.answer.and_then(|at| self.question.choices.get(at)) {
+            // The lesson's explanations are about its own run.
+            _ if self.seen != Some(right) => (
+                "Your run ended differently.",
+                Some(format!("In the lesson's run: {}", choice_text(expected)).into_any()),
+            ),
+            Some(chosen) if !chosen.is_right => (verdict_word(false), Some(line(&chosen.why).into_any())),
+            chosen => {
+                let lead = if chosen.is_some() { verdict_word(true) } else { "You made no prediction." };
+                (lead, (!has_text).then(|| line(&expected.why).into_any()))
+            }
+        };
+        let is_lead_only = why.is_none();
+        Some(view! { <p class="why" class:is-lead=is_lead_only><strong>{lead}</strong> " " {why}</p> }.into_any())
+    }
+}
+
+/// Reminds the learner of their prediction and, once the run is over, marks the choice that came true.
 #[component]
 pub(super) fn PredictionRecap() -> impl IntoView {
     let player = use_lesson_player();
-    let lesson = player.lesson();
-    let here = player.current_step.get_untracked();
-    let asked = relevant_prediction(&lesson, here)?;
-    let StepKind::Predict(question) = lesson.steps[asked.step].kind.clone() else { return None };
-    let is_decided = Memo::new(move |_| player.is_decided(asked));
-    let question = StoredValue::new(question);
-    let is_news = here == asked.decided_by;
-    Some(move || {
-        let answer = player.answer(asked.step).flatten();
-        // After opening a link, the learner has not watched the run: assume the lesson's own.
-        let seen = player.actual_answers.read().get(&asked.step).copied();
-        let is_decided = is_decided.get();
-        // Of several runs, only the first is the question's.
-        if is_news && player.shown_option.get().is_some_and(|option| option != 0) {
-            return ().into_any();
+    move || {
+        let (asked, question) = player.shown_prediction()?;
+        let (answer, verdict) = (player.answer(asked.step).flatten(), player.verdict());
+        if answer.is_none() && verdict.is_none() {
+            return None;
         }
-        question.with_value(|question| {
-            let seen = seen.unwrap_or_else(|| correct_choice(question));
-            recap_card(question, answer, is_decided.then_some(seen), is_news)
+        let row = |at: usize| {
+            let mark = AnswerMark::new(answer == Some(at), verdict.as_ref().map(|it| it.seen == Some(at)));
+            view! { <p class=mark.class()>{letter_on_slide(at)} {answer_content(&question.choices[at].text, mark)}</p> }
+        };
+        let rows = player.choice_order(&question).into_iter().map(row).collect_view();
+        let own_box = verdict.as_ref().filter(|_| player.is_slide).and_then(|it| it.view(false));
+        Some(view! {
+            <section class="recall" class:news=verdict.is_some() aria-label="Your prediction">
+                <h3>{line(&question.text)}</h3>
+                <div class="answers">{rows}</div>
+                {own_box.map(|verdict| view! { <div class="feedback why news" role="status">{verdict}</div> })}
+            </section>
         })
-    })
-}
-
-/// The question with the learner's predicted `answer` and its verdict. `decided` is set once the run is over, and holds
-/// the choice that came true, if any. Unless `is_news`, it is collapsed.
-fn recap_card(
-    question: &MultipleChoice,
-    answer: Option<usize>,
-    decided: Option<Option<usize>>,
-    is_news: bool,
-) -> AnyView {
-    if answer.is_none() && decided.is_none() {
-        return ().into_any();
-    }
-    let rows = question.choices.iter().enumerate().map(|(at, choice)| {
-        let mark = AnswerMark::new(answer == Some(at), decided.map(|seen| seen == Some(at)));
-        view! { <p class=mark.class()>{letter_on_slide(at)} {answer_content(&choice.text, mark)}</p> }
-    });
-    let content = view! {
-        <h3>{line(&question.text)}</h3>
-        <div class="answers">{rows.collect_view()}</div>
-        {decided.map(|seen| verdict(question, answer, seen))}
-    }
-    .into_any();
-    if is_news {
-        view! { <section class="recall" class:news=decided.is_some() aria-label="Your prediction">{content}</section> }
-            .into_any()
-    } else {
-        view! { <details class="recall"><summary>"Your prediction"</summary>{content}</details> }.into_any()
-    }
-}
-
-/// Explains how the choice that came true (`seen`) compares with the learner's prediction (`answer`).
-fn verdict(question: &MultipleChoice, answer: Option<usize>, seen: Option<usize>) -> AnyView {
-    let Some(right) = correct_choice(question) else { return ().into_any() };
-    let expected = &question.choices[right];
-    match answer.and_then(|at| question.choices.get(at)) {
-        // The lesson's explanations are about its own run.
-        _ if seen != Some(right) => view! {
-            <p class="feedback why" role="status">
-                <strong>"Your run ended differently."</strong> " In the lesson's run: " {choice_text(expected)}
-            </p>
-        }
-        .into_any(),
-        Some(chosen) => choice_feedback(chosen),
-        None => feedback("You made no prediction.", expected),
     }
 }

@@ -2,8 +2,9 @@
 
 use leptos::prelude::*;
 use netsplit_guide::lessons::answers::AnswerMark;
+use netsplit_guide::lessons::results::revealing_step;
 use netsplit_session::lesson::text::{TextSpan, plain_text};
-use netsplit_session::lesson::{AnswerChoice, MultipleChoice, StepKind};
+use netsplit_session::lesson::{AnswerChoice, MultipleChoice};
 
 use super::prose::line;
 use super::remote_control::LearnerActivity;
@@ -35,8 +36,8 @@ fn question_view(
     state: Callback<usize, (bool, Option<bool>)>,
     pick: Callback<usize>,
 ) -> AnyView {
-    let button = |(at, choice): (usize, &AnswerChoice)| {
-        let (text, state) = (choice.text.clone(), Memo::new(move |_| state.run(at)));
+    let button = |at: usize| {
+        let (text, state) = (question.choices[at].text.clone(), Memo::new(move |_| state.run(at)));
         let mark = move || AnswerMark::new(state.get().0, state.get().1);
         view! {
             <button type="button" class=move || mark().class() aria-pressed=move || state.get().0.to_string() on:click=move |_| pick.run(at)>
@@ -47,7 +48,7 @@ fn question_view(
     };
     view! {
         <h3 id="question">{line(&question.text)}</h3>
-        <div class="answers" role="group" aria-labelledby="question">{question.choices.iter().enumerate().map(button).collect_view()}</div>
+        <div class="answers" role="group" aria-labelledby="question">{use_lesson_player().choice_order(question).into_iter().map(button).collect_view()}</div>
     }
     .into_any()
 }
@@ -108,51 +109,44 @@ pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     let asked = question_view(&question, state, Callback::new(move |at| player.observe(step, at, right == Some(at))));
     let feedback = move || {
         let (_, latest) = *player.tried_choices.read().iter().rfind(|(of, _)| *of == step)?;
-        question.choices.get(latest).map(choice_feedback)
+        let choice = question.choices.get(latest)?;
+        Some(view! { <p class="why"><strong>{verdict_word(choice.is_right)}</strong> " " {line(&choice.why)}</p> })
     };
+    let has_feedback = Memo::new(move |_| player.tried_choices.read().iter().any(|(of, _)| *of == step));
     view! {
         <section class="question" aria-labelledby="question">
             {asked}
-            {feedback}
+            {move || {
+                let verdict = feedback();
+                let moment = player.deciding_moment.get().filter(|_| !has_feedback.get());
+                (verdict.is_some() || moment.is_some()).then(|| view! {
+                    <div class="feedback news" role="status">{verdict} {moment.map(|words| deciding_moment(player, &words))}</div>
+                })
+            }}
             {move || player.deciding_moment.get().is_none().then(|| view! {
-                <button type="button" class="link" on:click=move |_| player.skip_observation(step)>"Show me the moment"</button>
+                <button type="button" class="link" on:click=move |_| player.skip_observation(step)>"Skip, and show what happened"</button>
             })}
         </section>
-        <DecidingMoment />
     }
-}
-
-/// The feedback on a picked answer: whether it is correct, and why.
-pub(super) fn choice_feedback(choice: &AnswerChoice) -> AnyView {
-    feedback(verdict_word(choice.is_right), choice)
 }
 
 /// How feedback begins.
-fn verdict_word(is_right: bool) -> &'static str {
+pub(super) fn verdict_word(is_right: bool) -> &'static str {
     if is_right { "Correct." } else { "Not quite." }
 }
 
-/// The explanation of an answer, after a bold `lead`.
-pub(super) fn feedback(lead: &'static str, choice: &AnswerChoice) -> AnyView {
-    view! { <p class="feedback why news" role="status"><strong>{lead}</strong> " " {line(&choice.why)}</p> }.into_any()
+/// Describes the event that decided the run's outcome, which the stage then highlights.
+fn deciding_moment(player: LessonPlayer, words: &str) -> AnyView {
+    view! { <p class="lit"><strong>"The deciding moment. "</strong> {player.run_state.with_key_names(words)}</p> }
+        .into_any()
 }
 
-/// A card that describes the event that decided the run's outcome, once that event is highlighted.
+/// The feedback of a step that looks at a run without a question.
 #[component]
 pub(super) fn DecidingMoment() -> impl IntoView {
     let player = use_lesson_player();
-    move || {
-        player.deciding_moment.get().map(|words| {
-            view! {
-                <div class="lit news" role="status">
-                    <p><strong>"The deciding moment. "</strong> {player.run_state.with_key_names(&words)}</p>
-                    {player.is_observing().then(|| view! {
-                        <button type="button" class="link" on:click=move |_| player.show_deciding_moment()>"Show it on the stage"</button>
-                    })}
-                </div>
-            }
-        })
-    }
+    let moment = move || Some(deciding_moment(player, &player.deciding_moment.get()?));
+    move || moment().map(|moment| view! { <div class="feedback news" role="status">{moment}</div> })
 }
 
 impl LessonPlayer {
@@ -163,8 +157,10 @@ impl LessonPlayer {
 
     /// Stores a prediction, or that it was skipped.
     pub(super) fn predict(self, step: usize, answer: Option<usize>) {
+        // Homework has its own record of first answers.
+        let is_revealed = untrack(|| self.is_done(revealing_step(&self.lesson(), step))) && !self.is_homework();
         self.update_progress(|done| {
-            done.answers.insert(self.step_id(step), answer);
+            done.answer(&self.step_id(step), answer, is_revealed);
             done.completed_steps.insert(self.step_id(step));
         });
         self.last_activity.set(Some(LearnerActivity::Predicted {
@@ -190,12 +186,6 @@ impl LessonPlayer {
         self.show_deciding_moment();
         self.complete_step();
         self.run_state.announcement.set(verdict_word(is_right).to_owned());
-    }
-
-    /// Whether the current step asks about an earlier run. If a run has just ended instead, its deciding event is on
-    /// screen already.
-    fn is_observing(self) -> bool {
-        self.with_step(self.current_step.get_untracked(), |step| matches!(step.kind, StepKind::Observe { .. }))
     }
 
     /// Records that the learner skipped the question about what happened, and shows the event that decided it.

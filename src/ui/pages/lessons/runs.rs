@@ -406,6 +406,29 @@ impl LessonPlayer {
             done.completed_steps.insert(self.step_id(step));
         });
         self.run_state.announce_summary(self.with_step(step, |step| step.alt.clone()));
+        self.highlight_evidence();
+        self.note_retry();
+    }
+
+    /// Whether the stage is at the result that the step's `shown_by` is about. Tracked.
+    pub(super) fn shows_result(self) -> bool {
+        let is_own_run = !self.is_changed.get() && !self.is_exploring.get() && !self.ended_unexpectedly.get();
+        // A step that compares is done on return, before any of its runs is on the stage.
+        let is_chosen = |step: &LessonStep| step.kind.word() != StepKeyword::Vary || self.shown_option.get().is_some();
+        let has_evidence = self.with_step(self.current_step.get(), |step| !step.shown_by.is_empty() && is_chosen(step));
+        self.phase.get() == StepPhase::Done && is_own_run && has_evidence
+    }
+
+    /// Highlights the marks that show the step's result.
+    fn highlight_evidence(self) {
+        if !untrack(|| self.shows_result()) {
+            return;
+        }
+        let marks = self.with_step(self.current_step.get_untracked(), LessonStep::closing_highlights);
+        let beside = self.run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
+        for run_state in beside.into_iter().chain([self.run_state]) {
+            run_state.guided.highlights.set(marks.clone());
+        }
     }
 
     /// Whether the current step shows two runs side by side.

@@ -4,71 +4,41 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use netsplit_challenge::progress::challenge_of_homework;
+pub(super) use netsplit_guide::lessons::progress::LessonProgress;
 
 use crate::ui::kit::storage::{self, StoredText};
 
 /// The local storage key under which the progress in all lessons is saved.
 const KEY: &str = "lessons";
 
+/// The key of the missed questions that were answered correctly later: a line of `lesson|step` for each.
+const RETRIES_KEY: &str = "retries";
+
 /// The prefix of the local storage keys for the learner's free-text answers.
 const ANSWER_KEY_PREFIX: &str = "words.";
 
-/// The progress in one lesson. Steps are stored by name, since a lesson may change.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct LessonProgress {
-    /// The step where the learner was last.
-    pub(super) current_step: String,
-    /// Whether the lesson was completed.
-    pub(super) is_finished: bool,
-    /// The steps that were done.
-    pub(super) completed_steps: BTreeSet<String>,
-    /// The answers by step: the choice's number, or `None` for a skipped question.
-    pub(super) answers: BTreeMap<String, Option<usize>>,
-}
-
-impl LessonProgress {
-    /// Serializes the progress in the lesson with this id as one `|`-separated line, for local storage.
-    fn to_line(&self, lesson: &str) -> String {
-        let steps: Vec<&str> = self.completed_steps.iter().map(String::as_str).collect();
-        let answers: Vec<String> = self
-            .answers
-            .iter()
-            .map(|(step, answer)| {
-                format!("{step}:{}", answer.map_or_else(|| "-".to_owned(), |answer| answer.to_string()))
-            })
-            .collect();
-        let finished = if self.is_finished { "finished" } else { "open" };
-        format!("{lesson}|{}|{finished}|{}|{}", self.current_step, steps.join(","), answers.join(","))
-    }
-
-    /// Parses a line that `to_line` wrote into the lesson's id and its progress.
-    fn parse(line: &str) -> Option<(String, LessonProgress)> {
-        let mut parts = line.split('|');
-        let (lesson, here, finished) = (parts.next()?, parts.next()?, parts.next()?);
-        let words = |part: Option<&str>| -> Vec<String> {
-            part.unwrap_or_default().split(',').filter(|word| !word.is_empty()).map(str::to_owned).collect()
-        };
-        let steps = words(parts.next()).into_iter().collect();
-        let answer = |word: String| {
-            let (step, answer) = word.split_once(':')?;
-            Some((step.to_owned(), answer.parse().ok()))
-        };
-        let answers = words(parts.next()).into_iter().filter_map(answer).collect();
-        Some((
-            lesson.to_owned(),
-            LessonProgress {
-                current_step: here.to_owned(),
-                is_finished: finished == "finished",
-                completed_steps: steps,
-                answers,
-            },
-        ))
-    }
-}
-
-/// The progress in every lesson. A line that cannot be parsed is ignored.
-pub(super) fn load_all() -> BTreeMap<String, LessonProgress> {
+/// The progress in every lesson, from the one that was left longest ago. A line that cannot be parsed is ignored.
+pub(super) fn load_in_order() -> Vec<(String, LessonProgress)> {
     storage::read(KEY).unwrap_or_default().lines().filter_map(LessonProgress::parse).collect()
+}
+
+/// The same by the lessons' ids.
+pub(super) fn load_all() -> BTreeMap<String, LessonProgress> {
+    load_in_order().into_iter().collect()
+}
+
+/// The ids of a lesson's steps whose questions were answered correctly in a retry.
+pub(super) fn retried(lesson: &str) -> BTreeSet<String> {
+    let stored = storage::read(RETRIES_KEY).unwrap_or_default();
+    stored.lines().filter_map(|line| Some(line.strip_prefix(lesson)?.strip_prefix('|')?.to_owned())).collect()
+}
+
+/// Takes a question off the review.
+pub(super) fn note_retry(lesson: &str, step: &str) {
+    let new = format!("{lesson}|{step}");
+    storage::update(RETRIES_KEY, |stored| {
+        stored.lines().filter(|line| *line != new).chain([new.as_str()]).collect::<Vec<_>>().join("\n")
+    });
 }
 
 /// The saved progress in the lesson with this id; empty if there is none.
@@ -89,6 +59,7 @@ pub(super) fn update(lesson: &str, change: impl FnOnce(&mut LessonProgress)) -> 
 
 /// Calls `reload` whenever another tab has changed the progress in any lesson.
 pub(super) fn follow(reload: impl Fn() + Clone + 'static) {
+    storage::follow(RETRIES_KEY, reload.clone());
     storage::follow(KEY, reload);
 }
 
@@ -99,7 +70,7 @@ pub(super) fn delete_all() {
     let is_homework = |name: &str| {
         name.strip_prefix(super::homework::KEY_PREFIX).is_some_and(|it| challenge_of_homework(it).is_none())
     };
-    storage::delete(|name| name == KEY || is_answer(name) || is_homework(name));
+    storage::delete(|name| name == KEY || name == RETRIES_KEY || is_answer(name) || is_homework(name));
 }
 
 /// What the learner writes in their own words at a step.

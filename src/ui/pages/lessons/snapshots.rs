@@ -53,8 +53,9 @@ fn snapshot_view(lesson: &Lesson, at: usize, end: &LessonCursor) -> AnyView {
     // Leaking the prefix is fine, since the snapshots last as long as the page.
     let run_state = RunState::with_id_prefix(format!("still-{}-{at}-", end.step).leak());
     run_state.guided.allowed_tools.set(Some(Vec::new()));
+    run_state.guided.untaught.set(netsplit_guide::lessons::vocabulary::untaught(lesson));
     run_state.guided.panels.set(step.view.panels.clone());
-    run_state.guided.highlights.set(step.view.highlight.clone());
+    run_state.guided.highlights.set(step.closing_highlights());
     run_state.load_inline(end.shown().clone(), end.since().records);
     let caption = match step.kind.activity() {
         StepActivity::Compared { runs, .. } => {

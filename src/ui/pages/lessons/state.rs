@@ -14,7 +14,9 @@ use netsplit_view::playback::pace::Speed;
 use super::comparison::StepDivergence;
 use super::load_stage::LoadStage;
 use super::remote_control::LearnerActivity;
+use super::retry::Retry;
 use super::saved_progress::{self, LessonProgress};
+use crate::ui::kit::url_parameters::Query;
 use crate::ui::kit::{storage, time_slice};
 use crate::ui::pages::embed::{Scene, use_scene};
 use crate::ui::pages::walkthrough::LinkedWalkthrough;
@@ -63,6 +65,8 @@ pub(crate) struct LessonPlayer {
     /// Set if the lesson was built from the walkthrough in the address. It then has no id that could name it anywhere else.
     pub(super) linked: Option<LinkedWalkthrough>,
     pub(super) is_slide: bool,
+    /// Set if only one question is being tried again.
+    pub(super) retry: StoredValue<Option<Retry>>,
     /// The current step, from 0.
     pub(super) current_step: RwSignal<usize>,
     pub(super) phase: RwSignal<StepPhase>,
@@ -122,9 +126,11 @@ impl LessonPlayer {
         let name = storage_name(&lesson, homework.is_some());
         // What a teacher has answered in this browser must not show on the wall.
         let linked = use_context::<LinkedWalkthrough>();
-        let is_stored = !storage::is_disabled() && linked.is_none();
+        let retry = Retry::requested(&lesson).filter(|_| homework.is_none() && linked.is_none());
+        let step = retry.as_ref().map_or(step, Retry::step);
+        let is_stored = !storage::is_disabled() && linked.is_none() && retry.is_none();
         let progress = RwSignal::new(if is_stored { saved_progress::load(&name) } else { LessonProgress::default() });
-        if linked.is_none() {
+        if linked.is_none() && retry.is_none() {
             saved_progress::follow(move || progress.set(saved_progress::load(&name)));
         }
 
@@ -139,6 +145,7 @@ impl LessonPlayer {
             under_load: use_context(),
             linked,
             is_slide: use_scene().is_some_and(Scene::is_slide),
+            retry: StoredValue::new(retry),
             current_step: RwSignal::new(step),
             phase: RwSignal::new(StepPhase::Computing),
             progress,
@@ -184,6 +191,11 @@ impl LessonPlayer {
         self.lesson.with_value(|lesson| step + 1 == lesson.steps.len())
     }
 
+    /// Whether the summary follows the last step. Homework is handed in instead, and a frame stays with its stage.
+    pub(super) fn has_summary(self) -> bool {
+        !self.is_homework() && self.linked.is_none() && !Query::read().is_scene
+    }
+
     /// The answer to a step's question: `None` if there is none yet, `Some(None)` if the question was skipped.
     pub(super) fn answer(self, step: usize) -> Option<Option<usize>> {
         let id = self.step_id(step);
@@ -198,7 +210,7 @@ impl LessonPlayer {
 
     /// Changes the progress, starting from what is stored, which may include another tab's.
     pub(super) fn update_progress(self, change: impl FnOnce(&mut LessonProgress)) {
-        if storage::is_disabled() || self.linked.is_some() {
+        if storage::is_disabled() || self.linked.is_some() || self.is_retry() {
             return self.progress.update(change);
         }
         self.progress.set(saved_progress::update(&storage_name(&self.lesson(), self.is_homework()), change));

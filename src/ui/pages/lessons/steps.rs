@@ -25,7 +25,7 @@ pub(super) fn controls(step: &LessonStep) -> AnyView {
         StepKind::Explain { question, model } => view! { <WrittenAnswer question model /> }.into_any(),
         StepKind::Vary { options, .. } => view! { <VaryOptions options /> }.into_any(),
         StepKind::Twin { first, second, .. } => view! { <ComparisonSummary first=*first second=*second /> }.into_any(),
-        StepKind::Run { .. } => view! { <ClosingText /> <DecidingMoment /> }.into_any(),
+        StepKind::Run { .. } => view! { <ClosingText /> }.into_any(),
         StepKind::Explore => ().into_any(),
     }
 }
@@ -33,13 +33,6 @@ pub(super) fn controls(step: &LessonStep) -> AnyView {
 /// The part of a step's text that appears only once it is done, and the finder of the terms that it is the first to use.
 fn text_after(lesson: &Lesson, step: usize) -> (&[Block], TermFinder) {
     (before_and_after(&lesson.steps[step].say).1, TermFinder::after_step(lesson, step))
-}
-
-/// The explanation of a run that has been watched.
-fn closing_text(lesson: &Lesson, step: usize) -> Option<impl IntoView + use<>> {
-    let (after, mut terms) = text_after(lesson, step);
-    (!after.is_empty())
-        .then(|| view! { <div class="feedback meant news" role="status">{blocks_with_terms(after, &mut terms)}</div> })
 }
 
 /// The explanation of a goal that has been reached.
@@ -59,13 +52,20 @@ fn reached_text(lesson: &Lesson, step: usize) -> impl IntoView + use<> {
     }
 }
 
-/// The current step's closing text, which appears once the step is done.
+/// The verdict on any prediction and the step's closing text, which appear once the step is done.
 #[component]
 fn ClosingText() -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
     let is_done = Memo::new(move |_| player.phase.get() == StepPhase::Done);
-    move || is_done.get().then(|| closing_text(&player.lesson(), step))
+    move || {
+        let lesson = player.lesson();
+        let (after, mut terms) = text_after(&lesson, step);
+        let lead = player.feedback_lead(!after.is_empty());
+        (is_done.get() && (lead.is_some() || !after.is_empty())).then(|| {
+            view! { <div class="feedback meant news" role="status">{lead} {blocks_with_terms(after, &mut terms)}</div> }
+        })
+    }
 }
 
 /// The controls of a goal step: hints one at a time, the solution, a skip button in homework, and the text shown on reaching the
@@ -111,6 +111,7 @@ fn option_item(
     label: String,
     say: impl Fn(bool) -> AnyView + Send + 'static,
     is_shown: Memo<bool>,
+    shows_all: RwSignal<bool>,
     is_running: Signal<bool>,
     outcome: Memo<Option<bool>>,
     choose: impl Fn() + 'static,
@@ -123,25 +124,39 @@ fn option_item(
                     {move || if is_running.get() { "Running …" } else if outcome.get().is_some() { "Run again" } else { "Run" }}
                 </small>
             </button>
-            {move || outcome.get().map(|it| view! { <p class="feedback came" class:news=move || is_shown.get()>{say(it)}</p> })}
+            {move || outcome.get().map(|it| view! {
+                <div class="feedback came" class:news=is_shown hidden=move || !is_shown.get() && !shows_all.get()>{say(it)}</div>
+            })}
         </li>
     }
     .into_any()
 }
 
-/// Buttons that each play the simulation with different settings, for comparison. The outcome of each stays visible.
+/// Buttons that each play the simulation with different settings, for comparison. Earlier outcomes are shown on request.
 #[component]
 fn VaryOptions(options: Vec<Variant>) -> impl IntoView {
     let player = use_lesson_player();
     let step = player.current_step.get_untracked();
+    let shows_all = RwSignal::new(false);
     let items = options.into_iter().enumerate().map(|(at, Variant { label, say, .. })| {
         let outcome = Memo::new(move |_| player.watched.read().get(&(step, at)).copied());
         let is_shown = Memo::new(move |_| player.shown_option.get() == Some(at));
         let runs = move || is_shown.get() && matches!(player.phase.get(), StepPhase::Running | StepPhase::Computing);
-        let say = move |is_as_meant| if is_as_meant { line(&say).into_any() } else { CHANGED_RUN_TEXT.into_any() };
-        option_item(label, say, is_shown, Signal::derive(runs), outcome, move || player.choose(at))
+        let say = move |is_as_meant| {
+            let lead = (at == 0).then(|| player.feedback_lead(true));
+            let text = if is_as_meant { line(&say).into_any() } else { CHANGED_RUN_TEXT.into_any() };
+            view! { {lead} <p>{text}</p> }.into_any()
+        };
+        option_item(label, say, is_shown, shows_all, Signal::derive(runs), outcome, move || player.choose(at))
     });
-    view! { <ul class="options" aria-label="Runs to compare">{items.collect_view()}</ul> }
+    let has_hidden =
+        move || player.watched.read().keys().any(|(of, at)| *of == step && Some(*at) != player.shown_option.get());
+    view! {
+        <ul class="options" aria-label="Runs to compare">{items.collect_view()}</ul>
+        <button type="button" class="link" id="all-results" hidden=move || !has_hidden() || player.is_slide on:click=move |_| shows_all.update(|it| *it = !*it)>
+            {move || if shows_all.get() { "Show only this result" } else { "Show all results" }}
+        </button>
+    }
 }
 
 /// Two runs side by side: where they diverge, and how each ended.
@@ -161,10 +176,13 @@ fn ComparisonSummary(first: Variant, second: Variant) -> impl IntoView {
         player.divergence.get().filter(|_| player.has_diverged.get()).map(|parting| parting.description)
     });
     view! {
-        {move || parting.get().map(|words| view! {
+        {move || parting.get().filter(|_| player.phase.get() != StepPhase::Done).map(|words| view! {
             <p class="parting news" role="status"><strong>"Where they diverge. "</strong> {words}</p>
         })}
-        <ul class="feedback options pair" aria-label="Two runs">{sides.collect_view()}</ul>
+        <ul class="feedback options pair" aria-label="Two runs">
+            {move || player.feedback_lead(true).map(|lead| view! { <li class="news">{lead}</li> })}
+            {sides.collect_view()}
+        </ul>
     }
 }
 

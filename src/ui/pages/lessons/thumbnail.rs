@@ -1,13 +1,16 @@
-//! Chooses the frame that a lesson's card shows.
+//! Chooses the frames that stand for a lesson on its card, and for its questions in its summary.
 
+use std::sync::Arc;
+
+use netsplit_guide::lessons::results::revealing_step;
 use netsplit_load::SceneSetup;
-use netsplit_session::lesson::StepKeyword;
+use netsplit_session::lesson::{Lesson, StepKeyword};
 use netsplit_session::session::walk::Walk;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::thumbnail::Thumbnail;
 
-use super::compute::run_to_completion;
+use super::compute::{load_families, run_to_completion};
 use super::fetching::fetch;
 use crate::ui::pages::thumbnails::Picture;
 
@@ -34,4 +37,25 @@ pub(super) async fn compute(id: String) -> Option<Picture> {
         }
     }
     picture.map(Picture::Cluster)
+}
+
+/// The stage as a question's step opens, or once its answer `is_revealed`.
+pub(super) async fn of_question(lesson: Arc<Lesson>, step: usize, is_revealed: bool) -> Option<Picture> {
+    let step = if is_revealed { revealing_step(&lesson, step) } else { step };
+    let is_choice = lesson.steps[step].kind.word() == StepKeyword::Vary;
+    if let Some(scene) = SceneSetup::of_step(&lesson.steps[step], is_choice.then_some(0)) {
+        return Picture::under_load(scene.scenario.clone(), scene.topic).await;
+    }
+    load_families(&lesson, step).await.ok()?;
+    let mut place = run_to_completion(Walk::jump_to(&lesson, step).ok()?).await.ok()?;
+    if is_choice {
+        place = run_to_completion(Walk::choose(&lesson, 0, place).ok()?).await.ok()?;
+    }
+    if lesson.steps[step].kind.word().has_an_end() {
+        place = run_to_completion(Walk::solve(&lesson, place).ok()?).await.ok()?;
+    }
+    // Of two runs, the second decides a prediction.
+    let run = place.sides.pop().map_or(place.trunk, |side| side.session);
+    let playback = Playback::without_invariants(run, Speed::Story { skip_quiet: true });
+    Some(Picture::Cluster(Thumbnail::at_cursor(&playback)))
 }

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use leptos::prelude::*;
 use netsplit_session::lesson;
 use netsplit_view::stage::client_cards::CardPrediction;
+use netsplit_view::text::untaught::Untaught;
 
 use super::moves::MovesOnStage;
 
@@ -23,6 +24,8 @@ pub(crate) struct Guidance {
     pub(crate) predictions: RwSignal<Vec<CardPrediction>>,
     /// What is highlighted on the stage, by a lesson or where two runs diverge.
     pub(crate) highlights: RwSignal<Vec<lesson::StageHighlight>>,
+    /// The terms that a lesson's learner hasn't met, which the stage therefore avoids.
+    pub(crate) untaught: RwSignal<Untaught>,
     /// The tool that a lesson highlights.
     pub(crate) cued_tool: RwSignal<Option<lesson::Tool>>,
     /// The panels that a lesson opens, in order.
@@ -49,6 +52,7 @@ impl Guidance {
             hides_outcomes: RwSignal::new(false),
             predictions: RwSignal::new(Vec::new()),
             highlights: RwSignal::new(Vec::new()),
+            untaught: RwSignal::new(Untaught::default()),
             cued_tool: RwSignal::new(None),
             panels: RwSignal::new(Vec::new()),
             step_title: RwSignal::new(None),

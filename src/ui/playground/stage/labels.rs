@@ -55,7 +55,9 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
         // Only a lease changes between events.
         let now = if has_primary { run_state.status.read().time } else { run_state.status.read_untracked().time };
         let frame = run_state.frame.read();
-        (role_pills(&frame, has_primary, run_state.guided.panels.read().contains(&Panel::Terms), now), frame.terms)
+        let pills = role_pills(&frame, has_primary, run_state.guided.panels.read().contains(&Panel::Terms), now);
+        let untaught = run_state.main().guided.untaught.get();
+        (pills.into_iter().map(|pill| untaught.pill(pill)).collect::<Vec<_>>(), frame.terms)
     });
     let role_views = move || {
         let layout = placing.layout.read();

@@ -8,6 +8,7 @@ use netsplit_sim::base::{SimDuration, SimTime};
 use crate::document::CLAIMS_MAX;
 use crate::keys::{Form, TableDef};
 use crate::kinds::{DurationKind, Flag, Instant, Integer, Keywords, List, Text};
+use crate::lesson::evidence::{EvidenceUnderLoad, button, shown_by};
 use crate::lesson::follow_on::with_verdict;
 use crate::lesson::step::{SourceId, further};
 use crate::lesson::text::{Paragraph, Prose};
@@ -37,8 +38,22 @@ fn common(form: &mut Form<'_, '_>, word: StepKeyword) -> Option<Step> {
     let notes = form.optional("notes", Prose { words: 200 }, "Notes for the teacher.");
     let further = further(form, word);
     let (scene, claims) = (scene(form, word), claims(form));
+    let (shown_by, button) = (shown_by(form, word, EvidenceUnderLoad), button(form, word));
     let (id, say) = Default::default();
-    Some(Step { id, title: title?, say, alt: alt?, sources, notes, scene: scene?, task: Task::Run, claims, further })
+    Some(Step {
+        id,
+        title: title?,
+        say,
+        alt: alt?,
+        sources,
+        notes,
+        scene: scene?,
+        task: Task::Run,
+        claims,
+        further,
+        shown_by,
+        button,
+    })
 }
 
 /// Reads the optional `[[claim]]` tables of a step or an option: assertions that a metric of the run stays within

@@ -2,8 +2,8 @@
 
 use super::narrow;
 use crate::frozen::Frozen;
+use crate::lesson::compiled::drop_later_parts;
 use crate::lesson::format::{Diagnostic, Problems};
-use crate::lesson::step::drop_further;
 use crate::lesson::{Lesson, Scenario};
 
 pub use netsplit_format::lesson::{heading_lines, id_in, tables};
@@ -59,6 +59,6 @@ pub fn parse_own(source: &[u8], file: &str, stem: Option<&str>, library: &Librar
 }
 
 fn narrow_lesson(mut lesson: netsplit_session::lesson::Lesson, file: &str) -> Result<Lesson, Problems> {
-    lesson.steps.iter_mut().for_each(drop_further);
+    drop_later_parts(&mut lesson);
     narrow(&lesson, file)
 }

@@ -38,13 +38,13 @@ impl StepKeyword {
     #[must_use]
     pub const fn properties(self) -> StepProperties {
         let (leads_to, first, seconds, runs) = match self {
-            Self::Predict => ("Next: a question", "Choose an answer first.", 5, RunMode::Stand),
-            Self::Run => ("Next: watch", "Watch it first.", 15, RunMode::GoOn),
-            Self::Observe => ("Next: look closer", "Choose an answer first.", 5, RunMode::Stand),
-            Self::Explain => ("Next: your words", "", 20, RunMode::Stand),
-            Self::Goal => ("Next: your turn", "Reach the goal first.", 20, RunMode::AreSteered),
-            Self::Vary => ("Next: compare", "Run at least one of them first.", 30, RunMode::AreCompared),
-            Self::Twin => ("Next: two runs", "Watch it first.", 20, RunMode::AreCompared),
+            Self::Predict => ("Next: predict", "Choose an answer first.", 5, RunMode::Stand),
+            Self::Run => ("Run it and see", "Watch it first.", 15, RunMode::GoOn),
+            Self::Observe => ("Next: what happened?", "Choose an answer first.", 5, RunMode::Stand),
+            Self::Explain => ("Next: explain it", "", 20, RunMode::Stand),
+            Self::Goal => ("Next: try it yourself", "Reach the goal first.", 20, RunMode::AreSteered),
+            Self::Vary => ("Next: compare runs", "Run at least one of them first.", 30, RunMode::AreCompared),
+            Self::Twin => ("Next: two runs at once", "Watch it first.", 20, RunMode::AreCompared),
             Self::Explore => ("Next: explore", "", 0, RunMode::Stand),
         };
         StepProperties { leads_to, first, seconds, runs }

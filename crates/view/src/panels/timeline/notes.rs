@@ -159,6 +159,7 @@ fn event_notes(input: &TimelineInput<'_>) -> Vec<(SimTime, String)> {
                 Some(last) if last == node && input.trace_index.is_primary_backup() => format!("{node} leads again"),
                 Some(_) if input.trace_index.is_primary_backup() => format!("{node} promoted"),
                 Some(_) if input.window_at.is_some() => format!("{node} elected"),
+                Some(_) if input.hides_terms => format!("{node} elected"),
                 Some(_) => format!("{node} elected, {} {term}", input.trace_index.term_name()),
             },
             KeyEventKind::Command(Command::Move { who, .. }) => format!("{} moved", input.names.endpoint(who)),
