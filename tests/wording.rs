@@ -86,6 +86,7 @@ fn written() -> Vec<PathBuf> {
         "assets/challenges",
         "assets/interviews",
         "assets/scenarios",
+        "assets/earlier-lessons",
         "assets/earlier-scenarios",
         "docs",
     ] {

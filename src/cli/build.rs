@@ -13,7 +13,9 @@ fn main() {
     println!("cargo::rustc-check-cfg=cfg(embeds_assets)");
     if cfg!(feature = "cli") && std::env::var("PROFILE").is_ok_and(|profile| profile == "release") {
         println!("cargo::rustc-cfg=embeds_assets");
-        for folder in ["scenarios", "earlier-scenarios", "load", "lessons", "interviews", "challenges"] {
+        for folder in
+            ["scenarios", "earlier-scenarios", "load", "lessons", "earlier-lessons", "interviews", "challenges"]
+        {
             println!("cargo::rerun-if-changed=assets/{folder}");
         }
         println!("cargo::rerun-if-changed=crates/families/src");

@@ -8,7 +8,7 @@ use std::sync::LazyLock;
 use include_dir::Dir;
 use netsplit_format::lesson::under_load;
 use netsplit_guide::lessons::course::Catalogue;
-use netsplit_session::lesson::{LESSON_INDEX_FORMAT, LessonEntry, LessonIndex, Scenario, ScenarioEntry};
+use netsplit_session::lesson::{LESSON_INDEX_FORMAT, Lesson, LessonEntry, LessonIndex, Scenario, ScenarioEntry};
 
 use crate::Failure;
 use crate::lesson::sort_by_prerequisites;
@@ -101,6 +101,9 @@ pub(super) static LOAD_SCENARIOS: Library = Library {
 static EARLIER_SCENARIOS: LazyLock<Sources> =
     LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/earlier-scenarios"));
 
+/// The lessons whose runs have changed since a release, as that had them, for the homework that it set.
+static EARLIER_LESSONS: LazyLock<Sources> = LazyLock::new(|| sources!("$CARGO_MANIFEST_DIR/assets/earlier-lessons"));
+
 pub(super) static LESSONS: Library = Library {
     noun: "lesson",
     folder: "lessons",
@@ -167,17 +170,26 @@ pub(super) fn scenarios() -> Vec<ScenarioEntry> {
     entries
 }
 
-/// The bundled lessons that parse, in the order of the course.
-pub(super) fn lessons() -> Vec<LessonEntry> {
+/// Parses the text of a built-in lesson of either kind.
+fn lesson(id: &str, text: &[u8]) -> Option<Lesson> {
     let ids = |library: &Library| -> Vec<String> { library.ids().map(str::to_owned).collect() };
     let (scenarios, lessons) = (ids(&SCENARIOS), ids(&LESSONS));
     let library = netsplit_format::lesson::Library { scenarios: &scenarios, lessons: &lessons, load: &scenario };
-    let parsed = LESSONS.ids().filter_map(|id| match LESSONS.text(id)? {
-        text if under_load::is_load_lesson(text) => {
-            Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.to_lesson())
-        }
-        text => netsplit_format::lesson::parse(text, id, Some(id), &library).ok(),
-    });
+    match under_load::is_load_lesson(text) {
+        true => Some(under_load::parse(text, id, Some(id), &lessons).ok()?.lesson.to_lesson()),
+        false => netsplit_format::lesson::parse(text, id, Some(id), &library).ok(),
+    }
+}
+
+/// The editions of a built-in lesson that earlier releases had. Their files are named like `hot-keys.0.5.15.md`.
+pub(super) fn earlier_lessons(id: &str) -> impl Iterator<Item = Lesson> {
+    let own = EARLIER_LESSONS.iter().filter(move |(name, _)| name.split('.').next() == Some(id));
+    own.filter_map(move |(_, text)| lesson(id, text))
+}
+
+/// The bundled lessons that parse, in the order of the course.
+pub(super) fn lessons() -> Vec<LessonEntry> {
+    let parsed = LESSONS.ids().filter_map(|id| lesson(id, LESSONS.text(id)?));
     let lessons = sort_by_prerequisites(parsed.map(|lesson| LessonEntry::of(&lesson)).collect());
     let catalogue = Catalogue::from(LessonIndex { format: LESSON_INDEX_FORMAT, lessons });
     catalogue.into_parts().into_iter().flat_map(|part| part.lessons).collect()

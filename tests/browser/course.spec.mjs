@@ -49,7 +49,7 @@ test("a course of short lessons heads the list in its author's order, and can be
   await page.locator(".question .answer").first().click();
   await next(page).click();
   await expect(page.locator("#step-title")).toHaveText("The crash");
-  await expect(page.locator(".recall .why")).toContainText("Correct.", { timeout: 60_000 });
+  await expect(page.locator(".lesson .why")).toContainText("Correct.", { timeout: 60_000 });
   await next(page).click();
   await settled(page);
   await expect(page.locator("#why-not")).toHaveText("Lesson beta, 4 min");

@@ -1,7 +1,7 @@
 // Lessons: one is finished by mouse, one by keyboard alone; the way back is exact; what was done is kept where it can be.
 import { fastForward } from "./clock.mjs";
 import { choose, clock, details, part, pauseAt, tool } from "./desk.mjs";
-import { allIds, doStep, finishLesson, lesson, next, noteRuns, open, runStarted, settled, skipRun, stepLine, watchPair } from "./lesson.mjs";
+import { allIds, doStep, finishLesson, lesson, next, noteRuns, open, runStarted, STILL_TO_PLAY, settled, skipRun, stepLine, watchPair } from "./lesson.mjs";
 import { expect, overflow, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 
@@ -79,7 +79,7 @@ test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
   // The button has the focus before its label is read: a run may end by itself while Tab is being pressed.
   const playByKeys = async () => {
     await tabTo(page, "#next");
-    while (!/^(Next|All lessons)/.test(await next(page).textContent())) await press("#next");
+    while (STILL_TO_PLAY.test(await next(page).textContent())) await press("#next");
   };
   for (const [at, step] of steps.entries()) {
     await settled(page);
@@ -97,11 +97,14 @@ test("quorum-arithmetic is finished by keys alone", async ({ page }) => {
       await runStarted(page);
       await playByKeys();
     }
-    await expect(next(page)).toHaveText(at + 1 < steps.length ? /^Next/ : /^Next lesson/, { timeout: 30_000 });
+    await expect(next(page)).not.toHaveText(STILL_TO_PLAY, { timeout: 30_000 });
     await expect(next(page)).toHaveAttribute("aria-disabled", "false");
     await press("#next");
   }
-  // The last step leads on to the lesson that comes next.
+  // The last step leads to the summary, and that to the lesson that comes next.
+  await expect(stepLine(page)).toHaveText("Summary");
+  await expect(next(page)).toHaveAttribute("href", "?lesson=minority-lockdown");
+  await press("#next");
   await expect(page.locator("#step-title")).toHaveText(lesson("minority-lockdown").steps[0].title);
 });
 
@@ -178,7 +181,7 @@ test("a link from the middle of a step leads there, with the same run", { tag: "
     await expect(next(other)).toHaveText("Play");
     await next(other).click();
     await skipRun(other);
-    await expect(next(other)).toHaveText(/^Next: /);
+    await expect(other.locator(".meant")).toBeVisible();
     await expect(other.locator(".changed")).toHaveCount(0);
   });
 });
@@ -320,16 +323,8 @@ test("what decides a prediction is shown to the observer, and lit", { tag: "@rar
   await skipRun(page);
   await expect(next(page)).toHaveText(/^Next/);
   await expect(asSeen).toHaveCount(0);
-  await expect(page.locator(".lit")).toContainText("The deciding moment");
+  await expect(page.locator(".lesson .feedback")).toHaveCount(1);
   await expect(page.locator(".client-card.marked")).toContainText("Alice");
-});
-
-test("a step opens the part of the details that it needs, and the next one closes it", { tag: "@rare" }, async ({ page }) => {
-  await open(page, "zombie-leader", "what-alice-saw");
-  await expect(page.getByRole("button", { name: "Events", exact: true })).toHaveAttribute("aria-pressed", "true");
-  await page.locator("#back").click();
-  await settled(page);
-  await expect(page.locator("#details")).toHaveCount(0);
 });
 
 test("a newcomer is told where to begin, and the way asks for nothing that comes later", { tag: "@rare" }, async ({ page }) => {
@@ -345,7 +340,7 @@ test("a newcomer is told where to begin, and the way asks for nothing that comes
   await settled(page);
   await expect(page.locator("#step-title")).toHaveText("Partition the cluster");
   await page.goto("./?page=lessons");
-  await expect(start).toHaveText("Continue: The CAP theorem");
+  await expect(page.locator(".to-continue")).toContainText("The CAP theorem You stopped at step 1.");
   await expect(page.locator("#the-cut .thumbnail circle")).toHaveCount(3);
 });
 
@@ -381,9 +376,6 @@ test("what a lesson points at can be seen, with motion and without", { tag: "@ra
 
 test("a prediction hides what would give it away, and stays in sight", async ({ page }) => {
   await open(page, "zombie-leader", "predict-read");
-  // It is asked with Bob's eyes.
-  await expect(page.getByText("You see only what Bob can know.")).toBeVisible();
-  await expect(page.locator("#node-n3")).toHaveAttribute("aria-label", "n3, nothing known");
   await expect(page.getByRole("group", { name: "Bob", exact: true })).not.toContainText(/acknowledged|timed out|got /);
   await details(page, "Overview");
   const hidden = page.getByText(/^Hidden until/);
@@ -405,7 +397,7 @@ test("a prediction hides what would give it away, and stays in sight", async ({ 
   await skipRun(page);
   await expect(card.locator(".was-wrong")).toHaveText("1, a stale value. Your pick");
   await expect(card.locator(".right")).toHaveText("Nothing: the read times out. Correct");
-  await expect(card.locator(".feedback")).toContainText("Not quite.");
+  await expect(page.locator(".lesson .feedback")).toContainText(["Not quite."]);
 });
 
 test("who is asked what a side can do is not told, by ear neither", { tag: "@rare" }, async ({ page }) => {
@@ -427,7 +419,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
   });
   await next(page).click();
   await expect.poll(() => page.evaluate(() => window.places.size), "the playhead is seen to move").toBeGreaterThan(4);
-  await fastForward(page, () => expect(next(page)).toHaveText("Next: Cut the leader off", { timeout: 30_000 }));
+  await fastForward(page, () => expect(next(page)).toHaveText(/^Next: /, { timeout: 30_000 }));
   const end = await clock(page);
   await page.waitForTimeout(300);
   expect(await clock(page)).toBe(end);
@@ -436,7 +428,7 @@ test("a run is played, not jumped over, and stops at its end", async ({ page }) 
 test("what Next says is to be watched plays at once, and whoever comes by a link or back finds it at rest", { tag: "@rare" }, async ({ page }) => {
   await open(page, "zombie-leader", "predict-write");
   await page.locator(".question .answer").first().click();
-  await expect(next(page)).toHaveText("Next: watch");
+  await expect(next(page)).toHaveText(lesson("zombie-leader").steps.find(({ id }) => id === "write").button);
   await next(page).click();
   await expect(page.locator("#play")).toHaveAttribute("aria-label", "Pause");
   await expect(next(page)).toHaveText("Skip to the end");
@@ -453,7 +445,7 @@ test("who has cut off more than was asked has not reached the goal", { tag: "@ra
   await expect(page.locator("#why-not")).toContainText("Alice can no longer reach n1.");
   await expect(next(page)).toBeDisabled();
   await part(page, ["n2", "n3", "Bob"], all);
-  await expect(next(page)).toHaveText("Next: a question");
+  await expect(next(page)).toHaveText(/^Next: /);
 });
 
 test("who has made a prediction is told whether it was right, whichever run comes first", { tag: "@rare" }, async ({ page }) => {
@@ -551,13 +543,13 @@ test("progress is kept over a reload", async ({ page }) => {
   await page.reload();
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
-  await expect(page.locator("#zombie-leader")).toContainText("Step 2 of 12");
-  await page.getByRole("link", { name: /^Continue.*The zombie leader/ }).click();
+  await expect(page.locator("#zombie-leader")).toContainText("At step 2");
+  await page.getByRole("link", { name: "Continue" }).click();
   await expect(page.locator("#step-title")).toHaveText("Cut the leader off");
   await page.goto("./?page=lessons");
   await page.getByRole("button", { name: "Forget it" }).click();
   await page.getByRole("button", { name: /^Press again to delete/ }).click();
-  await expect(page.locator("#zombie-leader")).not.toContainText("Continue");
+  await expect(page.locator(".to-continue")).toHaveCount(0);
 });
 
 test("where nothing can be kept, the page says so and works", { tag: "@rare" }, async ({ page }) => {

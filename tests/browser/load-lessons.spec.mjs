@@ -11,7 +11,7 @@ const headline = (page) => page.getByRole("heading", { level: 1 });
 
 test("a lesson under load is finished from the list, which then says so", async ({ page }) => {
   await finishLoadLesson(page, lesson("leader-bottleneck"));
-  await expect(page.getByRole("region", { name: "What you have learnt" })).toBeVisible();
+  await expect(page.getByRole("region", { name: "What to remember" })).toBeVisible();
   await expect(page.locator("#why-not")).toContainText("Hot keys and consistent hashing");
   await page.goto("./?page=lessons");
   const card = page.locator("#leader-bottleneck");
@@ -31,7 +31,7 @@ test("a prediction can't be looked up, a wrong one is corrected, and Back return
   await next(page).click();
   await expect(page).toHaveURL(/\?lesson=retry-storms&step=storm$/);
   await page.getByRole("button", { name: "Skip to the end" }).click();
-  await expect(page.locator(".recall")).toContainText("Not quite.", SLOW);
+  await expect(page.locator(".lesson .why")).toContainText("Not quite.", SLOW);
   await expect(headline(page)).toHaveText("The stall ended 10 s ago. Goodput is still zero.");
   await page.goBack();
   await expect(stepLine(page)).toHaveText("Step 1 of 8");

@@ -255,6 +255,18 @@ fn homework_from_an_earlier_release_is_scored_by_its_own_edition() {
     assert!(out(&output).contains(" 1/4 ") && out(&output).contains("`two-leaders` was added"), "{}", out(&output));
 }
 
+/// The page of 0.5.15 wrote this file. It has one homework for each lesson, with the first question answered correctly.
+#[test]
+fn homework_of_a_release_is_graded_by_that_releases_lessons() {
+    let output = run(&["grade", "--csv", "tests/cli/homework-0.5.15.txt"]);
+    let rows = rows_of(&output.stdout);
+    assert_eq!((rows.len(), output.status.code()), (52, Some(0)), "{}", err(&output));
+    for row in rows {
+        assert!(!row.values().any(|cell| cell.contains("version") || cell.contains("not graded")), "{row:?}");
+        assert_eq!(row["right"], "1", "{row:?}");
+    }
+}
+
 #[test]
 fn the_table_may_replace_an_earlier_one_but_not_the_homework() {
     let (folder, work) = (folder("grade-inputs"), honest("Ada", 61_000).to_file());

@@ -56,6 +56,7 @@ pub(crate) const COMMAND_LINE: Inputs = Inputs {
 /// The sources that the command line compiles for the page.
 pub(crate) const CONTENT: Inputs = Inputs::of(&[
     "assets/challenges",
+    "assets/earlier-lessons",
     "assets/earlier-scenarios",
     "assets/gallery.toml",
     "assets/interviews",

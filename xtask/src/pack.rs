@@ -34,6 +34,7 @@ pub(crate) const PAGE: Inputs = Inputs {
         "assets/page.tgz",
         "assets/scenario.schema.json",
         "assets/challenges",
+        "assets/earlier-lessons",
         "assets/earlier-scenarios",
         "assets/gallery.toml",
         "assets/interviews",

@@ -163,3 +163,24 @@ fn the_manual_has_the_current_plan() {
     let (_, after) = rest.split_once("\n\n").expect("the table ends");
     assert_golden(&path, &format!("{before}{HEAD}{}\n{after}", (1..).zip(&WEEKS).map(row).collect::<String>()));
 }
+
+#[test]
+fn every_lesson_names_what_shows_its_results_and_has_an_ending() {
+    let (challenges, mut lacks) = (netsplit_test_assets::challenges(), Vec::new());
+    for lesson in all_lessons() {
+        let has_challenge = lesson.challenge.as_ref().is_none_or(|id| challenges.iter().any(|it| it.id == *id));
+        lacks.extend((lesson.takeaways.len() != 3).then(|| format!("{}: three takeaways", lesson.id)));
+        lacks.extend((!has_challenge).then(|| format!("{}: a challenge that exists", lesson.id)));
+        for (at, step) in lesson.steps.iter().enumerate() {
+            let needs_evidence = step.kind.word().has_an_end() && step.cost.is_none();
+            let needs_button = at > 0 && matches!(step.kind, StepKind::Run { .. });
+            lacks.extend(
+                (needs_evidence && step.shown_by.is_empty()).then(|| format!("{}, {}: `shown_by`", lesson.id, step.id)),
+            );
+            lacks.extend(
+                (needs_button && step.button.is_none()).then(|| format!("{}, {}: `button`", lesson.id, step.id)),
+            );
+        }
+    }
+    assert!(lacks.is_empty(), "{lacks:#?}");
+}

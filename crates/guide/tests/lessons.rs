@@ -240,10 +240,10 @@ fn a_title_does_not_give_away_the_run_that_is_to_be_predicted() {
     let lesson = lesson("the-cut");
     let (asked, run) = (1, 2);
     assert_eq!(name_in_list(&lesson, run, asked, false), "Watch what happens");
-    assert_eq!(next_label(&lesson, run), "Next: watch");
+    assert_eq!(Some(next_label(&lesson, run)), lesson.steps[run].button);
     assert_eq!(name_in_list(&lesson, run, asked, true), lesson.steps[run].title);
     assert_eq!(name_in_list(&lesson, run, run, false), lesson.steps[run].title);
-    assert_eq!(next_label(&lesson, asked), "Next: a question", "its title is too long");
+    assert_eq!(next_label(&lesson, asked), "Next: predict", "its title is too long");
     assert_eq!(next_label(&lesson, 9), "Next: Pick two?");
 }
 

@@ -12,6 +12,7 @@ mod lessons;
 mod moving;
 mod picture;
 mod read_costs;
+mod results;
 mod scoreboard;
 mod search;
 mod setup;

@@ -186,7 +186,7 @@ pub struct Sum {
 /// Figures for the side panel.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Table {
-    /// What it shows, for screen readers.
+    /// What it shows.
     pub title: String,
     /// The names of the columns. Empty if they need none.
     pub head: Vec<String>,

@@ -148,6 +148,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
             selected: None,
             planned: &[],
             hides_terms: false,
+            shows_latency: false,
         };
         let mut window = LanesViewport { width: 1_100.0, height: 300.0, zoom: 60.0, scroll_left: 0.0 };
         let mut seen = 0;
@@ -198,6 +199,7 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 selected: None,
                 planned: &[],
                 hides_terms: false,
+                shows_latency: false,
             };
             Lanes::lay_out(&sight, window, &|text| measure(text, false)).0.messages
         };

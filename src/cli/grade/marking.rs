@@ -3,17 +3,19 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::slice;
+use std::sync::Arc;
 
 use netsplit_challenge::Challenge;
 use netsplit_challenge::progress::{HOMEWORK_STEP, challenge_of_homework};
+use netsplit_session::lesson::Lesson;
 use netsplit_session::session::homework::{
-    GoalGrade, HomeworkGrades, TaskOutcome, asks_the_same, before_added_steps, seed_for,
+    GoalGrade, Homework, HomeworkGrades, TaskOutcome, asks_the_same, before_added_steps, seed_for,
 };
 use netsplit_session::session::proof::SeedProver;
 
 use super::GradedFile;
 use crate::lesson::OwnLesson;
-use crate::library::{CHALLENGES, LESSONS};
+use crate::library::{CHALLENGES, LESSONS, earlier_lessons};
 use crate::{Failure, challenge, lesson, load};
 
 /// The result of marking one file.
@@ -34,6 +36,8 @@ impl Marks {
 /// Marks homework, loading and proving each lesson once.
 pub(super) struct Marker {
     lessons: BTreeMap<String, Option<OwnLesson>>,
+    /// The editions that earlier releases had of them, once some homework has needed those.
+    earlier_lessons: BTreeMap<String, Vec<Arc<Lesson>>>,
     challenges: BTreeMap<String, Option<Challenge>>,
     /// Whether a lesson holds with a seed that it doesn't list.
     unlisted_seeds: BTreeMap<(String, u32), bool>,
@@ -47,7 +51,7 @@ impl Marker {
         let challenges = challenges.iter().map(|file| challenge::load_own(file).map(|it| (it.id.clone(), Some(it))));
         let challenges = challenges.collect::<Result<_, _>>()?;
         let lessons = lesson::load_and_prove(&files)?.into_iter().map(|it| (it.lesson.id.clone(), Some(it))).collect();
-        Ok(Self { lessons, challenges, unlisted_seeds: BTreeMap::new() })
+        Ok(Self { lessons, earlier_lessons: BTreeMap::new(), challenges, unlisted_seeds: BTreeMap::new() })
     }
 
     /// Gives a row its marks, or a flag that says why it has none. Work under another name isn't marked.
@@ -68,21 +72,21 @@ impl Marker {
             row.flags.push("not graded: name the file of its lesson with --lesson".to_owned());
             return Ok(());
         };
-        let lesson = own.lesson.clone();
+        let today = own.lesson;
+        let lesson = self.edition_of(homework, &today);
         // Any change to the lesson's seeds reassigns them, and a file doesn't say which seeds there were.
         let (seed, expected) = (homework.seed, seed_for(&lesson, &homework.name));
-        let is_same_task =
-            asks_the_same(&lesson, homework.edition) || before_added_steps(&lesson, homework.edition).is_some();
+        let is_same_task = was_set_by(homework, &lesson);
         if seed != expected {
             row.remarks.push(format!("{OTHER_VERSION}: it has seed {seed}, and this name now gets {expected}"));
         } else if !is_same_task {
             row.remarks.push(OTHER_VERSION.to_owned());
         }
-        if !self.holds_with(&own, seed) {
+        if !self.holds_with(&lesson, seed) {
             row.flags.push(format!("not graded: this version of the lesson doesn't hold with seed {seed}; pass the earlier one with --lesson"));
             return Ok(());
         }
-        let grades = HomeworkGrades::of(homework, &own.lesson);
+        let grades = grades_of(homework, &lesson, &today);
         let mut tasks: Vec<_> =
             work.tasks(&lesson).into_iter().map(|(at, it)| (lesson.steps[at].id.clone(), it)).collect();
         for (step, outcome) in &tasks {
@@ -106,13 +110,44 @@ impl Marker {
         Ok(())
     }
 
+    /// The edition of a lesson that set the homework: today's, unless it was that of an earlier release.
+    fn edition_of(&mut self, homework: &Homework, today: &Arc<Lesson>) -> Arc<Lesson> {
+        if was_set_by(homework, today) {
+            return today.clone();
+        }
+        let load = || earlier_lessons(&today.id).map(Arc::new).collect();
+        let earlier = self.earlier_lessons.entry(today.id.clone()).or_insert_with(load);
+        earlier.iter().find(|it| was_set_by(homework, it)).unwrap_or(today).clone()
+    }
+
     /// Whether the lesson's right answers are right with this seed.
-    fn holds_with(&mut self, OwnLesson { lesson, .. }: &OwnLesson, seed: u32) -> bool {
+    fn holds_with(&mut self, lesson: &Arc<Lesson>, seed: u32) -> bool {
         let prove = || lesson.scenario.load.is_none() && SeedProver::of(lesson).prove(seed).is_ok();
         seed == lesson.scenario.seed
             || lesson.seeds.contains(&seed)
             || *self.unlisted_seeds.entry((lesson.id.clone(), seed)).or_insert_with(prove)
     }
+}
+
+/// Whether a lesson is the one that the homework was begun with, apart from its wording and any added steps.
+fn was_set_by(homework: &Homework, lesson: &Lesson) -> bool {
+    asks_the_same(lesson, homework.edition) || before_added_steps(lesson, homework.edition).is_some()
+}
+
+/// Grades homework by the `edition` that set it. The page may have been updated while the learner was at work, so a goal
+/// also counts if it replays in today's.
+fn grades_of(homework: &Homework, edition: &Arc<Lesson>, today: &Arc<Lesson>) -> HomeworkGrades {
+    let mut grades = HomeworkGrades::of(homework, edition);
+    let is_refuted = |grade: &GoalGrade| matches!(grade, GoalGrade::Refuted(_));
+    if !Arc::ptr_eq(edition, today) && grades.goals.iter().any(|(_, grade)| is_refuted(grade)) {
+        for (step, later) in HomeworkGrades::of(homework, today).goals {
+            let refuted = grades.goals.iter_mut().find(|(id, grade)| *id == step && is_refuted(grade));
+            if let Some((_, grade)) = refuted.filter(|_| !is_refuted(&later)) {
+                *grade = later;
+            }
+        }
+    }
+    grades
 }
 
 const OTHER_VERSION: &str = "made with another version of the lesson";

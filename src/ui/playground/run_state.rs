@@ -64,6 +64,8 @@ pub(crate) struct RunState {
     shows_invariants: StoredValue<bool>,
     /// The operations whose responses the metrics have flagged as wrong.
     pub(crate) anomalous_ops: RwSignal<Vec<OpId>>,
+    /// The first operation that makes the history non-linearizable.
+    pub(crate) offending_op: RwSignal<Option<OpId>>,
     /// The causes of the latest bad response, while the timeline shows them.
     pub(crate) reasons: RwSignal<Vec<ExplanationStep>>,
     /// The reactive owner that lives as long as the page. A comparison run's signals must outlive the dialog that
@@ -166,6 +168,7 @@ impl RunState {
             is_saved: StoredValue::new(false),
             shows_invariants: StoredValue::new(false),
             anomalous_ops: RwSignal::new(Vec::new()),
+            offending_op: RwSignal::new(None),
             reasons: RwSignal::new(Vec::new()),
             owner: StoredValue::new(Owner::current()),
             mount: use_deferred_mount(),

@@ -9,6 +9,7 @@ use crate::ui::playground::run_state::Selected;
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_session::lesson::Reading;
 use netsplit_view::panels::timeline::{
     TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses,
 };
@@ -56,10 +57,12 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
     let (seen_by, hides) = (second.seen_by.get_untracked(), second.main().guided.hides_outcomes.get_untracked());
     second.with_playback(|playback| {
         let wrong = find_bad_responses(playback);
+        let shows_latency = untrack(|| second.main().guided.asks_for(Reading::Latency));
         let hides_terms = second.main().guided.untaught.get_untracked().terms;
         let input = TimelineInput {
             bad_responses: &wrong,
             hides_terms,
+            shows_latency,
             ..TimelineInput::from_playback(playback, seen_by, hides)
         };
         Timeline::on_scale(&input, size, scale, &measure)
@@ -86,6 +89,7 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
         let (size, second) = (TimelineSize { width, shape }, second.filter(|_| shape == TimelineShape::Half));
         let selected = if let Some(Selected::Client(client)) = run_state.selected.get() { Some(client) } else { None };
         let (planned, hides_terms) = (run_state.planned_commands(), run_state.guided.untaught.get().terms);
+        let shows_latency = run_state.guided.asks_for(Reading::Latency);
         let is_other = timelines.read_untracked().first().is_none_or(|timeline| timeline.size != size);
         if width < 1.0 {
             return;
@@ -110,7 +114,7 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
                 sight.seen_by,
                 size,
                 selected,
-                planned.len(),
+                (planned.len(), shows_latency),
                 scale().and_then(|it| it.window_start()),
             );
             let parts = Some((run_state.scenario(), run, shown, wrong.clone()));
@@ -119,7 +123,14 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
             }
             made_of.set_value(parts);
             let (own, scale) = Timeline::lay_out(
-                &TimelineInput { bad_responses: &wrong, selected, planned: &planned, hides_terms, ..*sight },
+                &TimelineInput {
+                    bad_responses: &wrong,
+                    selected,
+                    planned: &planned,
+                    hides_terms,
+                    shows_latency,
+                    ..*sight
+                },
                 size,
                 &measure,
             );

@@ -263,7 +263,7 @@ fn compare(selected: Stamped<'_>, other: Option<Stamped<'_>>) -> Option<Table> {
     let signs = [""].into_iter().chain(signs).map(|sign| (sign.to_owned(), false)).collect();
     let nodes = (0..selected.1.len()).map(|slot| NodeId::from_slot(slot).to_string());
     Some(Table {
-        title: format!("The timestamps of {} and {}", selected.0, other.0),
+        title: format!("{} timestamps of {} and {}", if is_vector { "Vector" } else { "Lamport" }, selected.0, other.0),
         head: if is_vector { [String::new()].into_iter().chain(nodes).collect() } else { Vec::new() },
         rows: vec![row(selected, other.1), signs, row(other, selected.1)],
         is_centred: true,

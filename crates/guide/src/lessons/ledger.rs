@@ -23,7 +23,7 @@ pub struct Ledger {
     pub rows: Vec<LedgerRow>,
     /// The verdict in a few words.
     pub verdict: &'static str,
-    /// Whether the history is linearizable; `None` if it is empty or the checker can't decide.
+    /// Whether the history is linearizable; `None` if it is empty, the checker can't decide, or a write was lost unnoticed.
     pub is_linearizable: Option<bool>,
     /// How many requests were answered, stale and lost, as a sentence.
     pub counts: String,
@@ -96,6 +96,8 @@ impl Ledger {
         let (ended, answered) = (outcomes().count(), outcomes().filter(|it| matches!(it, Outcome::Ok { .. })).count());
         let lost_count = requests.iter().filter(|it| lost.contains(&it.op)).count();
         let is_linearizable = match readings.consistency.verdict {
+            // No read has noticed the loss yet, but the badge would pass for approval.
+            LinearizabilityResult::Linearizable if lost_count > 0 => None,
             LinearizabilityResult::Linearizable if ended > 0 => Some(true),
             LinearizabilityResult::NotLinearizable(_) => Some(false),
             _ => None,

@@ -4,7 +4,7 @@
 use netsplit_session::lesson::{Lesson, StepKeyword};
 
 /// The longest title that fits on the Next button, in characters.
-const MAX_TITLE_ON_BUTTON: usize = 19;
+const MAX_TITLE_ON_BUTTON: usize = 17;
 
 /// The name of step `step` in the list of steps, for a learner who is at step `here`. A step ahead that plays or
 /// examines a predicted run is named after its task, unless it `is_done`.

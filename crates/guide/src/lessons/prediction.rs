@@ -1,5 +1,6 @@
 //! A learner's predicted response for each client, in the word or two that fit on the client's card.
 
+use netsplit_check::Consistency;
 use netsplit_session::lesson::{AnswerChoice, ClaimedOutcome, Fact, Literal, MultipleChoice, Predicate};
 use netsplit_sim::base::ClientId;
 use netsplit_view::stage::client_cards::CardPrediction;
@@ -21,6 +22,22 @@ pub fn is_about_requests(question: &MultipleChoice) -> bool {
                 | Fact::Violates(_)
         )
     })
+}
+
+/// The clients whose responses a question is about.
+#[must_use]
+pub fn asked_clients(question: &MultipleChoice) -> Vec<ClientId> {
+    let facts = question.choices.iter().flat_map(|choice| choice.shows.literals());
+    facts.flat_map(|literal| literal.fact.names().clients).collect()
+}
+
+/// Whether a question is about a weaker consistency model than linearizability, whose verdict is otherwise folded away.
+#[must_use]
+pub fn is_about_weaker_models(question: &MultipleChoice) -> bool {
+    let mut facts = question.choices.iter().flat_map(|choice| choice.shows.literals());
+    facts.any(
+        |it| matches!(it.fact, Fact::Satisfies(model) | Fact::Violates(model) if model != Consistency::Linearizable),
+    )
 }
 
 /// The responses that the learner's answer (`chosen`) predicts, to show on the clients' cards. It covers the clients

@@ -31,6 +31,8 @@ pub fn untaught(lesson: &Lesson) -> Untaught {
         elections: lacks("candidate"),
         pre_votes: lacks("pre-vote"),
         commits: lacks("committed"),
+        leases: lacks("lease"),
+        tombstones: lacks("tombstone"),
         zombies: lacks("zombie leader"),
     }
 }

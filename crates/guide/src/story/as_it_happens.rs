@@ -53,8 +53,7 @@ pub(super) fn narrate(
     }
     if panel.detail.is_empty() {
         let is_said = panel.headline == state;
-        panel.detail =
-            if is_holding && !is_said { state } else { format!("This cluster uses {}.", scenario.system.title()) };
+        panel.detail = if is_holding && !is_said { state } else { StoryPanel::protocol_line(scenario) };
     }
     panel.choices = match waiting {
         0 if is_holding && matches!(audience, Audience::Learner | Audience::Predictor) => Vec::new(),

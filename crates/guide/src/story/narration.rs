@@ -83,12 +83,18 @@ impl StoryPanel {
     /// The playground's headline while there is nothing else to tell.
     pub const INVITATION: &'static str = "Pull the cable and see what your database does.";
 
+    /// What stands under the headline when there is nothing else to say.
+    #[must_use]
+    pub fn protocol_line(scenario: &Scenario) -> String {
+        format!("This cluster uses {}.", scenario.system.title())
+    }
+
     /// The narration at the playback position. `frame` is the stage as it is drawn there.
     #[must_use]
     pub fn at_cursor(playback: &Playback, frame: &StageFrame, audience: Audience<'_>) -> Self {
         let (scenario, now) = (playback.session().scenario(), playback.session().now().time);
         let (state, fault) = (ClusterState::of(frame).to_string(), ClusterState::fault(frame));
-        let protocol = || format!("This cluster uses {}.", scenario.system.title());
+        let protocol = || Self::protocol_line(scenario);
         let news = || running_panel(playback, frame, (SimTime::ZERO, SimTime::ZERO), false);
         let recent_news = || match audience {
             Audience::Driver if scenario.counter.is_some() => {

@@ -25,6 +25,11 @@ pub struct ReplicaKeyState {
 }
 
 impl ReplicaKeyState {
+    /// Whether all that the replica has of the key is a tombstone.
+    pub(crate) fn is_deleted(&self) -> bool {
+        !self.versions.is_empty() && self.versions.iter().all(|version| version.is_deleted)
+    }
+
     /// The values in a few letters each: "5", or "3 | 4" for concurrent ones.
     pub(crate) fn short_value(&self) -> String {
         let short = |version: &DisplayedVersion| short_value(&Value::Text(version.text.as_str().into()));

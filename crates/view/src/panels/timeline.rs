@@ -57,6 +57,8 @@ pub struct TimelineInput<'a> {
     pub planned: &'a [(SimTime, Command)],
     /// Whether to leave out terms and epochs, which a learner hasn't met yet.
     pub hides_terms: bool,
+    /// Whether responses say how long they took, as they always do on a map.
+    pub shows_latency: bool,
 }
 
 /// The space available for the timeline.
@@ -129,6 +131,7 @@ impl<'a> TimelineInput<'a> {
             selected: None,
             planned: &[],
             hides_terms: false,
+            shows_latency: false,
         }
     }
 

@@ -25,6 +25,7 @@ use netsplit_sim::sim::{Action, Command, Outcome};
 use crate::facts::{Hue, SeenBy};
 use crate::playback::Playback;
 use crate::playback::pace::Speed;
+use crate::stage::map::format_whole_ms;
 use crate::stage::{WriteColours, client_hue};
 use crate::text::describe::Names;
 use crate::trace::index::{OperationSpan, is_background};
@@ -44,6 +45,10 @@ pub struct ClientCardContent {
     pub(super) shorter_requests: Vec<String>,
     /// Ever shorter wordings of the outcome: "ok" for "acknowledged".
     pub(super) shorter_responses: Vec<String>,
+    /// The wordings of a successful outcome with its latency: "ok in 50 ms".
+    pub(super) timed_responses: Vec<String>,
+    /// The request's operation, if there is one.
+    pub op: Option<OpId>,
     /// Whether the request has no outcome yet.
     pub is_pending: bool,
     /// When that request was sent.
@@ -94,6 +99,8 @@ impl ClientCardContent {
             response: String::new(),
             shorter_requests: Vec::new(),
             shorter_responses: Vec::new(),
+            timed_responses: Vec::new(),
+            op: None,
             is_pending: false,
             sent_at: SimTime::ZERO,
             is_predicted: false,
@@ -119,6 +126,22 @@ impl ClientCardContent {
         }
         (self.response, self.shorter_responses, self.is_pending) = (words.to_owned(), Vec::new(), false);
         self.status = ResponseStatus::Unknown;
+    }
+
+    /// Says how long a successful request took, where that is the point.
+    pub fn show_latency(&mut self) {
+        if let Some((longest, shorter)) = self.timed_responses.split_first() {
+            (self.response, self.shorter_responses) = (longest.clone(), shorter.to_vec());
+        }
+    }
+
+    /// Marks a response that isn't stale, but that no order of the operations explains.
+    pub fn mark_inconsistent(&mut self) {
+        if self.status == ResponseStatus::Ok {
+            self.shorter_responses = vec![format!("{}, wrong", self.response), "wrong".to_owned()];
+            self.response += ", inconsistent";
+            self.status = ResponseStatus::Stale;
+        }
     }
 
     /// Shows the request that the client is about to make, in the place of its last one.
@@ -370,6 +393,12 @@ impl CardBuilder<'_> {
                 wording::card_outcomes(update, (outcome, op_span.is_interrupted), status, latency)
             }
         };
+        let timed = ended.filter(|_| status == ResponseStatus::Ok).map(|(end, outcome)| {
+            let took = end.at.since(op_span.invoked_at);
+            let mut all = wording::card_outcomes(update, (outcome, op_span.is_interrupted), status, Some(took));
+            all.insert(1, format_whole_ms(took));
+            all
+        });
         let is_followed = card.counter_amount.is_some() || playback.session().scenario().story.is_of_database();
         let is_earlier = is_followed && self.is_observer && self.is_earlier_read(op_span);
         if is_earlier {
@@ -382,6 +411,8 @@ impl CardBuilder<'_> {
             response,
             shorter_requests,
             shorter_responses,
+            timed_responses: timed.unwrap_or_default(),
+            op: Some(op_span.op),
             is_pending,
             sent_at: op_span.invoked_at,
             is_earlier,

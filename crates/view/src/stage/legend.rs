@@ -91,6 +91,8 @@ fn value_words(frame: &StageFrame, system: &System, hue: Hue) -> String {
         (_, Some(version), _) if version.client.is_some() => format!("{}’s version", version.writer),
         (_, _, Some(card)) if frame.lock.is_some() => format!("{}’s token", card.name),
         (_, _, Some(card)) => format!("{}’s write", card.name),
+        // No card has its colour once its client has written again.
+        _ if frame.sides.is_empty() && versions().next().is_none() => "An earlier write".to_owned(),
         _ => "Conflicting write".to_owned(),
     }
 }

@@ -3,10 +3,10 @@
 
 use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
-use crate::facts::{ClockSkew, DisplayRole};
+use crate::facts::{ClockSkew, DisplayRole, ReplicaKeyState};
 use crate::layout::{Layout, NodeLayout, Point};
 use crate::stage::{LinkFrame, LinkState, NodeFrame, StageFrame};
-use crate::text::describe::capitalize;
+use crate::text::describe::{capitalize, list};
 
 /// What sets a node apart. Followers and ordinary replicas have no such mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -33,6 +33,10 @@ pub enum RoleMark {
     /// It has been started, but has never been a member.
     Spare,
     Slow,
+    /// It holds writes for replicas that it couldn't reach.
+    Hint,
+    /// It holds a tombstone for the key on the stage.
+    Tombstone,
     /// Its clock is wrong.
     Skewed,
     /// Its family has a name of its own for it, such as "Head".
@@ -60,6 +64,8 @@ impl RoleMark {
             Self::Removed => ("Removed", "", "role minor"),
             Self::Spare => ("Not a member", "", "role minor"),
             Self::Slow => ("Slow", "", "role minor"),
+            Self::Hint => ("Hint", "", "role minor"),
+            Self::Tombstone => ("Tombstone", "", "role minor"),
             Self::Skewed => ("", "clock", "role minor"),
             Self::Named => ("", "", "role minor"),
         }
@@ -76,6 +82,8 @@ pub struct RolePill {
     pub detail: String,
     /// Whether the detail is the node's term or epoch.
     pub names_term: bool,
+    /// Whether the detail is about its lease.
+    pub names_lease: bool,
 }
 
 /// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
@@ -108,6 +116,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             _ if node.key_state.as_ref().is_some_and(|it| it.is_owner) => RoleMark::Owner,
             _ if node.has_named_role && frame.diagram.is_none() => RoleMark::Named,
             _ if clock.is_some() => RoleMark::Skewed,
+            _ if node.key_state.as_ref().is_some_and(|it| !it.hints_for.is_empty()) => RoleMark::Hint,
+            _ if node.key_state.as_ref().is_some_and(ReplicaKeyState::is_deleted) => RoleMark::Tombstone,
             DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
         };
         let has_term = matches!(mark, RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie)
@@ -120,10 +130,14 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
             .filter(|end| (is_in_minority || has_primary && *end == SimTime::ZERO) && node.role == DisplayRole::Leader);
         let is_busy = has_term && (node.is_paused || node.is_slow);
         let names_term = term.is_some() && clock.is_none() && lease_end.is_none() && !is_busy;
+        let names_lease = lease_end.is_some() && clock.is_none() && !is_busy;
         // The pill has room for one detail.
         let detail = match term {
             _ if mark == RoleMark::Removed && node.is_removal_pending => "if committed".to_owned(),
             _ if mark == RoleMark::Removed && node.is_unaware_of_removal => "unaware".to_owned(),
+            _ if let Some(state) = node.key_state.as_ref().filter(|_| mark == RoleMark::Hint) => {
+                format!("for {}", list(state.hints_for.iter()))
+            }
             _ if has_term && node.is_paused => "paused".to_owned(),
             _ if has_term && node.is_slow => "slow".to_owned(),
             _ if let Some(end) = lease_end.filter(|_| clock.is_none()) => {
@@ -145,7 +159,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
                 RoleMark::Named | RoleMark::Candidate | RoleMark::Leader | RoleMark::Zombie | RoleMark::Fenced
             );
         let name = if is_named { capitalize(&node.role_label) } else { mark.look().0.to_owned() };
-        Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail), names_term })
+        Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail), names_term, names_lease })
     };
     frame.nodes.iter().filter_map(pill).collect()
 }

@@ -148,6 +148,13 @@ impl WriteColours {
         }
     }
 
+    /// Whether increments of a key from different sides of a partition are in conflict, so that equal sums may differ in origin.
+    pub(super) fn has_rival_increments(&self, key: &Key) -> bool {
+        let live = self.writes_to(key).filter(|write| write.is_increment && write.is_live);
+        let mut hues = live.map(|write| write.hue).filter(|hue| *hue != Hue::Neutral);
+        hues.next().is_some_and(|first| hues.any(|hue| hue != first))
+    }
+
     /// The colour of a set element that only some nodes have.
     pub(super) fn hue_of_element(&self, key: &Key, element: &Element) -> Hue {
         let write = self.writes_to(key).rfind(|write| write.element.as_ref() == Some(element));

@@ -45,11 +45,12 @@ pub(super) fn held_discs(
     let replicas: Vec<&Vec<Value>> =
         held.iter().map(|(_, values)| values).filter(|values| !values.is_empty()).collect();
     let (agree, has_counter) = (replicas.windows(2).all(|pair| pair[0] == pair[1]), frame.has_counter);
+    let is_coincidence = !has_counter && !frame.sides.is_empty() && colours.has_rival_increments(&key);
     let disc_layout = DiscLayout::new(&replicas, &colours, (&key, data));
     for (at, values) in &held {
         let node = &frame.nodes[*at];
         let by_value = |value: &Value| match values.as_slice() {
-            _ if !agree => colours.hue_of_held_value(node.id, &key, value, data),
+            _ if !agree || is_coincidence => colours.hue_of_held_value(node.id, &key, value, data),
             [Value::Int(_) | Value::Text(_)] => colours.hue_of_agreed_value(&key, value),
             _ => Hue::Neutral,
         };

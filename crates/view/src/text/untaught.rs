@@ -2,6 +2,10 @@
 
 use crate::facts::{LegendEntry, Mark};
 use crate::stage::marks::{RoleMark, RolePill};
+use crate::stage::motion::figure::Shape;
+
+/// The text on a request for a pre-vote.
+pub(crate) const PRE_VOTE_REQUEST: &str = "pre-vote?";
 
 /// Which terms the course hasn't introduced. Outside lessons, none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -13,6 +17,8 @@ pub struct Untaught {
     pub pre_votes: bool,
     pub commits: bool,
     pub zombies: bool,
+    pub leases: bool,
+    pub tombstones: bool,
 }
 
 impl Untaught {
@@ -24,10 +30,42 @@ impl Untaught {
             RoleMark::Candidate if self.elections => Some("Wants to lead"),
             RoleMark::Follower if self.elections => Some("Steps down"),
             RoleMark::Zombie if self.zombies => Some("Old leader"),
+            RoleMark::Tombstone if self.tombstones => Some("Deleted"),
             _ => None,
         };
-        let detail = if self.terms && pill.names_term { String::new() } else { pill.detail };
+        let detail =
+            if self.terms && pill.names_term || self.leases && pill.names_lease { String::new() } else { pill.detail };
         RolePill { name: plain.map_or(pill.name, str::to_owned), detail, ..pill }
+    }
+
+    /// A moving shape in those words.
+    #[must_use]
+    pub fn shape(self, mut shape: Shape) -> Shape {
+        if let Shape::Badge(badge) = &mut shape
+            && self.pre_votes
+            && badge.text == PRE_VOTE_REQUEST
+        {
+            "vote?".clone_into(&mut badge.text);
+        }
+        shape
+    }
+
+    /// A sentence of the narration in those words.
+    #[must_use]
+    pub fn reword(self, sentence: &str) -> String {
+        let mut text = sentence.to_owned();
+        if self.zombies {
+            text = text.replace("Zombie leader", "Old leader").replace("a zombie leader", "an old leader");
+        }
+        if self.terms {
+            text = text.replace("saw a higher term", "heard of a newer leader");
+            for (phrase, plain) in
+                [(" in term ", ""), (" leads term ", " leads now"), (" saw term ", " heard of a newer leader")]
+            {
+                text = replace_with_number(&text, phrase, plain);
+            }
+        }
+        text
     }
 
     /// An entry of the legend in those words. `None` if it explains only what isn't taught yet.
@@ -41,5 +79,25 @@ impl Untaught {
             _ => return Some(entry),
         };
         Some(LegendEntry { text: plain.to_owned(), ..entry })
+    }
+}
+
+/// Replaces each `phrase` together with the number that follows it.
+fn replace_with_number(text: &str, phrase: &str, plain: &str) -> String {
+    let mut pieces = text.split(phrase);
+    let first = pieces.next().unwrap_or_default().to_owned();
+    pieces.fold(first, |all, piece| all + plain + piece.trim_start_matches(|it: char| it.is_ascii_digit()))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn narration_loses_only_the_terms_that_are_untaught() {
+        let sentence = "n2 has taken over in term 12. n1 is a zombie leader.";
+        assert_eq!(Untaught::default().reword(sentence), sentence);
+        let untaught = Untaught { terms: true, zombies: true, ..Untaught::default() };
+        assert_eq!(untaught.reword(sentence), "n2 has taken over. n1 is an old leader.");
     }
 }

@@ -75,7 +75,7 @@ fn an_election_counts_votes() {
     let seen = changes(&scenario("first-election"), (0, 1_000, 5), |frame| tallies(frame).join(""));
     assert_eq!(
         seen[1..3],
-        ["n1 | 1 of 5, needs 3 | have voted for it", "n1 n3 n4 | Won at 3 of 5 | elected by a majority"]
+        ["n1 | 1 of 5, needs 3 | have voted for it", "n1 n3 n4 | 3 of 5 votes | elected by a majority"]
     );
 }
 

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_session::lesson::{Lesson, RunMode};
+use netsplit_session::lesson::{Lesson, Origin, RunMode, StepKind};
 use netsplit_session::session::walk::{LessonCursor, Walk, WalkError};
 
 use super::state::{LessonPlayer, StepPhase};
@@ -105,6 +105,10 @@ async fn compute_step(lesson: &Arc<Lesson>, request: StepRequest) -> Result<Comp
             return with_end_state(lesson, place).await;
         }
     };
+    // Runs that start elsewhere have nothing to do with the lesson's own, so the step opens on the first of them.
+    if matches!(&lesson.steps[place.step].kind, StepKind::Vary { start, .. } if start.from != Origin::Here) {
+        return Ok(ComputedStep { start: run_to_completion(Walk::choose(lesson, 0, place)?).await?, end: None });
+    }
     let goes_on = lesson.steps[place.step].kind.word().properties().runs == RunMode::GoOn;
     if goes_on || !place.sides.is_empty() {
         with_end_state(lesson, place).await

@@ -2,6 +2,7 @@
 //! page; its runs are in `runs`, the labels of its buttons in `back_and_next`.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::prediction::{asked_clients, is_about_weaker_models};
 use netsplit_guide::story::HEADLINE_MAX;
 use netsplit_session::lesson::{LessonEntry, LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
@@ -15,6 +16,7 @@ use web_sys::{History, UrlSearchParams};
 
 use super::compute::{ComputedStep, StepRequest};
 use super::load_stage::LoadStage;
+use super::predictions::decided_question;
 use super::remote_control::LearnerActivity;
 use super::retry::summary_address;
 use super::state::{LessonPlayer, StepPhase};
@@ -305,6 +307,9 @@ impl LessonPlayer {
         let asks = matches!(step.kind, StepKind::Predict(_));
         run_state.guided.readings.set(Some(step.view.readings.clone()));
         run_state.guided.cued_tool.set(step.view.cue);
+        run_state.guided.asked_clients.set(step.kind.question().map(asked_clients));
+        let (lesson, here) = (self.lesson(), self.current_step.get_untracked());
+        run_state.guided.shows_models.set(decided_question(&lesson, here).is_some_and(is_about_weaker_models));
         // A walkthrough's title describes the step's stop, so it isn't true on the way there.
         let is_headline = !self.is_walkthrough() && step.title.chars().count() <= HEADLINE_MAX;
         run_state.guided.step_title.set(is_headline.then(|| step.title.clone()));
@@ -437,6 +442,7 @@ fn lift_restrictions(run_state: RunState, step: &LessonStep) {
         run_state.guided.hides_outcomes.set(false);
         run_state.guided.highlights.set(Vec::new());
         run_state.guided.cued_tool.set(None);
+        run_state.guided.shows_models.set(false);
         run_state.guided.step_title.set(None);
         run_state.guided.undo_floor.set(0);
         run_state.update(|playback: &mut Playback| playback.play_up_to(None));

@@ -67,7 +67,7 @@ pub(super) fn PredictionQuestion(question: MultipleChoice) -> impl IntoView {
     let revealed = correct_choice(&question).filter(|_| player.shows_answers());
     let state = Callback::new(move |at| (answer.get() == Some(Some(at)), revealed.map(|right| right == at)));
     view! {
-        <section class="question" aria-labelledby="question">
+        <section class="question is-prediction" aria-labelledby="question">
             {question_view(&question, state, Callback::new(move |at| player.predict(step, Some(at))))}
             {move || match answer.get() {
                 _ if player.has_recorded(step, |work| !work.answers.is_empty()) => {

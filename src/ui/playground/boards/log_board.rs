@@ -35,8 +35,10 @@ pub(crate) fn LogBoardView() -> impl IntoView {
             ["node", "term", "voted for", "timeout"].map(named).into()
         };
         let row = |it: &LogBoardRow| node_row(it, board.first_index, has_logs.get(), has_indexes.get());
+        let mut terms = board.rows.iter().flat_map(|row| &row.log).flatten().map(|entry| entry.term);
+        let has_terms = terms.next().is_some_and(|first| terms.any(|term| term != first));
         Some(view! {
-            <table>
+            <table class:has-terms=has_terms>
                 <thead><tr>{heading}</tr></thead>
                 <tbody>{board.rows.iter().map(row).collect_view()}</tbody>
             </table>
@@ -97,6 +99,6 @@ fn log_entry_view(index: u64, cell: Option<&LogBoardEntry>) -> AnyView {
     };
     let state = if *is_committed { "committed" } else { "not committed, as far as this node knows" };
     let said = format!("entry {index} of term {term}: {}, {state}", if text.is_empty() { "empty" } else { text });
-    view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{text.clone()}</span> }
+    view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{text.clone()} <small>"t" {*term}</small></span> }
         .into_any()
 }

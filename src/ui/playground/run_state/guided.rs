@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_session::lesson;
+use netsplit_sim::base::ClientId;
 use netsplit_view::stage::client_cards::CardPrediction;
 use netsplit_view::text::untaught::Untaught;
 
@@ -20,6 +21,10 @@ pub(crate) struct Guidance {
     pub(crate) readings: RwSignal<Option<Vec<lesson::Reading>>>,
     /// Whether to hide captions, metrics and responses, which would give away the answer to the current question.
     pub(crate) hides_outcomes: RwSignal<bool>,
+    /// The clients that the current question is about, if it is known. The others keep their earlier responses.
+    pub(crate) asked_clients: RwSignal<Option<Vec<ClientId>>>,
+    /// Whether the metrics include the verdict of every consistency model.
+    pub(crate) shows_models: RwSignal<bool>,
     /// The responses that the learner predicts clients will get.
     pub(crate) predictions: RwSignal<Vec<CardPrediction>>,
     /// What is highlighted on the stage, by a lesson or where two runs diverge.
@@ -44,12 +49,19 @@ pub(crate) struct Guidance {
 }
 
 impl Guidance {
+    /// Whether a lesson's step asks for this metric. Tracked.
+    pub(crate) fn asks_for(self, reading: lesson::Reading) -> bool {
+        self.readings.read().as_ref().is_some_and(|asked| asked.contains(&reading))
+    }
+
     /// The state outside lessons: all tools and metrics are available, and nothing is highlighted.
     pub(crate) fn unrestricted() -> Self {
         Self {
             allowed_tools: RwSignal::new(None),
             readings: RwSignal::new(None),
             hides_outcomes: RwSignal::new(false),
+            asked_clients: RwSignal::new(None),
+            shows_models: RwSignal::new(false),
             predictions: RwSignal::new(Vec::new()),
             highlights: RwSignal::new(Vec::new()),
             untaught: RwSignal::new(Untaught::default()),

@@ -18,7 +18,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson::{Reading as Asked, System};
 use netsplit_sim::base::OpId;
 use netsplit_view::facts::SeenBy;
-use netsplit_view::panels::readings::{CostReport, Grades, Readings, ReadingsTracker};
+use netsplit_view::panels::readings::{CostReport, Grades, LinearizabilityResult, Readings, ReadingsTracker};
 
 use crate::ui::kit::deferred::use_deferred_mount;
 use crate::ui::playground::run_state::{RunState, use_run_state};
@@ -173,6 +173,13 @@ pub(crate) fn track_metrics(run_state: RunState, tick: RwSignal<RenderTick>, tak
             if *run_state.anomalous_ops.read_untracked() != wrong {
                 run_state.anomalous_ops.set(wrong);
             }
+            let offending = all.as_ref().and_then(|all| match &all.consistency.verdict {
+                LinearizabilityResult::NotLinearizable(it) => Some(it.op),
+                _ => None,
+            });
+            if run_state.offending_op.get_untracked() != offending {
+                run_state.offending_op.set(offending);
+            }
         };
         tell(run_state, &own.read());
         if let Some(comparison) = run_state.comparison.get() {
@@ -199,7 +206,7 @@ pub(crate) fn ReadingsPanel(tick: RwSignal<RenderTick>, taken: Meters, both: Met
     view! {
         <div class="readings" class:whole=is_whole>
             {ALL_METRICS.map(|reading| view! { <MetricSection reading shown beside /> }).into_iter().collect_view()}
-            <Show when=is_whole><ConsistencyModels tick taken /></Show>
+            <Show when=move || is_whole() || run_state.guided.shows_models.get()><ConsistencyModels tick taken /></Show>
             <p class="quiet" hidden=move || !run_state.guided.hides_outcomes.get()>"Hidden until the run has played."</p>
             <p class="quiet" hidden=move || run_state.guided.hides_outcomes.get() || run_state.seen_by.get() == SeenBy::Observer>
                 "Only the observer sees metrics. No node or client can know them."

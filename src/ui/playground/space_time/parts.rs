@@ -129,7 +129,8 @@ pub(crate) fn table() -> AnyView {
         let row = move |cells: Vec<(String, bool)>| view! { <tr>{cells.into_iter().map(cell).collect_view()}</tr> };
         view! {
             <div class="figures" class:centred=is_centred>
-                <table aria-label=title>
+                <table>
+                    <caption>{title}</caption>
                     {(!head.is_empty()).then(|| view! { <thead><tr>{head.into_iter().map(name).collect_view()}</tr></thead> })}
                     <tbody>{rows.into_iter().map(row).collect_view()}</tbody>
                 </table>

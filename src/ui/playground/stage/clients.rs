@@ -3,10 +3,10 @@
 mod form;
 
 use leptos::prelude::*;
-use netsplit_session::lesson::Tool;
+use netsplit_session::lesson::{Reading, Tool};
 use netsplit_sim::base::{ClientId, SimTime};
 use netsplit_sim::sim::Command;
-use netsplit_view::facts::Hue;
+use netsplit_view::facts::{Hue, SeenBy};
 use netsplit_view::layout::Rect;
 use netsplit_view::stage::client_cards::{CardShape, CardText, ClientCardContent, ResponseStatus, Sibling};
 
@@ -39,11 +39,11 @@ pub(super) fn Clients() -> impl IntoView {
     let looks = Memo::new(move |_| {
         let frame = run_state.frame.read();
         let hue = |id| frame.cards.iter().find(|card| card.client == id).map_or(Hue::Neutral, |card| card.hue);
-        frame.clients.iter().map(|it| (it.id, hue(it.id), it.is_cut_off || it.is_hidden)).collect::<Vec<_>>()
+        frame.clients.iter().map(|it| (it.id, hue(it.id), it.is_cut_off, it.is_hidden)).collect::<Vec<_>>()
     });
     let lines = move || {
         let layout = placing.layout.read();
-        let line = |&(id, hue, is_faint): &(ClientId, Hue, bool)| {
+        let line = |&(id, hue, is_cut_off, is_hidden): &(ClientId, Hue, bool, bool)| {
             let place = layout.client(id)?;
             let mut path = place.curve.map(|curve| curve.path()).unwrap_or_default();
             let pin = place.map_pin.map(|at| {
@@ -51,10 +51,12 @@ pub(super) fn Clients() -> impl IntoView {
                 path += &format!("M{:.1} {:.1}L{:.1} {:.1}", edge.x, edge.y, at.x, at.y);
                 format!("M{:.1} {:.1}h0", at.x, at.y)
             });
-            let class = format!("client-line {}{}", hue.class(), if is_faint { " faint" } else { "" });
-            Some(
-                view! { <g class=class><path class="tie" d=path></path><path class="pin" d=pin.unwrap_or_default()></path></g> },
-            )
+            let class = format!("client-line {}{}", hue.class(), if is_cut_off || is_hidden { " faint" } else { "" });
+            let cut = place.curve.filter(|_| is_cut_off).map(|curve| curve.point_at(0.5));
+            Some(view! {
+                <g class=class><path class="tie" d=path></path><path class="pin" d=pin.unwrap_or_default()></path></g>
+                {cut.map(|at| view! { <path class="client-cut" d=format!("M{:.1} {:.1}m-5-5l10 10m0-10l-10 10", at.x, at.y) /> })}
+            })
         };
         looks.read().iter().filter_map(line).collect_view()
     };
@@ -127,16 +129,31 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     if let Some(write) = card.rejected_write.take().filter(|_| is_routine) {
         card = *write;
     }
+    let (guided, is_observer) = (run_state.main().guided, run_state.seen_by.get() == SeenBy::Observer);
+    if guided.asks_for(Reading::Latency) {
+        card.show_latency();
+    }
+    if is_observer
+        && !guided.hides_outcomes.get()
+        && guided.asks_for(Reading::Consistency)
+        && card.op.is_some()
+        && card.op == run_state.offending_op.get()
+    {
+        card.mark_inconsistent();
+    }
     if let Some((_, Command::Invoke { client, operation, .. })) = run_state.planned_commands().first()
         && *client == id
         && !card.is_pending
     {
         card.announce(&operation.update);
     }
+    // Whether a response is stale or a write is lost may be the answer, and so may the fate of a pending request.
+    let is_known = matches!(card.status, ResponseStatus::Ok | ResponseStatus::Rejected | ResponseStatus::Unknown);
+    let is_bystander = is_known && guided.asked_clients.read().as_ref().is_some_and(|asked| !asked.contains(&id));
     let predictions = run_state.guided.predictions.read();
     if let Some(prediction) = predictions.iter().find(|it| it.client == id) {
         card.predict(prediction);
-    } else if run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle {
+    } else if run_state.guided.hides_outcomes.get() && card.status != ResponseStatus::Idle && !is_bystander {
         card.hide_outcome("?");
     }
     let region = frame.map.as_ref().and_then(|map| map.site(id.into())).map(|site| site.name.to_string());

@@ -39,13 +39,15 @@ pub(super) fn MotionCanvas() -> impl IntoView {
     );
     let shapes = move || {
         let (layout, taken) = (placing.layout.get(), taken.read());
-        run_state.motion.read().shapes(&Setting {
+        let untaught = run_state.main().guided.untaught.get();
+        let shapes = run_state.motion.read().shapes(&Setting {
             layout: &layout,
             measure: &measure,
             taken: &taken,
             hovered: run_state.hovered.get(),
             shows_pips: !hides_pips.get(),
-        })
+        });
+        shapes.into_iter().map(|shape| untaught.shape(shape)).collect::<Vec<_>>()
     };
     let enlargement = use_context::<Enlargement>();
     Effect::new(move |_| {

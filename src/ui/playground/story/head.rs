@@ -133,6 +133,11 @@ fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
         moves.narrate(&mut told);
         return told;
     }
+    let untaught = guided.untaught.get();
+    if untaught.terms && run_state.scenario().is_some_and(|it| told.detail == StoryPanel::protocol_line(&it)) {
+        told.detail.clear();
+    }
+    (told.headline, told.detail) = (untaught.reword(&told.headline), untaught.reword(&told.detail));
     if run_state.is_drawn() {
         crate::ui::playground::space_time::narrate(run_state, &mut told);
     }

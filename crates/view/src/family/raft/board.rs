@@ -47,8 +47,11 @@ fn node_row(
     };
     let cell = |index: u64| {
         let entry = current_log(slot).get(Index(index))?;
-        let text =
-            if let Command::Operation(it) = &entry.command { short_operation(&it.operation) } else { String::new() };
+        let text = match &entry.command {
+            Command::Operation(it) => short_operation(&it.operation),
+            Command::Configure(_) => "cfg".to_owned(),
+            _ => String::new(),
+        };
         let commits = |raft: &Raft| {
             index <= raft.commit_index().0 && raft.log().term_at(Index(index)).is_none_or(|term| term == entry.term)
         };

@@ -11,6 +11,7 @@ use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, StrandColours, TimelineInput};
 use crate::facts::Hue;
+use crate::facts::SeenBy;
 use crate::playback::Playback;
 use crate::stage::client_cards::wording::chip_words;
 use crate::stage::client_cards::{OVERDUE_AFTER, ResponseStatus, is_stale_read, is_still_served, lost_writes};
@@ -164,7 +165,8 @@ pub(crate) fn place_labels(
         }
         let is_shared = rows.iter().filter(|other| **other == row).count() > 1;
         let mut text = if is_shared { input.names.client(op_span.client) + ": " } else { String::new() };
-        text += &chip_words(op_span, status, !input.trace_index.sites_at(op_span.record).is_empty());
+        let is_on_map = !input.trace_index.sites_at(op_span.record).is_empty();
+        text += &chip_words(op_span, status, is_on_map || input.shows_latency);
         let struck_len = if status == ResponseStatus::Lost { text.len() } else { 0 };
         text += if struck_len > 0 { " lost" } else { "" };
         let wanted = (measure(&text) + 2.0 * PADDING).max(MIN_LABEL_WIDTH);
@@ -196,6 +198,8 @@ fn response_time_and_status(input: &TimelineInput<'_>, op_span: &OperationSpan) 
     };
     let status = match outcome {
         Outcome::Ok { swapped: false, .. } => ResponseStatus::Rejected,
+        // A client or a node can't know that a response was stale, or that a write is lost.
+        Outcome::Ok { .. } if input.seen_by != SeenBy::Observer => ResponseStatus::Ok,
         Outcome::Ok { .. } if !input.bad_responses.contains(&op_span.op) => ResponseStatus::Ok,
         Outcome::Ok { .. } if op_span.operation.update.is_read() => ResponseStatus::Stale,
         Outcome::Ok { .. } => ResponseStatus::Lost,

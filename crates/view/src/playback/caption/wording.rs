@@ -3,7 +3,7 @@
 
 use netsplit_check::{Invariant, InvariantViolation};
 use netsplit_session::lesson::Election;
-use netsplit_sim::base::{Endpoint, NodeId, OpId, RequestId};
+use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RequestId};
 use netsplit_sim::protocol::{Refusal, Update};
 use netsplit_sim::sim::{AttemptEnd, Command, Direction, Halt, LinkPatch, LinkSpec};
 
@@ -174,6 +174,9 @@ impl CaptionWriter<'_> {
         {
             return Some((Rank::Minor, text));
         }
+        if let Some(text) = self.joint_crash_text(it, when) {
+            return Some((Rank::Minor, text));
+        }
         if matches!(it, Command::HealAll) {
             let sides = self.trace_index.sides_at(when.record);
             let reach = sides.iter().map(|side| side.reach).max().unwrap_or(0);
@@ -186,6 +189,20 @@ impl CaptionWriter<'_> {
         let said = to_sentence(&describe_past_command(it, self.names));
         let short = said.split([':', ';']).next().unwrap_or_default().trim_end_matches('.').to_owned() + ".";
         Some((Rank::Minor, first_fitting(&[said, short])))
+    }
+
+    /// The caption for a crash that follows others at the same instant. It names them all.
+    fn joint_crash_text(&self, it: &Command, when: TracePoint) -> Option<String> {
+        let Command::Crash { .. } = it else { return None };
+        let events = self.trace_index.key_events();
+        let until_now = &events[..events.partition_point(|event| event.when.record <= when.record)];
+        let at_once = &until_now[until_now.partition_point(|event| event.when.at < when.at)..];
+        let crashed = |event: &KeyEvent| match event.kind {
+            KeyEventKind::Command(Command::Crash { node, .. }) => Some(node),
+            _ => None,
+        };
+        let nodes: NodeSet = at_once.iter().filter_map(crashed).collect();
+        (nodes.len() > 1).then(|| format!("{} crashed.", list(nodes.iter())))
     }
 
     /// The caption for links that are cut or healed at once. It names the nodes that a cut separates from the rest.

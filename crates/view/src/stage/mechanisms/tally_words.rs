@@ -82,7 +82,7 @@ impl Tally {
             }
             (TallySubject::Promises, TallyState::Counting) => (needs, "have promised its ballot", Tone::Plain),
             (TallySubject::Promises, TallyState::Reached) => {
-                (format!("Won at {count}"), "a majority has promised", Tone::Ok)
+                (format!("{count} promises"), "a majority has promised", Tone::Ok)
             }
             (_, TallyState::Stuck) => (format!("Stuck at {count}"), "too few votes to lead", Tone::Wait),
             (TallySubject::Read, TallyState::Counting) if self.has_leader => {
@@ -103,9 +103,7 @@ impl Tally {
                 ("Votes for itself".to_owned(), "counts once it’s on disk", Tone::Plain)
             }
             (TallySubject::Votes, TallyState::Counting) => (needs, "have voted for it", Tone::Plain),
-            (TallySubject::Votes, TallyState::Reached) => {
-                (format!("Won at {count}"), "elected by a majority", Tone::Ok)
-            }
+            (TallySubject::Votes, TallyState::Reached) => (format!("{count} votes"), "elected by a majority", Tone::Ok),
         };
         (title, detail.to_owned(), tone)
     }

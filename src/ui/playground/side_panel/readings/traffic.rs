@@ -18,8 +18,8 @@ pub(super) const METRIC: MetricSpec = MetricSpec {
 /// Renders the number of messages and bytes in the last second of simulated time.
 fn render(traffic: TrafficRate) -> AnyView {
     view! {
-        {figure("", format!("{} messages", traffic.messages))}
-        <p class="detail">{format_bytes(traffic.bytes)} " in the last second of simulated time"</p>
+        {figure("", format!("{} messages, {}", traffic.messages, format_bytes(traffic.bytes)))}
+        <p class="detail">"In the last second of simulated time"</p>
     }
     .into_any()
 }
