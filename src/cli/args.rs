@@ -74,7 +74,10 @@ pub(super) enum CliCommand {
     ///
     /// Wherever a command takes a scenario or a lesson, it takes one of these names or a file.
     List {
-        /// Print them as one JSON object
+        /// Also list the scenarios that only serve a lesson or a test
+        #[arg(long)]
+        all: bool,
+        /// Print every one of them, as one JSON object
         #[arg(long)]
         json: bool,
     },

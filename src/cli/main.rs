@@ -86,7 +86,7 @@ fn main() -> ExitCode {
         CliCommand::Challenge { task: ChallengeCommand::Build { files, out, no_proof } } => {
             challenge::build(&expand(files), out, !no_proof).map(code)
         }
-        CliCommand::List { json } => list::run(*json).map(code),
+        CliCommand::List { all, json } => list::run(*all, *json).map(code),
         CliCommand::Systems { json, out, recordings } => match out {
             Some(folder) => systems::build(folder, recordings.as_deref()),
             None => systems::run(*json),

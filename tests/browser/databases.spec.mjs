@@ -97,6 +97,16 @@ test("the page of all databases finds yours, and shows what a cut does to it", a
   await expect(page.locator("#results")).toContainText("Nothing found");
 });
 
+test("the models are grouped by kind, and one card shows the chosen configuration", async ({ page }) => {
+  await page.goto("./?page=databases");
+  const card = page.getByRole("article");
+  await expect(card).toContainText("Patroni promotes a standby");
+  await page.getByRole("group", { name: "Coordination and messaging" }).getByRole("button", { name: "Kafka" }).click();
+  await expect(card).toContainText(/in-sync replicas.*Sources.*Limits of the model.*Redpanda/s);
+  await card.getByRole("button", { name: "acks=1" }).click();
+  await expect(card.getByRole("link", { name: "Try it yourself" })).toHaveAttribute("href", "?system=kafka-acks-1");
+});
+
 test("a database that is not there says so, and a scenario runs on one that is", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?system=nosuchthing");
   await expect(page.getByRole("main")).toContainText("There is no database “nosuchthing”");

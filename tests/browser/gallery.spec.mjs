@@ -24,15 +24,28 @@ test("the head links to a cluster of your own", { tag: "@rare" }, async ({ page 
   await expect(page).toHaveURL(/\?scenario=own-cluster$/);
 });
 
-test("every scenario is listed below the featured ones", { tag: "@rare" }, async ({ page }) => {
+test("a subject unfolds the rest of its scenarios, and each is on the page once", async ({ page }) => {
   await page.goto("./?page=explore");
-  const { scenarios } = await (await page.request.get("./scenarios/index.json")).json();
-  const superseded = ["lease-election", "lease-election-sleeper", "like-etcd", "like-zookeeper"];
-  superseded.push("playground", "show-quorum", "show-split-brain", "show-zombie-leader", "show-lww-merge", "show-crdt-merge");
-  const current = scenarios.filter(({ id }) => !superseded.includes(id));
-  await expect(page.locator("#all a")).toHaveCount(current.length);
-  await page.getByRole("button", { name: "All scenarios" }).click();
-  await expect(page.getByRole("heading", { name: `All ${current.length} scenarios` })).toBeInViewport();
+  const button = page.getByRole("button", { name: "Clocks and locks" });
+  await button.click();
+  const subject = page.locator("section").filter({ has: page.getByRole("heading", { name: "Clocks and locks" }) });
+  await expect(subject.locator("h2")).toBeInViewport();
+  await expect(subject.getByRole("link")).toHaveCount(3);
+  await subject.locator("summary").click();
+  await expect(subject.getByRole("link")).toHaveCount(Number(await button.locator("span").textContent()));
+  await expect(subject.locator("li", { hasText: "Each waits until its timestamp" })).toContainText("Compare: Clock error exceeds");
+  const addresses = await page.locator("section a").evaluateAll((all) => all.map((it) => it.href));
+  expect(new Set(addresses).size).toBe(addresses.length);
+});
+
+test("a scenario that only serves a test isn't listed, but the search finds it", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?page=explore");
+  const link = page.locator('a[href="?scenario=broken-forgotten-vote"]');
+  await expect(page.locator("#group-0")).toBeVisible();
+  await expect(link).toHaveCount(0);
+  await page.getByRole("searchbox").fill("unpersisted vote");
+  await link.click();
+  await expect(page).toHaveTitle(/^An unpersisted vote/);
 });
 
 test("a search lists hits of every kind, admits when there are none, and leads back", async ({ page }) => {
@@ -64,6 +77,7 @@ for (const [width, colorScheme] of [[1280, "light"], [390, "dark"], [320, "light
     await page.emulateMedia({ colorScheme });
     await page.goto("./?page=explore");
     await expect(page.locator(".thumbnail svg").first()).toBeVisible({ timeout: 20_000 });
+    await page.locator("#group-0 summary").click();
     expect(await overflow(page)).toBe(0);
     expect(await findings(page)).toEqual([]);
     await page.getByRole("searchbox").fill("clock");

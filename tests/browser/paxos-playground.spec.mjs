@@ -58,3 +58,17 @@ test("a number of nodes that Paxos can't run on is refused beside its field", { 
   await page.keyboard.press("Enter");
   await expect(page.locator(".all-settings .wrong")).toContainText("at least one node to be a proposer");
 });
+
+test("the open menu shows all its groups, and its keys aren't the playground's", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page);
+  const option = (group, name) => menu(page).locator(`optgroup[label^="${group}"] option`, { hasText: name });
+  await option("Algorithms", "Two generals").waitFor({ state: "attached" });
+  await option("Coordination", "Kubernetes").waitFor({ state: "attached" });
+  await menu(page).click();
+  for (const it of await menu(page).locator("option").all()) await expect(it).toBeInViewport({ ratio: 0.99 });
+  await expect(option("Consensus", /^Raft$/)).toBeFocused();
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Space");
+  await expect(menu(page)).toHaveValue("Multi-Paxos");
+});

@@ -15,9 +15,16 @@ test("boots under its policy, lists the scenarios and says nothing in the consol
   expect(response.headers()["content-security-policy"]).toContain("frame-ancestors *");
   await expect(page.getByRole("heading", { level: 1, name: "Netsplit" })).toBeVisible();
   await expect(page.getByText("Pull the cable and see what your database does.")).toBeVisible();
-  await expect(page.getByLabel("Scenario", { exact: true }).locator("option")).toHaveCount(ids.length + 1);
+  const menu = page.getByLabel("Scenario", { exact: true });
+  await expect(menu.locator('optgroup[label^="Partitions"] option').first()).toHaveText("Minority partition");
+  await expect(menu.locator('option[value^="broken-"]')).toHaveCount(0);
   await expect(page.locator("#boot")).toHaveCount(0);
   await expect(page.locator("#trouble")).toBeHidden();
+});
+
+test("the menu has a scenario that isn't listed if the address names it", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?page=runs&scenario=broken-pre-vote");
+  await expect(page.getByLabel("Scenario", { exact: true })).toHaveValue("broken-pre-vote");
 });
 
 test("runs a scenario by hand and shows what came of it", async ({ page }) => {

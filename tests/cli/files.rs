@@ -17,6 +17,15 @@ fn text(path: &Path) -> &str {
 }
 
 #[test]
+fn the_list_has_subjects_and_leaves_out_what_only_serves_a_test() {
+    let printed = elsewhere(&["list"]);
+    for expected in ["\nPartitions and unreliable networks\n  minority-cut ", "latency\n  retry-storm ", "list --all"] {
+        assert!(out(&printed).contains(expected), "{expected} in\n{}", out(&printed));
+    }
+    assert!(!out(&printed).contains("broken-"));
+}
+
+#[test]
 fn built_in_scenarios_and_lessons_are_embedded() {
     let list = elsewhere(&["list", "--json"]);
     let list: serde_json::Value = serde_json::from_str(out(&list)).expect("the list is one JSON object");
@@ -26,7 +35,7 @@ fn built_in_scenarios_and_lessons_are_embedded() {
     };
     let (scenarios, lessons) = (ids("scenarios"), ids("lessons"));
     assert!(scenarios.len() >= 100 && lessons.len() >= 10, "{} and {}", scenarios.len(), lessons.len());
-    let printed = elsewhere(&["list"]);
+    let printed = elsewhere(&["list", "--all"]);
     for id in scenarios.iter().chain(&lessons) {
         assert_ne!(
             out(&printed).contains(&format!("\n  {id} ")),

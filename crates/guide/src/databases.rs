@@ -1,8 +1,10 @@
 //! The list of real-world databases: finding one by name, and what is said about each.
 
+mod kinds;
 mod rows;
 mod superseded;
 
+pub use kinds::by_kind;
 pub use rows::{Cell, Row, class_source};
 pub use superseded::{is_listed, recording_id, successor};
 

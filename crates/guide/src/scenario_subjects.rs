@@ -1,58 +1,87 @@
-//! All scenarios, grouped by subject.
+//! Arranges scenarios by subject for the lists and menus, and leaves out those that only serve a lesson or a test.
 
+mod tables;
+
+use netsplit_load::LoadScenario;
+use netsplit_session::lesson::ScenarioEntry;
 use netsplit_session::lesson::editions::is_superseded;
-use netsplit_session::lesson::{Family, ScenarioEntry, System};
 
-/// The title of each subject, and how the ids of its scenarios begin. The longest beginning that fits decides. The last
-/// subject takes all other scenarios, such as an author's own.
-const SUBJECTS: [(&str, &str); 13] = [
-    (
-        "Partitions and unreliable networks",
-        "balancer- cart-and-ledger chain deaf- flapping- home leader-isolated lossy- minority- nine-nodes optimistic- \
-         partial-mesh pull-the-cable rejoin- show-quorum show-zombie two-and-two two-zones zombie-",
-    ),
-    (
-        "Raft: elections, logs and disks",
-        "across- crash- figure-eight first-election five-nodes hostile- leader-disk no-randomness paused- random-faults \
-         slow-disk some-randomness three-nodes",
-    ),
-    ("Raft: reads and leases", "follower-read how-strong lease-clock lease-slow read- stale-read"),
-    (
-        "Primaries, replicas and failover",
-        "backups- behind- copies- erased- failover- in-sync moved- older- one-release planned- primary- replicas- restarted- \
-         show-split-brain synchronous- two-coasts two-releases",
-    ),
-    (
-        "Leaderless quorums and repair",
-        "compare- hint no-repair partial-write personal- quorum ring- sloppy- strict- tombstone-",
-    ),
-    ("Session guarantees", "index-lags refresh- session-"),
-    (
-        "Conflicts and CRDTs",
-        "blind- cart- continue- counter- delete- highest- lww- names- set- show-crdt show-lww siblings- text- two-boxes",
-    ),
-    ("Retries, payments and bookings", "append- bill- late-payment retry- ride- seat- stock-"),
-    ("Clocks", "beyond- clock- commit-wait read-the-past uncertainty- wrong-bound"),
-    ("Locks and fencing", "lease-election lock- redlock-"),
-    ("Modelled on real databases", "like-"),
-    ("With a safety rule switched off", "broken-"),
-    ("More scenarios", ""),
-];
+use tables::{LOAD_SUBJECTS, Outline, SUBJECTS, UNLISTED};
 
-/// The subjects that have scenarios, each with its title. Every current scenario is in exactly one. A family from the
-/// registry is the subject of those whose ids begin with its name.
-#[must_use]
-pub fn by_subject(all: &[ScenarioEntry]) -> Vec<(&'static str, Vec<&ScenarioEntry>)> {
-    let of_family = |family: &'static Family| Some((System::named(family.name)?.title(), family.name));
-    let (named, rest) = SUBJECTS.split_at(SUBJECTS.len() - 1);
-    let families = Family::installed().into_iter().filter_map(of_family);
-    let subjects: Vec<_> = named.iter().copied().chain(families).chain(rest.iter().copied()).collect();
-    let mut groups: Vec<_> = subjects.iter().map(|(title, _)| (*title, Vec::new())).collect();
-    for entry in all.iter().filter(|entry| !is_superseded(&entry.id)) {
-        let fit =
-            |at: &usize| subjects[*at].1.split(' ').filter(|start| entry.id.starts_with(start)).map(str::len).max();
-        groups[(0..subjects.len()).max_by_key(fit).unwrap_or_default()].1.push(entry);
+/// A subject with its scenarios, which are ordinary ones or load scenarios.
+#[derive(Debug)]
+pub struct Subject<'a, T> {
+    pub title: &'static str,
+    /// A few words on what its runs show.
+    pub about: &'static str,
+    pub sections: Vec<Section<'a, T>>,
+}
+
+/// A part of a subject.
+#[derive(Debug)]
+pub struct Section<'a, T> {
+    pub title: &'static str,
+    /// Each row has a scenario, followed by those to compare it with. No row is empty.
+    pub rows: Vec<Vec<&'a T>>,
+}
+
+impl<'a, T> Section<'a, T> {
+    /// Its scenarios, in order.
+    pub fn scenarios(&self) -> impl Iterator<Item = &'a T> {
+        self.rows.iter().flatten().copied()
     }
-    groups.retain(|(_, entries)| !entries.is_empty());
-    groups
+}
+
+impl<'a, T> Subject<'a, T> {
+    /// Its scenarios, in order.
+    pub fn scenarios(&self) -> impl Iterator<Item = &'a T> {
+        self.sections.iter().flat_map(Section::scenarios)
+    }
+
+    /// Keeps the scenarios that pass a test, and the rows and sections that still have any.
+    pub fn retain(&mut self, keeps: impl Fn(&T) -> bool) {
+        for section in &mut self.sections {
+            section.rows.iter_mut().for_each(|row| row.retain(|it| keeps(it)));
+            section.rows.retain(|row| !row.is_empty());
+        }
+        self.sections.retain(|section| !section.rows.is_empty());
+    }
+}
+
+/// Whether a scenario appears in lists and menus. The others still open under their ids, and the search finds them
+/// unless they are superseded.
+#[must_use]
+pub fn is_listed(id: &str) -> bool {
+    !is_superseded(id) && !UNLISTED.split(' ').any(|it| it == id)
+}
+
+/// The listed scenarios, each under one subject. Those without a place of their own, such as an author's, come last.
+#[must_use]
+pub fn by_subject(all: &[ScenarioEntry]) -> Vec<Subject<'_, ScenarioEntry>> {
+    let listed = all.iter().filter(|it| is_listed(&it.id));
+    arrange(&SUBJECTS, "More scenarios", listed.map(|it| (it.id.as_str(), it)).collect())
+}
+
+/// The load scenarios, each under one subject.
+#[must_use]
+pub fn load_by_subject(all: &[LoadScenario]) -> Vec<Subject<'_, LoadScenario>> {
+    arrange(&LOAD_SUBJECTS, "More runs under load", all.iter().map(|it| (it.id.as_str(), it)).collect())
+}
+
+/// Fills the outlines with the scenarios that exist, and puts the rest under the title `others`.
+fn arrange<'a, T>(outlines: &[Outline], others: &'static str, mut left: Vec<(&str, &'a T)>) -> Vec<Subject<'a, T>> {
+    let mut take = |id: &str| left.iter().position(|(own, _)| *own == id).map(|at| left.remove(at).1);
+    let mut subjects = Vec::new();
+    for Outline { title, about, sections } in outlines {
+        let sections = sections.iter().map(|(title, rows)| Section {
+            title,
+            rows: rows.iter().map(|row| row.split(' ').filter_map(&mut take).collect()).collect(),
+        });
+        subjects.push(Subject { title, about, sections: sections.collect() });
+    }
+    let rows = left.into_iter().map(|(_, it)| vec![it]).collect();
+    subjects.push(Subject { title: others, about: "", sections: vec![Section { title: "Other subjects", rows }] });
+    subjects.iter_mut().for_each(|subject| subject.retain(|_| true));
+    subjects.retain(|subject| !subject.sections.is_empty());
+    subjects
 }

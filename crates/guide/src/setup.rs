@@ -6,6 +6,7 @@ mod choices;
 mod classes;
 mod load;
 mod members;
+mod menu;
 mod rhythm;
 mod systems;
 
@@ -13,6 +14,7 @@ pub use cap::{BrokenAssumption, Cap, Mode, cap, switch_position};
 pub use choices::{Controls, Protocol, Setup, describe_counter, was_rejected_by_follower};
 pub use classes::{can_compare_with, contrasting_class, least_nodes};
 pub use load::{LOADS, load_of};
+pub use menu::{MenuEntry, protocol_groups};
 pub use rhythm::Rhythm;
 pub(crate) use systems::resize_system;
 

@@ -1,14 +1,14 @@
 //! The page of all databases: the strips of those that were recorded, and a table of what clients see in a partition.
 
+mod models;
 mod strips;
 mod table;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::databases::{class_source, is_listed};
+use netsplit_guide::databases::{by_kind, is_listed};
 use netsplit_load_view::recording::Strip;
-use netsplit_session::lesson::{KnownSystem, MeasuredSystem, SystemCard};
-use netsplit_view::text::describe::format_duration;
+use netsplit_session::lesson::{MeasuredSystem, SystemCard};
 
 use crate::ui::kit::catalogue;
 use crate::ui::kit::dropped_files::RECORDING_PAGE;
@@ -74,24 +74,32 @@ fn all_databases(all: &[Database], search: Search) -> impl IntoView + use<> {
     }
 }
 
-/// What follows the table: its terms, a comparison of two databases, and the details of each.
+/// What follows the table: its terms, a comparison of two databases, and the model behind each row.
 fn notes(all: &[Database]) -> impl IntoView + use<> {
     view! {
+        <dl class="database-terms">
+            <div>
+                <dt>"PACELC"</dt>
+                <dd>"In a partition, PC keeps one history of writes, even if reads are stale, and PA gives that up. Otherwise, EC favours consistency and EL low latency."</dd>
+            </div>
+            <div>
+                <dt>"CP for writes"</dt>
+                <dd>"The database keeps one history of writes, but reads can be stale."</dd>
+            </div>
+            <div>
+                <dt>"Not CP or AP"</dt>
+                <dd>"Some requests fail, but the database still isn’t linearizable: its failover discards acknowledged writes, or its quorums merely overlap. CAP doesn’t apply to a single node."</dd>
+            </div>
+            <div>
+                <dt>"Checked against"</dt>
+                <dd>"The row comes from a real cluster, recorded with "<code>"netsplit record"</code>". "<a href=RECORDING_PAGE>"Open a recording"</a>" of your own."</dd>
+            </div>
+        </dl>
         <p class="database-notes">
-            "In a partition, PC keeps one history of writes, even if reads are stale, and PA gives that up. Otherwise, EC favours consistency and EL low latency. "
-            <b>"CP for writes"</b>" means that reads can be stale. "
-            <b>"Not CP or AP"</b>" means that some requests fail, but the database still isn’t linearizable: its failover discards acknowledged writes, or its quorums merely overlap. "
-            "CAP doesn’t apply to a single node. A class is the published one if there is one, and the note says where our model measures differently. Dynamo and Riak run on five nodes, two of them isolated."
-        </p>
-        <p class="database-notes">
-            "Rows marked “Checked against” come from real clusters, recorded with "<code>"netsplit record"</code>". "
-            <a href=RECORDING_PAGE>"Open a recording"</a>" of your own."
+            "A class is the published one if there is one, and the note says where our model measures differently. Dynamo and Riak run on five nodes, two of them isolated."
         </p>
         {compare_picker(all)}
-        <section class="cards" aria-labelledby="shown">
-            <h2 id="shown">"Classes, sources and limits of the models"</h2>
-            {all.iter().map(database_card).collect_view()}
-        </section>
+        {models::models(all)}
     }
 }
 
@@ -100,10 +108,13 @@ fn compare_picker(all: &[Database]) -> impl IntoView + use<> {
     let first = |at: usize| all.get(at).map(|(it, _)| it.system.id.clone()).unwrap_or_default();
     let chosen = [RwSignal::new(first(0)), RwSignal::new(first(1))];
     let choose = |at: usize, label: &'static str| {
-        let options = all.iter().map(|(it, _)| {
+        let option = |(it, _): &Database| {
             let id = it.system.id.clone();
             let is_chosen = id == chosen[at].get_untracked();
             view! { <option value=id selected=is_chosen>{it.system.name.clone()}</option> }
+        };
+        let options = by_kind(all, |(_, card)| &card.id).into_iter().map(|(title, databases)| {
+            view! { <optgroup label=title>{databases.into_iter().map(option).collect_view()}</optgroup> }
         });
         view! {
             <select aria-label=label on:change=move |event| chosen[at].set(event_target_value(&event))>{options.collect_view()}</select>
@@ -115,28 +126,5 @@ fn compare_picker(all: &[Database]) -> impl IntoView + use<> {
             "Two in the same partition: " {choose(0, "One database")} " and " {choose(1, "The other database")}
             <a class="go" href=address>"Compare"</a>
         </p>
-    }
-}
-
-/// A collapsible card on a database: its setup, PACELC class, latencies, what the simulation omits, and sources.
-fn database_card((it, card): &Database) -> impl IntoView + use<> {
-    let KnownSystem { name, setup, missing, sources, .. } = it.system.clone();
-    let items = |all: Vec<String>| all.into_iter().map(|text| view! { <li>{text}</li> }).collect_view();
-    // A system without replicas has no measurements.
-    let lasts = it.class.map(|_| {
-        let (write, read) = (format_duration(it.write), format_duration(it.read));
-        view! { <p>{format!("Here, without a partition, a write takes {write} and a read {read}.")}</p> }
-    });
-    view! {
-        <details>
-            <summary>{name}</summary>
-            <p>{setup}</p>
-            <p>{class_source(&it.system, card)}</p>
-            {lasts}
-            <p>{if card.recorded.is_some() { "Limits of the model, which uses the real timeouts only beside its recording:" } else { "Limits of the model:" }}</p>
-            <ul>{items(missing)}</ul>
-            <p>"Sources:"</p>
-            <ul>{items(sources)}</ul>
-        </details>
     }
 }

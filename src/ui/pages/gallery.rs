@@ -1,20 +1,22 @@
-//! The Scenarios page: featured runs with a thumbnail each, and then all scenarios by subject.
+//! The Scenarios page: for each subject, a few runs with a thumbnail each, and a fold with the rest.
+
+mod more;
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::scenario_subjects::by_subject;
+use netsplit_guide::scenario_subjects::{Subject, by_subject, load_by_subject};
 use netsplit_load::LoadScenario;
 use netsplit_load_view::load::Topic;
-use netsplit_session::lesson::editions::is_superseded;
-use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioEntry, ScenarioIndex};
+use netsplit_session::lesson::{GalleryCard, GalleryGroup, ScenarioIndex};
 use netsplit_session::session::Session;
 use netsplit_sim::base::SimTime;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::pace::Speed;
 use netsplit_view::stage::thumbnail::Thumbnail;
 
+use self::more::Item;
 use crate::ui::kit::catalogue;
 use crate::ui::kit::fetch::FetchError;
 use crate::ui::kit::header::Header;
@@ -79,71 +81,88 @@ fn GalleryFailed(error: FetchError) -> impl IntoView {
     }
 }
 
-/// Buttons that scroll to each group, the groups of featured runs, and the list of all.
+/// A part of the page: a subject, or a group of cards from an author's gallery.
+struct Group {
+    title: String,
+    about: &'static str,
+    /// How many scenarios it has, on cards and in its fold.
+    count: usize,
+    cards: Vec<AnyView>,
+    fold: Option<AnyView>,
+}
+
+/// Buttons that scroll to each group, and the groups.
 #[component]
 fn Gallery(index: Arc<ScenarioIndex>, under_load: Vec<LoadScenario>, thumbnails: ThumbnailQueue) -> impl IntoView {
     list_place::restore_and_keep();
-    let groups = || index.gallery.iter().enumerate().map(|(at, group)| (format!("group-{at}"), group));
-    let link = |id: String, title: String| {
+    let mut groups = ordinary_groups(&index, thumbnails);
+    groups.extend(load_by_subject(&under_load).into_iter().enumerate().map(|(at, it)| load_group(at, it, thumbnails)));
+    let views = groups.into_iter().enumerate().map(|(at, Group { title, about, count, cards, fold })| {
+        let id = format!("group-{at}");
+        let target = id.clone();
         // A link to a fragment would reload the page, since fragments hold runs.
-        let scroll = move |_| document().get_element_by_id(&id).iter().for_each(web_sys::Element::scroll_into_view);
-        view! { <button type="button" class="link" on:click=scroll>{title}</button> }
-    };
-    view! {
-        <nav class="scenario-groups" aria-label="Groups of scenarios">
-            {groups().map(|(id, group)| link(id, group.title.clone())).collect_view()}
-            {(!under_load.is_empty()).then(|| link("under-load".to_owned(), "Under load".to_owned()))}
-            {link("all".to_owned(), "All scenarios".to_owned())}
-        </nav>
-        {groups().map(|(id, group)| group_section(id, group, &index.scenarios, thumbnails)).collect_view()}
-        {(!under_load.is_empty()).then(|| load_section(&under_load, thumbnails))}
-        {all_scenarios(&index.scenarios)}
-    }
-}
-
-/// The load scenarios, each with its summary, and with a link to its sweep if it has one.
-fn load_section(all: &[LoadScenario], thumbnails: ThumbnailQueue) -> impl IntoView + use<> {
-    let entry = |it: &LoadScenario| {
-        let sweep = it.sweep.map(|_| view! { " " <a href=source::address(&it.id, true)>"Sweep"<span class="unseen">": "{it.title.clone()}</span></a> });
-        view! {
-            <li class="card">
-                {thumbnails.view(Picture::under_load(it.clone(), Topic::of(it)))}
-                <h3><a href=source::address(&it.id, false)>{it.title.clone()}</a></h3>
-                <p>{it.summary.clone()} {sweep}</p>
-            </li>
-        }
-    };
-    view! { <section id="under-load"><h2>"Under load"</h2> <ul class="lessons">{all.iter().map(entry).collect_view()}</ul></section> }
-}
-
-/// A link to every scenario, by subject.
-fn all_scenarios(all: &[ScenarioEntry]) -> impl IntoView + use<> {
-    let link = |entry: &ScenarioEntry| {
-        view! { <li><a href=format!("?scenario={}", entry.id) title=entry.summary.clone()>{entry.title.clone()}</a></li> }
-    };
-    let subjects = by_subject(all).into_iter().map(|(title, entries)| {
-        view! { <h3>{title} " " <small>{entries.len()}</small></h3> <ul>{entries.into_iter().map(link).collect_view()}</ul> }
+        let scroll = move |_| document().get_element_by_id(&target).iter().for_each(web_sys::Element::scroll_into_view);
+        let button = view! { <button type="button" on:click=scroll>{title.clone()} " " <span>{count}</span></button> };
+        let cards = (!cards.is_empty()).then(|| view! { <ul class="lessons">{cards}</ul> });
+        (button, view! { <section id=id><h2>{title} " " <small>{about}</small></h2> {cards} {fold}</section> })
     });
-    view! { <section id="all"><h2>{format!("All {} scenarios", all.iter().filter(|it| !is_superseded(&it.id)).count())}</h2> {subjects.collect_view()}</section> }
-}
-
-/// A titled group of featured runs. `all` lists every scenario.
-fn group_section(id: String, group: &GalleryGroup, all: &[ScenarioEntry], thumbnails: ThumbnailQueue) -> AnyView {
-    let entry = |card: &GalleryCard| all.iter().find(|entry| entry.id == card.scenario);
-    let cards = group.cards.iter().filter_map(|card| Some(run_card(card, entry(card)?, thumbnails)));
-    view! { <section id=id><h2>{group.title.clone()}</h2> <ul class="lessons">{cards.collect_view()}</ul></section> }
-        .into_any()
-}
-
-/// A featured scenario's card: its thumbnail, linked title and question.
-fn run_card(card: &GalleryCard, entry: &ScenarioEntry, thumbnails: ThumbnailQueue) -> impl IntoView + use<> {
+    let (buttons, sections): (Vec<_>, Vec<_>) = views.unzip();
     view! {
-        <li class="card">
-            {thumbnails.view(thumbnail(card.scenario.clone(), SimTime(card.at_us)))}
-            <h3><a href=format!("?scenario={}", entry.id)>{entry.title.clone()}</a></h3>
-            <p>{card.say.clone()}</p>
-        </li>
+        <nav class="scenario-groups" aria-label="Groups of scenarios">{buttons}</nav>
+        {sections}
+        <p class="unlisted">"The search also finds the runs that only serve a lesson or a test, such as those with a safety rule switched off."</p>
     }
+}
+
+/// The groups of ordinary scenarios. A subject gets the cards of the gallery's group with its title, and the gallery's
+/// other groups come first.
+fn ordinary_groups(index: &ScenarioIndex, thumbnails: ThumbnailQueue) -> Vec<Group> {
+    let card = |it: &GalleryCard| {
+        let item = Item::of(index.scenarios.iter().find(|entry| entry.id == it.scenario)?);
+        let picture = thumbnails.view(thumbnail(it.scenario.clone(), SimTime(it.at_us)));
+        Some(card_view(picture, &Item { summary: it.say.clone(), ..item }))
+    };
+    let cards = |group: &GalleryGroup| group.cards.iter().filter_map(card).collect::<Vec<_>>();
+    let subjects = by_subject(&index.scenarios);
+    let mut groups = Vec::new();
+    for group in index.gallery.iter().filter(|group| subjects.iter().all(|it| it.title != group.title)) {
+        let cards = cards(group);
+        groups.push(Group { title: group.title.clone(), about: "", count: cards.len(), cards, fold: None });
+    }
+    for (at, mut subject) in subjects.into_iter().enumerate() {
+        let featured = || index.gallery.iter().filter(|group| group.title == subject.title);
+        let ids: Vec<&str> = featured().flat_map(|group| &group.cards).map(|it| it.scenario.as_str()).collect();
+        let cards = featured().flat_map(cards).collect();
+        subject.retain(|entry| !ids.contains(&entry.id.as_str()));
+        groups.push(subject_group(format!("more-{at}"), &subject, cards, Item::of));
+    }
+    groups
+}
+
+/// A subject of load scenarios, with a card for the first of each section.
+fn load_group(at: usize, mut subject: Subject<LoadScenario>, thumbnails: ThumbnailQueue) -> Group {
+    let featured: Vec<_> = subject.sections.iter().filter_map(|section| section.scenarios().next()).collect();
+    subject.retain(|scenario| featured.iter().all(|it| it.id != scenario.id));
+    let card = |it: &LoadScenario| {
+        card_view(thumbnails.view(Picture::under_load(it.clone(), Topic::of(it))), &Item::under_load(it))
+    };
+    subject_group(format!("more-load-{at}"), &subject, featured.into_iter().map(card).collect(), Item::under_load)
+}
+
+/// The group of a subject's cards, and of the `rest` of its scenarios.
+fn subject_group<T>(fold_id: String, rest: &Subject<T>, cards: Vec<AnyView>, item: fn(&T) -> Item) -> Group {
+    Group {
+        title: rest.title.to_owned(),
+        about: rest.about,
+        count: cards.len() + rest.scenarios().count(),
+        fold: more::fold(fold_id, rest, item, !cards.is_empty()),
+        cards,
+    }
+}
+
+/// A featured scenario's card: its thumbnail, linked title and description.
+fn card_view(picture: AnyView, item: &Item) -> AnyView {
+    view! { <li class="card">{picture} <h3>{item.link()}</h3> {item.description()}</li> }.into_any()
 }
 
 /// Runs a scenario up to `at`, in time slices. `None` if it can't be loaded.

@@ -37,7 +37,7 @@ async function open() {
 
 try {
   const first = await open();
-  const databases = await first.menu.locator("optgroup").last().locator("option").allTextContents();
+  const databases = await first.menu.locator(".of-databases option").allTextContents();
   await first.page.close();
   console.log("| cluster | nodes | goal | found | sequences | seconds | frames a second | longest frame, ms |\n|---|---|---|---|---|---|---|---|");
   for (const label of [undefined, ...databases]) {

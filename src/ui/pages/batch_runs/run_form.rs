@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::scenario_subjects::{by_subject, is_listed};
 
 use super::batch::Batch;
 use super::seeds;
@@ -88,7 +89,12 @@ fn ScenarioField(
     };
     let options = entries.with_value(|entries| {
         let option = |entry: &ScenarioEntry| view! { <option value=entry.id.clone()>{entry.title.clone()}</option> };
-        entries.iter().map(option).collect_view()
+        // A scenario that isn't listed is in the menu only if the address names it.
+        let addressed = entries.iter().find(|entry| entry.id == scenario.get_untracked() && !is_listed(&entry.id));
+        let subjects = by_subject(entries).into_iter().map(|subject| {
+            view! { <optgroup label=subject.title>{subject.scenarios().map(option).collect_view()}</optgroup> }
+        });
+        (addressed.map(option), subjects.collect_view())
     });
     view! {
         <div class="field wide">

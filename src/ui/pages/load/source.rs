@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use leptos::prelude::*;
+use netsplit_guide::scenario_subjects::{Subject, load_by_subject};
 use netsplit_load::{LoadScenario, link};
 use netsplit_load_view::load::{Controls, Topic};
 use netsplit_sim::base::SimTime;
@@ -84,15 +85,19 @@ impl Opened {
     /// The scenario's title, which is also the menu of the others.
     pub(super) fn title(&self) -> impl IntoView + use<> {
         let here = address(&self.scenario.id, self.is_sweep);
-        let options = |is_sweep: bool| {
-            let listed = self.all.iter().filter(|it| !is_sweep || it.sweep.is_some());
+        let group = |title: &'static str, scenarios: Vec<&LoadScenario>, is_sweep: bool| {
             let option = |it: &LoadScenario| {
                 let value = address(&it.id, is_sweep);
                 let is_here = value == here;
                 view! { <option value=value selected=is_here>{it.title.clone()} {is_sweep.then_some(" (sweep)")}</option> }
             };
-            listed.map(option).collect_view()
+            view! { <optgroup label=title>{scenarios.into_iter().map(option).collect_view()}</optgroup> }.into_any()
         };
+        let subjects = load_by_subject(&self.all);
+        let sections = subjects.iter().flat_map(|subject| &subject.sections);
+        let mut groups: Vec<_> = sections.map(|it| group(it.title, it.scenarios().collect(), false)).collect();
+        let swept = subjects.iter().flat_map(Subject::scenarios).filter(|it| it.sweep.is_some());
+        groups.push(group("Sweeps over many seeds", swept.collect(), true));
         let is_listed = self.all.iter().any(|it| it.id == self.scenario.id && (!self.is_sweep || it.sweep.is_some()));
         let open = |event| {
             if let Some(address) = Some(event_target_value(&event)).filter(|address| !address.is_empty()) {
@@ -104,8 +109,7 @@ impl Opened {
                 <h2>{self.scenario.title.clone()}</h2> <Icon name="down" />
                 <select aria-label="Scenario" autocomplete="off" on:change=open>
                     <option hidden disabled value="" selected=!is_listed>{self.scenario.title.clone()}</option>
-                    <optgroup label="Runs">{options(false)}</optgroup>
-                    <optgroup label="Sweeps over many seeds">{options(true)}</optgroup>
+                    {groups}
                 </select>
             </div>
         }

@@ -29,7 +29,7 @@ pub(super) fn head_buttons() -> AnyView {
             <button type="button" class="go quiet" on:click=start_over>"Start over"</button>
         </Show>
         <Show when=move || can_edit(run_state) && is_snapshot.get()>
-            <button type="button" class="go quiet" on:click=take_another>"Take another snapshot"</button>
+            <button type="button" class="go quiet" on:click=take_another>"New snapshot"</button>
         </Show>
     }
     .into_any()

@@ -2,8 +2,10 @@
 
 use leptos::prelude::*;
 use leptos::task::spawn_local;
-use netsplit_guide::setup::{Change, Controls, Protocol, Setup};
-use netsplit_session::lesson::{Family, KnownSystem, Scenario, System};
+use netsplit_guide::databases::by_kind;
+use netsplit_guide::setup::{Change, Controls, MenuEntry, Protocol, Setup, protocol_groups};
+use netsplit_session::lesson::{KnownSystem, Scenario};
+use netsplit_sim::protocol::Class;
 
 use super::{change_setup, current_setup};
 use crate::ui::kit::catalogue;
@@ -21,14 +23,11 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
     let last_chosen = StoredValue::new(String::new());
     let choose = move |event| {
         let name = event_target_value(&event);
-        if let Some(protocol) = Protocol::ALL.into_iter().find(|protocol| protocol.name() == name) {
-            change_setup(run_state, Change::Protocol(protocol));
-        } else if let Some((id, _)) = families().into_iter().find(|(_, title)| *title == name) {
-            if let Some(protocol) = System::named(id).as_ref().and_then(Protocol::of) {
-                return change_setup(run_state, Change::Protocol(protocol));
+        if let Some(entry) = protocol_groups().into_iter().flat_map(|(_, all)| all).find(|it| it.title == name) {
+            match entry.protocol {
+                Some(protocol) => change_setup(run_state, Change::Protocol(protocol)),
+                None => show_me::open(run_state, entry.id),
             }
-            // Its nodes and clients have roles of their own, so the current run can't be replayed on it.
-            show_me::open(run_state, id);
         } else if let Some(known) = databases.read_untracked().iter().find(|known| known.name == name) {
             last_chosen.set_value(name);
             if run_state.scenario().is_some_and(|scenario| scenario.story.is_of_database()) {
@@ -48,13 +47,9 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
         let (name, variant) = database.map_or((protocol, setup.variant), |known| (&known.name, ""));
         // A protocol whose nodes have roles of their own can't be replaced, but it can be left.
         let is_fixed = setup.is_fixed && setup.controls != Controls::None;
-        let option = |it: &str| view! { <option prop:selected={it == name}>{it.to_owned()}</option> };
-        // The rest of the playground installs more of them.
+        // The rest of the playground installs more protocols.
         run_state.later.code();
-        let others = families().into_iter().map(|(_, title)| title);
-        let protocols: Vec<_> =
-            Protocol::ALL.iter().map(|protocol| protocol.name()).chain(others).map(option).collect();
-        let known: Vec<_> = all.iter().map(|known| option(&known.name)).collect();
+        let groups = option_groups(&all, name);
         let source = database.filter(|known| recorded.read().contains(&known.id)).map(|known| {
             let url = catalogue::recording_url(&known.id);
             view! { <p class="segmented"><span aria-current="true">"Simulated"</span> <a href=url>"Real recording"</a></p> }
@@ -69,10 +64,7 @@ pub(crate) fn ProtocolMenu() -> impl IntoView {
                 <div>
                     <p aria-hidden="true"><b>{name.to_owned()}</b> " " {variant}</p>
                     <Icon name="down" />
-                    <select aria-label="Protocol or database" disabled=is_fixed on:change=choose>
-                        <optgroup label="Protocols">{protocols}</optgroup>
-                        <optgroup label="Databases">{known}</optgroup>
-                    </select>
+                    <select aria-label="Protocol or database" disabled=is_fixed on:change=choose>{groups}</select>
                 </div>
                 {source}
                 <small>{database.map(|known| Setup::describe_database(&scenario, known))}</small>
@@ -105,9 +97,22 @@ fn fetch_databases() -> (Databases, Databases, RwSignal<Vec<String>>) {
     (databases, addressed, recorded)
 }
 
-/// The name and title of each family from the registry.
-fn families() -> Vec<(&'static str, &'static str)> {
-    Family::installed().iter().filter_map(|family| Some((family.name, System::named(family.name)?.title()))).collect()
+/// The menu's groups: the protocols and databases that can replay the run, and then the algorithms that leave it.
+fn option_groups(databases: &[KnownSystem], running: &str) -> Vec<AnyView> {
+    let group = |title: &'static str, class: &'static str, entries: Vec<(&str, &'static str)>| {
+        let options = entries.into_iter().map(|(name, about)| {
+            view! { <option prop:selected={name == running} data-about=about>{name.to_owned()}</option> }
+        });
+        view! { <optgroup label=title class=class>{options.collect_view()}</optgroup> }.into_any()
+    };
+    let [consensus, replication, algorithms] = protocol_groups().map(|(title, all): (_, Vec<MenuEntry>)| {
+        (!all.is_empty()).then(|| group(title, "of-protocols", all.iter().map(|it| (it.title, it.about)).collect()))
+    });
+    let kinds = by_kind(databases, |known| &known.id).into_iter().map(|(title, all)| {
+        let entries = all.into_iter().map(|it| (it.name.as_str(), it.published.class.map_or("", Class::name)));
+        group(title, "of-databases", entries.collect())
+    });
+    consensus.into_iter().chain(replication).chain(kinds).chain(algorithms).collect()
 }
 
 /// The database whose settings a scenario has. Some share their settings, so the user's choice and the title decide.
