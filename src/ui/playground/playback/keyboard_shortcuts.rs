@@ -33,7 +33,7 @@ pub(crate) fn listen_for_undo_keys(run_state: RunState) {
         let is_in_field = event
             .target()
             .and_then(|target| target.dyn_into::<web_sys::Element>().ok())
-            .is_some_and(|element| element.matches("input, textarea, select, option").unwrap_or(false));
+            .is_some_and(|element| element.matches("input, textarea, select").unwrap_or(false));
         if is_in_field || event.alt_key() || !(event.ctrl_key() || event.meta_key()) {
             return;
         }

@@ -97,22 +97,24 @@ fn fetch_databases() -> (Databases, Databases, RwSignal<Vec<String>>) {
     (databases, addressed, recorded)
 }
 
-/// The menu's groups: the protocols and databases that can replay the run, and then the algorithms that leave it.
+/// The menu's groups: the protocols, and then the databases by kind.
 fn option_groups(databases: &[KnownSystem], running: &str) -> Vec<AnyView> {
     let group = |title: &'static str, class: &'static str, entries: Vec<(&str, &'static str)>| {
         let options = entries.into_iter().map(|(name, about)| {
             view! { <option prop:selected={name == running} data-about=about>{name.to_owned()}</option> }
         });
-        view! { <optgroup label=title class=class>{options.collect_view()}</optgroup> }.into_any()
+        // In a styled menu, an option has the focus, and its keys would reach the playground's shortcuts.
+        let keep_key = |event: web_sys::KeyboardEvent| event.stop_propagation();
+        view! { <optgroup label=title class=class on:keydown=keep_key>{options.collect_view()}</optgroup> }.into_any()
     };
-    let [consensus, replication, algorithms] = protocol_groups().map(|(title, all): (_, Vec<MenuEntry>)| {
+    let protocols = protocol_groups().map(|(title, all): (_, Vec<MenuEntry>)| {
         (!all.is_empty()).then(|| group(title, "of-protocols", all.iter().map(|it| (it.title, it.about)).collect()))
     });
     let kinds = by_kind(databases, |known| &known.id).into_iter().map(|(title, all)| {
         let entries = all.into_iter().map(|it| (it.name.as_str(), it.published.class.map_or("", Class::name)));
         group(title, "of-databases", entries.collect())
     });
-    consensus.into_iter().chain(replication).chain(kinds).chain(algorithms).collect()
+    protocols.into_iter().flatten().chain(kinds).collect()
 }
 
 /// The database whose settings a scenario has. Some share their settings, so the user's choice and the title decide.
