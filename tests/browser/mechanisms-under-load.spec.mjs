@@ -53,6 +53,23 @@ test("an expiry is replayed in slow motion", { tag: "@rare" }, async ({ page }) 
   await expect(page.getByRole("row", { name: /^Queries/ })).toContainText(/\d{3}\s*1$/);
 });
 
+test("a learner adds a shard to a lesson's ring once its run has ended", async ({ page }) => {
+  await page.goto("./?lesson=hot-keys&step=ring");
+  await idle(page);
+  await expect(button(page, "Add a shard")).toHaveCount(0);
+  await time(page).fill("10");
+  await button(page, "Add a shard").click();
+  await expect(headline(page)).toContainText("A fifth shard move", SLOW);
+});
+
+test("a lesson outlines the picture that shows its result", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?lesson=two-phase-commit&step=one-transfer");
+  await idle(page);
+  await expect(stage(page)).toHaveCSS("outline-style", "none");
+  await time(page).fill("5");
+  await expect(stage(page)).toHaveCSS("outline-style", "solid", SLOW);
+});
+
 test("a lesson's step shows the ring's switch, but only a free step offers faults", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=hot-keys&step=ring");
   await idle(page);

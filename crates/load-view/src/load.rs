@@ -12,6 +12,7 @@ mod notes;
 mod run;
 mod shard;
 mod stage;
+mod staging;
 mod status;
 mod summary;
 mod sweep_finding;

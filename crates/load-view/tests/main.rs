@@ -1,5 +1,6 @@
 //! Tests the pages of runs under load, their lessons, and the recordings beside their simulations.
 
+mod lesson_pictures;
 mod load;
 mod load_lessons;
 mod mechanisms;

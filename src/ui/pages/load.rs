@@ -174,11 +174,18 @@ pub(crate) fn stage_with(
             ></button>
         }
     };
+    let marks = Memo::new(move |_| {
+        player.marked_shards.read().iter().filter_map(|shard| drawing.read().area_of(*shard)).collect::<Vec<_>>()
+    });
+    let mark = |area: Area| {
+        view! { <div class="load-mark" style:left=px(area.x) style:top=px(area.y) style:width=px(area.width) style:height=px(area.height)></div> }
+    };
     let controls = Memo::new(move |_| drawing.read().buttons.clone());
     let least = move || format!("{}px", least_height(&player.moment.read(), width.get()));
     view! {
         <div class="load-stage" node_ref=element style:min-height=least>
             {picture(drawing, [width, height])}
+            {move || marks.get().into_iter().map(mark).collect_view()}
             {move || targets.get().into_iter().enumerate().map(target).collect_view()}
             <For each=move || 0..controls.read().len() key=|at| *at children=move |at| stage_button(player, controls, at) />
         </div>

@@ -109,6 +109,8 @@ pub struct Drawing {
     pub shapes: Vec<Shape>,
     /// For each shard that can be selected, its clickable area and its name.
     pub shards: Vec<(Area, String)>,
+    /// The shards that are drawn but can't be selected, by their index.
+    pub(super) other_shards: Vec<(usize, Area)>,
     pub buttons: Vec<StageButton>,
 }
 
@@ -132,6 +134,13 @@ impl Drawing {
     /// Adds a straight arrow whose head is at `to`.
     pub fn arrow(&mut self, from: Point, to: Point) {
         self.path("wire", line(&[from, to]) + &arrowhead(from, to));
+    }
+
+    /// Where the shard with this index is drawn, if it is one of several.
+    #[must_use]
+    pub fn area_of(&self, shard: usize) -> Option<Area> {
+        let other = || self.other_shards.iter().find(|it| it.0 == shard).map(|it| it.1);
+        self.shards.get(shard).map(|it| it.0).or_else(other)
     }
 
     /// Every text, in the order of drawing.

@@ -10,6 +10,7 @@ use netsplit_sim::base::SimTime;
 use super::Topic;
 use super::mechanism::Mechanism;
 use super::shard::{Health, ShardState};
+use super::staging::Staging;
 
 /// How many samples of metrics a run takes in each simulated second.
 pub(super) const SAMPLES_PER_SECOND: usize = (1_000_000 / SAMPLE_INTERVAL.0) as usize;
@@ -108,6 +109,8 @@ pub struct Moment {
     pub(super) halted: Option<Halt>,
     /// The picture that replaces the diagram of shards and queues.
     pub(super) mechanism: Option<Arc<dyn Mechanism>>,
+    /// `None` outside a lesson.
+    pub(super) staging: Option<Staging>,
 }
 
 impl Moment {

@@ -1,7 +1,7 @@
 //! The headline of a run under load, and the line under it.
 
 use netsplit_load::settings::{BackoffJitter, Balancing};
-use netsplit_load::{Action, Measure};
+use netsplit_load::{Action, Measure, keys};
 use netsplit_sim::base::SimTime;
 use netsplit_view::text::describe::capitalize;
 
@@ -226,12 +226,21 @@ impl Moment {
         };
         let sentence = format!("{subject} {}% of clients.", 100 - self.affected().percentages()[2]);
         match self.topic {
-            _ if causes == [("a hot key", false)] => say(
-                capitalize(&sentence),
-                "The hot key overloads its shard, so the clients of that shard’s other keys suffer too.",
-            ),
+            _ if causes == [("a hot key", false)] => say(capitalize(&sentence), self.about_hot_key()),
             Topic::Cells => say(format!("With {}, {sentence}", counted(count, group)), detail),
             _ => say(capitalize(&sentence), detail),
+        }
+    }
+
+    /// Whom a hot key affects. Among many shards, it has its own almost to itself.
+    fn about_hot_key(&self) -> String {
+        let (own, affected) = (keys::popularity(&self.settings)[0], self.affected());
+        match affected.failing + affected.slow - own >= 0.02 {
+            true => format!(
+                "The key gets {} of the requests. The clients of other keys on its shard wait too.",
+                percent(own)
+            ),
+            false => format!("The key alone gets {} of the requests, and more shards can’t split it.", percent(own)),
         }
     }
 

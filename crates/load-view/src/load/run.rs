@@ -12,6 +12,7 @@ use netsplit_sim::base::{SimDuration, SimTime};
 use super::mechanism::{self, Ownership, Sources};
 use super::moment::{SAMPLES_PER_SECOND, last, settings_at, time_of};
 use super::shard::{Health, ShardState};
+use super::staging::Staging;
 use super::timeline::Chart;
 use super::{Moment, Topic};
 
@@ -40,6 +41,8 @@ pub struct LoadRun {
     baseline: Option<Simulation>,
     /// Where the keys of a hash ring were at the last moment.
     ownership: Option<Arc<Ownership>>,
+    /// `None` outside a lesson.
+    pub(super) staging: Option<Staging>,
 }
 
 fn setup_of(session: &Session) -> &SceneSetup {
@@ -72,6 +75,7 @@ impl LoadRun {
             shares: None,
             baseline: None,
             ownership: None,
+            staging: None,
         };
         run.renew_baseline();
         run.add_new_samples();
@@ -184,6 +188,7 @@ impl LoadRun {
             playhead,
             is_free: false,
             mechanism: None,
+            staging: self.staging,
             is_compact: false,
             shards: (0..shards).map(|shard| ShardState::of(last(&samples, 1), shard, &settings)).collect(),
             halted: self.simulation().halted().filter(|_| time == self.end()),

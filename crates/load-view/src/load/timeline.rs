@@ -207,7 +207,7 @@ impl LoadRun {
             let current = if is_rate(measure) { moment.rate(measure) } else { now[at] };
             labels.extend(current.map(|value| (name, value, class)));
         }
-        if let Some(capacity) = capacity {
+        if let Some(capacity) = capacity.filter(|_| !moment.is_asked_about()) {
             drawing.path("capacity", line(&[(plot.x, y(capacity)), (plot.right(), y(capacity))]));
             labels.push(("Capacity", capacity, "mute"));
         }

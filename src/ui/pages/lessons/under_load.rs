@@ -6,13 +6,14 @@ pub(super) mod stills;
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_load::SceneSetup;
 use netsplit_load::lesson::LoadLesson;
+use netsplit_load::{Action, SceneSetup, Topic};
 use netsplit_load_view::load::{Controls, TimelineKind};
-use netsplit_session::lesson::{Lesson, LessonStep, StepKind, Tool, packed};
+use netsplit_session::lesson::{Area, Evidence, Lesson, LessonStep, StageHighlight, StepKind, Tool, packed};
 
 use super::load_stage::{LoadLessonCode, LoadStage};
 use super::panel::LessonPanel;
+use super::state::use_lesson_player;
 use crate::ui::kit::header::{Header, ShareRun};
 use crate::ui::kit::panic_screen::remove_boot_message;
 use crate::ui::pages::load::controls::control;
@@ -43,8 +44,19 @@ fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl Into
     runs.attach(run_state);
     provide_context(ShareRun(Callback::new(move |()| share(run_state))));
     let has_replay = Memo::new(move |_| player.moment.read().replay().is_some());
+    let is_ring_at_rest = Memo::new(move |_| {
+        let moment = player.moment.read();
+        moment.topic == Topic::Resharding && !moment.is_asked_about() && player.time.get() >= player.end()
+    });
+    let add_shard = move |_| {
+        runs.set_free();
+        player.act(Action::AddShard);
+    };
     let button = move || match runs.is_free.get() || has_replay.get() {
         true => main_action(player).into_any(),
+        false if is_ring_at_rest.get() && !runs.is_opening.get() => {
+            view! { <button type="button" class="go quiet" on:click=add_shard>"Add a shard"</button> }.into_any()
+        }
         false => {
             let address = move || player.read(|run| source::link_address(run.scenario(), player.time.get()));
             // The address is long, so it is only written when it may be used.
@@ -56,7 +68,7 @@ fn LoadLessonPage(lesson: Arc<Lesson>, runs: LoadRuns, step: usize) -> impl Into
                 .into_any()
         }
     };
-    let shows_chart = RwSignal::new(false);
+    let shows_chart = runs.shows_chart;
     view! {
         <div class="replay under-load has-lesson">
             <Header />
@@ -127,12 +139,48 @@ impl LoadRuns {
             Some(view! {
                 <fieldset class="load-settings" disabled=is_disabled>
                     {untrack(|| controls.into_iter().map(|it| control(player, it)).collect_view())}
-                    <div class="load-summary"><dl>{untrack(|| figures(player))}</dl></div>
                 </fieldset>
-                {is_free.then(|| untrack(|| note(player)))}
             })
         };
-        (move || (!run_state.guided.hides_outcomes.get()).then(|| untrack(|| table(player))), controls)
+        self.show_evidence(step);
+        (controls, self.figures_view(step), move || self.is_free.get().then(|| untrack(|| note(player))))
+    }
+
+    /// The picture's table, or else the run's key figures. A step that names its evidence has them only if they are
+    /// part of it, or if the learner changes settings.
+    fn figures_view(self, step: &LessonStep) -> impl IntoView + use<> {
+        let (run_state, player) = (use_run_state(), self.player);
+        let is_wanted =
+            step.shown_by.contains(&Evidence::Area(Area::Figures)) || matches!(step.kind, StepKind::Goal { .. });
+        let (names_nothing, has_table) =
+            (step.shown_by.is_empty(), Memo::new(move |_| player.moment.read().table().is_some()));
+        move || {
+            let is_wanted = is_wanted || self.is_free.get();
+            match has_table.get() {
+                _ if run_state.guided.hides_outcomes.get() => None,
+                true => (is_wanted || names_nothing).then(|| untrack(|| table(player)).into_any()),
+                false => is_wanted.then(|| {
+                    view! { <div class="load-summary"><dl>{untrack(|| figures(player))}</dl></div> }.into_any()
+                }),
+            }
+        }
+    }
+
+    /// Once a step's result is there, outlines the shards that show it. A phone turns to the timeline if that is the
+    /// first thing that the step names, and to the stage for the next run.
+    fn show_evidence(self, step: &LessonStep) {
+        let lesson = use_lesson_player();
+        let shard = |it: &Evidence| match *it {
+            Evidence::Mark(StageHighlight::Shard(shard)) => Some(usize::from(shard)),
+            _ => None,
+        };
+        let shards: Vec<usize> = step.shown_by.iter().filter_map(shard).collect();
+        let is_in_chart = step.shown_by.first() == Some(&Evidence::Area(Area::Timeline));
+        let is_shown = Memo::new(move |_| lesson.shows_result() && !self.is_free.get());
+        Effect::new(move |_| {
+            self.player.marked_shards.set(if is_shown.get() { shards.clone() } else { Vec::new() });
+            self.shows_chart.set(is_shown.get() && is_in_chart);
+        });
     }
 
     fn details_view(self) -> impl IntoView {

@@ -32,6 +32,8 @@ pub(crate) struct Player {
     pub(crate) playhead: Playhead,
     pub(crate) is_behind: RwSignal<bool>,
     pub(crate) chosen_shard: RwSignal<Option<usize>>,
+    /// The shards that show a lesson's result, which are outlined.
+    pub(crate) marked_shards: RwSignal<Vec<usize>>,
     pub(crate) error: RwSignal<Option<String>>,
     /// Whether the user may give any action. In a lesson, that depends on the step.
     is_free: StoredValue<bool>,
@@ -65,6 +67,7 @@ impl Player {
             playhead: Playhead::paused(&SPEEDS),
             is_behind: RwSignal::new(false),
             chosen_shard: RwSignal::new(None),
+            marked_shards: RwSignal::new(Vec::new()),
             error: RwSignal::new(None),
             is_free: StoredValue::new(!is_in_lesson),
             span: StoredValue::new((SimTime::ZERO, None)),
@@ -175,7 +178,8 @@ impl Player {
 
     /// Moves the playhead, and simulates up to it in time slices.
     fn go_to(self, time: SimTime) {
-        let time = SimTime(time.0 - time.0 % self.read(LoadRun::resolution).0).min(self.end()).max(FIRST_SAMPLE);
+        let time = SimTime(time.0 - time.0 % self.read(LoadRun::resolution).0).min(self.end());
+        let time = time.max(self.read(LoadRun::earliest)).max(FIRST_SAMPLE);
         self.time.set(time);
         self.settings.set(self.read(|run| run.settings_at(time)));
         let mut slice = TimeSlice::start();

@@ -1,6 +1,7 @@
 //! One call that waits for many requests, and the latencies of all calls on the same axis.
 
 mod call;
+mod calls;
 mod histogram;
 mod scale;
 
@@ -27,6 +28,8 @@ const REPLAY: f64 = 1.4;
 #[derive(Debug)]
 pub(super) struct FanOut {
     call: Option<Call>,
+    /// Whether each call is just one request, so that the stage shows many calls instead of one.
+    has_plain_calls: bool,
     /// This run's latencies, after those of the same calls without hedging if it hedges.
     latencies: Vec<Latencies>,
     scale: Scale,
@@ -116,18 +119,41 @@ impl FanOut {
             Some(all) => vec![same_period(all), Latencies::of("With hedging", window)],
             None => vec![Latencies::of("With hedging", window)],
         };
-        let traced = moment.samples.iter().enumerate().rev().find_map(|(at, it)| Some((at, it.details.calls.last()?)));
-        let call = traced.map(|(at, traced)| {
-            let is_over = moment.playhead >= moment.scenario.until;
-            Call::of(
-                traced,
-                if is_over { 1.0 } else { (seconds(moment.playhead.since(time_of(at + 1)).0) / REPLAY).min(1.0) },
-            )
-        });
         let scale = Scale::of(it, &latencies);
         // Without a longer delay than that, a straggler can't be told from an ordinary request.
         let is_distinct = it.stragglers > 0 && it.straggler_delay.0 >= 5 * it.service_time.0;
-        Some(Self { call, latencies, scale, slow_after: is_distinct.then_some(it.straggler_delay) })
+        let (slow_after, has_plain_calls) =
+            (is_distinct.then_some(it.straggler_delay), it.fan_out == 1 && it.hedge_after.is_zero());
+        let picture = Self { call: None, has_plain_calls, latencies, scale, slow_after };
+        Some(Self { call: picture.call_to_show(moment), ..picture })
+    }
+
+    /// The latest traced call, as far as its replay has got. Where a lesson's picture is at rest, it is the whole of a
+    /// typical one, because the learner takes it for all calls.
+    fn call_to_show(&self, moment: &Moment) -> Option<Call> {
+        let mut samples = moment.samples.iter().enumerate().rev();
+        let (traced_at, latest) = samples.find_map(|(at, it)| Some((time_of(at + 1), it.details.calls.last()?)))?;
+        Some(match () {
+            () if moment.is_at_rest(traced_at) => Call::of(self.typical_call(moment).unwrap_or(latest), 1.0),
+            () if moment.playhead >= moment.scenario.until => Call::of(latest, 1.0),
+            () => Call::of(latest, (seconds(moment.playhead.since(traced_at).0) / REPLAY).min(1.0)),
+        })
+    }
+
+    /// Of the calls that were traced under the current settings, the one that is closest to the median. With hedging,
+    /// those with a straggler come first, since they show what it does.
+    fn typical_call<'a>(&self, moment: &'a Moment) -> Option<&'a TracedCall> {
+        let (median, changed_at) = ((self.own().percentiles[0]? * 1e3) as u64, moment.changed_at(|_| true));
+        let is_beside_the_point = |call: &TracedCall| {
+            !moment.settings.hedge_after.is_zero() && !call.requests.iter().any(|it| self.is_straggler(it))
+        };
+        let calls = moment.samples.iter().flat_map(|it| &it.details.calls).filter(|it| it.began_at >= changed_at);
+        calls.min_by_key(|it| (is_beside_the_point(it), it.latency.0.abs_diff(median)))
+    }
+
+    /// The latencies of this run.
+    fn own(&self) -> &Latencies {
+        &self.latencies[self.latencies.len() - 1]
     }
 
     fn is_straggler(&self, request: &TracedRequest) -> bool {
@@ -173,7 +199,10 @@ impl Mechanism for FanOut {
     }
 
     fn draw(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
-        call::draw(self, moment, drawing, stage);
+        match self.has_plain_calls {
+            true => calls::draw(self, drawing, stage),
+            false => call::draw(self, moment, drawing, stage),
+        }
     }
 
     fn low_height(&self, _: &Moment) -> f64 {
@@ -181,7 +210,7 @@ impl Mechanism for FanOut {
     }
 
     fn draw_low(&self, moment: &Moment, drawing: &mut Drawing, stage: Area) {
-        call::draw(self, moment, drawing, stage);
+        self.draw(moment, drawing, stage);
     }
 
     fn draw_timeline(&self, moment: &Moment, drawing: &mut Drawing, axis: TimeAxis) {
@@ -189,7 +218,10 @@ impl Mechanism for FanOut {
     }
 
     fn draw_thumbnail(&self, _: &Moment, drawing: &mut Drawing, card: Area) {
-        call::draw_thumbnail(self, drawing, card.grown(-12.0));
+        match self.has_plain_calls {
+            true => calls::draw_bars(self, drawing, card.grown(-12.0)),
+            false => call::draw_thumbnail(self, drawing, card.grown(-12.0)),
+        }
     }
 
     fn timeline_kind(&self) -> TimelineKind {
@@ -203,6 +235,9 @@ impl Mechanism for FanOut {
             1 => "Each call is a single request.",
             _ => "A call is as slow as its slowest request.",
         };
+        if self.has_plain_calls {
+            return say(headline, calls::describe(self));
+        }
         let waiting = || "Every three seconds, the picture replays one call in slow motion.".to_owned();
         say(headline, self.call.as_ref().map_or_else(waiting, |call| self.describe(call, moment.changed_at(|_| true))))
     }
@@ -230,6 +265,6 @@ impl Mechanism for FanOut {
             self.call.as_ref().is_some_and(|call| call.replayed >= 1.0 && time % TRACE_INTERVAL.0 > 1_500_000),
         );
         let time = SimTime((time / TRACE_INTERVAL.0 + 1 + skipped) * TRACE_INTERVAL.0);
-        Some(Replay { label: "Show another call", time, first, plays: false })
+        (!self.has_plain_calls).then_some(Replay { label: "Show another call", time, first, plays: false })
     }
 }

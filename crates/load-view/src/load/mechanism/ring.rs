@@ -3,6 +3,7 @@
 mod circle;
 mod flows;
 mod ownership;
+mod spacing;
 mod timeline;
 
 use std::sync::Arc;
@@ -20,6 +21,7 @@ use crate::load::narration::say;
 use crate::load::units::{counted, percent, whole};
 use crate::load::{Area, Drawing, Moment, Narration, TimelineKind};
 pub(in crate::load) use ownership::Ownership;
+use spacing::Spacing;
 
 /// How long the virtual nodes of a new shard take to land on the ring, in seconds.
 const LANDING: f64 = 0.6;
@@ -166,7 +168,7 @@ impl Ring {
             None => entry(drawing, HUES[2].fill, 3.5, "Key, in its shard’s colour".to_owned()),
         }
         if it.has_discs() {
-            entry(drawing, self.hue(it.shards[1] - 1).fill, 8.0, "Virtual node".to_owned());
+            entry(drawing, self.hue(it.shards[1] - 1).fill, 8.0, "Virtual node, spaced out if crowded".to_owned());
         }
         if it.drawn.len() < it.keys as usize {
             entry(drawing, "grid", 0.0, format!("{} of {} keys are drawn", it.drawn.len(), whole(it.keys.into())));
@@ -244,7 +246,7 @@ impl Mechanism for Ring {
     }
 
     fn draw_thumbnail(&self, moment: &Moment, drawing: &mut Drawing, card: Area) {
-        circle::draw_arcs(self, drawing, (52.0, card.middle()), 38.0);
+        circle::draw_arcs(self, &Spacing::default(), drawing, (52.0, card.middle()), 38.0);
         flows::draw_ribbons(self, moment, drawing, Area::new(116.0, 10.0, card.width - 134.0, card.height - 20.0));
     }
 

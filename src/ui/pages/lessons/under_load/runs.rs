@@ -31,6 +31,8 @@ pub(super) struct LoadRuns {
     pub(super) is_free: RwSignal<bool>,
     /// Whether the step is about what its run does over time.
     pub(super) is_watched: RwSignal<bool>,
+    /// Whether the timeline replaces the stage, where the page has room for only one of them.
+    pub(super) shows_chart: RwSignal<bool>,
     /// Whether the next run is being simulated up to its opening.
     pub(super) is_opening: RwSignal<bool>,
     /// How many of the run's samples the step's goal has been checked against.
@@ -47,6 +49,7 @@ impl LoadRuns {
             fixed_speed: StoredValue::new(None),
             is_free: RwSignal::new(false),
             is_watched: RwSignal::new(false),
+            shows_chart: RwSignal::new(false),
             is_opening: RwSignal::new(true),
             checked: StoredValue::new(0),
         })
@@ -107,7 +110,7 @@ impl LoadStage for LoadRuns {
     }
 
     fn show(&self, session: Session, step: &LessonStep) {
-        let (run, is_free) = (LoadRun::of(session), matches!(step.kind, StepKind::Explore));
+        let (run, is_free) = (LoadRun::in_step(session, step), matches!(step.kind, StepKind::Explore));
         let SceneSetup { opens_at: start, stops_at: stop, is_recorded, .. } = *run.setup();
         let own_speed = step.view.speed.map_or(1.0, |per_second| per_second.0 as f64 / 1e6);
         self.player.playhead.speed.set(self.fixed_speed.get_value().unwrap_or(own_speed));

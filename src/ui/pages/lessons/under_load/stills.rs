@@ -32,7 +32,7 @@ pub(in crate::ui::pages::lessons) fn stills(step: &LessonStep) -> AnyView {
 /// The stage and its height where a run ends, or where the author's solution reaches its goal.
 async fn end_of(step: &LessonStep, option: Option<usize>) -> Option<(Drawing, f64)> {
     let scene = SceneSetup::of_step(step, option)?;
-    let mut run = LoadRun::new(scene.scenario.clone(), scene.topic).ok()?;
+    let mut run = LoadRun::of_step(step, option)?;
     solution_of(step).try_for_each(|action| run.act(scene.opens_at, action)).ok()?;
     let time = if matches!(step.kind, StepKind::Explore) { scene.opens_at } else { scene.stops_at };
     simulate_in_slices(&mut run, time).await;

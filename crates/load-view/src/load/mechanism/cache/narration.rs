@@ -30,7 +30,10 @@ pub(super) fn of(it: &Cache, moment: &Moment) -> Narration {
         ),
         None if now.queued > 0 && own.expiries.first().is_some_and(|it| it.queries > now.queued) => say(
             format!("The entry is back, but {} {}.", queries(now.queued), verb(now.queued, "waits", "wait")),
-            "One would have been enough. The store still runs the others, and their readers wait for them.",
+            format!(
+                "While it was gone, the store got {}. One would have been enough.",
+                queries(own.expiries[0].queries)
+            ),
         ),
         None => say(
             "The entry is cached, so reads hit.",

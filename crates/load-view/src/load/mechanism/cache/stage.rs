@@ -89,7 +89,11 @@ impl Path<'_> {
     }
 
     fn title(&self) -> &'static str {
-        if self.run.is_coalescing { "With coalescing" } else { "Without coalescing" }
+        match (self.run.is_coalescing, self.moment.settings.cache_coalescing) {
+            (true, _) => "With coalescing",
+            (false, true) => "Without coalescing",
+            (false, false) => "A cache in front of a store",
+        }
     }
 
     fn draw_across(&self, drawing: &mut Drawing, panel: Area) {

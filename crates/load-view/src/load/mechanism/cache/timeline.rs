@@ -29,6 +29,11 @@ pub(super) fn draw(it: &Cache, moment: &Moment, drawing: &mut Drawing, axis: Tim
     let [_, area] = series(&held, |value| SAWTOOTH[1] - (SAWTOOTH[1] - SAWTOOTH[0]) * value / most);
     drawing.path("second hued", area);
     drawing.text("strong halo", (0.0, 55.0), "Queries at the store");
+    if moment.hides_past() {
+        let middle = (axis.plot.x + axis.plot.width / 2.0, 70.0_f64.midpoint(axis.floor()));
+        drawing.text("mute centre halo", middle, "Hidden until the run has played");
+        return axis.finish(moment, drawing);
+    }
     let all: Vec<_> = it.runs.iter().map(|run| peaks(run, &|at| at_store(run, at))).collect();
     let y = axis.grid(drawing, 70.0, all.iter().flatten().map(|it| it.1).fold(0.0, f64::max));
     let mut right = axis.plot.right();

@@ -94,16 +94,22 @@ impl<'a> Bars<'a> {
 }
 
 /// SVG path data for a bar that is too thin for round corners.
-fn plain_bar(area: Area) -> String {
+pub(super) fn plain_bar(area: Area) -> String {
     line(&[(area.x, area.y), (area.right(), area.y), (area.right(), area.bottom()), (area.x, area.bottom())])
 }
 
-pub(super) fn draw(it: &FanOut, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+/// Draws the sheet with its title and its axis. Returns the area for the bars, and where their labels begin.
+pub(super) fn draw_frame(it: &FanOut, drawing: &mut Drawing, stage: Area, title: &str) -> (Area, f64) {
     let (left, right, label_x) = if stage.width < NARROW { (68.0, 20.0, 8.0) } else { (150.0, 38.0, 20.0) };
     let plot = Area::new(left, 54.0, stage.width - left - right, stage.height - 78.0);
     sheet(drawing, stage);
     it.scale.draw(drawing, plot);
-    drawing.text(if stage.width < NARROW { "label" } else { "title" }, (label_x, 34.0), "One call");
+    drawing.text(if stage.width < NARROW { "label" } else { "title" }, (label_x, 34.0), title);
+    (plot, label_x)
+}
+
+pub(super) fn draw(it: &FanOut, moment: &Moment, drawing: &mut Drawing, stage: Area) {
+    let (plot, label_x) = draw_frame(it, drawing, stage, "One call");
     let Some(call) = &it.call else {
         return drawing.text("mute centre", (plot.x + plot.width / 2.0, plot.middle()), "No call has been traced yet.");
     };

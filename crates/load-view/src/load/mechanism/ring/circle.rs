@@ -1,9 +1,11 @@
 //! The ring of hashes, with the virtual nodes on it and the keys inside it.
 
+use std::f64::consts::{PI, TAU};
+
 use netsplit_load::settings::Placement;
 
 use super::ownership::Stretch;
-use super::{HUES, Journey, Ring};
+use super::{HUES, Journey, Ring, Spacing};
 use crate::load::Moment;
 use crate::load::drawing::{Drawing, Point, arrowhead, circle, distance, line};
 use crate::load::mechanism::parts::{arc, polar};
@@ -11,27 +13,45 @@ use crate::load::units::{counted, whole};
 
 /// The most arcs that are labelled with the shard that loses them.
 const LABELS_MAX: usize = 8;
+/// The least radius of a disc that has a number in it.
+const DISC_MIN: f64 = 7.5;
+/// How far outside the ring a new virtual node appears.
+const LANDING_HEIGHT: f64 = 26.0;
 
 /// Draws the ring. Only one that `has_room` around it gets labels there.
 pub(super) fn draw(it: &Ring, moment: &Moment, drawing: &mut Drawing, centre: Point, radius: f64, has_room: bool) {
     let scale = (radius / 150.0).clamp(0.6, 1.0);
     let depth = radius * 0.3;
-    let wedges =
-        taken_over(it).map(|stretch| arc(centre, radius - 8.0 - depth / 2.0, stretch.turns[0], stretch.turns[1]));
+    let disc = disc_size(it, radius, scale);
+    let spacing = &disc.map_or_else(Spacing::default, |size| {
+        // Beyond its disc, a virtual node gets room for a bit of its arc, as far as the ring has some to spare.
+        let spare = (0.75 / it.ownership.virtual_node_count() as f64).min((2.0 * size + 7.0) / (TAU * radius));
+        Spacing::of(it, spare.max(size / (PI * radius)))
+    });
+    let wedges = taken_over(it).map(|stretch| {
+        let [from, to] = stretch.turns.map(|it| spacing.place(it));
+        arc(centre, radius - 8.0 - depth / 2.0, from, to)
+    });
     if it.ownership.has_discs() && has_room {
         drawing.path("first wedge", wedges.collect());
     }
-    draw_arcs(it, drawing, centre, radius);
-    draw_keys(it, moment, drawing, centre, radius, scale);
-    let taken = draw_virtual_nodes(it, drawing, centre, radius, 11.0 * scale.max(0.8));
+    draw_arcs(it, spacing, drawing, centre, radius);
+    draw_keys(it, moment, spacing, drawing, centre, radius, scale);
+    draw_virtual_nodes(it, spacing, drawing, centre, radius, disc);
     draw_count(it, drawing, centre, radius >= 110.0);
     if has_room && it.ownership.placement == Placement::Ring {
         let (from, to, outside) = (0.035, 0.085, radius + 36.0);
         let head = arrowhead(polar(centre, outside, to - 0.005), polar(centre, outside, to));
         drawing.path("bracket", arc(centre, outside, from, to) + &head);
         drawing.text("mute", (centre.0 + 46.0, centre.1 - radius - 42.0), "Keys go to the next shard clockwise");
-        label_arcs(it, drawing, centre, radius, taken);
+        label_arcs(it, spacing, drawing, centre, radius);
     }
+}
+
+/// The radius of a virtual node's disc. `None` unless all of them fit on the ring side by side.
+fn disc_size(it: &Ring, radius: f64, scale: f64) -> Option<f64> {
+    let room = 0.98 * PI * radius / it.ownership.virtual_node_count().max(1) as f64;
+    (it.ownership.has_discs() && room >= DISC_MIN).then(|| room.min(11.0 * scale.max(0.8)))
 }
 
 /// The arcs that a new shard has taken over, once its virtual nodes have landed.
@@ -40,13 +60,15 @@ fn taken_over(it: &Ring) -> impl Iterator<Item = &Stretch> {
 }
 
 /// Draws each arc in its owner's colour, and those that have changed owner thicker.
-pub(super) fn draw_arcs(it: &Ring, drawing: &mut Drawing, centre: Point, radius: f64) {
+pub(super) fn draw_arcs(it: &Ring, spacing: &Spacing, drawing: &mut Drawing, centre: Point, radius: f64) {
     let stretches = &it.ownership.stretches;
     if stretches.is_empty() {
         return drawing.path("plain-ring", circle(centre, radius));
     }
     let hue = |stretch: &Stretch| it.hue(stretch.owners[usize::from(it.landed >= 1.0)]);
-    let path = |same: &[Stretch]| arc(centre, radius, same[0].turns[0], same[same.len() - 1].turns[1]);
+    let path = |same: &[Stretch]| {
+        arc(centre, radius, spacing.place(same[0].turns[0]), spacing.place(same[same.len() - 1].turns[1]))
+    };
     for (colour, class) in HUES.into_iter().zip(["second arc", "third arc", "calm arc", "first arc"]) {
         let own = stretches.chunk_by(|one, other| hue(one) == hue(other)).filter(|same| hue(&same[0]) == colour);
         let is_taken_over = colour == HUES[3] && it.moves.is_some();
@@ -55,11 +77,19 @@ pub(super) fn draw_arcs(it: &Ring, drawing: &mut Drawing, centre: Point, radius:
 }
 
 /// Draws each key at its hash, further inside where that is crowded. It has its new shard's colour once it has arrived.
-fn draw_keys(it: &Ring, moment: &Moment, drawing: &mut Drawing, centre: Point, radius: f64, scale: f64) {
+fn draw_keys(
+    it: &Ring,
+    moment: &Moment,
+    spacing: &Spacing,
+    drawing: &mut Drawing,
+    centre: Point,
+    radius: f64,
+    scale: f64,
+) {
     let (mut placed, mut paths): (Vec<Point>, [[String; 2]; 4]) = Default::default();
     let (pitch, levels) = (11.0 * scale, if radius < 110.0 { 3 } else { 6 });
     for key in &it.ownership.drawn {
-        let at = |level: i32| polar(centre, radius - 22.0 * scale - pitch * f64::from(level), key.turn);
+        let at = |level: i32| polar(centre, radius - 22.0 * scale - pitch * f64::from(level), spacing.place(key.turn));
         let is_free = |point: &Point| placed.iter().all(|other| distance(*point, *other) >= pitch - 0.5);
         let point = (0..levels).map(at).find(is_free).unwrap_or(at(levels));
         placed.push(point);
@@ -74,32 +104,33 @@ fn draw_keys(it: &Ring, moment: &Moment, drawing: &mut Drawing, centre: Point, r
     }
 }
 
-/// Draws the virtual nodes, and returns the centres of their discs. A new one comes in from outside.
-fn draw_virtual_nodes(it: &Ring, drawing: &mut Drawing, centre: Point, radius: f64, size: f64) -> Vec<Point> {
-    let (stretches, mut placed) = (&it.ownership.stretches, Vec::new());
-    let distance_of = |shard: usize| radius + if it.is_new(shard) { 2.5 * size * (1.0 - it.landed) } else { 0.0 };
-    if it.ownership.has_ticks() {
-        for hue in HUES {
-            let tick = |stretch: &Stretch| {
-                line(&[3.0, 11.0].map(|out| polar(centre, distance_of(stretch.owners[1]) + out, stretch.turns[1])))
-            };
-            drawing.path(hue.stroke, stretches.iter().filter(|own| it.hue(own.owners[1]) == hue).map(tick).collect());
-        }
-    }
-    // The old ones are placed first, so that they stay where they were.
-    for is_new in [false, true].into_iter().filter(|_| it.ownership.has_discs()) {
-        for stretch in stretches.iter().filter(|stretch| it.is_new(stretch.owners[1]) == is_new) {
-            let (shard, turn) = (stretch.owners[1], stretch.turns[1]);
-            let on_ring = polar(centre, distance_of(shard), turn);
-            let is_crowded = placed.iter().any(|other| distance(on_ring, *other) < 1.7 * size);
-            let point = if is_crowded { polar(centre, distance_of(shard) + 1.8 * size, turn) } else { on_ring };
-            placed.push(point);
+/// Draws the virtual nodes as discs of a `size`, or else as ticks. A new one comes in from outside.
+fn draw_virtual_nodes(
+    it: &Ring,
+    spacing: &Spacing,
+    drawing: &mut Drawing,
+    centre: Point,
+    radius: f64,
+    size: Option<f64>,
+) {
+    let stretches = &it.ownership.stretches;
+    let point = |stretch: &Stretch, out: f64| {
+        let to_go = if it.is_new(stretch.owners[1]) { LANDING_HEIGHT * (1.0 - it.landed) } else { 0.0 };
+        polar(centre, radius + to_go + out, spacing.place(stretch.turns[1]))
+    };
+    if let Some(size) = size {
+        for stretch in stretches {
+            let (shard, point) = (stretch.owners[1], point(stretch, 0.0));
             drawing.path("card-fill", circle(point, size + 1.0));
             drawing.path(it.hue(shard).fill, circle(point, size - 0.5));
             drawing.text(it.hue(shard).number, (point.0, point.1 + 4.0), (shard + 1).to_string());
         }
+    } else if it.ownership.has_discs() || it.ownership.has_ticks() {
+        for hue in HUES {
+            let tick = |stretch: &Stretch| line(&[3.0, 11.0].map(|out| point(stretch, out)));
+            drawing.path(hue.stroke, stretches.iter().filter(|own| it.hue(own.owners[1]) == hue).map(tick).collect());
+        }
     }
-    placed
 }
 
 /// Says in the middle of the ring how many keys change their shard, and how many have so far.
@@ -122,11 +153,11 @@ fn draw_count(it: &Ring, drawing: &mut Drawing, (x, y): Point, is_large: bool) {
     }
 }
 
-/// Says beside each arc that changes owner which shard had it, unless a disc or another label is in the way.
-fn label_arcs(it: &Ring, drawing: &mut Drawing, centre: Point, radius: f64, mut taken: Vec<Point>) {
-    taken.retain(|disc| distance(*disc, centre) > radius + 5.0);
+/// Says beside each arc that changes owner which shard had it, unless another label is in the way.
+fn label_arcs(it: &Ring, spacing: &Spacing, drawing: &mut Drawing, centre: Point, radius: f64) {
+    let mut taken: Vec<Point> = Vec::new();
     for stretch in taken_over(it).filter(|_| it.ownership.has_discs()).take(LABELS_MAX) {
-        let turn = stretch.turns[0].midpoint(stretch.turns[1]).rem_euclid(1.0);
+        let turn = spacing.place(stretch.turns[0].midpoint(stretch.turns[1])).rem_euclid(1.0);
         let (near, far) = (polar(centre, radius + 30.0, turn), polar(centre, radius + 42.0, turn));
         let point = (far.0, near.1.min(centre.1 + radius + 19.0));
         let is_free = taken.iter().all(|other| (other.0 - point.0).abs() > 52.0 || (other.1 - point.1).abs() > 30.0);

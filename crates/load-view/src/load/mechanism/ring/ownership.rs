@@ -7,7 +7,7 @@ use netsplit_sim::data::RingPosition;
 /// The most keys that are drawn. All are counted.
 const DRAWN_MAX: u32 = 60;
 /// The most virtual nodes that are drawn as discs, and as ticks.
-const DISCS_MAX: usize = 24;
+const DISCS_MAX: usize = 30;
 const TICKS_MAX: usize = 360;
 
 /// A key that is drawn.
@@ -100,7 +100,7 @@ impl Ownership {
         [1.0 - staying as f64 / (before * after) as f64, (after - before) as f64 / after as f64]
     }
 
-    fn virtual_node_count(&self) -> usize {
+    pub(super) fn virtual_node_count(&self) -> usize {
         if self.placement == Placement::Ring { self.shards[1] * self.virtual_nodes as usize } else { 0 }
     }
 

@@ -95,6 +95,7 @@ fn draw_shard_frame(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at: u
     let name = format!("Shard {}", it.account(at).shard + 1);
     let after_name = title.0 + 9.5 * name.len() as f64 + 10.0;
     drawing.path("sheet", rectangle(card, 16.0));
+    drawing.other_shards.push((it.account(at).shard.into(), card));
     drawing.text("title", title, name);
     if let Some((text, tone)) = it.status(moment, at) {
         pill(drawing, (after_name + pill_width(&text) / 2.0, title.1 - 5.0), &text, tinted(tone));
@@ -206,7 +207,7 @@ fn draw_replicas(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at: usiz
     for slot in (0..count).filter(|slot| nodes[*slot].role == Some(Role::Leader)) {
         drawing.crown((place(slot).0, place(slot).1 - radius - 5.0));
     }
-    if state.nodes_with_lock > 0 && room.height >= 146.0 {
+    if state.nodes_with_lock > 0 && room.height >= 146.0 && !moment.is_asked_about() {
         drawing.text(
             "mute centre",
             (centre.0, room.bottom() - 42.0),
