@@ -30,7 +30,7 @@ async function solveRedis(page, press = "click") {
 
 test("a challenge keeps an unfinished attempt, takes moves back, and counts as solved in the list", async ({ page }) => {
   await page.goto("./?page=challenges");
-  await expect(page.locator(".total")).toContainText("0 of 16 solved");
+  await expect(page.locator(".total")).toContainText("0 of 20 solved");
   await page.getByRole("link", { name: /^Start/ }).click();
   await choose(page, "node-n2", "Crash");
   await page.reload();
@@ -41,7 +41,7 @@ test("a challenge keeps an unfinished attempt, takes moves back, and counts as s
   await expect(page.locator(".ending")).toContainText("not the real product");
   expect(await findings(page)).toEqual([]);
   await page.goto("./?page=challenges");
-  await expect(page.locator(".total")).toContainText("1 of 16 solved, 1 at par");
+  await expect(page.locator(".total")).toContainText("1 of 20 solved, 1 at par");
   expect(await findings(page)).toEqual([]);
 });
 
@@ -51,7 +51,7 @@ test("somebody else's solution plays but doesn't count, and a broken link says w
   await page.goto("./?challenge=redis&version=1&moves=heal");
   await expect(page.getByText(/Its attempt can’t be shown.*no partition to heal/i)).toBeVisible();
   await page.goto("./?page=challenges");
-  await expect(page.locator(".total")).toContainText("0 of 16 solved");
+  await expect(page.locator(".total")).toContainText("0 of 20 solved");
 });
 
 test("a drag across a node's links isolates it, even during a partition, and across a single link is refused", { tag: "@rare" }, async ({ page }) => {
@@ -122,6 +122,23 @@ test("a defence must stop the search and keep the majority available", async ({ 
   await expect(headline(page)).toHaveText("One isolated node blocks all writes.", SEARCH);
   await run("2", "2");
   await expect(headline(page)).toContainText("That’s par.", SEARCH);
+  await expect(page.getByRole("heading", { name: /^The attack now fails/ })).toBeVisible();
+  await expect(moves(page).first()).toHaveText(/^Isolate/);
+  await expect(page.getByLabel("Hinted handoff")).toHaveCount(1);
+});
+
+test("a defence that is won at the first try replays the attack on the original settings", { tag: "@rare" }, async ({ page }) => {
+  test.slow();
+  await page.goto("./?challenge=defend-postgresql&version=1&changes=wait_for_replica_count=1");
+  await expect(page.getByRole("heading", { name: "The attack now fails: Alice’s write is never acknowledged." })).toBeVisible(SEARCH);
+  await expect(page.locator(".stepping")).toContainText("Move 3 of 3");
+});
+
+test("a length that no search has proven is called the best known", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?page=challenges");
+  await expect(page.locator(".card", { hasText: "leases in memory" })).toContainText("Best known: 6 moves");
+  await page.goto("./?challenge=raft-lease-restart");
+  await expect(page.locator(".tally")).toContainText("best known 6");
 });
 
 test("a defence explains each option, and names the longer attacks that it has survived", { tag: "@rare" }, async ({ page }) => {

@@ -181,7 +181,7 @@ fn a_teachers_challenge_is_checked_put_on_the_page_and_graded() {
     let list: Value =
         serde_json::from_slice(&fs::read(folder.join("site/challenges/index.json")).expect("it is there"))
             .expect("it is JSON");
-    assert_eq!(list["challenges"].as_array().map(Vec::len), Some(17));
+    assert_eq!(list["challenges"].as_array().map(Vec::len), Some(21));
 
     let challenge = netsplit_challenge::file::parse(text.as_bytes(), "own.toml", None).expect("it parses");
     for (name, moves) in [("Ada", "isolate-n2,write-n2,read-n1"), ("Ben", "write-n1,read-n2")] {

@@ -1,5 +1,6 @@
 //! A challenge in compiled form, the list that the page fetches, and the proof of a challenge's par.
 
+use std::cmp::Ordering;
 use std::sync::Arc;
 
 use netsplit_session::lesson::Scenario;
@@ -82,13 +83,28 @@ impl Challenge {
         }
     }
 
+    /// Whether a search has ruled out every shorter solution.
+    #[must_use]
+    pub fn is_par_proven(&self) -> bool {
+        !matches!(&self.task_kind, TaskKind::Attack(attack) if !attack.is_par_proven)
+    }
+
     /// "Par", or "Best known" if no search has ruled out a shorter solution.
     #[must_use]
     pub fn par_name(&self) -> &'static str {
-        match &self.task_kind {
-            TaskKind::Attack(attack) if !attack.is_par_proven => "Best known",
-            _ => "Par",
-        }
+        if self.is_par_proven() { "Par" } else { "Best known" }
+    }
+
+    /// The headline for a player's solution with this many moves or changes.
+    #[must_use]
+    pub fn solved_headline(&self, count: usize) -> String {
+        let verdict = match count.cmp(&self.par()) {
+            Ordering::Less => "A new record!".to_owned(),
+            Ordering::Equal if self.is_par_proven() => "That’s par.".to_owned(),
+            Ordering::Equal => "That’s the best known.".to_owned(),
+            Ordering::Greater => format!("{}: {}.", self.par_name(), self.par()),
+        };
+        format!("Solved in {}. {verdict}", self.count(count))
     }
 
     /// A number with the unit of its par: "3 moves", "1 change".
@@ -207,6 +223,7 @@ pub fn group_summary(group: &str) -> &'static str {
         "Surprise a reader" => "Make a read return a value that Bob doesn’t expect",
         "Break an assumption" => "Pauses, clocks and missing safety rules",
         "Defend" => "Change the settings so that the search finds nothing, while the majority still answers",
+        "Combine faults" => "Well-known failures that take five moves or more",
         _ => "",
     }
 }

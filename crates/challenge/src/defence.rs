@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use crate::arena::{Arena, READER, WRITER};
 use crate::attempt::Attempt;
 use crate::challenge::Challenge;
-use crate::goal::Failure;
+use crate::goal::{Failure, pending};
 use crate::moves::{Move, MoveKind};
 use crate::position::Position;
 use crate::remedy::value_in_words;
@@ -68,6 +68,12 @@ impl Offer {
         let values: Vec<_> = field.possible_values().into_iter().filter_map(named).collect();
         (values.len() > 1).then_some(Self { field, values })
     }
+
+    /// The setting's name. In a challenge, "Hints" would be taken for the challenge's own.
+    #[must_use]
+    pub fn name(&self) -> String {
+        if self.field.key() == "hinted_handoff" { "Hinted handoff".to_owned() } else { self.field.name() }
+    }
 }
 
 impl Changes {
@@ -115,6 +121,35 @@ pub enum Breach {
     Failure(Failure, Vec<Move>),
     /// With one node isolated, the others don't serve the request that these moves end with.
     Unavailable(Vec<Move>),
+}
+
+/// Why an attack no longer causes its failure.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Protection {
+    WriteUnacknowledged,
+    WriteKept,
+    ReadUnserved,
+    ReadNotStale,
+}
+
+/// Plays an attack that broke other settings, and waits for the requests that it leaves pending. `None` if it can't be played, or
+/// still causes the failure.
+#[must_use]
+pub fn replay_failed_attack(arena: Arc<Arena>, failure: Failure, moves: &[Move]) -> Option<(Attempt, Protection)> {
+    let mut attempt = Attempt::replay(arena, failure.into(), moves).ok()?;
+    if pending(attempt.session().cluster().tally(None)) > 0 && attempt.refusal(Move::Wait).is_none() {
+        attempt.play(Move::Wait).ok()?;
+    }
+    let has_succeeded = |client| attempt.session().cluster().tally(Some(client)).ok > 0;
+    let protection = match failure {
+        _ if attempt.is_solved() => return None,
+        Failure::LostWrite | Failure::StaleRead if !has_succeeded(WRITER) => Protection::WriteUnacknowledged,
+        Failure::LostWrite => Protection::WriteKept,
+        Failure::StaleRead if has_succeeded(READER) => Protection::ReadNotStale,
+        Failure::StaleRead => Protection::ReadUnserved,
+        Failure::TwoValues | Failure::TwoHolders => return None,
+    };
+    Some((attempt, protection))
 }
 
 impl Defence {

@@ -229,13 +229,19 @@ const FAILURES: Keywords<Failure> = Keywords {
     words: &[("lost_write", Failure::LostWrite, "A lost write."), ("stale_read", Failure::StaleRead, "A stale read.")],
 };
 
-/// The failures, or `None` for the read of a write that timed out.
-const EVENTS: Keywords<Option<Failure>> = Keywords {
+/// Each keyword stands for a function, because a condition can't be copied.
+const EVENTS: Keywords<fn() -> Condition> = Keywords {
     what: "an event",
     words: &[
-        ("lost_write", Some(Failure::LostWrite), "An acknowledged write is lost."),
-        ("stale_read", Some(Failure::StaleRead), "A read is stale."),
-        ("timed_out_write_read", None, "Bob reads a write whose outcome Alice doesn't know."),
+        ("lost_write", || Condition::Failure(Failure::LostWrite), "An acknowledged write is lost."),
+        ("stale_read", || Condition::Failure(Failure::StaleRead), "A read is stale."),
+        (
+            "timed_out_write_read",
+            || Condition::TimedOutWriteRead,
+            "Bob reads a write whose outcome Alice doesn't know.",
+        ),
+        ("non_monotonic_read", || Condition::NonMonotonicRead, "Bob reads an older value than he has read before."),
+        ("leader_lacks_commit", || Condition::LeaderLacksCommit, "The newest leader lacks a committed write."),
     ],
 };
 
@@ -251,7 +257,7 @@ const GOAL: TableDef<(String, Condition)> = TableDef {
             form.problem("holds", "a search doesn't monitor invariants: name what clients see instead");
         }
         match (event, holds) {
-            (Some(event), None) => Some((words?, event.map_or(Condition::TimedOutWriteRead, Condition::Failure))),
+            (Some(event), None) => Some((words?, event())),
             (None, Some(predicate)) => Some((words?, Condition::Holds(predicate))),
             _ => {
                 let count = form

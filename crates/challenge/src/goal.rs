@@ -4,7 +4,7 @@
 use netsplit_check::RecordedOp;
 use netsplit_session::lesson::{FactContext, Predicate, Scenario, highest_term};
 use netsplit_session::session::AnyWorld;
-use netsplit_sim::base::{NodeId, OpId};
+use netsplit_sim::base::{NodeId, NodeSet, OpId};
 use netsplit_sim::protocol::{Role, Value};
 use netsplit_sim::sim::{NodeStatus, Outcome, Tally};
 use netsplit_view::panels::readings::RunIncidents;
@@ -76,6 +76,10 @@ pub enum Condition {
     /// Bob's latest read returned a write that had timed out before the read began.
     TimedOutWriteRead,
     Holds(Predicate),
+    /// Bob's latest read returned an earlier write than one of the reads that had ended before it began.
+    NonMonotonicRead,
+    /// The newest leader lacks a write that was acknowledged, or that a node of a consensus protocol has applied.
+    LeaderLacksCommit,
 }
 
 /// Conditions that must all hold after a move or a wait.
@@ -117,12 +121,16 @@ impl Goal {
             Condition::Failure(Failure::LostWrite) if arena.loses_only_in_conflicts => {
                 usize::from(!has_written) + lacks_later(|it| matches!(it, Move::Write(_) | Move::Crash(_)))
             }
-            Condition::Failure(Failure::LostWrite) => usize::from(!has_written),
+            Condition::Failure(Failure::LostWrite) | Condition::LeaderLacksCommit => usize::from(!has_written),
             Condition::Failure(Failure::TwoValues) => {
                 usize::from(!has_written) + lacks_later(|it| matches!(it, Move::Write(_)))
             }
             Condition::Failure(Failure::StaleRead) | Condition::TimedOutWriteRead => {
                 usize::from(!has_written) + lacks_later(|it| matches!(it, Move::Read(_)))
+            }
+            Condition::NonMonotonicRead => {
+                let reads = played.iter().chain([&next]).filter(|it| matches!(it, Move::Read(_))).count();
+                usize::from(!has_written) + 2_usize.saturating_sub(reads)
             }
             Condition::Failure(Failure::TwoHolders) | Condition::Holds(_) => 0,
         };
@@ -141,6 +149,8 @@ impl Goal {
             }
             Condition::Failure(Failure::TwoValues | Failure::TwoHolders)
             | Condition::TimedOutWriteRead
+            | Condition::NonMonotonicRead
+            | Condition::LeaderLacksCommit
             | Condition::Holds(_) => true,
         };
         holds_locks(&arena.scenario) || self.0.iter().all(may_hold)
@@ -170,6 +180,8 @@ impl Condition {
             Self::Failure(Failure::TwoValues) => world.measure(CHOSEN, None).is_some_and(|count| count > 1),
             Self::Failure(Failure::TwoHolders) => position.had_two_holders || position.has_two_holders(),
             Self::TimedOutWriteRead => world.tally(Some(WRITER)).unknown > 0 && has_read_timed_out_write(world),
+            Self::NonMonotonicRead => non_monotonic_read(world).is_some(),
+            Self::LeaderLacksCommit => missing_commit(arena, world, position.led_term).is_some(),
             Self::Holds(predicate) => {
                 predicate.holds(&FactContext::without_invariants(world, highest_term(&*arena.settled)))
             }
@@ -184,6 +196,35 @@ fn has_read_timed_out_write(world: &dyn AnyWorld) -> bool {
     let earlier =
         history.operations().iter().filter(|it| matches!(it.end, Some((end, Outcome::Unknown)) if end <= *invoked_at));
     earlier.filter_map(|it| it.operation.update.written()).any(|value| values.contains(value))
+}
+
+/// The higher number that Bob had read before, and the lower one that his latest read has returned.
+pub(crate) fn non_monotonic_read(world: &dyn AnyWorld) -> Option<(i64, i64)> {
+    let history = world.history();
+    let reads = history.operations().iter().filter(|it| it.client == READER).filter_map(|read| match &read.end {
+        Some((end, Outcome::Ok { values, .. })) => {
+            let numbers = values.iter().filter_map(|it| if let Value::Int(number) = it { Some(*number) } else { None });
+            Some((read.invoked_at, *end, numbers.max().unwrap_or(0)))
+        }
+        _ => None,
+    });
+    let (start, _, latest) = reads.clone().next_back()?;
+    let highest = reads.filter(|(_, end, _)| *end <= start).map(|(.., number)| number).max()?;
+    (latest < highest).then_some((highest, latest))
+}
+
+/// The newest leader and a committed write that it lacks. A leader from before `led_term` has been replaced, and may lack anything.
+pub(crate) fn missing_commit(arena: &Arena, world: &dyn AnyWorld, led_term: u64) -> Option<(NodeId, Value)> {
+    let (_, leader) = newest_leader(world).filter(|(term, _)| *term >= led_term)?;
+    let history = world.history();
+    let acknowledged = history.operations().iter().filter(|it| it.is_ok());
+    let acknowledged = acknowledged.filter_map(|it| it.operation.update.written()).cloned();
+    // A primary applies a write before it is committed, and the initial value is in no log.
+    let nodes = if arena.scenario.system.capabilities().has_primary() { NodeSet::EMPTY } else { arena.nodes() };
+    let applied = nodes.iter().filter_map(|node| world.values(node, &arena.key)).flatten();
+    let mut committed = acknowledged.chain(applied.filter(|value| *value != Value::Int(0)));
+    let missing = committed.find(|value| !world.holds(leader, &arena.key, value))?;
+    Some((leader, missing))
 }
 
 fn has_lost_write(arena: &Arena, position: &Position) -> bool {

@@ -17,6 +17,7 @@ use netsplit_view::trace::index::OperationSpan;
 
 use crate::arena::{Arena, holds_locks, newest_leader};
 use crate::attempt::{Attempt, Step};
+use crate::goal::{Condition, missing_commit, non_monotonic_read};
 use crate::moves::{Move, count_moves};
 
 /// Adds the marks to the observer's frame of an attempt's run. Those of a move stay until the next one.
@@ -33,6 +34,10 @@ pub fn add_to(frame: &mut StageFrame, attempt: &Attempt, playback: &Playback) {
             (marks.callout, marks.tags) = (Some(callout), tags);
             // One explanation at a time, but the count of a read's replies says why it was stale.
             frame.mechanisms.tallies.retain(|it| it.op == Some(request.op) && request.operation.update.is_read());
+            frame.mechanisms.tags.clear();
+        } else if let Some(callout) = goal_callout(attempt, playback) {
+            marks.callout = Some(callout);
+            frame.mechanisms.tallies.clear();
             frame.mechanisms.tags.clear();
         }
     }
@@ -54,6 +59,24 @@ pub fn add_to(frame: &mut StageFrame, attempt: &Attempt, playback: &Playback) {
         }));
     }
     frame.mechanisms.marks = marks;
+}
+
+/// Names the goal that an attempt has reached at the cursor, if it is one that the scoreboard doesn't count.
+fn goal_callout(attempt: &Attempt, playback: &Playback) -> Option<Callout> {
+    let last = attempt.steps().last().filter(|it| attempt.is_solved() && playback.session().now().time >= it.end)?;
+    attempt.goal.0.iter().find_map(|condition| match condition {
+        Condition::NonMonotonicRead => {
+            let (earlier, latest) = non_monotonic_read(last.world())?;
+            let mut reads = playback.trace_index().operations().iter().filter(|it| it.operation.update.is_read());
+            let node = reads.rfind(|it| matches!(it.ended, Some((_, Outcome::Ok { .. }))))?.attempts.last()?.to;
+            Some(Callout { node, name: "Non-monotonic read", reason: format!("Bob read {earlier}, then {latest}") })
+        }
+        Condition::LeaderLacksCommit => {
+            let (node, value) = missing_commit(&attempt.arena, last.world(), last.after.led_term)?;
+            Some(Callout { node, name: "Commit missing", reason: format!("{node} doesn’t have the {value}") })
+        }
+        Condition::Failure(_) | Condition::TimedOutWriteRead | Condition::Holds(_) => None,
+    })
 }
 
 /// A request that went wrong, with its callout and its tags.

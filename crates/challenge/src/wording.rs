@@ -13,7 +13,7 @@ use netsplit_view::text::terms::Terms;
 
 use crate::arena::{WRITER, holds_locks, newest_leader};
 use crate::attempt::{Attempt, Step};
-use crate::defence::fields;
+use crate::defence::{Protection, fields};
 use crate::goal::{Failure, pending};
 use crate::moves::{Move, count_moves, name_of};
 use crate::position::Position;
@@ -189,6 +189,17 @@ pub fn headline(subject: &str, failure: Failure, sequence: &[Move]) -> String {
         Failure::TwoHolders => "has two lock holders at once",
     };
     format!("{subject} {does} in {}.", counted(count_moves(sequence) as u64, "move"))
+}
+
+/// Why an attack fails against a defence.
+#[must_use]
+pub fn why_attack_fails(protection: Protection) -> &'static str {
+    match protection {
+        Protection::WriteUnacknowledged => "The attack now fails: Alice’s write is never acknowledged.",
+        Protection::WriteKept => "The attack now fails: Alice’s acknowledged write survives.",
+        Protection::ReadUnserved => "The attack now fails: Bob gets no value instead of a stale one.",
+        Protection::ReadNotStale => "The attack now fails: Bob misses no write that was acknowledged before he asked.",
+    }
 }
 
 /// A number with its separators and its noun: "5,253 sequences".

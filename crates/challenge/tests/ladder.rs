@@ -1,9 +1,10 @@
 //! The built-in challenges: their solutions, their pars, and what a player's progress and homework make of them.
 
 use netsplit_challenge::challenge::{ChallengeList, TaskKind};
+use netsplit_challenge::defence::{Protection, replay_failed_attack};
 use netsplit_challenge::progress::{HOMEWORK_STEP, Progress};
 use netsplit_challenge::search::{Query, Search};
-use netsplit_challenge::{Arena, Attempt, Challenge, Move, count_moves};
+use netsplit_challenge::{Arena, Attempt, Challenge, Failure, Move, count_moves};
 use netsplit_session::lesson::packed;
 use netsplit_session::lesson::text::plain_text;
 use netsplit_session::session::homework::{FoundHomework, GoalGrade, HomeworkFile};
@@ -13,12 +14,12 @@ use netsplit_test_support::root;
 use crate::challenge;
 
 #[test]
-fn the_ladder_has_sixteen_challenges_that_end_with_two_sentences_and_a_lesson() {
+fn the_ladder_has_twenty_challenges_that_end_with_two_sentences_and_a_lesson() {
     let mut list = ChallengeList::default();
     list.add(challenges());
     assert_eq!(
         list.challenges.iter().map(Challenge::par).collect::<Vec<_>>(),
-        [3, 3, 3, 3, 3, 3, 3, 4, 2, 3, 3, 4, 1, 2, 1, 3]
+        [3, 3, 3, 3, 3, 3, 3, 4, 2, 3, 3, 4, 1, 2, 1, 3, 5, 5, 5, 6]
     );
     assert_eq!(packed::unpack::<ChallengeList>(&packed::pack(&list)).ok().as_ref(), Some(&list));
     for it in &list.challenges {
@@ -40,16 +41,29 @@ fn every_attack_is_solved_by_its_solution() {
 #[test]
 #[ignore = "slow: searches every challenge"]
 fn every_par_is_proven_without_symmetry() {
-    for it in challenges() {
-        assert_eq!(it.par_name(), "Par");
+    for it in challenges().iter().filter(|it| it.is_par_proven()) {
         assert!(it.prove().unwrap_or_else(|why| panic!("{}: {why}", it.id)) > 0);
     }
 }
 
 #[test]
+#[ignore = "slow: searches four moves"]
+fn no_best_known_solution_can_be_shortened_by_two_moves() {
+    let unproven: Vec<Challenge> = challenges().into_iter().filter(|it| !it.is_par_proven()).collect();
+    assert_eq!(unproven.iter().map(|it| it.id.as_str()).collect::<Vec<_>>(), ["raft-lease-restart"]);
+    for it in unproven {
+        let TaskKind::Attack(attack) = &it.task_kind else { panic!("it is an attack") };
+        let query =
+            Query { scenario: it.scenario.clone(), kinds: it.kinds.clone(), goal: attack.goal(), uses_symmetry: false };
+        let findings = Search::new(query).expect("it works").run(it.par() as u8 - 2);
+        assert_eq!((findings.found, findings.halted), (None, 0), "{}", it.id);
+    }
+}
+
+#[test]
 #[ignore = "slow: searches every challenge"]
-fn the_search_solves_every_attack_at_par() {
-    for it in challenges() {
+fn the_search_solves_every_short_attack_at_par() {
+    for it in challenges().into_iter().filter(|it| it.par() <= 4) {
         let TaskKind::Attack(attack) = &it.task_kind else { continue };
         let query =
             Query { scenario: it.scenario.clone(), kinds: it.kinds.clone(), goal: attack.goal(), uses_symmetry: true };
@@ -96,6 +110,50 @@ fn a_defence_fails_if_it_blocks_the_majority_or_leaves_a_long_attack() {
     assert!(why("defend-leases", "pre_vote=off").ends_with("causes a stale read"));
     assert_eq!(why("defend-quorums", "n=1"), "it changes a setting that isn't offered");
     assert_eq!(why("defend-quorums", "w=4"), "`w` must be one of 1, 2, 3");
+}
+
+#[test]
+fn a_won_defence_says_why_an_attack_fails() {
+    for (id, failure, moves, expected) in [
+        (
+            "defend-postgresql",
+            Failure::LostWrite,
+            "isolate-n1,write-n1,wait,heal,wait",
+            Protection::WriteUnacknowledged,
+        ),
+        ("defend-postgresql", Failure::LostWrite, "write-n1,isolate-n1,wait,heal,wait", Protection::WriteKept),
+        ("defend-quorums", Failure::StaleRead, "isolate-n1,write-n1,read-n2", Protection::WriteUnacknowledged),
+        ("defend-quorums", Failure::StaleRead, "isolate-n1,write-n2,heal,read-n1", Protection::ReadNotStale),
+        ("defend-leases", Failure::StaleRead, "slow-n1,isolate-n1,wait,write-n3,read-n1", Protection::ReadUnserved),
+        ("defend-primary", Failure::StaleRead, "isolate-n2,write-n1,read-n2", Protection::ReadUnserved),
+    ] {
+        let it = challenge(id);
+        let TaskKind::Defence(defence) = &it.task_kind else { panic!("it is a defence") };
+        let arena = Arena::new(&defence.solution.applied_to(&it.scenario), &it.kinds).expect("it works");
+        let sequence = Move::split(moves, &it.scenario).expect("they are moves");
+        let (attempt, protection) = replay_failed_attack(arena.into(), failure, &sequence).expect("it fails");
+        assert_eq!(protection, expected, "{id}: {moves}");
+        let requests = attempt.session().cluster().tally(None);
+        assert_eq!(requests.invoked, requests.ok + requests.failed + requests.unknown, "{id}: {moves}");
+    }
+}
+
+#[test]
+fn an_attack_that_still_works_is_not_replayed_as_one_that_fails() {
+    let it = challenge("defend-quorums");
+    let moves = Move::split("isolate-n1,write-n1,read-n2", &it.scenario).expect("they are moves");
+    let arena = Arena::new(&it.scenario, &it.kinds).expect("it works");
+    assert!(replay_failed_attack(arena.into(), Failure::StaleRead, &moves).is_none());
+}
+
+#[test]
+fn a_solution_is_compared_with_par_or_the_best_known() {
+    let (proven, unproven) = (challenge("redis"), challenge("raft-lease-restart"));
+    assert_eq!(proven.solved_headline(3), "Solved in 3 moves. That’s par.");
+    assert_eq!(proven.solved_headline(4), "Solved in 4 moves. Par: 3.");
+    assert_eq!(unproven.solved_headline(5), "Solved in 5 moves. A new record!");
+    assert_eq!(unproven.solved_headline(6), "Solved in 6 moves. That’s the best known.");
+    assert_eq!(unproven.solved_headline(7), "Solved in 7 moves. Best known: 6.");
 }
 
 #[test]

@@ -3,6 +3,7 @@
 mod attempts;
 mod databases;
 mod files;
+mod hard;
 mod ladder;
 mod marks;
 mod naive;

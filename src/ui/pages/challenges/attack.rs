@@ -240,7 +240,11 @@ impl MovesOnStage for Player {
             Place::Timeline(&slider, timelines) => {
                 Some(view! { {self.game.sequence.badges(slider, timelines)} {self.standstill(slider)} }.into_any())
             }
-            Place::ClientForm(client) => Some(self.form(client)),
+            Place::ClientForm(client) => {
+                let kind = if client == WRITER { MoveKind::Write } else { MoveKind::Read };
+                let is_allowed = self.blank.read_value().arena.kinds.contains(&kind);
+                Some(if is_allowed { self.form(client) } else { ().into_any() })
+            }
         }
     }
 

@@ -1,9 +1,10 @@
-//! A challenge that is solved with settings: offers them, runs the search against them, and plays what breaks them.
+//! A challenge that is solved with settings: offers them, runs the search against them, and plays the attack that
+//! breaks them, or the one that they have stopped.
 
 use std::sync::Arc;
 
 use leptos::prelude::*;
-use netsplit_challenge::defence::{Breach, Changes, Defence, Offer};
+use netsplit_challenge::defence::{Breach, Changes, Defence, Offer, Protection, replay_failed_attack};
 use netsplit_challenge::search::{Query, Search, USUAL_DEPTH};
 use netsplit_challenge::wording;
 use netsplit_challenge::{Arena, Attempt, Failure, Goal, Move};
@@ -29,8 +30,20 @@ enum Verdict {
     /// Why the cluster doesn't work at all.
     Invalid(String),
     Breached(Breach),
-    /// The search found nothing, and this says how far it looked.
-    Holds(String),
+    /// The search found nothing.
+    Holds {
+        /// How far it looked.
+        extent: String,
+        /// Why the attack on the stage fails, if there is one.
+        protection: Option<Protection>,
+    },
+}
+
+impl Verdict {
+    /// Whether an attack is on the stage.
+    fn has_attack(&self) -> bool {
+        matches!(self, Self::Breached(_) | Self::Holds { protection: Some(_), .. })
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -41,6 +54,8 @@ struct Defender {
     /// The changes before each of the player's edits.
     earlier: RwSignal<Vec<Changes>>,
     verdict: RwSignal<Verdict>,
+    /// The latest attack that has caused a failure, whatever the settings were.
+    last_attack: StoredValue<Option<(Failure, Vec<Move>)>>,
     searcher: Searcher,
 }
 
@@ -53,6 +68,7 @@ pub(super) fn start(game: Game, defence: &Defence) -> Parts {
         changes,
         earlier,
         verdict,
+        last_attack: StoredValue::new(None),
         searcher: Searcher::new(),
     };
     let guided = game.sequence.run_state.guided;
@@ -121,7 +137,10 @@ impl Defender {
 
     fn breach(self, arena: Arc<Arena>, breach: Breach) {
         match &breach {
-            Breach::Failure(failure, moves) => self.play(arena, Some(*failure), moves),
+            Breach::Failure(failure, moves) => {
+                self.last_attack.set_value(Some((*failure, moves.clone())));
+                self.play(arena, Some(*failure), moves);
+            }
             Breach::Unavailable(moves) => self.play(arena, None, moves),
         }
         self.verdict.set(Verdict::Breached(breach));
@@ -145,9 +164,16 @@ impl Defender {
             if self.game.author.get_untracked() == Author::Player {
                 self.game.record.save_solution(changes.to_string(), changes.0.len(), None);
             }
-            self.verdict.set(Verdict::Holds(wording::defence_holds(&arena, &self.defence.read_value(), tried)));
-            return self.game.solved_in.set(Some(changes.0.len()));
+            return self.with_earlier_attack(move |attack| self.win(arena.clone(), tried, attack));
         };
+        self.attack(&arena.clone(), failure, move |state| match state.found() {
+            Some(moves) => self.breach(arena.clone(), Breach::Failure(failure, moves.to_vec())),
+            None => self.search(arena.clone(), at + 1, tried + state.deepening.findings().tried),
+        });
+    }
+
+    /// Starts the search for one failure.
+    fn attack(self, arena: &Arena, failure: Failure, on_end: impl Fn(SearchState) + 'static) {
         let query = Query {
             scenario: arena.scenario.clone(),
             kinds: arena.kinds.clone(),
@@ -155,10 +181,33 @@ impl Defender {
             uses_symmetry: true,
         };
         let Ok(search) = Search::new(query) else { return };
-        self.searcher.start(SearchState::new(search, USUAL_DEPTH), move |state| match state.found() {
-            Some(moves) => self.breach(arena.clone(), Breach::Failure(failure, moves.to_vec())),
-            None => self.search(arena.clone(), at + 1, tried + state.deepening.findings().tried),
-        });
+        self.searcher.start(SearchState::new(search, USUAL_DEPTH), on_end);
+    }
+
+    /// Passes on the last attack that the player has seen succeed, or else finds one against the challenge's own settings.
+    fn with_earlier_attack(self, then: impl Fn(Option<(Failure, Vec<Move>)>) + 'static) {
+        if let Some(attack) = self.last_attack.get_value() {
+            return then(Some(attack));
+        }
+        let original = self.game.record.challenge.with_value(|it| Arena::new(&it.scenario, &it.kinds));
+        let (Ok(original), defence) = (original.map(Arc::new), self.defence.get_value()) else { return then(None) };
+        match (defence.quick_breach(&original), defence.failures.first().copied()) {
+            (Some(Breach::Failure(failure, moves)), _) => then(Some((failure, moves))),
+            (_, Some(failure)) => {
+                self.attack(&original, failure, move |state| then(state.found().map(|it| (failure, it.to_vec()))));
+            }
+            (_, None) => then(None),
+        }
+    }
+
+    /// Ends the challenge, and replays an attack that its settings have stopped.
+    fn win(self, arena: Arc<Arena>, tried: u64, attack: Option<(Failure, Vec<Move>)>) {
+        let (extent, start) = (wording::defence_holds(&arena, &self.defence.read_value(), tried), arena.start());
+        let replayed = attack.and_then(|(failure, moves)| replay_failed_attack(arena, failure, &moves));
+        let (attempt, protection) = replayed.unzip();
+        attempt.into_iter().for_each(|attempt| self.game.sequence.play_within(attempt, start));
+        self.verdict.set(Verdict::Holds { extent, protection });
+        self.game.solved_in.set(Some(self.changes.read_untracked().0.len()));
     }
 }
 
@@ -177,15 +226,29 @@ impl MovesOnStage for Defender {
     fn narrate(&self, told: &mut StoryPanel) {
         let (headline, opening) = match &*self.verdict.read() {
             Verdict::Breached(breach) => (describe(breach), "It starts from a healthy cluster."),
-            Verdict::Holds(_) => (self.game.headline(), "The search found no failure, and the majority still answers."),
+            Verdict::Holds { protection: Some(_), .. } => {
+                (self.game.headline(), "Watch the attack that used to work, against these settings.")
+            }
+            Verdict::Holds { protection: None, .. } => {
+                (self.game.headline(), "The search found no failure, and the majority still answers.")
+            }
             _ => (
                 self.game.headline(),
                 "Change the settings. The search then attacks them with short sequences of faults.",
             ),
         };
         self.game.sequence.narrate(told, headline, opening);
-        if matches!(*self.verdict.read(), Verdict::Breached(Breach::Unavailable(_))) {
-            told.detail = "Whichever node is isolated, the others have to go on serving requests.".to_owned();
+        let sequence = self.game.sequence;
+        let has_ended =
+            || sequence.attempt.read().as_ref().is_some_and(|it| sequence.run_state.status.read().time >= it.end());
+        match *self.verdict.read() {
+            Verdict::Breached(Breach::Unavailable(_)) => {
+                told.detail = "Whichever node is isolated, the others have to go on serving requests.".to_owned();
+            }
+            Verdict::Holds { protection: Some(protection), .. } if has_ended() => {
+                told.detail = wording::why_attack_fails(protection).to_owned();
+            }
+            _ => {}
         }
     }
 
@@ -196,9 +259,7 @@ impl MovesOnStage for Defender {
     fn view(&self, place: Place<'_>) -> Option<AnyView> {
         let (sequence, verdict) = (self.game.sequence, self.verdict);
         match place {
-            Place::Head => {
-                Some((move || matches!(*verdict.read(), Verdict::Breached(_)).then(|| sequence.stepper())).into_any())
-            }
+            Place::Head => Some((move || verdict.read().has_attack().then(|| sequence.stepper())).into_any()),
             Place::Timeline(&slider, timelines) => Some(sequence.badges(slider, timelines)),
             Place::ClientForm(_) => None,
         }
@@ -208,9 +269,7 @@ impl MovesOnStage for Defender {
         match input {
             Input::Stroke(_) | Input::Press(_) => return false,
             Input::Undo => self.undo(),
-            Input::Play if matches!(*self.verdict.read_untracked(), Verdict::Breached(_)) => {
-                self.game.sequence.replay()
-            }
+            Input::Play if self.verdict.read_untracked().has_attack() => self.game.sequence.replay(),
             Input::StartOver => drop(self.open("")),
             Input::Action(_) | Input::Play | Input::Redo => {
                 self.game
@@ -230,7 +289,7 @@ impl MovesOnStage for Defender {
 
 /// The goal, the settings, and what the search has made of them.
 fn body(defender: Defender, defence: &Defence) -> AnyView {
-    let Defender { game, changes, verdict, searcher, .. } = defender;
+    let Defender { game, changes, verdict, .. } = defender;
     let challenge = game.record.challenge.get_value();
     let (scenario, terms) = (challenge.scenario.clone(), Terms::of(&challenge.scenario.system));
     let setting = |offer: Offer| {
@@ -240,36 +299,24 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
             let (own, original) = (value.clone(), original.clone());
             view! { <option value=value.clone() prop:selected=move || changed().as_ref().unwrap_or(&original) == &own>{terms.reword(words)}</option> }
         };
-        let (name, options) = (terms.reword(&offer.field.name()), offer.values.iter().map(option).collect_view());
+        let (name, options) = (terms.reword(&offer.name()), offer.values.iter().map(option).collect_view());
         view! {
             <label class:changed=move || changed().is_some()>
                 <span>{name}</span> <select on:change=move |event| defender.edit(&offer, &event_target_value(&event))>{options}</select>
             </label>
         }
     };
-    let explain = |Offer { field, values }: Offer| {
+    let explain = |offer: Offer| {
+        let (name, Offer { field, values }) = (offer.name(), offer);
         let options = if let InputKind::Choice(options) = field.input_kind() { options } else { &[] };
         let offered = options.iter().filter(|option| values.iter().any(|(value, _)| value == option.key));
         let meanings =
             offered.map(|it| view! { <dd><i>{terms.reword(it.name)}</i> ": " {terms.reword(it.sentence)}</dd> });
-        view! { <dt>{terms.reword(&field.name())}</dt> <dd>{terms.reword(&field.explanation())}</dd> {meanings.collect_view()} }
+        view! { <dt>{terms.reword(&name)}</dt> <dd>{terms.reword(&field.explanation())}</dd> {meanings.collect_view()} }
     };
     let failures: Vec<String> = defence.failures.iter().map(|it| format!("no {}", it.noun())).collect();
-    let holds = move || matches!(*verdict.read(), Verdict::Holds(_));
+    let holds = move || matches!(*verdict.read(), Verdict::Holds { .. });
     let condition = move |words: String| view! { <li class:met=holds><i><Icon name="check" /></i> {words}</li> };
-    let result = move || match verdict.get() {
-        _ if searcher.is_running.get() => searcher.progress(),
-        Verdict::Unchecked => ().into_any(),
-        Verdict::Invalid(why) => {
-            view! { <p class="feedback news" role="alert">{format!("These settings don’t work: {why}.")}</p> }
-                .into_any()
-        }
-        Verdict::Breached(breach) => {
-            view! { <h3 class="news">{describe(&breach)}</h3> <ol class="moves news">{game.sequence.items()}</ol> }
-                .into_any()
-        }
-        Verdict::Holds(extent) => view! { <small>{extent}</small> }.into_any(),
-    };
     view! {
         <h3>"Goal"</h3>
         <ul class="goal">
@@ -279,9 +326,28 @@ fn body(defender: Defender, defence: &Defence) -> AnyView {
         {game.tally("Settings", Memo::new(move |_| changes.read().0.len()))}
         <div class="offers">{defence.offers(&scenario).into_iter().map(setting).collect_view()}</div>
         <details class="explained"><summary>"What these settings do"</summary> <dl>{defence.offers(&scenario).into_iter().map(explain).collect_view()}</dl></details>
-        {result}
+        {move || result(defender)}
     }
     .into_any()
+}
+
+/// The search's progress, or its verdict with the moves that are on the stage. Tracked.
+fn result(Defender { game, verdict, searcher, .. }: Defender) -> AnyView {
+    let attack =
+        |title: String| view! { <h3 class="news">{title}</h3> <ol class="moves news">{game.sequence.items()}</ol> };
+    match verdict.get() {
+        _ if searcher.is_running.get() => searcher.progress(),
+        Verdict::Unchecked => ().into_any(),
+        Verdict::Invalid(why) => {
+            view! { <p class="feedback news" role="alert">{format!("These settings don’t work: {why}.")}</p> }
+                .into_any()
+        }
+        Verdict::Breached(breach) => attack(describe(&breach)).into_any(),
+        Verdict::Holds { extent, protection } => {
+            view! { <small>{extent}</small> {protection.map(|it| attack(wording::why_attack_fails(it).to_owned()))} }
+                .into_any()
+        }
+    }
 }
 
 fn buttons(defender: Defender) -> [AnyView; 2] {

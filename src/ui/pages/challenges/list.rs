@@ -71,7 +71,7 @@ fn ladder(all: &[Challenge], stored: &str) -> AnyView {
         <div class="course-head">
             <div>
                 <h1>"Break a database in as few moves as you can."</h1>
-                <p>"Every cluster is simulated. Par is the fewest moves that work: a search has tried every shorter sequence."</p>
+                <p>"Every cluster is simulated. Par is the fewest moves that work: a search has tried every shorter sequence. A “best known” length might be beaten."</p>
             </div>
             <p class="total">
                 <span><b>{format!("{solved} of {}", all.len())}</b> " solved" {(solved > 0).then(|| format!(", {at_par} at par"))}</span>
@@ -90,8 +90,10 @@ fn card(entry @ (number, challenge, progress): &Entry<'_>, is_next: bool) -> Any
         None => pips(challenge, progress.begun_count(), "begun"),
     };
     let result = match progress.best {
-        Some(best) if best <= challenge.par() => view! { <span class="used">"Solved at par"</span> }.into_any(),
-        Some(best) => view! { <span class="over">{format!("Solved in {best}")}</span> }.into_any(),
+        Some(best) if best == challenge.par() && challenge.is_par_proven() => {
+            view! { <span class="used">"Solved at par"</span> }.into_any()
+        }
+        Some(best) => view! { <span class=result_class(entry)>{format!("Solved in {best}")}</span> }.into_any(),
         None if is_next => {
             let label = if progress.begun_count() > 0 { "Continue" } else { "Start" };
             view! { <a class="go" href=address_of(challenge)>{label} <span class="unseen">": " {challenge.name.clone()}</span></a> }.into_any()

@@ -54,8 +54,7 @@ impl Game {
         let (own, par, name) = (challenge.count(count), challenge.par(), challenge.par_name());
         match self.author.get() {
             Author::Link | Author::Solution => format!("This solution takes {own}. {name}: {par}."),
-            Author::Player if count == par && name == "Par" => format!("Solved in {own}. That’s par."),
-            Author::Player => format!("Solved in {own}. {name}: {par}."),
+            Author::Player => challenge.solved_headline(count),
         }
     }
 
