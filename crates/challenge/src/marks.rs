@@ -73,7 +73,7 @@ fn goal_callout(attempt: &Attempt, playback: &Playback) -> Option<Callout> {
         }
         Condition::LeaderLacksCommit => {
             let (node, value) = missing_commit(&attempt.arena, last.world(), last.after.led_term)?;
-            Some(Callout { node, name: "Commit missing", reason: format!("{node} doesn’t have the {value}") })
+            Some(Callout { node, name: "Commit missing", reason: format!("{node} lacks the {value}") })
         }
         Condition::Failure(_) | Condition::TimedOutWriteRead | Condition::Holds(_) => None,
     })

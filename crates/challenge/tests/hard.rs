@@ -52,7 +52,7 @@ fn the_stage_names_the_failure_at_the_end_and_not_before() {
     for (id, expected) in [
         ("cassandra-monotonic", "Non-monotonic read: Bob read 1, then 0"),
         ("postgresql-remote-write", "Commit missing: "),
-        ("raft-figure-8", "Commit missing: n3 doesn’t have the 1"),
+        ("raft-figure-8", "Commit missing: n3 lacks the 1"),
         ("raft-lease-restart", "Stale read: n1 returned 0"),
     ] {
         let challenge = challenge(id);
