@@ -11,7 +11,10 @@ const waiting = (page, from, to) => page.getByRole("button", { name: new RegExp(
 async function deliver(page, links, press = "click") {
   for (const link of links) {
     await waiting(page, ...link.split(" ")).first()[press]();
-    await page.getByRole("button", { name: "Deliver", exact: true }).first()[press]();
+    // A label that stands for several messages opens their list.
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    const listed = page.getByRole("button", { name: "Deliver", exact: true });
+    if (await listed.count()) await listed.first()[press]();
   }
 }
 
@@ -27,10 +30,17 @@ test("a proposer adopts the value that a promise reports, and proposes its own i
   await expect(page.locator(".reached")).toBeVisible();
 });
 
+test("one click delivers a message", async ({ page }) => {
+  await page.goto("./?lesson=paxos");
+  await settled(page);
+  await waiting(page, "n4", "n1").click();
+  await expect(waiting(page, "n1", "n4")).toHaveText("promise 1");
+});
+
 test("the keyboard drops one message and delivers others, and the focus follows the replies", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?lesson=paxos");
   await settled(page);
-  await waiting(page, "n4", "n3").press("Enter");
+  await waiting(page, "n4", "n3").press("Delete");
   await expect(page.getByRole("button", { name: "Deliver", exact: true })).toBeFocused();
   expect(await findings(page)).toEqual([]);
   await page.keyboard.press("Tab");
@@ -38,8 +48,6 @@ test("the keyboard drops one message and delivers others, and the focus follows 
   await expect(waiting(page, "n4", "n3")).toHaveCount(0);
   for (const [from, to] of [["n4", "n2"], ["n2", "n4"], ["n4", "n1"], ["n1", "n4"]]) {
     await expect(waiting(page, from, to)).toBeFocused();
-    await page.keyboard.press("Enter");
-    await expect(page.getByRole("button", { name: "Deliver", exact: true })).toBeFocused();
     await page.keyboard.press("Enter");
   }
   await expect(page.locator(".reached")).toBeVisible();
@@ -60,7 +68,7 @@ test("a learner who has dropped too many messages is told so", { tag: "@rare" },
   await page.goto("./?lesson=paxos");
   await settled(page);
   for (const to of ["n1", "n2", "n3"]) {
-    await waiting(page, "n4", to).click();
+    await waiting(page, "n4", to).click(to === "n1" ? { delay: 1_500 } : { button: "right" });
     await page.getByRole("button", { name: "Drop", exact: true }).click();
     await expect(headline(page)).toHaveText("A message was lost.");
   }

@@ -74,6 +74,7 @@ const ANYWHERE = {
   // Boards of Raft.
   terms: (page, more) => open(page, `?lesson=first-election&step=predict-next${more}`),
   logs: (page, more) => open(page, `?lesson=log-replication&step=how-many${more}`),
+  phases: (page, more) => open(page, `?lesson=zab&step=predict-sync${more}`),
   // Boards: a save that is refused, and a write that waits for the clock.
   lock: at("lock-fenced", 17.53),
   intervals: at("commit-wait", 1.05),

@@ -5,7 +5,7 @@ use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{Session, run_with};
 use netsplit_sim::base::{ClientId, Distribution, NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Operation, Protocol, Role, Update, Value};
-use netsplit_sim::sim::{ClientConfig, Command, LinkSettings, LinkSpec, NodeSlot, Outcome, Retry, WorldConfig};
+use netsplit_sim::sim::{ClientConfig, Command, LinkSettings, LinkSpec, NodeSlot, Outcome, Retry, World, WorldConfig};
 
 pub(crate) const NODES: [NodeId; 3] = [NodeId(1), NodeId(2), NodeId(3)];
 pub(crate) const ALICE: ClientId = ClientId(0);
@@ -58,8 +58,12 @@ impl Cluster {
         holds(self)
     }
 
+    pub(crate) fn world<P: Protocol>(&self) -> &World<P> {
+        self.0.cluster().downcast().expect("it runs this protocol")
+    }
+
     pub(crate) fn slot<P: Protocol>(&self, node: NodeId) -> &NodeSlot<P> {
-        self.0.cluster().downcast::<P>().and_then(|world| world.node(node)).expect("it runs this protocol")
+        self.world().node(node).expect("it has this node")
     }
 
     pub(crate) fn role(&self, node: NodeId) -> Option<Role> {

@@ -12,6 +12,7 @@ pub mod log_board;
 mod machine;
 pub mod majority_log;
 mod node;
+pub mod phase_board;
 mod quorums;
 mod text_box;
 mod versions;

@@ -29,6 +29,7 @@ use crate::ui::playground::boards::clock_board::ClockBoardView;
 use crate::ui::playground::boards::locks::LockBoard;
 use crate::ui::playground::boards::log_board::LogBoardView;
 use crate::ui::playground::boards::partition_log::PartitionLogBoard;
+use crate::ui::playground::boards::phase_board::PhaseBoardView;
 use crate::ui::playground::context_menu::ContextMenu;
 use crate::ui::playground::later::background_view;
 use crate::ui::playground::run_state::{RunState, use_run_state};
@@ -145,7 +146,9 @@ pub(crate) struct StageCode {
 }
 
 pub(crate) const CODE: StageCode = StageCode {
-    boards: || view! { <LockBoard /> <ClockBoardView /> <LogBoardView /> <PartitionLogBoard /> }.into_any(),
+    boards: || {
+        view! { <LockBoard /> <ClockBoardView /> <LogBoardView /> <PartitionLogBoard /> <PhaseBoardView /> }.into_any()
+    },
     map_labels: |hints| view! { <MapLabels hints /> }.into_any(),
     overlays: || view! { <NodeCards /> <HeldMessages /> {map::latency_source_link(expect_context())} }.into_any(),
     siblings: || view! { <Siblings /> }.into_any(),

@@ -1,9 +1,10 @@
 //! A follower: it accepts its leader's epoch, adopts its history, and then logs and applies what it broadcasts.
 
 use netsplit_sim::base::NodeId;
+use netsplit_view::facts::phase_board::VISIBLE_ENTRIES;
 
 use super::connection::{Connection, ConnectionId, Port};
-use super::history::{Edit, Epoch};
+use super::history::{Edit, Epoch, Index, Transaction};
 use super::message::{Message, Note, Packet};
 use super::node::{AfterWrite, Out, SILENCE_TIMER, State, TICK_TIMER, Zab, refuse};
 use super::settings::Break;
@@ -19,6 +20,20 @@ pub(super) struct Following {
     transfer: Option<Box<Transfer>>,
     /// Whether UPTODATE has come.
     pub(super) is_serving: bool,
+    /// The epoch that it has sent ACKEPOCH for. Only the board reads this and `adoption`.
+    pub(super) accepted_epoch: Option<Epoch>,
+    pub(super) adoption: Option<Adoption>,
+}
+
+/// How a follower adopted its leader's history.
+#[derive(Clone, Debug)]
+pub(super) struct Adoption {
+    pub(super) mode: SyncMode,
+    /// The last few of the transactions that TRUNC made it drop.
+    pub(super) truncated: Vec<Transaction>,
+    /// The leader's transactions came after this index, and ended at `last_index`.
+    pub(super) kept: Index,
+    pub(super) last_index: Index,
 }
 
 impl Following {
@@ -38,10 +53,16 @@ impl Following {
 impl Zab {
     pub(super) fn begin_following(&mut self, out: &mut Out) {
         let (leader, port) = (self.vote.leader, self.open_port());
-        self.change_state(
-            State::Following(Following { leader, port, connection: None, transfer: None, is_serving: false }),
-            out,
-        );
+        let following = Following {
+            leader,
+            port,
+            connection: None,
+            transfer: None,
+            is_serving: false,
+            accepted_epoch: None,
+            adoption: None,
+        };
+        self.change_state(State::Following(following), out);
         out.note(Note::Follows { leader, epoch: self.current_epoch });
         out.set_timer_exactly(SILENCE_TIMER, self.config.timeout(false));
         self.connect(out);
@@ -56,7 +77,10 @@ impl Zab {
     }
 
     pub(super) fn tell_leader(&mut self, packet: Packet, out: &mut Out) {
-        if let State::Following(Following { connection: Some(connection), .. }) = &mut self.state {
+        if let State::Following(Following { connection: Some(connection), accepted_epoch, .. }) = &mut self.state {
+            if matches!(packet, Packet::AckEpoch { .. }) {
+                *accepted_epoch = Some(self.accepted_epoch);
+            }
             connection.send(packet, out);
         }
     }
@@ -125,6 +149,13 @@ impl Zab {
             (None, SyncMode::Trunc(zxid)) => self.history.index_through(zxid),
             (None, _) => self.history.last_index(),
         };
+        if let State::Following(following) = &mut self.state {
+            let last = self.history.last_index();
+            let shown_from = keeps.max(last.saturating_sub(VISIBLE_ENTRIES as Index));
+            let truncated = self.history.after(shown_from).filter(|_| snapshot.is_none()).cloned().collect();
+            following.adoption =
+                Some(Adoption { mode, truncated, kept: keeps, last_index: keeps + appends.len() as Index });
+        }
         let is_epoch_first = self.config.breaks(Break::EpochBeforeHistory);
         if is_epoch_first {
             self.enter_epoch(epoch, out);

@@ -22,7 +22,7 @@ pub(super) struct Zxid {
 
 impl fmt::Display for Zxid {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "({}, {})", self.epoch, self.counter)
+        write!(f, "{}:{}", self.epoch, self.counter)
     }
 }
 

@@ -17,7 +17,7 @@ use super::sync::{SyncMode, Transfer};
 pub(super) struct Leading {
     pub(super) phase: Phase,
     /// The nodes that have completed this phase, itself included.
-    ready: NodeSet,
+    pub(super) ready: NodeSet,
     /// The highest `acceptedEpoch` that it has been told.
     highest_epoch: Epoch,
     pub(super) followers: BTreeMap<NodeId, Follower>,

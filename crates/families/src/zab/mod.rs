@@ -4,6 +4,7 @@
 //! The nodes elect the one with the latest history. It gets a quorum to accept a new epoch (discovery), makes their histories equal to
 //! its own (synchronization), and only then proposes transactions (broadcast). Every node serves reads from its own state.
 
+mod board;
 mod broadcast;
 mod clients;
 mod connection;

@@ -1,4 +1,5 @@
-//! Known answers, and a schedule for each rule that shows why it is needed.
+//! Known answers, a schedule for each rule that shows why it is needed, and the board.
 
+mod board;
 mod known_answers;
 mod schedules;

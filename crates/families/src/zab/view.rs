@@ -4,14 +4,16 @@ use netsplit_sim::base::{NodeId, NodeSet, OpId, SimDuration, TimerId, WaitId};
 use netsplit_sim::protocol::{Key, Value};
 use netsplit_sim::sim::World;
 use netsplit_view::facts::majority_log::{self, ACKS_WAIT};
+use netsplit_view::facts::phase_board::PhaseBoard;
 use netsplit_view::facts::{
-    FamilyView, MessageTag, NodeFacts, Past, Predictability, RivalryKind, RunningNode, WriteQuorum,
+    FamilyView, MessageTag, NodeFacts, Past, Predictability, RivalryKind, RunningNode, SeenBy, WriteQuorum,
 };
 use netsplit_view::trace::decoder::Replication;
 use netsplit_view::trace::fact::{Fact, LogChange, MessageSummary, StoredEntry, WaitFor, WhySteppedDown};
 use netsplit_view::trace::index::{LeadershipRole, TracedEntry};
 use netsplit_view::trace::prefix::RunPrefix;
 
+use super::board;
 use super::history::{Index, Transaction};
 use super::leader::Phase;
 use super::message::{Message, Note, Packet};
@@ -70,6 +72,10 @@ impl FamilyView for Zab {
 
     fn log_tail(&self, count: usize) -> (Vec<TracedEntry>, u64) {
         majority_log::log_tail(self, count, |index| self.log_entry(index))
+    }
+
+    fn phase_board(world: &World<Self>, seen_by: SeenBy) -> Option<PhaseBoard> {
+        Some(board::phase_board(world, seen_by))
     }
 
     fn uncommitted_value(&self, key: &Key) -> Option<(Value, OpId)> {

@@ -12,6 +12,7 @@ use crate::facts::diagram::Diagram;
 use crate::facts::inspector::context::InspectContext;
 use crate::facts::inspector::{InspectorPage, machine};
 use crate::facts::log_board::LogBoard;
+use crate::facts::phase_board::PhaseBoard;
 use crate::facts::{
     AvailabilityRule, KeyReplicas, LockGrant, NodeFacts, NodeValue, Past, Predictability, ReplicaConvergence,
     RivalryKind, RunningNode, SeenBy, SharedText, TextBox, WriteQuorum,
@@ -276,6 +277,11 @@ pub trait FamilyView: Protocol<Message: Describe, Note: Describe> {
 
     /// The board that shows each node's term, vote and log.
     fn log_board(_: &World<Self>, _: SeenBy) -> Option<LogBoard> {
+        None
+    }
+
+    /// The board that shows each node's phase, epoch and history. It is always shown, in place of the logs under the discs.
+    fn phase_board(_: &World<Self>, _: SeenBy) -> Option<PhaseBoard> {
         None
     }
 

@@ -5,6 +5,7 @@ use netsplit_session::session::AnyWorld;
 use crate::facts::SeenBy;
 use crate::facts::clock_board::ClockBoard;
 use crate::facts::log_board::LogBoard;
+use crate::facts::phase_board::PhaseBoard;
 use crate::family::run_view::view_of;
 
 impl LogBoard {
@@ -13,6 +14,14 @@ impl LogBoard {
     #[must_use]
     pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
         view_of(cluster).log_board(seen_by)
+    }
+}
+
+impl PhaseBoard {
+    /// Each node's phase, epoch and history at the cluster's current time. `None` if the protocol has no phases.
+    #[must_use]
+    pub fn from_cluster(cluster: &dyn AnyWorld, seen_by: SeenBy) -> Option<Self> {
+        view_of(cluster).phase_board(seen_by)
     }
 }
 

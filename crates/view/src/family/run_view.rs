@@ -16,6 +16,7 @@ use crate::facts::clock_board::ClockBoard;
 use crate::facts::diagram::Diagram;
 use crate::facts::inspector::{InspectTarget, InspectorPage};
 use crate::facts::log_board::LogBoard;
+use crate::facts::phase_board::PhaseBoard;
 use crate::facts::{
     AvailabilityRule, Describer, FamilyView, KeyReplicas, LockGrant, Machine, MessageTag, NodeFacts, NodeValue, Past,
     Predictability, ReplicaConvergence, RivalryKind, RunningNode, SeenBy, SharedText, TextBox, WriteQuorum,
@@ -82,6 +83,7 @@ pub(crate) trait RunView {
     fn lock_holder(&self, lock: &Key) -> Option<LockGrant>;
     fn clock_board(&self, seen_by: SeenBy) -> Option<ClockBoard>;
     fn log_board(&self, seen_by: SeenBy) -> Option<LogBoard>;
+    fn phase_board(&self, seen_by: SeenBy) -> Option<PhaseBoard>;
     fn shared_text(&self) -> Option<SharedText>;
     fn text_box(&self, key: &Key, node: NodeId, seen_by: SeenBy) -> Option<TextBox>;
 
@@ -232,6 +234,10 @@ impl<P: FamilyView> RunView for World<P> {
 
     fn log_board(&self, seen_by: SeenBy) -> Option<LogBoard> {
         P::log_board(self, seen_by)
+    }
+
+    fn phase_board(&self, seen_by: SeenBy) -> Option<PhaseBoard> {
+        P::phase_board(self, seen_by)
     }
 
     fn shared_text(&self) -> Option<SharedText> {

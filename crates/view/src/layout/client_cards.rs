@@ -61,9 +61,18 @@ impl Layout {
             columns[if is_full { 1 - wish } else { wish }].push(at);
         }
         if self.is_tall {
-            // Of two clients that belong to the same half, the one further to the left lies at the left.
+            // Of two clients that belong to the same half, the one further to the left lies at the left. If one is above
+            // the other, and a tear runs between them, the lower one gets the corner beside its node.
+            let is_torn = |one: usize, other: usize| {
+                let [one, other] = [one, other].map(|at| contents.clients[at].home_node);
+                contents.groups.iter().any(|side| side.contains(one) != side.contains(other))
+            };
+            let belongs_right = |one: usize, other: usize| match homes[one].minus(homes[other]) {
+                apart if apart.x.abs() > 0.01 => apart.x > 0.0,
+                apart => is_torn(one, other) && apart.y * homes[one].x > 0.01,
+            };
             if let [[left], [right]] = columns.each_mut().map(Vec::as_mut_slice)
-                && homes[*left].x > homes[*right].x + 0.01
+                && belongs_right(*left, *right)
             {
                 std::mem::swap(left, right);
             }

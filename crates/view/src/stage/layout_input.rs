@@ -121,9 +121,17 @@ fn connected_components(mut left: NodeSet, is_up: &dyn Fn(NodeId, NodeId) -> boo
 }
 
 /// The node on whose side the card of the client with index `at` lies: the one that it is pinned to or prefers. If a
-/// partition separates it from that one, it is the nearest in the ring that the client can still reach.
+/// partition separates it from that one, it is the nearest in the ring that the client can still reach. A pinned
+/// client that was sent to a node on another side is with that node.
 fn home_node(frame: &StageFrame, at: usize, contact: Option<&Contact>) -> NodeId {
     let (client, count) = (&frame.clients[at], frame.nodes.len());
+    if let Some(pinned) = client.pinned_node
+        && pinned != client.contact
+        && client.reachable_nodes.contains(client.contact)
+        && partition_groups(frame).iter().any(|side| side.contains(pinned) != side.contains(client.contact))
+    {
+        return client.contact;
+    }
     let preferred = match contact {
         Some(Contact::Near(node) | Contact::ReadsNear(node)) => *node,
         _ => default_home(at, count),
@@ -240,6 +248,28 @@ mod tests {
             let layout = scene.clone().with_slim_cards(true).layout(StageSize { width, height }, &[]);
             assert!(layout.nodes[3].centre.x - layout.nodes[0].centre.x > 0.55 * width, "at {width}");
             assert!(!layout.is_small(), "the discs have room for their names at {width}");
+        }
+    }
+
+    #[test]
+    fn clients_that_are_sent_across_a_partition_stand_with_the_nodes_that_they_ask() {
+        let scenario = netsplit_test_assets::scenario("playground");
+        let session = netsplit_session::session::Session::new(&scenario, scenario.seed).expect("it can run");
+        let mut frame = StageFrame::from_cluster(session.cluster(), crate::facts::SeenBy::Observer);
+        let (all, last) = (NodeSet::first(3), NodeId(3));
+        frame.nodes.truncate(3);
+        frame.clients.truncate(2);
+        frame.links.retain(|link| [link.from, link.to] == [NodeId(1).into(), NodeId(2).into()]);
+        frame.sides = crate::trace::sides::sides(all, all, all, |one, other| (one == last) == (other == last));
+        for (client, (pinned, asked)) in frame.clients.iter_mut().zip([(3, 2), (1, 3)]) {
+            (client.pinned_node, client.contact) = (Some(NodeId(pinned)), NodeId(asked));
+        }
+        for (width, height) in [(872.0, 460.0), (528.0, 460.0)] {
+            let layout = LayoutInput::from_frame(&frame).layout(StageSize { width, height }, &[]);
+            let is_with_contact = |it: &crate::layout::ClientLayout| {
+                layout.side_at(it.card.centre()).is_some_and(|side| side.contains(it.contact))
+            };
+            assert_eq!(layout.clients.iter().map(is_with_contact).collect::<Vec<_>>(), [true; 2], "at {width}");
         }
     }
 

@@ -7,7 +7,7 @@ mod map_drag;
 mod network;
 mod node_drag;
 mod pointer;
-mod press;
+pub(super) mod press;
 
 use leptos::prelude::*;
 use leptos::svg::Svg;

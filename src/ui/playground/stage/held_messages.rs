@@ -1,4 +1,7 @@
-//! The messages that links hold. Each is a button on its link, which offers to deliver or drop it.
+//! The messages that links hold. Each is a button on its link, which delivers it. Holding the button, or its context
+//! menu, also offers to drop it.
+
+use std::time::Duration;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
@@ -6,9 +9,10 @@ use netsplit_sim::base::RecordId;
 use netsplit_sim::sim::{Extra, HeldMessage};
 use netsplit_view::layout::{Layout, Point, polyline};
 use netsplit_view::stage::held_messages::{Held, HeldLabel, HeldQueue, place_labels};
-use web_sys::KeyboardEvent;
+use web_sys::{KeyboardEvent, MouseEvent};
 
 use super::focus_on;
+use super::gestures::press::LONG_PRESS_MS;
 use super::layout_state::LayoutState;
 use super::nodes::path;
 use crate::ui::kit::focus::focus;
@@ -25,6 +29,17 @@ struct Picker {
     run_state: RunState,
     labels: Memo<Vec<HeldLabel>>,
     picked: RwSignal<Option<RecordId>>,
+    press: StoredValue<Press>,
+}
+
+/// The latest press on a label.
+#[derive(Clone, Copy)]
+enum Press {
+    Ended,
+    /// It opens the choices when this timer fires.
+    Down(TimeoutHandle),
+    /// It has opened them, so the click that ends it does nothing.
+    Held,
 }
 
 /// The arrows and labels of all held messages.
@@ -39,7 +54,7 @@ pub(super) fn HeldMessages() -> impl IntoView {
         [] => Vec::new(),
         queues => place_labels(queues, &placing.layout.read(), &|text| Ruler(12.0).bold_width(text)),
     });
-    let picker = Picker { run_state, labels, picked: RwSignal::new(None) };
+    let picker = Picker { run_state, labels, picked: RwSignal::new(None), press: StoredValue::new(Press::Ended) };
     let handle = window_event_listener(leptos::ev::pointerdown, move |event| {
         let is_outside = event_target::<web_sys::Element>(&event).closest(".held").is_ok_and(|it| it.is_none());
         if is_outside && picker.picked.get_untracked().is_some() {
@@ -80,9 +95,61 @@ impl Picker {
         format!("{}{part}-{}", self.run_state.id_prefix, record.0)
     }
 
+    /// Opens a label's choices.
+    fn open(self, record: RecordId) {
+        self.picked.set(Some(record));
+        let id = self.id("deliver", record);
+        request_animation_frame(move || focus(&id));
+    }
+
+    fn start_press(self, record: RecordId) {
+        self.end_press();
+        let open = move || {
+            // The stage may have gone in the meantime.
+            if self.press.try_update_value(|press| *press = Press::Held).is_some() {
+                self.open(record);
+            }
+        };
+        let timer = set_timeout_with_handle(open, Duration::from_millis(LONG_PRESS_MS));
+        self.press.set_value(timer.map_or(Press::Ended, Press::Down));
+    }
+
+    /// Returns whether the press has opened the choices.
+    fn end_press(self) -> bool {
+        let press = self.press.try_update_value(|press| std::mem::replace(press, Press::Ended));
+        if let Some(Press::Down(timer)) = press {
+            timer.clear();
+        }
+        matches!(press, Some(Press::Held))
+    }
+
+    /// Delivers the message that a label names. Any other label opens or closes its list.
+    fn click(self, record: RecordId) {
+        let is_named = self.labels.read_untracked().iter().any(|it| it.messages[0].record == record && names_one(it));
+        match self.end_press() {
+            true => {}
+            false if self.picked.get_untracked() == Some(record) => self.picked.set(None),
+            false if is_named => self.handle(record, Extra::Deliver, "Delivered"),
+            false => self.open(record),
+        }
+    }
+
+    fn on_key_down(self, record: RecordId, event: &KeyboardEvent) {
+        self.end_press();
+        match event.key().as_str() {
+            "Escape" if self.picked.get_untracked() == Some(record) => {
+                event.stop_propagation();
+                self.picked.set(None);
+                focus(&self.id("held", record));
+            }
+            "Delete" | "Backspace" => self.open(record),
+            _ => {}
+        }
+    }
+
     /// A label, followed by its choices while it is picked.
     fn label_view(self, record: RecordId, placing: LayoutState) -> impl IntoView {
-        let Self { run_state, labels, picked } = self;
+        let Self { run_state, labels, picked, .. } = self;
         let label = Memo::new(move |_| labels.read().iter().find(|it| it.messages[0].record == record).cloned());
         let of_label = move |look: fn(&HeldLabel) -> String| move || label.read().as_ref().map(look);
         let is_picked = Memo::new(move |_| picked.get() == Some(record) && run_state.allows(Tool::Messages));
@@ -90,17 +157,10 @@ impl Picker {
             let is_first = labels.read().first().is_some_and(|it| it.messages[0].record == record);
             is_first && picked.read().is_none() && run_state.guided.cued_tool.get() == Some(Tool::Messages)
         };
-        let toggle = move |_| {
-            picked.set((!is_picked.get_untracked()).then_some(record));
-            let id = self.id("deliver", record);
-            request_animation_frame(move || focus(&id));
-        };
-        let escape = move |event: KeyboardEvent| {
-            if event.key() == "Escape" && is_picked.get_untracked() {
-                event.stop_propagation();
-                picked.set(None);
-                focus(&self.id("held", record));
-            }
+        let is_single = move || label.read().as_ref().is_some_and(names_one);
+        let open_menu = move |event: MouseEvent| {
+            event.prevent_default();
+            self.open(record);
         };
         let opens_upwards = move || {
             label.read().as_ref().is_some_and(|it| it.rect.bottom() + choices_height(it) > placing.size.get().height)
@@ -113,22 +173,27 @@ impl Picker {
                 class:upwards=opens_upwards
                 style=("--x", of_label(|it| format!("{:.1}px", it.rect.centre().x)))
                 style=("--y", of_label(|it| format!("{:.1}px", it.rect.centre().y)))
-                on:keydown=escape
+                on:keydown=move |event| self.on_key_down(record, &event)
             >
                 <button
                     type="button"
                     id=self.id("held", record)
                     class=move || format!("label {}{}", label.read().as_ref().map_or("", |it| it.messages[0].hue.class()), if is_cued() { " cue" } else { "" })
                     aria-label=of_label(accessible_name)
-                    aria-expanded=move || is_picked.get().to_string()
+                    aria-expanded=move || (is_picked.get() || !is_single()).then(|| is_picked.get().to_string())
+                    title=move || is_single().then_some("Click to deliver. To drop it, hold it or press Delete.")
                     disabled=move || !run_state.allows(Tool::Messages)
-                    on:click=toggle
+                    on:click=move |_| self.click(record)
+                    on:contextmenu=open_menu
+                    on:pointerdown=move |event| if event.button() == 0 { self.start_press(record); }
+                    on:pointerleave=move |event| if event.pointer_type() == "mouse" { self.end_press(); }
+                    on:pointercancel=move |_| _ = self.end_press()
                 >
                     {of_label(|it| it.text.clone())}
                     {move || label.read().as_ref()?.heading.map(|degrees| view! { <i style:rotate=format!("{degrees:.0}deg")><Icon name="arrow" /></i> })}
                 </button>
                 <Show when=move || is_picked.get()>
-                    <div class="choices" class:single=move || label.read().as_ref().is_some_and(|it| it.count == 1 && it.text == it.messages[0].text)>
+                    <div class="choices" class:single=is_single>
                         <For each=listed key=|held| held.record children=move |held| self.choices_view(held) />
                         {move || unlisted().map(|count| view! { <p>{format!("and {count} more")}</p> })}
                     </div>
@@ -150,7 +215,7 @@ impl Picker {
 
     /// Delivers or drops a message. The focus goes to the newest label, which is often the reply.
     fn handle(self, record: RecordId, action: fn(HeldMessage) -> Extra, done: &str) {
-        let Self { run_state, labels, picked } = self;
+        let Self { run_state, labels, picked, .. } = self;
         let found = labels.with_untracked(|labels| {
             labels.iter().find_map(|label| {
                 Some((label.messages.iter().find(|it| it.record == record)?.clone(), label.route.clone()))
@@ -171,9 +236,14 @@ impl Picker {
     }
 }
 
+/// Whether a label stands for one message, and says which.
+fn names_one(label: &HeldLabel) -> bool {
+    label.count == 1 && label.text == label.messages[0].text
+}
+
 fn accessible_name(label: &HeldLabel) -> String {
     match label.count {
-        1 if label.text == label.messages[0].text => format!("{}, waiting {}", label.text, label.route),
+        1 if names_one(label) => format!("{}, waiting {}", label.text, label.route),
         1 => format!("1 message, {}, waiting {}", label.messages[0].text, label.route),
         count => format!("{}: {count} messages waiting {}", label.text, label.route),
     }

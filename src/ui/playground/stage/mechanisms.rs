@@ -15,6 +15,7 @@ use netsplit_view::stage::mechanisms::{self, LogCell, Overlay};
 use super::layout_state::LayoutState;
 use crate::ui::kit::icon::Icon;
 use crate::ui::kit::text_width::measure;
+use crate::ui::playground::boards::phase_board::shown_phase_board;
 use crate::ui::playground::embedded::is_embedded;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 
@@ -67,7 +68,7 @@ fn has_timeline_below(run_state: RunState, layout: &Layout) -> bool {
     layout.is_upright && is_alone && phone.ok().flatten().is_some_and(|query| query.matches())
 }
 
-/// The frame's mechanisms, without any that would answer an open question, or the logs that a lesson's board shows.
+/// The frame's mechanisms, without any that would answer an open question, or the logs that a board shows.
 pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms {
     let frame = run_state.frame.read();
     let mut shown = match run_state.hides_after() {
@@ -76,6 +77,7 @@ pub(super) fn visible_mechanisms(run_state: RunState) -> mechanisms::Mechanisms 
         None => frame.mechanisms.clone(),
     };
     shown.logs = match run_state.guided.panels.read().contains(&Panel::Logs) {
+        _ if shown_phase_board(run_state).is_some() => Vec::new(),
         true => {
             run_state.with_playback(|playback| mechanisms::logs_without_board(playback, &frame)).unwrap_or_default()
         }

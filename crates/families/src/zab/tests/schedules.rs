@@ -16,7 +16,7 @@ const N2: NodeId = NODES[1];
 const N3: NodeId = NODES[2];
 
 /// Nodes give each other up after 400 ms.
-fn quick(highest_id: NodeId) -> ZabConfig {
+pub(super) fn quick(highest_id: NodeId) -> ZabConfig {
     let (tick, finalize_wait) = (SimDuration::from_millis(200), SimDuration::from_millis(50));
     ZabConfig { tick, sync_limit: 2, finalize_wait, highest_id: Some(highest_id.0), ..ZabConfig::default() }
 }

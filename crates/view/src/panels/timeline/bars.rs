@@ -203,9 +203,11 @@ fn add_labels(bars: &mut [RequestBar], input: &TimelineInput<'_>, lanes: &Lanes,
             let start = bar.left.max(0.0);
             let has_room = bar.height >= LABEL_HEIGHT && width + 2.0 * INSET <= bar.right - start;
             let inside = has_room.then(|| (start + bar.right - width) / 2.0);
-            // A request that was made on purpose is worth a label that sticks out of its bar.
+            // A request that was made on purpose is worth a label that sticks out of its bar. One that still waits
+            // has shorter labels, and its bar will grow.
             let is_wide = request.is_scheduled && bar.height >= LABEL_HEIGHT && bar.right - bar.left > 4.0 * PADDING;
-            let over_edge = is_wide.then_some([bar.left + PADDING, bar.right - PADDING - width]);
+            let may_stick_out = is_wide && bar.status != ResponseStatus::Overdue;
+            let over_edge = may_stick_out.then_some([bar.left + PADDING, bar.right - PADDING - width]);
             inside
                 .into_iter()
                 .chain([bar.right + PADDING + 1.0, bar.left - PADDING - 1.0 - width])

@@ -1,6 +1,7 @@
 //! Turns what moves into plain shapes for one layout. Whatever paints them needs to know nothing of tokens or quorums.
 
 mod accents;
+mod at_rest;
 mod nodes;
 mod shapes;
 mod tokens;

@@ -14,7 +14,7 @@ use crate::ui::playground::run_state::Selected;
 use crate::ui::playground::run_state::moves::Input;
 
 /// How long a press must last to open the menu, in milliseconds.
-const LONG_PRESS_MS: u64 = 550;
+pub(crate) const LONG_PRESS_MS: u64 = 550;
 
 impl Gestures {
     /// A right click opens the menu of the element there.

@@ -4,7 +4,7 @@ use netsplit_sim::base::NodeSet;
 use netsplit_sim::sim::DropReason;
 
 use super::shapes::paints;
-use super::{Badge, Paint, Setting, Shape};
+use super::{Badge, Paint, Setting, Shape, at_rest};
 use crate::facts::Hue;
 use crate::layout::{Cargo, Layout, Point, Rect, Route};
 use crate::stage::map::format_whole_ms;
@@ -23,6 +23,8 @@ const GROWTH: (f32, f32) = (44.0, 0.3);
 const SHORT_TRAILS: (f32, f32) = (34.0, 62.0);
 /// Between these speeds, in pixels per second, a token that doesn't set the pace fades out.
 const BLURRING_SPEEDS: (f32, f32) = (900.0, 1_500.0);
+/// With more tokens than this, a paused picture has no room to spread them out.
+const MAX_SPREAD: usize = 40;
 
 /// A token on its route.
 pub(super) struct Placed<'a> {
@@ -75,7 +77,38 @@ pub(super) fn place<'a>(motion: &'a Motion, layout: &Layout) -> Vec<Placed<'a>> 
             is_above_other_side,
         })
     };
-    motion.tokens.iter().filter_map(place).collect()
+    let mut placed: Vec<_> = motion.tokens.iter().filter_map(place).collect();
+    if motion.is_paused && placed.len() <= MAX_SPREAD {
+        move_off_texts(&mut placed, layout);
+    }
+    placed
+}
+
+/// Moves the tokens between nodes that would hide a text away from the nearer end of their link, but never across a tear.
+fn move_off_texts(placed: &mut [Placed<'_>], layout: &Layout) {
+    let bounds = |it: &Placed<'_>| at_rest::bounds(&it.token.face, &it.route, it.travelled);
+    let flying = placed.iter_mut().filter(|it| it.token.phase == Phase::Flying && it.token.face.form != Form::Pulse);
+    let (mut hiding, staying): (Vec<_>, Vec<_>) = flying.partition(|it| {
+        it.token.from.node().and(it.token.to.node()).is_some() && at_rest::hides_text(bounds(it), layout)
+    });
+    let mut taken: Vec<Rect> = staying.iter().map(|it| bounds(it)).collect();
+    // The one nearest to an end goes first, so that the tokens on a link keep their order.
+    netsplit_sim::base::sort_by(&mut hiding, |one, other| {
+        let [first, second] = [one, other].map(|it| (it.token.progress - 0.5).abs());
+        second.total_cmp(&first).then(other.token.message.cmp(&one.token.message))
+    });
+    for it in hiding {
+        let (length, tear) = (it.route.length(), layout.distance_to_tear(&it.route));
+        let until = match tear {
+            Some(tear) if it.travelled <= tear => tear - 4.0,
+            Some(tear) => tear + 4.0,
+            None if it.token.progress < 0.5 => length,
+            None => it.roll,
+        };
+        let free = at_rest::free_distance((&it.token.face, &it.route), (it.travelled, until), &taken, layout);
+        it.travelled = free.unwrap_or(it.travelled);
+        taken.push(bounds(it));
+    }
 }
 
 /// How much a token is in the way of one that comes towards it, from 0 to 1. It changes gradually, so that the other doesn't jump.
