@@ -57,14 +57,15 @@ impl FamilyView for Broadcaster {
             || world.nodes().any(|(_, slot)| slot.process().is_some_and(|it| !it.is_idle()));
         let has_lost = history.transits.iter().any(|it| matches!(it.fate, Fate::Lost(_)));
         diagram.headline = words::narrate(&it, config, !is_waiting && has_lost);
-        diagram.legend = legend(world, diagram.bands.first().map_or(Tone::First, |band| band.tone));
+        diagram.legend = legend(world, diagram.bands.first().map(|band| band.tone));
         diagram.selected = selection.current.and_then(|id| diagram.find(id));
         Some(diagram)
     }
 }
 
 /// A band has the colour of the message that is held back, so its sample takes the colour `held` from the diagram.
-fn legend(world: &World<Broadcaster>, held: Tone) -> Vec<(Sample, String)> {
+/// Until a message is held back, that entry would give away that one will be.
+fn legend(world: &World<Broadcaster>, held: Option<Tone>) -> Vec<(Sample, String)> {
     let (config, members) = (world.protocol(), world.initial_members());
     let (sample, meaning) = match config.order {
         Order::Fifo => ("#1".to_owned(), "The sender’s sequence number".to_owned()),
@@ -76,12 +77,12 @@ fn legend(world: &World<Broadcaster>, held: Tone) -> Vec<(Sample, String)> {
     };
     let dot = if config.order == Order::Total { "Sent or received, not delivered" } else { "Received, not delivered" };
     let legend = [
-        (Sample::Chip(Tone::First), "Delivered"),
-        (Sample::Dot, dot),
-        (Sample::Band(held), "Held back"),
-        (Sample::Text(sample), &meaning),
+        Some((Sample::Chip(Tone::First), "Delivered")),
+        (held.is_some() || config.order == Order::Total).then_some((Sample::Dot, dot)),
+        held.map(|tone| (Sample::Band(tone), "Held back")),
+        Some((Sample::Text(sample), meaning.as_str())),
     ];
-    legend.map(|(sample, meaning)| (sample, meaning.to_owned())).into()
+    legend.into_iter().flatten().map(|(sample, meaning)| (sample, meaning.to_owned())).collect()
 }
 
 /// The diagram without its events.
