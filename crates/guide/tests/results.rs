@@ -7,7 +7,7 @@ use netsplit_guide::lessons::results::{Results, Standing, revealing_step, shuffl
 use netsplit_guide::lessons::vocabulary::untaught;
 use netsplit_session::lesson::{Lesson, MultipleChoice};
 use netsplit_test_assets::lesson;
-use netsplit_view::text::untaught::Untaught;
+use netsplit_view::stage::untaught::Untaught;
 
 /// Each question with its step.
 fn questions(lesson: &Lesson) -> Vec<(usize, &MultipleChoice)> {

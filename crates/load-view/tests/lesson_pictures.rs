@@ -150,7 +150,8 @@ fn the_discs_of_virtual_nodes_stay_apart_when_the_learner_adds_a_shard() {
     run.act(fourth.time, Action::AddShard).expect("there is room for another");
     let fifth = at(&mut run, fourth.time + SimDuration::from_secs(2));
     for (moment, count) in [(fourth, 24), (fifth, 30)] {
-        for (width, least) in [(872.0, 21.0), (366.0, 14.0)] {
+        // The least distance is a disc's diameter.
+        for (width, least) in [(872.0, 19.5), (366.0, 14.0)] {
             let disc = |shape: Shape| match shape {
                 Shape::Text { class, x, y, .. } if class.contains("on-hue") => Some((x, y)),
                 _ => None,

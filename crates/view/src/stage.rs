@@ -29,6 +29,7 @@ mod screen_reader_summary;
 mod tests;
 mod text_on_sheet;
 pub mod thumbnail;
+pub mod untaught;
 mod value_colours;
 pub mod values_on_discs;
 mod words;

@@ -4,5 +4,4 @@ pub mod describe;
 pub mod headline;
 pub mod numbers;
 pub mod terms;
-pub mod untaught;
 pub mod values;

@@ -336,9 +336,9 @@ fn every_action_on_a_paused_run_gets_a_caption() {
     play_to(&mut playback, SimTime::from_millis(452), |_| 16_667);
     let said = |playback: &Playback| playback.caption().map(|caption| caption.text.clone()).unwrap_or_default();
     assert!(said(&playback).contains("won term 1"), "{}", said(&playback));
-    for node in [1, 2] {
+    for (node, caption) in [(1, "n1 crashed."), (2, "n1 and n2 crashed.")] {
         playback.apply(Command::Crash { node: NodeId(node), keep_some: false }).expect("it is there");
-        assert_eq!(said(&playback), format!("n{node} crashed."));
+        assert_eq!(said(&playback), caption);
     }
 }
 

@@ -2,7 +2,7 @@
 
 use netsplit_session::lesson::Lesson;
 use netsplit_session::lesson::text::{Block, plain_text};
-use netsplit_view::text::untaught::Untaught;
+use netsplit_view::stage::untaught::Untaught;
 
 use super::course::PARTS;
 use crate::glossary::{self, Term};

@@ -186,7 +186,9 @@ pub(crate) fn scroll_to_new_feedback() {
     let fresh = all(".news:not([data-read], details:not([open]) *)");
     let (Some(first), Some(last)) = (fresh.first(), fresh.last()) else { return };
     let window = scrolled.get_bounding_client_rect();
-    let below = last.get_bounding_client_rect().bottom() + 8.0 - window.bottom();
+    let footer = scrolled.query_selector(".on-request").ok().flatten().filter(is_sticky);
+    let covered = footer.map_or(0.0, |footer| footer.get_bounding_client_rect().height());
+    let below = last.get_bounding_client_rect().bottom() + 8.0 + covered - window.bottom();
     let header = scrolled.query_selector(".so-far").ok().flatten().filter(is_sticky);
     let edge = header.map_or(window.top(), |header| header.get_bounding_client_rect().bottom()) + 4.0;
     // How far to scroll for an element to be at the top. Negative if the user has scrolled past it.

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use netsplit_session::lesson;
 use netsplit_sim::base::ClientId;
 use netsplit_view::stage::client_cards::CardPrediction;
-use netsplit_view::text::untaught::Untaught;
+use netsplit_view::stage::untaught::Untaught;
 
 use super::moves::MovesOnStage;
 

@@ -201,7 +201,9 @@ impl CaptionWriter<'_> {
             KeyEventKind::Command(Command::Crash { node, .. }) => Some(node),
             _ => None,
         };
-        let nodes: NodeSet = at_once.iter().filter_map(crashed).collect();
+        // A node that was restarted in between isn't down any more.
+        let commands = at_once.iter().rev().filter(|event| matches!(event.kind, KeyEventKind::Command(_)));
+        let nodes: NodeSet = commands.map_while(crashed).collect();
         (nodes.len() > 1).then(|| format!("{} crashed.", list(nodes.iter())))
     }
 

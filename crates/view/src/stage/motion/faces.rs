@@ -107,7 +107,7 @@ impl Scene<'_> {
             }
             (MessageKind::Vote | MessageKind::PreVote, _) => Face::new(Form::Tick, "", None),
             (MessageKind::VoteRequest, _) => Face::new(Form::Hollow, "vote?", None),
-            (MessageKind::PreVoteRequest, _) => Face::new(Form::Hollow, crate::text::untaught::PRE_VOTE_REQUEST, None),
+            (MessageKind::PreVoteRequest, _) => Face::new(Form::Hollow, crate::stage::untaught::PRE_VOTE_REQUEST, None),
             (MessageKind::TimeoutNow, _) => Face::new(Form::Hollow, "take over", None),
             (MessageKind::Snapshot, _) => Face::new(Form::Solid, "snapshot", None),
             (MessageKind::Query | MessageKind::ReadIndex, Some(_)) => hollow("read"),
