@@ -255,16 +255,29 @@ fn homework_from_an_earlier_release_is_scored_by_its_own_edition() {
     assert!(out(&output).contains(" 1/4 ") && out(&output).contains("`two-leaders` was added"), "{}", out(&output));
 }
 
-/// The page of 0.5.15 wrote this file. It has one homework for each lesson, with the first question answered correctly.
-#[test]
-fn homework_of_a_release_is_graded_by_that_releases_lessons() {
-    let output = run(&["grade", "--csv", "tests/cli/homework-0.5.15.txt"]);
-    let rows = rows_of(&output.stdout);
-    assert_eq!((rows.len(), output.status.code()), (52, Some(0)), "{}", err(&output));
-    for row in rows {
-        assert!(!row.values().any(|cell| cell.contains("version") || cell.contains("not graded")), "{row:?}");
-        assert_eq!(row["right"], "1", "{row:?}");
+/// Grades the homework that the page of 0.5.15 wrote for these lessons, each with its first question answered correctly.
+/// Returns how many there were.
+fn grade_released_homework(test: &str, is_wanted: impl Fn(&str) -> bool) -> usize {
+    let all = include_str!("homework-0.5.15.txt").split_inclusive(".\n\n").filter(|it| is_wanted(it));
+    let (rows, code) = graded(test, &all.map(str::as_bytes).collect::<Vec<_>>());
+    for row in &rows {
+        assert_eq!([&row["flags"], &row["remarks"], &row["right"]], ["", "", "1"], "{row:?}");
     }
+    assert_eq!(code, Some(0));
+    rows.len()
+}
+
+#[test]
+fn homework_of_a_release_is_graded_by_that_releases_edition() {
+    // The run of `siblings` has changed since, and only the text of `the-cut`.
+    let is_wanted = |file: &str| ["Lesson: siblings,", "Lesson: the-cut,"].iter().any(|it| file.contains(it));
+    assert_eq!(grade_released_homework("released-homework", is_wanted), 2);
+}
+
+#[test]
+#[ignore = "slow: it proves every lesson"]
+fn homework_of_a_release_is_graded_for_every_lesson() {
+    assert_eq!(grade_released_homework("all-released-homework", |_| true), 52);
 }
 
 #[test]

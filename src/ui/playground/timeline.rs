@@ -69,6 +69,16 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
     })
 }
 
+/// The fullest shape of timeline that fits a height.
+fn shape_for(width: f64, height: f64, has_second_run: bool) -> TimelineShape {
+    match () {
+        () if height < TimelineSize { width, shape: TimelineShape::Phone }.height() => TimelineShape::Compact,
+        () if height < FULL_HEIGHT => TimelineShape::Phone,
+        () if has_second_run => TimelineShape::Half,
+        () => TimelineShape::Full,
+    }
+}
+
 /// A signal with the timeline of the run and of the run beside it, recomputed when their content or the slider's width
 /// changes.
 fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline>> {
@@ -78,14 +88,7 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
     Effect::new(move |_| {
         let (clock, width) = (run_state.status.get(), slider.width.get());
         let second = run_state.comparison.read().as_ref().map(|comparison| comparison.run_state);
-        let shape = match second {
-            _ if slider.height.get() < TimelineSize { width, shape: TimelineShape::Phone }.height() => {
-                TimelineShape::Compact
-            }
-            _ if slider.height.get() < FULL_HEIGHT => TimelineShape::Phone,
-            Some(_) => TimelineShape::Half,
-            None => TimelineShape::Full,
-        };
+        let shape = shape_for(width, slider.height.get(), second.is_some());
         let (size, second) = (TimelineSize { width, shape }, second.filter(|_| shape == TimelineShape::Half));
         let selected = if let Some(Selected::Client(client)) = run_state.selected.get() { Some(client) } else { None };
         let (planned, hides_terms) = (run_state.planned_commands(), run_state.guided.untaught.get().terms);

@@ -86,6 +86,33 @@ pub struct RolePill {
     pub names_lease: bool,
 }
 
+/// What stands above a node. `None` for an ordinary follower or replica.
+fn role_mark(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> Option<RoleMark> {
+    Some(match node.role {
+        DisplayRole::Down => RoleMark::Down,
+        DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => RoleMark::Fenced,
+        DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => RoleMark::Zombie,
+        DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => RoleMark::Primary,
+        DisplayRole::Leader | DisplayRole::StaleLeader => RoleMark::Leader,
+        _ if frame.mechanisms.step_down.as_ref().is_some_and(|it| it.node == node.id) => RoleMark::Follower,
+        _ if node.is_paused => RoleMark::Paused,
+        DisplayRole::Storage => RoleMark::Storage,
+        _ if node.is_removed && node.term == Some(0) => RoleMark::Spare,
+        _ if node.is_removed => RoleMark::Removed,
+        DisplayRole::Candidate if node.is_pre_candidate() => RoleMark::PreCandidate,
+        DisplayRole::Candidate => RoleMark::Candidate,
+        DisplayRole::Learner => RoleMark::Learner,
+        DisplayRole::Arbiter => RoleMark::Arbiter,
+        _ if node.is_slow => RoleMark::Slow,
+        _ if node.key_state.as_ref().is_some_and(|it| it.is_owner) => RoleMark::Owner,
+        _ if node.has_named_role && frame.diagram.is_none() => RoleMark::Named,
+        _ if node.clock_skew.and_then(ClockSkew::label).is_some() => RoleMark::Skewed,
+        _ if node.key_state.as_ref().is_some_and(|it| !it.hints_for.is_empty()) => RoleMark::Hint,
+        _ if node.key_state.as_ref().is_some_and(ReplicaKeyState::is_deleted) => RoleMark::Tombstone,
+        DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
+    })
+}
+
 /// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
 /// minority shows how much of its lease is left at the time `now`.
 #[must_use]
@@ -97,29 +124,7 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
     let shows_terms = asks_for_terms || terms_matter && (has_primary || !frame.has_counter);
     let pill = |node: &NodeFrame| {
         let clock = node.clock_skew.and_then(ClockSkew::label);
-        let mark = match node.role {
-            DisplayRole::Down => RoleMark::Down,
-            DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => RoleMark::Fenced,
-            DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => RoleMark::Zombie,
-            DisplayRole::Leader | DisplayRole::StaleLeader if has_primary => RoleMark::Primary,
-            DisplayRole::Leader | DisplayRole::StaleLeader => RoleMark::Leader,
-            _ if frame.mechanisms.step_down.as_ref().is_some_and(|it| it.node == node.id) => RoleMark::Follower,
-            _ if node.is_paused => RoleMark::Paused,
-            DisplayRole::Storage => RoleMark::Storage,
-            _ if node.is_removed && node.term == Some(0) => RoleMark::Spare,
-            _ if node.is_removed => RoleMark::Removed,
-            DisplayRole::Candidate if node.is_pre_candidate() => RoleMark::PreCandidate,
-            DisplayRole::Candidate => RoleMark::Candidate,
-            DisplayRole::Learner => RoleMark::Learner,
-            DisplayRole::Arbiter => RoleMark::Arbiter,
-            _ if node.is_slow => RoleMark::Slow,
-            _ if node.key_state.as_ref().is_some_and(|it| it.is_owner) => RoleMark::Owner,
-            _ if node.has_named_role && frame.diagram.is_none() => RoleMark::Named,
-            _ if clock.is_some() => RoleMark::Skewed,
-            _ if node.key_state.as_ref().is_some_and(|it| !it.hints_for.is_empty()) => RoleMark::Hint,
-            _ if node.key_state.as_ref().is_some_and(ReplicaKeyState::is_deleted) => RoleMark::Tombstone,
-            DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
-        };
+        let mark = role_mark(frame, node, has_primary)?;
         let has_term = matches!(mark, RoleMark::Leader | RoleMark::Primary | RoleMark::Fenced | RoleMark::Zombie)
             || matches!(mark, RoleMark::PreCandidate | RoleMark::Candidate);
         let term = node.term.filter(|_| has_term && shows_terms);

@@ -112,6 +112,19 @@ struct Shown {
     class: String,
 }
 
+/// Puts on a card what a lesson's step measures: the request's latency, or that it breaks linearizability. Tracked.
+fn add_readings(run_state: RunState, card: &mut ClientCardContent) {
+    let guided = run_state.main().guided;
+    if guided.asks_for(Reading::Latency) {
+        card.show_latency();
+    }
+    let is_told = run_state.seen_by.get() == SeenBy::Observer && !guided.hides_outcomes.get();
+    let is_offending = || card.op.is_some() && card.op == run_state.offending_op.get();
+    if is_told && guided.asks_for(Reading::Consistency) && is_offending() {
+        card.mark_inconsistent();
+    }
+}
+
 /// What a client's card shows, given its shape, its width and whether it can fold.
 /// While a lesson asks for a prediction, the outcome is hidden. Tracked.
 fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Shown {
@@ -129,18 +142,7 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     if let Some(write) = card.rejected_write.take().filter(|_| is_routine) {
         card = *write;
     }
-    let (guided, is_observer) = (run_state.main().guided, run_state.seen_by.get() == SeenBy::Observer);
-    if guided.asks_for(Reading::Latency) {
-        card.show_latency();
-    }
-    if is_observer
-        && !guided.hides_outcomes.get()
-        && guided.asks_for(Reading::Consistency)
-        && card.op.is_some()
-        && card.op == run_state.offending_op.get()
-    {
-        card.mark_inconsistent();
-    }
+    add_readings(run_state, &mut card);
     if let Some((_, Command::Invoke { client, operation, .. })) = run_state.planned_commands().first()
         && *client == id
         && !card.is_pending
@@ -149,7 +151,8 @@ fn shown(run_state: RunState, id: ClientId, room: (CardShape, f32, bool)) -> Sho
     }
     // Whether a response is stale or a write is lost may be the answer, and so may the fate of a pending request.
     let is_known = matches!(card.status, ResponseStatus::Ok | ResponseStatus::Rejected | ResponseStatus::Unknown);
-    let is_bystander = is_known && guided.asked_clients.read().as_ref().is_some_and(|asked| !asked.contains(&id));
+    let is_bystander =
+        is_known && run_state.guided.asked_clients.read().as_ref().is_some_and(|asked| !asked.contains(&id));
     let predictions = run_state.guided.predictions.read();
     if let Some(prediction) = predictions.iter().find(|it| it.client == id) {
         card.predict(prediction);
