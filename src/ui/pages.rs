@@ -41,7 +41,7 @@ use crate::ui::playground::later::runs::{self, RunCode};
 use crate::ui::playground::later::{self, LaterCode};
 use crate::ui::playground::page_panels::{FetchPanels, PagePanel, RenderPanel};
 
-/// The modules. Each includes those before it, except that the last two don't include each other.
+/// The modules. Each includes those before it, except that no other includes the interviews, and they lack the other pages.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Module {
     /// Lessons, walkthroughs and embeds.
@@ -109,14 +109,19 @@ fn link_under_load() -> (PageCode, &'static LoadLessonCode) {
     (PageCode { render: render_under_load, ..link_lessons() }, &lessons::UNDER_LOAD)
 }
 
-fn link_other_pages() -> PageCode {
+/// The playground and everything for lessons, with a module's own pages and panels.
+fn link_with_playground(render: fn(Query) -> AnyView, render_panel: fn(PagePanel) -> AnyView) -> PageCode {
     let (code, under_load) = link_under_load();
     lessons::link_under_load(under_load);
-    PageCode { render: render_other_page, render_panel: other_panel, playground: Some(later::link()), ..code }
+    PageCode { render, render_panel, playground: Some(later::link()), ..code }
+}
+
+fn link_other_pages() -> PageCode {
+    link_with_playground(render_other_page, other_panel)
 }
 
 fn link_interviews() -> (PageCode, fn()) {
-    (PageCode { render: render_interview, render_panel: any_panel, ..link_other_pages() }, run_pool::serve)
+    (link_with_playground(render_interview, any_panel), run_pool::serve)
 }
 
 fn link_cost() -> (PageCode, StartCosts) {
@@ -182,7 +187,8 @@ fn render_other_page(query: Query) -> AnyView {
 fn render_interview(query: Query) -> AnyView {
     match Module::of(&query) {
         Some(Module::Interviews) => view! { <InterviewPage query /> }.into_any(),
-        _ => render_other_page(query),
+        // Reaching all of that module keeps the splitter from dividing it into smaller files, which compress worse.
+        _ => render_under_load(query),
     }
 }
 

@@ -12,7 +12,7 @@ const headline = (page) => page.getByRole("heading", { level: 1 });
 test("a lesson under load is finished from the list, which then says so", async ({ page }) => {
   await finishLoadLesson(page, lesson("leader-bottleneck"));
   await expect(page.getByRole("region", { name: "What to remember" })).toBeVisible();
-  await expect(page.locator("#why-not")).toContainText("Hot keys and consistent hashing");
+  await expect(page.locator(".why-not")).toContainText("Hot keys and consistent hashing");
   await page.goto("./?page=lessons");
   const card = page.locator("#leader-bottleneck");
   await page.locator("summary", { hasText: "Sharding and transactions" }).click();
