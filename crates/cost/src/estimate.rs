@@ -106,12 +106,14 @@ impl Estimate {
             ),
             (Some((other, _)), _) => (
                 format!("Too close to call: {winner} or {other}."),
-                format!("On these figures, both cost {} a year.", dollars(least)),
+                format!("For this {business}, both cost {} a year.", dollars(least)),
                 false,
             ),
             (None, Some(rival)) if !confidence.is_clear() => (
                 format!("Too close to call: {winner} or {}.", self.classes[rival]),
-                format!("{winner} costs the least on these figures. {varied}, it’s cheapest only {wins} of the time."),
+                format!(
+                    "For this {business}, {winner} costs the least. {varied}, it’s cheapest only {wins} of the time."
+                ),
                 false,
             ),
             _ => (

@@ -32,8 +32,8 @@ fn amounts_are_read_as_people_type_them() {
 #[test]
 fn shares_and_times_have_units() {
     assert_eq!(["20%", "20", "0,5 %", "0"].map(|it| Unit::Share.read(it)), [0.2, 0.2, 0.005, 0.0].map(Ok));
-    let times = ["20 min", "20m", "1,5 h", "30 Days", "90s"].map(|it| Unit::Time.read(it));
-    assert_eq!(times, [1_200.0, 1_200.0, 5_400.0, 2_592_000.0, 90.0].map(Ok));
+    let times = ["20 min", "20m", "1,5 h", "30 Days", "90s", "half an hour", "A day"].map(|it| Unit::Time.read(it));
+    assert_eq!(times, [1_200.0, 1_200.0, 5_400.0, 2_592_000.0, 90.0, 1_800.0, 86_400.0].map(Ok));
 }
 
 #[test]

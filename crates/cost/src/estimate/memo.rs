@@ -1,5 +1,7 @@
 //! The decision memo, as sections that the page draws and that can be written as Markdown or plain text.
 
+use netsplit_sim::protocol::Class;
+
 use super::{Estimate, cell};
 use crate::measure::{Column, PARTITIONS, Survey, design_name};
 use crate::{Assumption, DRAWS, Part, dollars};
@@ -62,12 +64,23 @@ impl Estimate {
         Some(Memo {
             title: verdict.headline,
             lead: verdict.detail,
-            costs: Section { table: Some(self.cost_table()), ..text("Cost a year", vec![CLASSES.to_owned()]) },
+            costs: Section {
+                table: Some(self.cost_table()),
+                ..text("Cost a year", self.cp_against_ap().into_iter().chain([CLASSES.to_owned()]).collect())
+            },
             break_even: text("What would change this", [self.break_even_sentence()].into_iter().chain(flips).collect()),
             measurements: Section { table: Some(measurements(survey)), ..text("Measured", vec![method(survey)]) },
             assumptions: Section { table: Some(self.assumptions()), ..text("Assumed", vec![uncertainty]) },
             limits: text("Limits", LIMITS.map(str::to_owned).into()),
         })
+    }
+
+    /// Answers the question that most readers come with, even if neither is the cheapest class.
+    fn cp_against_ap(&self) -> Option<String> {
+        let total = |class: Class| self.cost_of(class).map(|cost| dollars(cost.total()));
+        let [cp, .., ap] = Class::ALL;
+        let (business, cp, ap) = (self.inputs.business.noun(), total(cp)?, total(ap)?);
+        Some(format!("For this {business}, plain CP (PC/EC) costs {cp} a year, and plain AP (PA/EL) {ap}."))
     }
 
     fn cost_table(&self) -> Table {

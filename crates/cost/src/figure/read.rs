@@ -41,6 +41,11 @@ impl Unit {
             }
             text = ["us$", "usd", "dollars", "$"].iter().fold(text, |text, sign| text.replacen(sign, "", 1));
         }
+        if self == Self::Time {
+            let words = [("half an ", "0.5 "), ("half a ", "0.5 "), ("an ", "1 "), ("a ", "1 ")];
+            let spelled = words.iter().find_map(|(word, number)| Some(format!("{number}{}", text.strip_prefix(word)?)));
+            text = spelled.unwrap_or(text);
+        }
         let text = text.trim().trim_start_matches(['~', '≈', '+']).trim_start();
         if text.strip_prefix(['-', '−', '–', '(']).is_some_and(|rest| rest.contains(|it: char| it.is_ascii_digit()))
         {

@@ -23,7 +23,7 @@ use netsplit_load_view::load::drawing::{Drawing, circle, line};
 use netsplit_sim::base::SimTime;
 
 use super::chart::{left_margin, plot};
-use super::words::{capital, counted, lower, times, whole};
+use super::words::{capital, counted, lower, plural, times, whole};
 use super::{Requirement, Run, Verdict};
 pub use body::{
     Bar, BigTicket, Body, Bubble, Chat, Claimant, Holders, Line, LoadingPage, Note, Person, Region, ResultPage,
@@ -369,6 +369,13 @@ impl Comparison {
             }
             (_, Some(before)) if name(before) != name(&self.after) => {
                 format!("What happened to {} before, and to {} after", name(before), name(&self.after))
+            }
+            _ if self.sides().any(|(_, side)| side.subject.has_unnamed_users(&side.run, &side.cast)) => {
+                format!(
+                    "What happened to {}, for some of the {}",
+                    name(&self.after),
+                    plural(&self.after.run.words().user, 2)
+                )
             }
             _ => format!("What happened to {}, in order", name(&self.after)),
         }

@@ -105,6 +105,9 @@ impl DesignQuestion {
             _ if level.is_none() => "a mid-level requirement is missed".to_owned(),
             Some(budget) if !fits => format!("{nodes}, over the budget of {budget}"),
             _ if is_flawless && help.is_any() => "help rules out staff".to_owned(),
+            _ if level == Some(Level::Senior) && self.first_missed(design, Level::Senior, runs)?.is_some() => {
+                "one change would meet every senior requirement".to_owned()
+            }
             Some(_) => format!("{nodes}, within the budget"),
             None => nodes,
         };

@@ -90,9 +90,20 @@ fn a_break_even_may_follow_from_wrong_totals() {
     let tenfold =
         Estimates { totals: [right.totals[0] * 10.0, right.totals[1]], break_even: right.break_even * 10.0, ..right };
     let marks = problem.estimate_marks(tenfold);
-    assert_eq!(marks.iter().map(|it| it.is_right).collect::<Vec<_>>(), [false, true, true, true]);
-    assert!(marks[2].note.starts_with("That follows from your own estimates."), "{marks:?}");
+    assert_eq!(marks[..3].iter().map(|it| it.is_right).collect::<Vec<_>>(), [false, true, true]);
+    assert!(marks[2].note.starts_with("That follows from your own estimates, which give $"), "{marks:?}");
     assert!(!problem.estimate_marks(Estimates { totals: right.totals, ..tenfold })[2].is_right);
+    let loose = Estimates { break_even: tenfold.break_even * 1.9, ..tenfold };
+    assert!(!problem.estimate_marks(loose)[2].is_right, "two tolerances don't add up");
+}
+
+#[test]
+fn a_recommendation_against_ones_own_estimates_does_not_count() {
+    let (_, problem) = reached(&named("credit-pool"), 0);
+    let (right, revision) = right_answers(&problem);
+    let swapped = Estimates { totals: [right.totals[1], right.totals[0]], ..right };
+    assert!(problem.estimate_marks(right)[3].is_right && !problem.estimate_marks(swapped)[3].is_right);
+    assert!(!problem.card.score(swapped, revision).marks[3]);
 }
 
 #[test]

@@ -31,7 +31,7 @@ pub(super) struct Address {
     pub(super) shows_memo: RwSignal<bool>,
 }
 
-fn query_of(inputs: &Inputs, shows_memo: bool) -> String {
+pub(super) fn query_of(inputs: &Inputs, shows_memo: bool) -> String {
     let pairs = inputs.pairs().into_iter().chain(shows_memo.then(|| (MEMO.0, MEMO.1.to_owned())));
     let pairs: Vec<String> =
         pairs.map(|(name, value)| format!("&{name}={}", js_sys::encode_uri_component(&value))).collect();

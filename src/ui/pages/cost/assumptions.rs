@@ -99,7 +99,7 @@ fn field(costs: Costs, assumption: Assumption) -> AnyView {
     let settle = move || settled.set_value(current());
     view! {
         <div on:focusin=move |_| settle() on:change=move |_| settle()>
-            <FigureField id=format!("assumed-{}", assumption.word()) text on_typed>{part.map(swatch)} {label}</FigureField>
+            <FigureField id=format!("assumed-{}", assumption.word()) text on_typed keeps_figure=true>{part.map(swatch)} {label}</FigureField>
         </div>
     }
     .into_any()

@@ -13,6 +13,9 @@ pub(crate) fn FigureField(
     text: Signal<String>,
     on_typed: Callback<String, Result<(), FigureError>>,
     #[prop(optional)] placeholder: &'static str,
+    /// Whether the page goes on using the last good figure, which the message then says.
+    #[prop(optional)]
+    keeps_figure: bool,
     /// The label.
     children: Children,
 ) -> impl IntoView {
@@ -42,6 +45,10 @@ pub(crate) fn FigureField(
             Err(problem) => error.set(Some(problem)),
         }
     };
+    let message = move |problem: FigureError| match keeps_figure {
+        true => format!("{problem} Still using {}.", text.get()),
+        false => problem.to_string(),
+    };
     let message_id = format!("{id}-message");
     view! {
         <div class="cost-field">
@@ -60,7 +67,7 @@ pub(crate) fn FigureField(
                 on:change=move |_| finish()
                 on:blur=move |_| finish()
             />
-            <p id=message_id role="alert">{move || error.get().map(|it| it.to_string())}</p>
+            <p id=message_id role="alert">{move || error.get().map(message)}</p>
         </div>
     }
 }

@@ -6,6 +6,7 @@ use leptos::prelude::*;
 use netsplit_cost::lesson::{inputs, survey};
 use netsplit_session::lesson::{Lesson, LessonStep, Priced, StepKind};
 
+use super::address::query_of;
 use super::state::{Costs, Measuring};
 use super::{assumptions, sheet, sums};
 use crate::ui::pages::lessons::costs::DrawCosts;
@@ -36,8 +37,12 @@ fn step_view(measuring: Measuring, step: &LessonStep) -> Result<AnyView, String>
     let lines = |class: netsplit_sim::protocol::Class| view! { <h3>{class.name()}</h3> {sums::lines(costs, class)} };
     let sums =
         has_sums.then(|| view! { <div class="cost-lesson-sums">{classes.into_iter().map(lines).collect_view()}</div> });
+    let address = move || query_of(&costs.inputs.read(), false);
+    let own = is_free.then(
+        || view! { <p class="cost-own"><a class="link" href=address target="_blank">"Use your own figures"</a></p> },
+    );
     Ok(view! {
-        <div class="cost-scene">{head} {sheet::sheet(costs, scene.has_break_even)} {sums} {assumptions::summary(costs)}</div>
+        <div class="cost-scene">{head} {sheet::sheet(costs, scene.has_break_even)} {sums} {assumptions::summary(costs)} {own}</div>
         {sums::dialog(costs)}
     }
     .into_any())

@@ -37,7 +37,7 @@ pub(super) fn memo(costs: Costs, address: Address) -> AnyView {
                     <Icon name="right" /> "Edit the figures"
                 </button>
                 <button type="button" class="go quiet" disabled=is_pending on:click=move |_| costs.dialog.set(Some(Dialog::Embed))>"Embed"</button>
-                <button type="button" class="go quiet" disabled=is_pending on:click=move |_| drop(window().print())>"Print"</button>
+                <button type="button" class="go quiet" disabled=is_pending on:click=move |_| drop(window().print())>"Print or save as PDF"</button>
                 <button type="button" class="go" disabled=is_pending on:click=copy_memo>"Copy as Markdown"</button>
                 <p role="status">{status}</p>
                 {move || (*status.read() == NOT_COPIED).then(|| view! { <CopyField label="Memo" text=markdown() id="memo-text" /> })}

@@ -10,6 +10,10 @@ use crate::design::{Level, Score};
 /// An estimate counts within this factor.
 pub(super) const TOLERANCE: f64 = 2.0;
 
+/// A break-even that is wrong still counts within this factor of the one that the candidate's own totals give. It is
+/// smaller, because those totals have had their tolerance already.
+const CARRIED_TOLERANCE: f64 = 1.5;
+
 /// What the candidate says before the costs are revealed.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Estimates {
@@ -17,6 +21,13 @@ pub struct Estimates {
     pub totals: [f64; 2],
     pub break_even: f64,
     pub recommended: Side,
+}
+
+impl Estimates {
+    /// Whether they recommend the design that they expect to cost more.
+    fn contradict_themselves(self) -> bool {
+        self.totals[self.recommended as usize] > self.totals[self.recommended.other() as usize]
+    }
 }
 
 /// What they say once a fact has changed.
@@ -67,11 +78,12 @@ impl Card {
     /// Whether each of the four numbers counts: both totals, the break-even and the new total.
     fn numbers(&self, estimates: Estimates, revision: Option<Revision>) -> [bool; 4] {
         let (totals, new) = (self.before.totals(), self.after.totals()[self.affected as usize]);
-        let break_evens = [self.before.break_even(), self.before.break_even_of(estimates.totals)];
+        let (real, carried) = (self.before.break_even(), self.before.break_even_of(estimates.totals));
         [
             is_near(estimates.totals[0], totals[0]),
             is_near(estimates.totals[1], totals[1]),
-            break_evens.into_iter().flatten().any(|it| is_near(estimates.break_even, it)),
+            real.is_some_and(|it| is_near(estimates.break_even, it))
+                || carried.is_some_and(|it| ratio(estimates.break_even, it) <= CARRIED_TOLERANCE),
             revision.is_some_and(|it| is_near(it.total, new)),
         ]
     }
@@ -80,7 +92,8 @@ impl Card {
     #[must_use]
     pub fn score(&self, estimates: Estimates, revision: Revision) -> Score {
         let numbers = self.numbers(estimates, Some(revision));
-        let decisions = [estimates.recommended == self.before.winner(), revision.recommended == self.after.winner()];
+        let is_reasoned = estimates.recommended == self.before.winner() && !estimates.contradict_themselves();
+        let decisions = [is_reasoned, revision.recommended == self.after.winner()];
         let count = |marks: &[bool]| marks.iter().filter(|it| **it).count();
         let level = match (count(&decisions), count(&numbers)) {
             (2, 3..) => Level::Staff,
@@ -103,15 +116,25 @@ impl CostProblem {
         let even = pricing.break_even().unwrap_or_default();
         let note = match numbers[2] {
             true if is_near(estimates.break_even, even) => String::new(),
-            true => format!("That follows from your own estimates. With the real costs, it’s {}.", dollars(even)),
+            true => format!(
+                "That follows from your own estimates, which give {}. With the real costs, it’s {}.",
+                dollars(pricing.break_even_of(estimates.totals).unwrap_or_default()),
+                dollars(even)
+            ),
             false => format!("It’s {}. At that price per {}, both cost the same.", dollars(even), self.round.harm),
         };
         let said = Unit::Dollars.write(estimates.break_even);
+        let mut decision = self.decision_mark("Your recommendation", pricing, estimates.recommended);
+        if decision.is_right && estimates.contradict_themselves() {
+            decision.is_right = false;
+            "It is cheaper, but on your own estimates it costs more, so this doesn’t count."
+                .clone_into(&mut decision.note);
+        }
         vec![
             total(Side::Own),
             total(Side::Alternative),
             CostMark { label: "Break-even".to_owned(), said, is_right: numbers[2], note },
-            self.decision_mark("Your recommendation", pricing, estimates.recommended),
+            decision,
         ]
     }
 

@@ -12,7 +12,7 @@ pub(super) struct Pair {
     pub(super) designs: [Design; 2],
     pub(super) measured: [Measured; 2],
     pub(super) choice: usize,
-    /// Whether a design's failures in the partition are mostly due to a region that has used up its share.
+    /// Whether a design fails in the partition because a region has used up its share.
     pub(super) runs_out: bool,
 }
 

@@ -137,6 +137,11 @@ impl Subject {
         run.report.events.iter().filter(move |it| self == Self::Record(it.record) || self == Self::User(it.user))
     }
 
+    /// Whether names ran out before everyone who tried to claim it had one. The timeline leaves those users out.
+    pub(super) fn has_unnamed_users(self, run: &Run, cast: &[u32]) -> bool {
+        self.events(run).any(|it| it.kind != RecordEventKind::SawFree && !cast.contains(&it.user))
+    }
+
     /// The users in this example who get a display name, in the order of `NAMES`. If names run out, those who reserved, got or own the
     /// record come before those who were only rejected or got an error.
     pub(super) fn cast(self, run: &Run) -> Vec<u32> {

@@ -274,11 +274,16 @@ impl Side {
 
     /// A sentence to append about what a region does when its own share runs low. Empty if it just rejects users.
     fn when_empty(&self) -> &'static str {
+        let mut waits = self.requests().iter().filter_map(|it| it.wait.as_deref()).peekable();
+        let is_all_local = waits.peek().is_some() && waits.all(|it| it.remote_site.is_none());
         match self.run.settings().when_empty {
             WhenEmpty::Reject => "",
-            WhenEmpty::Forward => " One that ran out forwarded its requests to another.",
-            WhenEmpty::ConfirmLater => " One that ran out gave a provisional response, and then asked another.",
-            WhenEmpty::Refill => " One that ran low took over part of another’s share in the background.",
+            WhenEmpty::Forward if is_all_local => {
+                " Nothing was forwarded: a region that runs out only asks one that seems to have some left."
+            }
+            WhenEmpty::Forward => " One that runs out forwards its requests to another.",
+            WhenEmpty::ConfirmLater => " One that runs out gives a provisional response, and then asks another.",
+            WhenEmpty::Refill => " One that runs low takes over part of another’s share in the background.",
         }
     }
 

@@ -10,7 +10,16 @@ use crate::design::outcome::Side;
 use crate::design::outcome::causes::length;
 use crate::design::words::counted;
 
-const EARLIER: &str = "Morning, all.";
+/// Each message has its own, so that two runs don't give the same words to different senders.
+const EARLIER: [&str; 7] = [
+    "Morning, all.",
+    "Tests are green.",
+    "Back from lunch.",
+    "Review is done.",
+    "Build finished.",
+    "I’m on call.",
+    "Staging is up.",
+];
 pub(super) const QUESTION: &str = "Can I deploy now?";
 const REPLY: &str = "Yes, go ahead.";
 const LATER: &str = "Any objections?";
@@ -163,7 +172,7 @@ impl Side {
                 () if *it == id && has_reply => REPLY,
                 () if *it == id && question.is_some() => LATER,
                 () if *it == id || Some(*it) == question => QUESTION,
-                () if Some(*it) == above => EARLIER,
+                () if Some(*it) == above => EARLIER[*it as usize % EARLIER.len()],
                 () => LATER,
             };
             let is_featured = *it == id && (is_copy || copies == 1);

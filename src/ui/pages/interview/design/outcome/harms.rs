@@ -88,21 +88,24 @@ fn loading_page(LoadingPage { heading, topic, status, is_late, stretches, target
     let (mut parts, mut key) = (Vec::new(), Vec::new());
     for Stretch { label, share, .. } in stretches {
         let text = if share < LABELLED_SHARE {
-            key.push(format!("{} {label}", key.len() + 1));
-            key.len().to_string()
+            // A digit would read as a time.
+            let letter = char::from(b'a' + key.len() as u8);
+            key.push(format!("{letter}: {label}"));
+            letter.to_string()
         } else {
             label
         };
         parts.push(view! { <li style:width=percent(share)>{text}</li> });
     }
-    let scale = target.clone().map(|(_, at)| view! { <div class="wait-scale" style=("--at", percent(at))></div> });
+    let scale = target.is_some().then(|| view! { <div class="wait-scale"></div> });
+    let (target, at) = target.unzip();
     view! {
-        <div class="slow-page">
+        <div class="slow-page" style=("--at", percent(at.unwrap_or_default()))>
             {screen("is-loading", heading, page.into_any())}
             <p class="wait-key"><span>"Where the time went"</span> <span>{key.join(" · ")}</span></p>
             <ol class="wait-parts">{parts}</ol>
             {scale}
-            <p class="wait-total"><span>{target.map(|it| it.0)}</span> <strong>{total}</strong></p>
+            <p class="wait-total" class:is-in-time=at.is_some() && !is_late><span>{target}</span> <strong>{total}</strong></p>
         </div>
     }
     .into_any()
