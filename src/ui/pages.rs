@@ -187,7 +187,7 @@ fn render_other_page(query: Query) -> AnyView {
 fn render_interview(query: Query) -> AnyView {
     match Module::of(&query) {
         Some(Module::Interviews) => view! { <InterviewPage query /> }.into_any(),
-        // Reaching all of that module keeps the splitter from dividing it into smaller files, which compress worse.
+        // This arm is never taken. Reaching all of the module `load` keeps the splitter from dividing it into smaller files, which compress worse.
         _ => render_under_load(query),
     }
 }

@@ -124,6 +124,24 @@ export async function doStep(page, step, goal, look) {
   await expect(next(page)).toHaveAttribute("aria-disabled", "false");
 }
 
+/** What the style sheets highlight for each kind of entry in a step's `shown_by`. */
+const HIGHLIGHTED = {
+  marks: ".marked, .line-spotlight, .space-time .selection",
+  timeline: ".playback .cable, .load-timeline",
+  board: ".board, .apps",
+  picture: ".space-time .drawn .card, .figures, .load-stage",
+  figures: ".load-summary, .load-table",
+  readings: ".asked-for",
+};
+
+/** Checks that the page has what a finished step says shows its result. The prover can't see the page. */
+export async function expectEvidence(page, step) {
+  const kinds = (await page.locator("section.lesson").first().getAttribute("data-shows")) ?? "";
+  for (const kind of new Set(kinds.split(" ").filter(Boolean))) {
+    await expect.soft(page.locator(HIGHLIGHTED[kind]).filter({ visible: true }), `${step.id}: ${kind}`).not.toHaveCount(0);
+  }
+}
+
 /** Finishes a lesson by mouse. `goal` is as for `doStep`; `look` is called before and after each step, with the name of that moment. */
 export async function finishLesson(page, id, { goal, look }) {
   const { steps } = lesson(id);
@@ -142,6 +160,7 @@ export async function finishLesson(page, id, { goal, look }) {
     await doStep(page, step, goal, look && ((moment) => look(`step=${step.id}&${moment}`)));
     // The picture, for those who do not see it.
     if (step.kind.run || step.kind.goal || step.kind.twin) await expect(page.locator("#spoken")).toHaveText(step.alt);
+    await expectEvidence(page, step);
     await look?.(`step=${step.id} after`);
     if (at + 1 < steps.length) await next(page).click();
   }

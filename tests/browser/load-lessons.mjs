@@ -1,5 +1,5 @@
 // How a learner goes through a lesson under load.
-import { next, stepLine } from "./lesson.mjs";
+import { expectEvidence, next, stepLine } from "./lesson.mjs";
 import { expect } from "./page.mjs";
 
 export const SLOW = { timeout: 90_000 };
@@ -49,6 +49,7 @@ export async function finishLoadLesson(page, { id, steps }, look) {
     await idle(page);
     await look?.(`step=${step.id} before`);
     await doStep(page, step, look && ((moment) => look(`step=${step.id}&${moment}`)));
+    await expectEvidence(page, step);
     await look?.(`step=${step.id} after`);
     await expect(next(page)).toHaveAttribute("aria-disabled", "false");
     await next(page).click();

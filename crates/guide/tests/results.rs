@@ -63,16 +63,14 @@ fn a_line_of_an_earlier_release_is_read_and_written_unchanged() {
 }
 
 #[test]
-fn a_retry_has_every_choice_once_and_moves_the_right_one() {
+fn a_retry_has_the_choices_in_any_order() {
     let lesson = lesson("the-cut");
     for (_, question) in questions(&lesson) {
-        let orders: BTreeSet<Vec<usize>> = (0..200).map(|seed| shuffled(question, seed)).collect();
-        let right = choice(question, true).expect("one is right");
+        let orders: BTreeSet<Vec<usize>> = (0..500).map(|seed| shuffled(question, seed)).collect();
         for order in &orders {
             assert!(order.iter().copied().collect::<BTreeSet<_>>().into_iter().eq(0..question.choices.len()));
-            assert_ne!(order[right], right, "{order:?}");
         }
-        assert!(orders.len() > 1 || question.choices.len() == 2);
+        assert_eq!(orders.len(), (1..=question.choices.len()).product::<usize>());
     }
 }
 

@@ -6,7 +6,7 @@ mod clients;
 mod drag_preview;
 pub(crate) mod gestures;
 mod held_messages;
-mod highlights;
+pub(super) mod highlights;
 mod hints;
 mod keyboard_navigation;
 mod labels;

@@ -133,10 +133,7 @@ fn narrate(world: &World<General>) -> Headline {
             };
             headline(text, "At dawn, a general attacks if every message that it expects has arrived.")
         }
-        Some([true, true]) => headline(
-            "Both generals attack.",
-            format!("Every message arrived. But {sender} has no way to know that {last} did."),
-        ),
+        Some([true, true]) => headline("Both generals attack.", "Every message arrived before dawn."),
         Some([false, false]) => headline(
             "Neither general attacks.",
             format!(

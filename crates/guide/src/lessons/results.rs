@@ -116,16 +116,13 @@ impl Results {
     }
 }
 
-/// The order of a question's choices in a retry. The right one never keeps its place, so remembering that doesn't help.
+/// The order of a question's choices in a retry. Every order is as likely, so a choice's old place says nothing about it.
 #[must_use]
 pub fn shuffled(question: &MultipleChoice, seed: u32) -> Vec<usize> {
     let (mut stream, count) = (Stream::new(seed, Purpose::Arrival, StreamId(0, 0)), question.choices.len());
     let mut order: Vec<usize> = (0..count).collect();
     for at in (1..count).rev() {
         order.swap(at, (stream.at(at as u64) % (at as u64 + 1)) as usize);
-    }
-    if order.iter().enumerate().any(|(place, choice)| place == *choice && question.choices[place].is_right) {
-        order.rotate_left(1);
     }
     order
 }

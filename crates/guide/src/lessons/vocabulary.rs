@@ -14,8 +14,7 @@ fn position(id: &str) -> Option<usize> {
 
 /// Whether a learner knows a term in this lesson: the course has come to it, or the lesson's own text uses it. An author's
 /// own lesson may use any.
-#[must_use]
-pub fn is_taught(lesson: &Lesson, term: &Term) -> bool {
+fn is_taught(lesson: &Lesson, term: &Term) -> bool {
     let Some(here) = position(&lesson.id) else { return true };
     let mut lines = lesson.steps.iter().flat_map(|step| &step.say).flat_map(Block::lines);
     position(term.lesson).is_none_or(|taught| taught <= here) || lines.any(|line| term.is_in(&plain_text(line)))
@@ -33,6 +32,7 @@ pub fn untaught(lesson: &Lesson) -> Untaught {
         commits: lacks("committed"),
         leases: lacks("lease"),
         tombstones: lacks("tombstone"),
+        version_vectors: lacks("version vector"),
         zombies: lacks("zombie leader"),
     }
 }

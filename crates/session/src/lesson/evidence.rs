@@ -20,7 +20,7 @@ words! {
     Area {
         Timeline = "timeline", "The timeline. Under load, the chart or histogram in its place.";
         Board = "board", "The logs, terms or apps beside the stage.";
-        Picture = "picture", "A space-time diagram, a protocol's own cards, or the picture of a run under load.";
+        Picture = "picture", "The results of a space-time diagram, or the picture of a run under load.";
         Figures = "figures", "Under load, the figures in the panel.";
     }
 }

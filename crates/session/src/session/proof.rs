@@ -158,7 +158,7 @@ impl Prover {
         self.check_scene(&state.trunk, "");
         let this = &lesson.steps[step];
         let decided = self.pending_prediction.clone().filter(|_| this.kind.word().settles_prediction());
-        self.check_evidence(this, decided.as_ref());
+        self.check_evidence(this, &state.shown().scenario().system, decided.as_ref());
         match &this.kind {
             // The crate `cost` proves what a step says about costs.
             StepKind::Predict(_) if this.cost.is_some() => {}

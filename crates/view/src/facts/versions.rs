@@ -16,6 +16,8 @@ pub struct ReplicaKeyState {
     pub replica_rank: Option<u8>,
     /// Whether it is the only node that accepts writes to the key.
     pub is_owner: bool,
+    /// Whether concurrent versions are kept as siblings, so that each version's causal context is a version vector.
+    pub keeps_siblings: bool,
     /// The nodes for which it keeps hints, for any key.
     pub hints_for: NodeSet,
     /// Its part in the pending request.
@@ -28,6 +30,15 @@ impl ReplicaKeyState {
     /// Whether all that the replica has of the key is a tombstone.
     pub(crate) fn is_deleted(&self) -> bool {
         !self.versions.is_empty() && self.versions.iter().all(|version| version.is_deleted)
+    }
+
+    /// The version vector of each sibling: "n1:2 | n1:1 n2:2". `None` if there are none.
+    pub(crate) fn version_vectors(&self) -> Option<String> {
+        let vector = |version: &DisplayedVersion| {
+            version.causal_context.iter().map(|entry| entry.text.as_str()).collect::<Vec<_>>().join(" ")
+        };
+        let all: Vec<String> = self.versions.iter().map(vector).collect();
+        (self.keeps_siblings && !all.is_empty()).then(|| all.join(" | "))
     }
 
     /// The values in a few letters each: "5", or "3 | 4" for concurrent ones.

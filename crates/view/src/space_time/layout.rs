@@ -6,7 +6,7 @@ mod labels;
 mod regions;
 mod shapes;
 
-use netsplit_sim::base::{NodeId, SimTime};
+use netsplit_sim::base::{NodeId, NodeSet, SimTime};
 
 use super::editing::{Spot, Target};
 use super::{Arrow, ArrowEnd, Band, Event, EventId, Form, SpaceTime, Tone};
@@ -28,7 +28,7 @@ pub struct Picture {
     geometry: Geometry,
 }
 
-/// What the user is doing.
+/// What the user is doing, and what a lesson points at.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Marks {
     /// The events of an edit that hasn't been made yet.
@@ -37,6 +37,8 @@ pub struct Marks {
     pub source: Option<Spot>,
     /// Where the keyboard is.
     pub cursor: Option<Target>,
+    /// The nodes whose lines are highlighted.
+    pub highlighted: NodeSet,
 }
 
 impl Picture {
@@ -47,6 +49,11 @@ impl Picture {
         let mut painter = Painter { diagram, marks, geometry: &geometry, shapes: Vec::new() };
         let mut labels = Labels::new(&geometry, measure);
         regions::draw(diagram, &geometry, &mut painter.shapes, &mut labels);
+        marks
+            .highlighted
+            .iter()
+            .filter(|node| node.slot() < diagram.lines.len())
+            .for_each(|node| painter.spotlight(node));
         diagram.bands.iter().for_each(|band| painter.band(band));
         (0..diagram.lines.len()).for_each(|slot| painter.process(NodeId::from_slot(slot), &mut labels));
         let segments: Vec<_> = diagram.arrows.iter().map(|arrow| painter.message(arrow)).collect();
@@ -105,6 +112,14 @@ impl Painter<'_> {
         let end = band.to.map_or_else(|| it.reached(self.diagram, node), |event| it.places[event]);
         let class = format!("band {}{}", band.tone.class(), if band.is_faint { " faint" } else { "" });
         self.shapes.push(line(class, it.event_point(band.from), it.point(end, node)));
+    }
+
+    /// A frame around a node's disc and line.
+    fn spotlight(&mut self, node: NodeId) {
+        let it = self.geometry;
+        let (from, to) = (it.point(it.start - it.radius - 4.0, node), it.point(it.end - it.radius - 4.0, node));
+        let between = Rect::around(from.towards(to, 0.5), (to.x - from.x).abs(), (to.y - from.y).abs());
+        self.shapes.push(shapes::rounded("line-spotlight", between.grown(it.radius + 4.0), it.radius + 4.0));
     }
 
     /// A node's line, and its disc.

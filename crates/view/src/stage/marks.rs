@@ -37,6 +37,8 @@ pub enum RoleMark {
     Hint,
     /// It holds a tombstone for the key on the stage.
     Tombstone,
+    /// The version vectors of its siblings.
+    Vectors,
     /// Its clock is wrong.
     Skewed,
     /// Its family has a name of its own for it, such as "Head".
@@ -67,7 +69,7 @@ impl RoleMark {
             Self::Hint => ("Hint", "", "role minor"),
             Self::Tombstone => ("Tombstone", "", "role minor"),
             Self::Skewed => ("", "clock", "role minor"),
-            Self::Named => ("", "", "role minor"),
+            Self::Named | Self::Vectors => ("", "", "role minor"),
         }
     }
 }
@@ -109,8 +111,14 @@ fn role_mark(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> Option<
         _ if node.clock_skew.and_then(ClockSkew::label).is_some() => RoleMark::Skewed,
         _ if node.key_state.as_ref().is_some_and(|it| !it.hints_for.is_empty()) => RoleMark::Hint,
         _ if node.key_state.as_ref().is_some_and(ReplicaKeyState::is_deleted) => RoleMark::Tombstone,
+        _ if version_vectors(frame, node).is_some() => RoleMark::Vectors,
         DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
     })
+}
+
+/// Those of a shared counter would change with every add, and a larger cluster has no room for them.
+fn version_vectors(frame: &StageFrame, node: &NodeFrame) -> Option<String> {
+    node.key_state.as_ref().filter(|_| !frame.has_counter && frame.nodes.len() <= FEW_NODES)?.version_vectors()
 }
 
 /// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
@@ -163,7 +171,11 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
                 mark,
                 RoleMark::Named | RoleMark::Candidate | RoleMark::Leader | RoleMark::Zombie | RoleMark::Fenced
             );
-        let name = if is_named { capitalize(&node.role_label) } else { mark.look().0.to_owned() };
+        let name = match mark {
+            RoleMark::Vectors => version_vectors(frame, node)?,
+            _ if is_named => capitalize(&node.role_label),
+            _ => mark.look().0.to_owned(),
+        };
         Some(RolePill { node: node.id, mark, name, detail: frame.terms.reword(&detail), names_term, names_lease })
     };
     frame.nodes.iter().filter_map(pill).collect()

@@ -19,13 +19,15 @@ pub struct Untaught {
     pub zombies: bool,
     pub leases: bool,
     pub tombstones: bool,
+    pub version_vectors: bool,
 }
 
 impl Untaught {
-    /// A node's pill in the words that the learner knows.
+    /// A node's pill in the words that the learner knows. `None` if it shows only what isn't taught yet.
     #[must_use]
-    pub fn pill(self, pill: RolePill) -> RolePill {
+    pub fn pill(self, pill: RolePill) -> Option<RolePill> {
         let plain = match pill.mark {
+            RoleMark::Vectors if self.version_vectors => return None,
             RoleMark::PreCandidate if self.pre_votes => Some("Wants to lead"),
             RoleMark::Candidate if self.elections => Some("Wants to lead"),
             RoleMark::Follower if self.elections => Some("Steps down"),
@@ -35,7 +37,7 @@ impl Untaught {
         };
         let detail =
             if self.terms && pill.names_term || self.leases && pill.names_lease { String::new() } else { pill.detail };
-        RolePill { name: plain.map_or(pill.name, str::to_owned), detail, ..pill }
+        Some(RolePill { name: plain.map_or(pill.name, str::to_owned), detail, ..pill })
     }
 
     /// A moving shape in those words.

@@ -61,6 +61,16 @@ struct ColouredWrite {
     is_acknowledged: bool,
     /// Whether it may have taken effect and no acknowledged write has replaced it.
     is_live: bool,
+    /// The record in which its client got an outcome, once it has one.
+    ended: Option<RecordId>,
+}
+
+impl ColouredWrite {
+    /// Whether a leader may put it after a write that began later and ended in this record, because it was delayed or retried.
+    /// An add keeps the other write's effect, so the order doesn't matter.
+    fn may_follow(&self, other_ended: Option<RecordId>) -> bool {
+        self.op.is_some() && !self.is_increment && self.ended.is_none_or(|own| Some(own) > other_ended)
+    }
 }
 
 /// When and at which node a write or text edit was issued.
@@ -275,8 +285,10 @@ impl WriteColours {
             Some(write) => write.hue,
             None => self.unused_hue(&conflicting, client),
         };
+        let ended = end.map(|(point, _)| point.record);
         if is_acked {
-            self.writes.iter_mut().filter(|it| it.key == *key && is_seen(it)).for_each(|it| it.is_live = false);
+            let is_replaced = |it: &ColouredWrite| is_seen(it) && !(in_order && it.may_follow(ended));
+            self.writes.iter_mut().filter(|it| it.key == *key && is_replaced(it)).for_each(|it| it.is_live = false);
         }
         let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
         self.writes.push(ColouredWrite {
@@ -292,6 +304,7 @@ impl WriteColours {
             hue,
             is_acknowledged: is_acked,
             is_live: !had_no_effect,
+            ended,
         });
     }
 

@@ -1,8 +1,11 @@
 //! Moving through a lesson: on, back, out into free exploration, and back into the guided lesson. Owns what a step sets up on the
 //! page; its runs are in `runs`, the labels of its buttons in `back_and_next`.
 
+use std::collections::BTreeSet;
+
 use leptos::prelude::*;
 use netsplit_guide::lessons::prediction::{asked_clients, is_about_weaker_models};
+use netsplit_guide::lessons::results::Results;
 use netsplit_guide::story::HEADLINE_MAX;
 use netsplit_session::lesson::{LessonEntry, LessonStep, Panel, StepKeyword, StepKind, Tool};
 use netsplit_session::session::link::{self, LinkError};
@@ -126,18 +129,12 @@ impl LessonPlayer {
     /// Reports how many questions were answered correctly on the first try.
     fn report_score(self) {
         let lesson = self.lesson();
-        let is_right = |step: &LessonStep| {
-            let question = step.kind.question()?;
-            let answer = self.progress.read_untracked().first_answer(&step.id);
-            Some(answer.is_some_and(|choice| question.choices.get(choice).is_some_and(|choice| choice.is_right)))
-        };
-        let answers: Vec<bool> = lesson.steps.iter().filter_map(is_right).collect();
-        let score = answers.iter().filter(|is_right| **is_right).count() as u32;
+        let results = Results::of(&lesson, &self.progress.read_untracked(), &BTreeSet::new());
         let ms = time_slice::now() - self.opened_at_ms;
         self.last_activity.set(Some(LearnerActivity::Finished {
             lesson: lesson.id.clone(),
-            score,
-            max_score: answers.len() as u32,
+            score: results.score() as u32,
+            max_score: results.questions.len() as u32,
             elapsed_ms: ms,
         }));
     }

@@ -33,11 +33,6 @@ fn relevant_prediction(lesson: &Lesson, here: usize) -> Option<PredictionSteps> 
     (here <= decided_by).then_some(PredictionSteps { step, decided_by })
 }
 
-/// The step whose run decides the prediction that a step asks for, if it asks for one.
-pub(super) fn deciding_step(lesson: &Lesson, step: usize) -> Option<usize> {
-    relevant_prediction(lesson, step + 1).filter(|asked| asked.step == step).map(|asked| asked.decided_by)
-}
-
 /// The prediction that a step's run decides, if any.
 pub(super) fn decided_question(lesson: &Lesson, here: usize) -> Option<&MultipleChoice> {
     let asked = relevant_prediction(lesson, here).filter(|asked| asked.decided_by == here)?;

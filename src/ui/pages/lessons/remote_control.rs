@@ -2,11 +2,11 @@
 //! would do or, where that waits for the learner, what the learner would do.
 
 use leptos::prelude::*;
+use netsplit_guide::lessons::results::revealing_step;
 use netsplit_guide::lessons::step_numbers::StepNumbers;
 use netsplit_session::lesson::StepKeyword;
 
 use super::back_and_next::NextAction;
-use super::predictions::deciding_step;
 use super::state::{LessonPlayer, StepPhase};
 
 /// A learner's latest answer or achievement, reported to a host page that keeps score.
@@ -175,7 +175,7 @@ impl LessonPlayer {
 
     /// The last step of a slide that ends with `last`. If that asks for a prediction, the slide goes on to the run that decides it.
     pub(crate) fn step_with_answer(self, last: usize) -> usize {
-        self.lesson.with_value(|lesson| deciding_step(lesson, last.min(lesson.steps.len() - 1))).unwrap_or(last)
+        self.lesson.with_value(|lesson| revealing_step(lesson, last.min(lesson.steps.len() - 1)))
     }
 
     /// Starts playing the step's run, if it has one that may be played.

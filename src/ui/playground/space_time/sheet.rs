@@ -5,6 +5,7 @@ use std::sync::Arc;
 use leptos::html::Div;
 use leptos::prelude::*;
 use netsplit_session::lesson::{Scenario, Tool};
+use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Edit;
 use netsplit_view::family::space_time;
 use netsplit_view::space_time::editing::{Target, drafted, with_edit};
@@ -17,6 +18,7 @@ use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::text_width::measure;
 use crate::ui::playground::run_state::{RunState, use_run_state};
 use crate::ui::playground::side_panel::settings::run_again::rerun_with;
+use crate::ui::playground::stage::highlights::is_marked;
 
 const KEYS: &str = "Arrow keys go from event to event and from line to line. Enter selects an event, or the two ends of a new message. \
     Shift and an arrow key move an event, and Delete removes it.";
@@ -34,7 +36,10 @@ pub(super) fn stage() -> AnyView {
     let picture = Memo::new(move |_| {
         let end = run_state.with_playback(|playback| playback.diagram_end()).flatten().unwrap_or_default();
         let (sheet, diagram) = (Sheet { width: width.get(), height: height.get(), end }, diagram.get());
-        let mut marks = Marks { drafted: Vec::new(), source: gestures.source.get(), cursor: gestures.cursor.get() };
+        let nodes = (0..diagram.lines.len()).map(NodeId::from_slot);
+        let highlighted = nodes.filter(|node| is_marked(run_state, (*node).into())).collect();
+        let mut marks =
+            Marks { drafted: Vec::new(), source: gestures.source.get(), cursor: gestures.cursor.get(), highlighted };
         let preview = gestures.draft.get().and_then(|edit| {
             let after = preview(run_state, &edit)?;
             marks.drafted = drafted(&diagram, &after, &edit);

@@ -57,7 +57,7 @@ pub(super) fn Labels(hints: Memo<Hints>) -> impl IntoView {
         let frame = run_state.frame.read();
         let pills = role_pills(&frame, has_primary, run_state.guided.panels.read().contains(&Panel::Terms), now);
         let untaught = run_state.main().guided.untaught.get();
-        (pills.into_iter().map(|pill| untaught.pill(pill)).collect::<Vec<_>>(), frame.terms)
+        (pills.into_iter().filter_map(|pill| untaught.pill(pill)).collect::<Vec<_>>(), frame.terms)
     });
     let role_views = move || {
         let layout = placing.layout.read();

@@ -1,7 +1,9 @@
 //! Checks that what a step names in `shown_by` is on the screen, and can show what the step asserts.
 
 use super::Prover;
-use crate::lesson::{Area, Evidence, Fact, LessonStep, MultipleChoice, Predicate, StageHighlight, StepActivity};
+use crate::lesson::{
+    Area, Evidence, Fact, LessonStep, MultipleChoice, Predicate, StageHighlight, StepActivity, System,
+};
 
 /// The conditions that a step asserts of its runs.
 fn assertions(step: &LessonStep) -> Vec<&Predicate> {
@@ -24,8 +26,8 @@ fn facts(predicate: &Predicate) -> impl Iterator<Item = &Fact> {
 }
 
 /// Why a step's screen doesn't have this, if it doesn't.
-fn absence(step: &LessonStep, evidence: Evidence) -> Option<String> {
-    let is_under_load = step.setup.change.load.is_some();
+fn absence(step: &LessonStep, system: &System, evidence: Evidence) -> Option<String> {
+    let (is_under_load, is_drawn) = (step.setup.change.load.is_some(), system.capabilities().is_drawn());
     match evidence {
         Evidence::Reading(reading) if !step.view.readings.contains(&reading) => {
             Some(format!("`{}` isn't among the step's `readings`", reading.word()))
@@ -34,17 +36,23 @@ fn absence(step: &LessonStep, evidence: Evidence) -> Option<String> {
             Some("only a run under load has figures and shards".to_owned())
         }
         Evidence::Area(Area::Board) if is_under_load => Some("a run under load has no board".to_owned()),
+        Evidence::Area(Area::Picture) if !is_under_load && !is_drawn => {
+            Some("only a run under load or a space-time diagram is a `picture`: name its nodes or clients".to_owned())
+        }
+        Evidence::Mark(StageHighlight::Event(_)) if !is_drawn => {
+            Some("only a space-time diagram has events".to_owned())
+        }
         _ => None,
     }
 }
 
 impl Prover {
     /// Checks a step's `shown_by`, if it has one. `decided` is the prediction that its run decides.
-    pub(super) fn check_evidence(&mut self, step: &LessonStep, decided: Option<&MultipleChoice>) {
+    pub(super) fn check_evidence(&mut self, step: &LessonStep, system: &System, decided: Option<&MultipleChoice>) {
         if step.shown_by.is_empty() {
             return;
         }
-        for why in step.shown_by.iter().filter_map(|it| absence(step, *it)) {
+        for why in step.shown_by.iter().filter_map(|it| absence(step, system, *it)) {
             self.refute(format!("`shown_by` names something that isn't on the screen: {why}"));
         }
         let is_shown = |fact: &Fact| step.shown_by.iter().any(|it| it.can_show(fact));
