@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { out } from "./environment.mjs";
 import { allIds, finishLesson, lesson, loadIds, noteRuns } from "./lesson.mjs";
 import { finishLoadLesson } from "./load-lessons.mjs";
-import { test } from "./page.mjs";
+import { expect, test } from "./page.mjs";
 
 const SIZE = process.env.NETSPLIT_PHONE ? { width: 390, height: 844 } : { width: 1280, height: 720 };
 /** How many frames a sheet has across and down. More would be too small to read. */
@@ -51,6 +51,7 @@ for (const id of allIds) {
     const [whole, frames, folder] = [lesson(id), [], join(out, "contact-sheets", process.env.NETSPLIT_PHONE ? `${id}-phone` : id)];
     const look = async (name) => {
       if (isRepeated(whole.steps, name)) return;
+      if (name === "summary") await expect(page.locator(".thumbnail:not(:has(svg))")).toHaveCount(0, { timeout: 60_000 });
       await page.mouse.move(0, 0);
       frames.push({ name, png: await page.screenshot({ animations: "disabled" }), words: await stageWords(page) });
     };

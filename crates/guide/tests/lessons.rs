@@ -188,7 +188,7 @@ fn ledgers(id: &str, step: &str) -> Vec<Ledger> {
     let end = done(Walk::solve(&lesson, done(Walk::jump_to(&lesson, step))));
     let ledger = |side: &SideRun| {
         let playback = Playback::new(side.session.clone(), Speed::Story { skip_quiet: true });
-        Ledger::at_cursor(&playback, side.since.moment.time, &ReadingsTracker::default().at_cursor(&playback))
+        Ledger::at_cursor(&playback, &ReadingsTracker::default().at_cursor(&playback))
     };
     end.sides.iter().map(ledger).collect()
 }

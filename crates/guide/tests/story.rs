@@ -407,7 +407,7 @@ fn a_learner_is_not_told_what_will_happen() {
 fn a_comparison_names_the_run_that_lost_a_write() {
     let runs = [("CRDT", "show-crdt-merge"), ("LWW", "show-lww-merge")].map(|(name, id)| {
         let (playback, frame) = finished(id);
-        ComparedRun::at_cursor(name.to_owned(), &playback, &frame, SimTime::ZERO)
+        ComparedRun::at_cursor(name.to_owned(), &playback, &frame)
     });
     let told = StoryPanel::of_comparison(&runs, false);
     assert_eq!(told.headline, "Only LWW lost an acknowledged write.");
@@ -416,21 +416,11 @@ fn a_comparison_names_the_run_that_lost_a_write() {
 }
 
 #[test]
-fn a_comparison_leaves_out_earlier_requests_unless_they_were_lost() {
-    let runs = [("CRDT", "show-crdt-merge"), ("LWW", "show-lww-merge")].map(|(name, id)| {
-        let (playback, frame) = finished(id);
-        ComparedRun::at_cursor(name.to_owned(), &playback, &frame, playback.session().now().time)
-    });
-    let told = StoryPanel::of_comparison(&runs, false);
-    assert_eq!(told.detail, "CRDT: 0 of 0 requests answered. LWW: 1 of 1 request answered, 1 write lost.");
-}
-
-#[test]
 fn a_comparison_makes_a_sentence_of_any_labels() {
     let headline = |names: [&str; 2], hides_outcomes| {
         let runs = [(names[0], "show-crdt-merge"), (names[1], "show-lww-merge")].map(|(name, id)| {
             let (playback, frame) = finished(id);
-            ComparedRun::at_cursor(name.to_owned(), &playback, &frame, SimTime::ZERO)
+            ComparedRun::at_cursor(name.to_owned(), &playback, &frame)
         });
         StoryPanel::of_comparison(&runs, hides_outcomes).headline
     };

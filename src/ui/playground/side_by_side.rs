@@ -149,6 +149,10 @@ pub(crate) fn run_label(given: Option<String>, now: Option<Class>) -> String {
 
 /// Highlights the node, client or link where the two runs first differ, in the diagram of each run that has got there.
 fn highlight_divergence(first: RunState, comparison: &ComparisonRun, difference: Difference) {
+    // Runs that were skipped to their ends get here late, and by then a lesson has highlighted its result.
+    if comparison.lesson_start.is_some() && first.guided.highlights_result.get_untracked() {
+        return;
+    }
     let since = comparison.lesson_start.unwrap_or_default();
     for (run_state, when) in [(first, difference.first), (comparison.run_state, difference.second)] {
         let moment = run_state

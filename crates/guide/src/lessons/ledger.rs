@@ -23,7 +23,7 @@ pub struct Ledger {
     pub rows: Vec<LedgerRow>,
     /// The verdict in a few words.
     pub verdict: &'static str,
-    /// Whether the history is linearizable; `None` if it is empty, the checker can't decide, or a write was lost unnoticed.
+    /// Whether the history is linearizable; `None` if it is empty, the checker can't decide, or no read could have noticed a fault.
     pub is_linearizable: Option<bool>,
     /// How many requests were answered, stale and lost, as a sentence.
     pub counts: String,
@@ -71,7 +71,7 @@ impl Fate {
     fn consequence(self) -> Option<&'static str> {
         Some(match self {
             Self::Answered | Self::Waiting => return None,
-            Self::Rejected => "knows that the request failed, and can retry.",
+            Self::Rejected => "knows that the request had no effect.",
             Self::TimedOut => "can’t tell whether the request took effect.",
             Self::Inconsistent => "got a response that isn’t linearizable.",
             Self::Stale => "read a stale value, and can’t tell.",
@@ -81,21 +81,20 @@ impl Fate {
 }
 
 impl Ledger {
-    /// The ledger of the requests that were open or still to come at `since`, as of the playback position. `readings`
-    /// are the same run's.
+    /// The ledger as of the playback position. `readings` are the same run's.
     #[must_use]
-    pub fn at_cursor(playback: &Playback, since: SimTime, readings: &Readings) -> Self {
+    pub fn at_cursor(playback: &Playback, readings: &Readings) -> Self {
         let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
         let lost = lost_writes(playback);
-        let is_relevant = |it: &&OperationSpan| {
-            let is_current = it.ended.as_ref().is_none_or(|(end, _)| end.at > since);
-            it.record.0 < seen && !is_background(it) && (is_current || lost.contains(&it.op))
-        };
+        let is_relevant = |it: &&OperationSpan| it.record.0 < seen && !is_background(it);
         let requests: Vec<&OperationSpan> = index.operations().iter().filter(is_relevant).collect();
         let outcomes = || requests.iter().filter_map(|it| outcome_seen(it, seen));
         let (ended, answered) = (outcomes().count(), outcomes().filter(|it| matches!(it, Outcome::Ok { .. })).count());
         let lost_count = requests.iter().filter(|it| lost.contains(&it.op)).count();
+        let has_read = requests.iter().any(|it| it.operation.update.is_read() && outcome_seen(it, seen).is_some());
         let is_linearizable = match readings.consistency.verdict {
+            // Writes alone are linearizable however far the replicas diverge.
+            LinearizabilityResult::Linearizable if !has_read && answered == ended => None,
             // No read has noticed the loss yet, but the badge would pass for approval.
             LinearizabilityResult::Linearizable if lost_count > 0 => None,
             LinearizabilityResult::Linearizable if ended > 0 => Some(true),
@@ -131,6 +130,7 @@ impl Ledger {
             _ if lost_count > 0 => "Acknowledged, but lost",
             (Some(true), false) if was_partitioned(playback) => "Consistent, but not available",
             (_, false) => "Not every request answered",
+            (_, true) if ended < requests.len() => "No failure so far",
             (_, true) => "Every request answered",
         };
         Self {

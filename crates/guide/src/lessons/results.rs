@@ -96,6 +96,7 @@ impl Results {
     pub fn advice(&self) -> String {
         let missed = match (self.to_review().count(), self.questions.len()) {
             (_, 0) => return String::new(),
+            (0, 1) if self.score() == 1 => return "You can replay it.".to_owned(),
             (0, count) if self.score() == count => return "You can replay any of them.".to_owned(),
             (0, _) => return "You have since corrected the rest. The score is for first tries.".to_owned(),
             (1, 1) => "it",

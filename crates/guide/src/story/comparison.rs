@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use netsplit_sim::base::{OpId, SimTime};
+use netsplit_sim::base::OpId;
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::StageFrame;
 use netsplit_view::stage::client_cards::lost_writes;
@@ -24,17 +24,13 @@ pub struct ComparedRun {
 }
 
 impl ComparedRun {
-    /// Sums up the run called `name` at the playback position. Like the ledger under it, it leaves out the requests
-    /// that were over at `since`, unless they were lost later.
+    /// Sums up the run called `name` at the playback position.
     #[must_use]
-    pub fn at_cursor(name: String, playback: &Playback, frame: &StageFrame, since: SimTime) -> Self {
+    pub fn at_cursor(name: String, playback: &Playback, frame: &StageFrame) -> Self {
         let (seen, lost) =
             (playback.records_at_cursor(), lost_writes(playback).into_iter().collect::<BTreeSet<OpId>>());
         let requests = playback.trace_index().operations().iter().filter(|request| !is_background(request));
-        let ended = requests.filter(|request| {
-            let end = request.ended.as_ref().map(|(end, _)| end).filter(|end| end.record.0 < seen);
-            end.is_some_and(|end| end.at > since || lost.contains(&request.op))
-        });
+        let ended = requests.filter(|request| request.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen));
         let first = frame.nodes.first().and_then(|node| node.number);
         Self {
             name,

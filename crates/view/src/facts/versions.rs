@@ -18,6 +18,8 @@ pub struct ReplicaKeyState {
     pub is_owner: bool,
     /// Whether concurrent versions are kept as siblings, so that each version's causal context is a version vector.
     pub keeps_siblings: bool,
+    /// Its value of another key on which the replicas disagree: "plum = 1". Only the observer knows that they do.
+    pub disputed_other: Option<String>,
     /// The nodes for which it keeps hints, for any key.
     pub hints_for: NodeSet,
     /// Its part in the pending request.

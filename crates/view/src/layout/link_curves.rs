@@ -200,7 +200,12 @@ impl Layout {
             let others = self.nodes.iter().filter(|it| it.node != node.node && self.is_upright);
             others.map(|other| end_from(other.centre)).all(|link| link.distance(curve.end) > 0.4 * node.radius)
         };
-        if is_clear(&direct) && is_whole(&direct) && is_distinct(&direct) {
+        // A line that passes behind another client's card seems to start there.
+        let is_uncovered = |curve: &CubicBezier| {
+            let mut others = self.clients.iter().filter(|it| it.client != client.client && it.map_pin.is_none());
+            others.all(|it| curve.segments().all(|(_, to)| !it.card.grown(4.0, 4.0).contains(to)))
+        };
+        if is_clear(&direct) && is_whole(&direct) && is_distinct(&direct) && is_uncovered(&direct) {
             return direct;
         }
         let aside = node.centre.minus(start).unit().perpendicular().times(node.radius);
@@ -209,9 +214,27 @@ impl Layout {
             CubicBezier { start, control1, control2, end: end_from(control2) }
         };
         let detours = [0.0, -1.0, 1.0, -2.0, 2.0, -3.0, 3.0, -4.0, 4.0].into_iter().map(around);
-        let clear: Vec<CubicBezier> = [direct].into_iter().chain(detours).filter(is_clear).collect();
+        let mut clear: Vec<CubicBezier> = [direct].into_iter().chain(detours).filter(is_clear).collect();
+        let uncovered = clear.iter().copied().chain(self.curves_from_side(client, node).into_iter().filter(is_clear));
+        let uncovered: Vec<CubicBezier> = uncovered.filter(|it| is_uncovered(it) && is_whole(it)).collect();
+        if !uncovered.is_empty() {
+            clear = uncovered;
+        }
         let whole = || clear.iter().copied().filter(is_whole);
         whole().find(is_distinct).or_else(|| whole().next()).or(clear.first().copied()).unwrap_or(direct)
+    }
+
+    /// Connections that leave a card by its inner side, and swing ever wider around the cards above or below it.
+    fn curves_from_side(&self, client: &ClientLayout, node: &NodeLayout) -> [CubicBezier; 3] {
+        let card = client.card;
+        let (x, out) = if card.centre().x < self.size.width / 2.0 { (card.right(), 1.0) } else { (card.x, -1.0) };
+        let start = Point::new(x, card.centre().y);
+        [0.6, 1.2, 2.0].map(|swing| {
+            let control1 = start.plus(Point::new(out * swing * node.radius, 0.0));
+            let control2 = Point::new(control1.x, start.towards(node.centre, 0.6).y);
+            let end = node.centre.plus(control2.minus(node.centre).unit().times(node.ring_radius()));
+            CubicBezier { start, control1, control2, end }
+        })
     }
 
     /// Where a client's connection to a node starts, and the point that it heads for at first.

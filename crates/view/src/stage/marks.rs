@@ -37,6 +37,8 @@ pub enum RoleMark {
     Hint,
     /// It holds a tombstone for the key on the stage.
     Tombstone,
+    /// Its value of a second key, on which the replicas disagree.
+    OtherKey,
     /// The version vectors of its siblings.
     Vectors,
     /// Its clock is wrong.
@@ -69,7 +71,7 @@ impl RoleMark {
             Self::Hint => ("Hint", "", "role minor"),
             Self::Tombstone => ("Tombstone", "", "role minor"),
             Self::Skewed => ("", "clock", "role minor"),
-            Self::Named | Self::Vectors => ("", "", "role minor"),
+            Self::Named | Self::OtherKey | Self::Vectors => ("", "", "role minor"),
         }
     }
 }
@@ -111,14 +113,16 @@ fn role_mark(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> Option<
         _ if node.clock_skew.and_then(ClockSkew::label).is_some() => RoleMark::Skewed,
         _ if node.key_state.as_ref().is_some_and(|it| !it.hints_for.is_empty()) => RoleMark::Hint,
         _ if node.key_state.as_ref().is_some_and(ReplicaKeyState::is_deleted) => RoleMark::Tombstone,
-        _ if version_vectors(frame, node).is_some() => RoleMark::Vectors,
+        _ if detailed_state(frame, node).is_some_and(|it| it.disputed_other.is_some()) => RoleMark::OtherKey,
+        _ if detailed_state(frame, node).and_then(ReplicaKeyState::version_vectors).is_some() => RoleMark::Vectors,
         DisplayRole::Follower | DisplayRole::Replica | DisplayRole::Unknown => return None,
     })
 }
 
-/// Those of a shared counter would change with every add, and a larger cluster has no room for them.
-fn version_vectors(frame: &StageFrame, node: &NodeFrame) -> Option<String> {
-    node.key_state.as_ref().filter(|_| !frame.has_counter && frame.nodes.len() <= FEW_NODES)?.version_vectors()
+/// A replica's state, if its pill may show details of it. Those of a shared counter would change with every add, and a larger
+/// cluster has no room for them.
+fn detailed_state<'a>(frame: &StageFrame, node: &'a NodeFrame) -> Option<&'a ReplicaKeyState> {
+    node.key_state.as_ref().filter(|_| !frame.has_counter && frame.nodes.len() <= FEW_NODES)
 }
 
 /// The pills above the nodes. Terms appear once they matter, or if a lesson `asks_for_terms`. A primary in a
@@ -172,7 +176,8 @@ pub fn role_pills(frame: &StageFrame, has_primary: bool, asks_for_terms: bool, n
                 RoleMark::Named | RoleMark::Candidate | RoleMark::Leader | RoleMark::Zombie | RoleMark::Fenced
             );
         let name = match mark {
-            RoleMark::Vectors => version_vectors(frame, node)?,
+            RoleMark::OtherKey => node.key_state.as_ref()?.disputed_other.clone()?,
+            RoleMark::Vectors => node.key_state.as_ref()?.version_vectors()?,
             _ if is_named => capitalize(&node.role_label),
             _ => mark.look().0.to_owned(),
         };

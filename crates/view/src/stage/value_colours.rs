@@ -279,7 +279,8 @@ impl WriteColours {
         let hue = match self.writes_to(key).rfind(continues) {
             // A write that was made on purpose can be followed by its colour until its client has an answer.
             None if end.is_none() && op_span.is_some_and(|op_span| op_span.is_scheduled) => {
-                self.unused_hue(&conflicting, client)
+                let own = client.filter(|it| conflicting.is_empty() && it.slot() < CONFLICT_HUES.len()).map(client_hue);
+                own.unwrap_or_else(|| self.unused_hue(&conflicting, client))
             }
             _ if !network.is_partitioned() && (conflicting.is_empty() || had_no_effect) => Hue::Neutral,
             Some(write) => write.hue,

@@ -40,6 +40,7 @@ impl LessonPlayer {
         };
         self.divergence.set(self.find_divergence(start));
         self.has_diverged.set(false);
+        run_state.guided.highlights_result.set(false);
         let comparison = run_state.new_comparison();
         comparison.load_inline(begin(other), other.since.records);
         self.show_run(begin(one), None, one.since.records);

@@ -426,6 +426,7 @@ impl LessonPlayer {
         }
         let marks = self.with_step(self.current_step.get_untracked(), LessonStep::closing_highlights);
         let beside = self.run_state.comparison.get_untracked().map(|comparison| comparison.run_state);
+        self.run_state.guided.highlights_result.set(true);
         for run_state in beside.into_iter().chain([self.run_state]) {
             run_state.guided.highlights.set(marks.clone());
         }

@@ -99,6 +99,6 @@ fn log_entry_view(index: u64, cell: Option<&LogBoardEntry>) -> AnyView {
     };
     let state = if *is_committed { "committed" } else { "not committed, as far as this node knows" };
     let said = format!("entry {index} of term {term}: {}, {state}", if text.is_empty() { "empty" } else { text });
-    view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{text.clone()} <small>"t" {*term}</small></span> }
+    view! { <span class="entry" class:committed=*is_committed role="img" aria-label=said.clone() title=said>{if text.is_empty() { "–".to_owned() } else { text.clone() }} <small>"t" {*term}</small></span> }
         .into_any()
 }

@@ -31,6 +31,8 @@ pub(crate) struct Guidance {
     pub(crate) highlights: RwSignal<Vec<lesson::StageHighlight>>,
     /// The terms that a lesson's learner hasn't met, which the stage therefore avoids.
     pub(crate) untaught: RwSignal<Untaught>,
+    /// Whether those are the marks that show a finished step's result.
+    pub(crate) highlights_result: RwSignal<bool>,
     /// The tool that a lesson highlights.
     pub(crate) cued_tool: RwSignal<Option<lesson::Tool>>,
     /// The panels that a lesson opens, in order.
@@ -64,6 +66,7 @@ impl Guidance {
             shows_models: RwSignal::new(false),
             predictions: RwSignal::new(Vec::new()),
             highlights: RwSignal::new(Vec::new()),
+            highlights_result: RwSignal::new(false),
             untaught: RwSignal::new(Untaught::default()),
             cued_tool: RwSignal::new(None),
             panels: RwSignal::new(Vec::new()),

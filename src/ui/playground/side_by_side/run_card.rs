@@ -67,12 +67,11 @@ fn class_select(main: RunState, now: Option<Class>) -> AnyView {
 pub(super) fn results(main: RunState, pair: &ComparisonRun, side: usize) -> AnyView {
     let Some(SharedMetrics { readings, .. }) = use_context() else { return ().into_any() };
     let (run_state, readings) = if side == 0 { (main, readings.main) } else { (pair.run_state, readings.comparison) };
-    let since = pair.lesson_start.unwrap_or_default();
     let ledger = Memo::new(move |_| {
         run_state.frame.track();
         let is_known = !run_state.guided.hides_outcomes.get() && run_state.seen_by.get() == SeenBy::Observer;
         let readings = readings.read();
-        let of = |readings| run_state.with_playback(|playback| Ledger::at_cursor(playback, since, readings));
+        let of = |readings| run_state.with_playback(|playback| Ledger::at_cursor(playback, readings));
         readings.as_ref().filter(|_| is_known).and_then(of).unwrap_or_default()
     });
     (move || ledger_view(ledger.get())).into_any()

@@ -171,11 +171,10 @@ fn narrate(run_state: RunState, right: Option<usize>) -> StoryPanel {
 
 /// What the main run and its comparison run have come to. Tracked.
 fn compared_runs(run_state: RunState, comparison: ComparisonRun) -> Option<[ComparedRun; 2]> {
-    let since = comparison.lesson_start.unwrap_or_default();
     let sum_up = |run_state: RunState, label: Option<String>| {
         let (scenario, frame) = (run_state.scenario()?, run_state.frame.get());
         let name = run_label(label, scenario.system.class(scenario.world.nodes));
-        run_state.with_playback(|playback| ComparedRun::at_cursor(name, playback, &frame, since))
+        run_state.with_playback(|playback| ComparedRun::at_cursor(name, playback, &frame))
     };
     Some([sum_up(run_state, comparison.main_label)?, sum_up(comparison.run_state, comparison.label)?])
 }

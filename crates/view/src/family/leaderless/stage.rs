@@ -70,6 +70,22 @@ fn data_label(replica: &Leaderless) -> String {
     words
 }
 
+/// A replica's value of the other key, in a cluster that has two and disagrees on that one. The discs show only `shown`, so
+/// replicas that differ would otherwise look alike.
+fn disputed_other(world: &World<Leaderless>, replica: &Leaderless, shown: &Key) -> Option<String> {
+    let running = || world.nodes().filter_map(|(_, slot)| slot.process());
+    let mut others = running().flat_map(Leaderless::cells).map(|(key, _)| key).filter(|key| *key != shown);
+    let key = others.next().filter(|first| others.all(|key| key == *first))?;
+    let text = |it: &Leaderless| {
+        let contents = it.versions(key).map(|versions| versions.contents()).unwrap_or_default();
+        let values: Vec<String> = contents.iter().filter_map(|content| content.value()).map(truncated_value).collect();
+        if values.is_empty() { format!("no {key}") } else { format!("{key} = {}", values.join(" | ")) }
+    };
+    let owners = replica.preference_list(key);
+    let (own, mut peers) = (text(replica), running().filter(|it| owners.contains(&it.id())));
+    (owners.contains(&replica.id()) && peers.any(|it| text(it) != own)).then_some(own)
+}
+
 /// The label under a node when no key is selected: `all`, the summary of its data, if it fits, otherwise the number of
 /// keys.
 fn short_data_label(replica: &Leaderless, all: &str) -> String {
@@ -141,11 +157,9 @@ pub(super) fn node_facts(node: &RunningNode<'_, Leaderless>) -> NodeFacts {
     let (replica, key) = (node.process, versions::key_in_view(node.world));
     let key_state = key.as_ref().map(|key| {
         let parts = if node.is_observed { versions::participants(node.world, key) } else { Vec::new() };
-        versions::replica_key_state(
-            replica,
-            key,
-            parts.into_iter().find(|(id, _)| *id == node.id).map(|(_, part)| part),
-        )
+        let part = parts.into_iter().find(|(id, _)| *id == node.id).map(|(_, part)| part);
+        let disputed_other = node.is_observed.then(|| disputed_other(node.world, replica, key)).flatten();
+        ReplicaKeyState { disputed_other, ..versions::replica_key_state(replica, key, part) }
     });
     let is_silent = key.as_ref().map_or_else(|| replica.declines_reads(), |key| !replica.can_serve_reads(key));
     let key_status = match &key_state {

@@ -67,6 +67,7 @@ pub(crate) fn replica_key_state(replica: &Leaderless, key: &Key, part: Option<Pa
         replica_rank: home.map(|at| at as u8 + 1),
         is_owner: home == Some(0) && replica.config().one_owner,
         keeps_siblings: replica.config().conflicts_of(key) == Conflicts::Siblings,
+        disputed_other: None,
         hints_for: replica.hints().filter(|(.., hint)| hint.is_told).map(|(home, ..)| home).collect(),
         participation: part,
         in_write_quorum: false,

@@ -52,7 +52,7 @@ const ROUTINE_GAP: f64 = 24.0;
 const STEM_INSET: f64 = 10.0;
 
 /// How many recent operations are searched for stale reads.
-const OPERATIONS_SEARCHED: usize = 256;
+const OPERATIONS_SEARCHED: usize = 600;
 /// How many of the keys that they add to are searched, besides the main one.
 const COUNTERS_SEARCHED: usize = 8;
 

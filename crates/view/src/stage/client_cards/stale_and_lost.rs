@@ -12,7 +12,7 @@ use crate::trace::counter_reads::stale_counter_reads;
 use crate::trace::index::{KeyEventKind, LockEvent, OperationSpan, ReplicaEvent, reported_loss};
 
 /// How many recent operations are searched for a write that a read missed.
-const OPERATIONS_SEARCHED: usize = 256;
+const OPERATIONS_SEARCHED: usize = 600;
 
 /// How many recent key events are searched for lost writes.
 const EVENTS_SEARCHED: usize = 4_096;

@@ -14,7 +14,8 @@ use crate::ui::playground::side_panel::details::RenderTick;
 #[component]
 pub(super) fn ConsistencyModels(tick: RwSignal<RenderTick>, taken: Meters) -> impl IntoView {
     let run_state = use_run_state();
-    let is_off = move || run_state.guided.readings.read().is_some() || is_hidden(run_state);
+    let is_wanted = move || run_state.guided.readings.read().is_none() || run_state.guided.shows_models.get();
+    let is_off = move || !is_wanted() || is_hidden(run_state);
     let grades = Memo::new(move |_| {
         tick.get();
         if is_off() { None } else { taken.grades(run_state).filter(|grades| !grades.all.is_empty()) }
