@@ -62,7 +62,7 @@ fn node_row(
     let counts = raft.and_then(|raft| pending_quorum(raft, node)).filter(|it| it.received > 0).and_then(
         |QuorumProgress { counted: of, received: have, members, .. }| match of {
             QuorumResponse::Votes => Some(format!("{have} of {members} votes")),
-            QuorumResponse::Stored => Some(format!("on {have} of {members}")),
+            QuorumResponse::Stored => Some(format!("{have} of {members} acks")),
             QuorumResponse::PreVotes | QuorumResponse::Promises | QuorumResponse::Replies => None,
         },
     );

@@ -99,19 +99,19 @@ fn appearance(world: &World<Raft>, id: NodeId, raft: &Raft, is_observed: bool) -
     }
 }
 
-/// Whether a later term has a leader, and a quorum of this leader's voters is in a newer term. Such a stale leader
-/// cannot commit anything any more.
+/// Whether a later term has a leader, and too few of this leader's voters are left outside newer terms for a quorum. Such a
+/// stale leader cannot commit anything any more.
 fn is_stale_leader(world: &World<Raft>, leader: &Raft) -> bool {
     let is_newer = |node: &NodeId| {
         let other = world.node(*node).and_then(NodeSlot::process);
         other.is_some_and(|other| other.term() > leader.term())
     };
-    let newer = leader.configuration().voters.iter().filter(is_newer).collect();
+    let left = leader.configuration().voters.iter().filter(|node| !is_newer(node)).collect();
     let has_successor = world.nodes().filter_map(|(_, slot)| slot.process()).any(|other| {
         other.term() > leader.term()
             && matches!(other.role(), RaftRole::Leader(_) | RaftRole::Follower { leader: Some(_) })
     });
-    has_successor && leader.configuration().quorum().is_reached_by(newer)
+    has_successor && !leader.configuration().quorum().is_reached_by(left)
 }
 
 /// Whether a follower has responded in this term. Until then, its `heard_at` is the time of the election.

@@ -6,14 +6,15 @@
 use std::collections::BTreeMap;
 
 use netsplit_sim::base::{NodeId, NodeSet, OpId, RecordId, SimTime};
+use netsplit_sim::protocol::Key;
 use netsplit_sim::sim::{Command, Outcome};
 
 use super::{ConnectivityPeriod, TimelineInput};
 use crate::facts::{Hue, SeenBy};
 use crate::stage::{WriteColours, client_hue};
 use crate::trace::index::{
-    KeyEventKind, LeadershipRole, MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound, RoundKind,
-    TracePoint,
+    HintEvent, KeyEventKind, LeadershipRole, MessageKind, MessageOutcome, MessageSpan, OperationSpan, QuorumRound,
+    ReplicaEvent, RoundKind, TracePoint,
 };
 
 /// The colour of a node's strand (its line along the timeline) from one time onwards.
@@ -77,7 +78,9 @@ impl StrandColours {
         }
         if input.has_counter && input.seen_by == SeenBy::Observer {
             colours.follow_stored_sums(input);
-            colours.clear_at_wipes(input);
+        }
+        if input.seen_by == SeenBy::Observer {
+            colours.clear_at_losses(input);
         }
         // What the nodes will hold after the end of the run so far is not known.
         NodeSet::first(nodes).iter().for_each(|node| colours.paint(node, input.end_time, Hue::Neutral, true));
@@ -106,14 +109,25 @@ impl StrandColours {
         }
     }
 
-    /// Ends a strand's colour where its node loses its disk.
-    fn clear_at_wipes(&mut self, input: &TimelineInput<'_>) {
+    /// Ends a strand's colour where its node loses its disk, or drops the hint of a write that is lost with it.
+    fn clear_at_losses(&mut self, input: &TimelineInput<'_>) {
+        let is_lost = |key: &Key| {
+            let mut bad = input.bad_responses.iter().filter_map(|op| input.trace_index.operation(*op));
+            !input.has_counter && bad.any(|it| it.operation.key == *key && !it.operation.update.is_read())
+        };
         for event in input.trace_index.key_events().iter().take_while(|event| input.is_visible(&event.when)) {
-            if let KeyEventKind::Command(Command::Wipe(node)) = event.kind {
-                let (strand, from) = (&mut self.nodes[node.slot()], event.when.at);
-                let stop = ColourStop { from, hue: Hue::Neutral, is_acknowledged: true };
-                strand.insert(strand.partition_point(|it| it.from <= from), stop);
-            }
+            let node = match &event.kind {
+                KeyEventKind::Command(Command::Wipe(node)) => node,
+                KeyEventKind::Replica(ReplicaEvent::Hint { node, key, kind: HintEvent::Expired, .. })
+                    if is_lost(key) =>
+                {
+                    node
+                }
+                _ => continue,
+            };
+            let (strand, from) = (&mut self.nodes[node.slot()], event.when.at);
+            let stop = ColourStop { from, hue: Hue::Neutral, is_acknowledged: true };
+            strand.insert(strand.partition_point(|it| it.from <= from), stop);
         }
     }
 

@@ -51,7 +51,13 @@ fn of_request<'a>(now: &Now<'_>, latest_first: impl Iterator<Item = &'a QuorumRo
 }
 
 fn of_election(now: &Now<'_>, node: &NodeFrame) -> Option<Count> {
-    if let Some((tally, at)) = won_election(now, NodeSet::EMPTY.with(node.id)).filter(|_| !node.is_hidden) {
+    // Once a leader has counted for a request, its votes would be taken for that request's acknowledgements.
+    let has_served_since = |at: SimTime| {
+        let rounds = now.index.rounds().iter().rev().take_while(|round| round.from.at > at);
+        rounds.filter(|round| now.has_passed(round.from)).any(|round| round.node == node.id)
+    };
+    let won = won_election(now, NodeSet::EMPTY.with(node.id));
+    if let Some((tally, at)) = won.filter(|(_, at)| !node.is_hidden && !has_served_since(*at)) {
         return Some(Count { tally, began_at: at, decided_at: Some(at) });
     }
     let tally = candidacy_tally(now, node)?;
