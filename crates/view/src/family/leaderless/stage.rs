@@ -14,6 +14,9 @@ use crate::text::describe::{count, list};
 /// The most keys whose values are spelled out in the label under a node in the cluster diagram.
 const MAX_LABEL_KEYS: usize = 2;
 
+/// With more keys than this, the stage doesn't look for one on which the replicas disagree.
+const MAX_KEYS_COMPARED: usize = 16;
+
 /// The most characters that fit in the label under a node in the cluster diagram.
 const MAX_LABEL_CHARS: usize = 20;
 
@@ -70,20 +73,26 @@ fn data_label(replica: &Leaderless) -> String {
     words
 }
 
-/// A replica's value of the other key, in a cluster that has two and disagrees on that one. The discs show only `shown`, so
-/// replicas that differ would otherwise look alike.
+/// A replica's value of the one other key on which its peers disagree. The discs show only `shown`, so replicas that differ
+/// would otherwise look alike. `None` if there are several such keys.
 fn disputed_other(world: &World<Leaderless>, replica: &Leaderless, shown: &Key) -> Option<String> {
     let running = || world.nodes().filter_map(|(_, slot)| slot.process());
-    let mut others = running().flat_map(Leaderless::cells).map(|(key, _)| key).filter(|key| *key != shown);
-    let key = others.next().filter(|first| others.all(|key| key == *first))?;
-    let text = |it: &Leaderless| {
+    let fullest = running().max_by_key(|it| it.cells().take(MAX_KEYS_COMPARED + 1).count())?;
+    let text = |it: &Leaderless, key: &Key| {
         let contents = it.versions(key).map(|versions| versions.contents()).unwrap_or_default();
         let values: Vec<String> = contents.iter().filter_map(|content| content.value()).map(truncated_value).collect();
         if values.is_empty() { format!("no {key}") } else { format!("{key} = {}", values.join(" | ")) }
     };
-    let owners = replica.preference_list(key);
-    let (own, mut peers) = (text(replica), running().filter(|it| owners.contains(&it.id())));
-    (owners.contains(&replica.id()) && peers.any(|it| text(it) != own)).then_some(own)
+    let is_disputed = |key: &&Key| {
+        let (owners, own) = (replica.preference_list(key), text(replica, key));
+        let mut peers = running().filter(|it| owners.contains(&it.id()));
+        *key != shown && owners.contains(&replica.id()) && peers.any(|it| text(it, key) != own)
+    };
+    let keys = fullest.cells().nth(MAX_KEYS_COMPARED).is_none().then(|| fullest.cells().map(|(key, _)| key))?;
+    match keys.filter(is_disputed).collect::<Vec<_>>()[..] {
+        [key] => Some(text(replica, key)),
+        _ => None,
+    }
 }
 
 /// The label under a node when no key is selected: `all`, the summary of its data, if it fits, otherwise the number of

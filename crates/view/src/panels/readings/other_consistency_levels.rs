@@ -42,6 +42,8 @@ pub struct Grades {
 pub struct Grade {
     /// The name of the model.
     pub name: &'static str,
+    /// Whether the model orders operations by real time, as linearizability does.
+    pub is_real_time: bool,
     /// Whether the history satisfies the model. `None` if that is undecided.
     pub is_satisfied: Option<bool>,
     /// The verdict as a sentence.
@@ -92,10 +94,10 @@ fn grade_atomic(report: &LinearizabilityReport) -> Grade {
             (Some(false), "This response isn't linearizable.", Some(offender.clone()))
         }
         LinearizabilityResult::Undecided(why) => {
-            return Grade { name, is_satisfied: None, sentence: format!("{why}."), offender: None };
+            return Grade { name, is_real_time: true, is_satisfied: None, sentence: format!("{why}."), offender: None };
         }
     };
-    Grade { name, is_satisfied: is_good, sentence: sentence.to_owned(), offender }
+    Grade { name, is_real_time: true, is_satisfied: is_good, sentence: sentence.to_owned(), offender }
 }
 
 /// Whether any operation so far has an update that matches the predicate `is`.
@@ -156,7 +158,7 @@ impl WindowGrader<'_> {
             .violation()
             .filter(|_| self.window.is_complete)
             .and_then(|violation| self.offender(violation.operation));
-        Grade { name, is_satisfied: is_good, sentence, offender }
+        Grade { name, is_real_time: false, is_satisfied: is_good, sentence, offender }
     }
 
     /// Checks the recent history for sequential consistency.

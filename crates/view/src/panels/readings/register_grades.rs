@@ -41,7 +41,7 @@ impl<'a> RegisterGrader<'a> {
             Verdict::Undecided(why) => (None, describe_undecided(*why)),
         };
         let offender = verdict.violation().and_then(|violation| self.offender(violation.operation));
-        Grade { name: "Regular register", is_satisfied: is_good, sentence, offender }
+        Grade { name: "Regular register", is_real_time: true, is_satisfied: is_good, sentence, offender }
     }
 
     /// Grades the history by whether any read missed an acknowledged write.
@@ -71,7 +71,7 @@ impl<'a> RegisterGrader<'a> {
         };
         let is_good = (reads > 0).then_some(stale == 0);
         let offender = worst.and_then(|(.., operation)| self.offender(operation));
-        Grade { name: "Fresh reads", is_satisfied: is_good, sentence, offender }
+        Grade { name: "Fresh reads", is_real_time: true, is_satisfied: is_good, sentence, offender }
     }
 
     /// The time from the acknowledgement of the missed write to the start of the read.

@@ -47,7 +47,9 @@ impl Motion {
     pub fn shapes(&self, setting: &Setting<'_>) -> Vec<Shape> {
         let mut shapes: Vec<Shape> = self.rings.iter().flat_map(|ring| nodes::ring(ring, setting.layout)).collect();
         let has_room = setting.layout.size.width * setting.layout.size.height >= MIN_STAGE_AREA;
-        let placed = if has_room { tokens::place(self, setting.layout) } else { Vec::new() };
+        let mut placed = if has_room { tokens::place(self, setting.layout) } else { Vec::new() };
+        // On a slow link messages bunch up, and the write among them is the one to see.
+        netsplit_sim::base::sort_by_key(&mut placed, |it| !it.token.kind.is_reply());
         shapes.extend(placed.iter().filter_map(|token| token.trail(setting)));
         // A token that arrives disappears behind the entry that it has become, or has committed.
         let (faded, whole): (Vec<_>, Vec<_>) = placed.iter().partition(|it| it.token.opacity < 1.0);

@@ -20,7 +20,12 @@ pub(super) fn ConsistencyModels(tick: RwSignal<RenderTick>, taken: Meters) -> im
         tick.get();
         if is_off() { None } else { taken.grades(run_state).filter(|grades| !grades.all.is_empty()) }
     });
-    move || grades.get().map(|grades| models_section(run_state, grades))
+    move || {
+        let mut grades = grades.get()?;
+        // A lesson's question is about the weaker models, and it hasn't introduced the kinds of register.
+        grades.all.retain(|grade| taken.shows_details.get() || !grade.is_real_time);
+        Some(models_section(run_state, grades))
+    }
 }
 
 /// Renders the verdicts (`grades`) under all consistency models, with a note if only recent operations were checked.
