@@ -109,6 +109,16 @@ fn a_harm_that_no_run_shows_is_not_accepted() {
 }
 
 #[test]
+fn a_sale_that_a_failover_forgets_is_made_again() {
+    let it = named("global-stock");
+    for design in ["replication.async", "replication.async_empty.forward_retry.now_cache.sold-out"] {
+        let is_right =
+            |harm| it.report(&it.answered("failover", design, Some(harm), "replication", "")).prediction.is_right;
+        assert_eq!([Harm::Lost, Harm::Oversold].map(is_right), [true, true], "{design}");
+    }
+}
+
+#[test]
 fn the_budget_is_not_a_cause() {
     let it = named("chat");
     let report = |cause: &str| {
