@@ -147,6 +147,7 @@ fn enlarged_lanes_show_every_message_from_its_sender_to_its_receiver() {
             has_counter: false,
             selected: None,
             planned: &[],
+            times_beside: &[],
             hides_terms: false,
             shows_latency: false,
         };
@@ -198,6 +199,7 @@ fn a_node_sees_only_its_own_sends_and_receipts() {
                 has_counter: false,
                 selected: None,
                 planned: &[],
+                times_beside: &[],
                 hides_terms: false,
                 shows_latency: false,
             };

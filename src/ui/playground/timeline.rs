@@ -10,6 +10,7 @@ use std::sync::Arc;
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Reading;
+use netsplit_sim::base::SimTime;
 use netsplit_view::panels::timeline::{
     TimeScale, Timeline, TimelineInput, TimelineShape, TimelineSize, find_bad_responses,
 };
@@ -69,6 +70,11 @@ fn second_timeline(second: RunState, size: TimelineSize, scale: &TimeScale) -> O
     })
 }
 
+fn request_times(second: RunState) -> Option<Vec<SimTime>> {
+    let (seen_by, hides) = (second.seen_by.get_untracked(), second.main().guided.hides_outcomes.get_untracked());
+    second.with_playback(|playback| TimelineInput::from_playback(playback, seen_by, hides).request_times())
+}
+
 /// The fullest shape of timeline that fits a height.
 fn shape_for(width: f64, height: f64, has_second_run: bool) -> TimelineShape {
     match () {
@@ -125,8 +131,10 @@ fn track_timelines(run_state: RunState, slider: Slider) -> RwSignal<Vec<Timeline
                 return slider.scale.get_value();
             }
             made_of.set_value(parts);
+            let times_beside = second.and_then(request_times).unwrap_or_default();
             let (own, scale) = Timeline::lay_out(
                 &TimelineInput {
+                    times_beside: &times_beside,
                     bad_responses: &wrong,
                     selected,
                     planned: &planned,
@@ -157,6 +165,8 @@ fn row_names(run_state: RunState, timelines: &[Timeline]) -> Vec<(f64, String)> 
         ([_, _], Some(pair)) => {
             vec![(25.0, name(run_state, pair.main_label)), (-25.0, name(pair.run_state, pair.label))]
         }
+        // A phone has room for only one of the two timelines, which must not pass for both.
+        ([_], Some(_)) => vec![(8.0, "1st".to_owned()), (-8.0, "run".to_owned())],
         ([only], _) => only.row_names.iter().map(|(y, name)| (only.size.height() / 2.0 - y, name.clone())).collect(),
         _ => Vec::new(),
     }

@@ -177,7 +177,10 @@ fn tell(world: &World<Paxos>, ledger: &Ledger, node: NodeId, note: &Note) -> (St
                     let knows = if ledger.learned.is_empty() { " No node has learned that yet." } else { "" };
                     (
                         format!("{value} is chosen."),
-                        format!("{} accepted it in ballot {ballot}.{knows}", list(chosen.by.iter())),
+                        format!(
+                            "{} were the first majority to accept it, in ballot {ballot}.{knows}",
+                            list(chosen.by.iter())
+                        ),
                     )
                 }
                 Some(chosen) => (

@@ -8,7 +8,7 @@ use netsplit_view::panels::timeline::{TimelineInput, connectivity_periods};
 use netsplit_view::playback::Playback;
 use netsplit_view::stage::client_cards::{expected_total, lost_writes, misses_an_addition};
 use netsplit_view::text::describe::{Names, describe_action, short_outcome, unquoted};
-use netsplit_view::trace::index::{OperationSpan, is_background};
+use netsplit_view::trace::index::{OperationSpan, is_listed};
 
 /// How many requests a card lists.
 const MAX_ROWS: usize = 4;
@@ -86,7 +86,7 @@ impl Ledger {
     pub fn at_cursor(playback: &Playback, readings: &Readings) -> Self {
         let (index, seen) = (playback.trace_index(), playback.records_at_cursor());
         let lost = lost_writes(playback);
-        let is_relevant = |it: &&OperationSpan| it.record.0 < seen && !is_background(it);
+        let is_relevant = |it: &&OperationSpan| it.record.0 < seen && is_listed(it);
         let requests: Vec<&OperationSpan> = index.operations().iter().filter(is_relevant).collect();
         let outcomes = || requests.iter().filter_map(|it| outcome_seen(it, seen));
         let (ended, answered) = (outcomes().count(), outcomes().filter(|it| matches!(it, Outcome::Ok { .. })).count());
@@ -129,7 +129,7 @@ impl Ledger {
             (Some(false), false) => "Not consistent or available",
             _ if lost_count > 0 => "Acknowledged, but lost",
             (Some(true), false) if was_partitioned(playback) => "Consistent, but not available",
-            (_, false) => "Not every request answered",
+            (_, false) => "Not every request succeeded",
             (_, true) if ended < requests.len() => "No failure so far",
             (_, true) => "Every request answered",
         };
@@ -137,7 +137,7 @@ impl Ledger {
             rows: listed.iter().enumerate().map(row).collect(),
             verdict,
             is_linearizable,
-            counts: describe_counts(answered, ended, stale, lost_count),
+            counts: describe_counts([answered, ended, requests.len()], stale, lost_count),
             consequence: consequence.unwrap_or_default(),
         }
     }
@@ -198,14 +198,15 @@ fn describe_fate(playback: &Playback, request: &OperationSpan, fate: Fate) -> St
 }
 
 /// "3 of 4 requests answered, none stale, no write lost." Empty before the first response.
-fn describe_counts(answered: usize, ended: usize, stale: usize, lost: usize) -> String {
+fn describe_counts([answered, ended, all]: [usize; 3], stale: usize, lost: usize) -> String {
     if ended == 0 {
         return String::new();
     }
     let plural = |count: usize| if count == 1 { "" } else { "s" };
     let stale = if stale == 0 { "none stale".to_owned() } else { format!("{stale} stale read{}", plural(stale)) };
     let lost = if lost == 0 { "no write".to_owned() } else { format!("{lost} write{}", plural(lost)) };
-    format!("{answered} of {ended} request{} answered, {stale}, {lost} lost.", plural(ended))
+    let waiting = if all > ended { format!(", {} more waiting", all - ended) } else { String::new() };
+    format!("{answered} of {ended} request{} answered{waiting}, {stale}, {lost} lost.", plural(ended))
 }
 
 /// Whether any link has been cut so far. Only then do unanswered requests show the trade-off that CAP is about.

@@ -7,7 +7,7 @@ use netsplit_view::playback::Playback;
 use netsplit_view::stage::StageFrame;
 use netsplit_view::stage::client_cards::lost_writes;
 use netsplit_view::text::describe::count;
-use netsplit_view::trace::index::is_background;
+use netsplit_view::trace::index::is_listed;
 
 use super::panel::{StoryPanel, headline_or};
 
@@ -29,7 +29,7 @@ impl ComparedRun {
     pub fn at_cursor(name: String, playback: &Playback, frame: &StageFrame) -> Self {
         let (seen, lost) =
             (playback.records_at_cursor(), lost_writes(playback).into_iter().collect::<BTreeSet<OpId>>());
-        let requests = playback.trace_index().operations().iter().filter(|request| !is_background(request));
+        let requests = playback.trace_index().operations().iter().filter(|request| is_listed(request));
         let ended = requests.filter(|request| request.ended.as_ref().is_some_and(|(end, _)| end.record.0 < seen));
         let first = frame.nodes.first().and_then(|node| node.number);
         Self {

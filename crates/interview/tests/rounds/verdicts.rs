@@ -110,11 +110,15 @@ fn a_harm_that_no_run_shows_is_not_accepted() {
 
 #[test]
 fn a_sale_that_a_failover_forgets_is_made_again() {
-    let it = named("global-stock");
-    for design in ["replication.async", "replication.async_empty.forward_retry.now_cache.sold-out"] {
+    for (id, design) in [
+        ("global-stock", "replication.async"),
+        ("global-stock", "replication.async_empty.forward_retry.now"),
+        ("ad-bidding", "replication.async"),
+    ] {
+        let it = named(id);
         let is_right =
             |harm| it.report(&it.answered("failover", design, Some(harm), "replication", "")).prediction.is_right;
-        assert_eq!([Harm::Lost, Harm::Oversold].map(is_right), [true, true], "{design}");
+        assert_eq!([Harm::Lost, Harm::Oversold].map(is_right), [true, true], "{id}, {design}");
     }
 }
 

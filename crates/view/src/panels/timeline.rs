@@ -55,6 +55,8 @@ pub struct TimelineInput<'a> {
     pub selected: Option<ClientId>,
     /// What the script will do next, while a question about it is open.
     pub planned: &'a [(SimTime, Command)],
+    /// When the requests of a second run on the same scale began and ended, so that their bars get room too.
+    pub times_beside: &'a [SimTime],
     /// Whether to leave out terms and epochs, which a learner hasn't met yet.
     pub hides_terms: bool,
     /// Whether responses say how long they took, as they always do on a map.
@@ -130,9 +132,20 @@ impl<'a> TimelineInput<'a> {
             has_counter: session.scenario().counter.is_some(),
             selected: None,
             planned: &[],
+            times_beside: &[],
             hides_terms: false,
             shows_latency: false,
         }
+    }
+
+    /// When the visible requests that were made on purpose began and ended.
+    #[must_use]
+    pub fn request_times(&self) -> Vec<SimTime> {
+        let asked = self.trace_index.operations().iter().take_while(|it| it.record.0 < self.record_count);
+        let times = asked.filter(|it| it.is_scheduled).flat_map(|it| {
+            [Some(it.invoked_at), it.ended.as_ref().filter(|(end, _)| self.is_visible(end)).map(|(end, _)| end.at)]
+        });
+        times.flatten().collect()
     }
 
     /// Whether a point in the trace may be shown.

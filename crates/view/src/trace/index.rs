@@ -28,7 +28,7 @@ pub use key_events::{KeyEvent, KeyEventKind, QuorumTally, StepDownCause};
 pub use kinds::MessageKind;
 pub use locks::LockEvent;
 pub(crate) use locks::granted_token;
-pub use locks::is_background;
+pub use locks::{is_background, is_listed};
 pub use purposes::{ArrivalEffect, Prominence};
 pub use replica_events::{HintEvent, LossKind, Merge, QuorumWrite, ReplicaEvent, reported_loss};
 pub use spans::{

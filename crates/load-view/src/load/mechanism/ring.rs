@@ -163,7 +163,8 @@ impl Ring {
         match self.moves {
             Some(_) => {
                 entry(drawing, HUES[2].fill, 3.5, "Key that stays".to_owned());
-                entry(drawing, HUES[3].moved, 4.5, "Key that moves".to_owned());
+                // Only the outline says that it moves. Its colour is that of its new shard.
+                entry(drawing, HUES[2].moved, 4.5, "Key that moves".to_owned());
             }
             None => entry(drawing, HUES[2].fill, 3.5, "Key, in its shard’s colour".to_owned()),
         }

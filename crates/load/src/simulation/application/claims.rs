@@ -33,9 +33,10 @@ impl Simulation {
         if matches!(pick, Pick::Popular | Pick::Own) {
             return self.try_record(visit, wanted, self.app.settings.claim != ClaimMethod::Unchecked);
         }
+        let site = self.app.visit(visit).site;
         match self.hand_out(visit) {
             Some(record) => self.try_record(visit, record, pick == Pick::Lowest),
-            None => match self.app.stock.next_probe() {
+            None => match self.app.stock.next_probe().or_else(|| self.forgotten_at(site)) {
                 Some(record) => self.try_record(visit, record, true),
                 None => self.run_out(visit),
             },

@@ -138,6 +138,15 @@ impl Simulation {
         self.app.stock.is_escrow && self.reachable_from(site).next().is_none()
     }
 
+    /// A record of a site's share whose claim a failover seems to have forgotten. The count is in the store, so a site that
+    /// has run out finds it there.
+    pub(super) fn forgotten_at(&self, site: u8) -> Option<u32> {
+        let stock = &self.app.stock;
+        let was_claimed =
+            |record: &u32| stock.home(site, *record) == site && !stock.claimants[*record as usize].is_empty();
+        (0..stock.len()).filter(was_claimed).find(|record| self.stored(site, *record) == Some(Entry::Absent))
+    }
+
     /// Picks a seemingly free record for a user who will take any, or returns `None` if there is none or the user wants
     /// a particular one. With `Pick::Next` it marks the record as taken, and may send a provisional response or start
     /// moving records to the user's site.

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_sim::base::{OpId, SimTime};
-use netsplit_sim::protocol::{Key, LockOp, Update};
+use netsplit_sim::protocol::{Key, Update};
 use netsplit_sim::sim::Outcome;
 
 use super::{ConnectivityPeriod, StrandColours, TimelineInput};
@@ -17,7 +17,7 @@ use crate::stage::client_cards::wording::chip_words;
 use crate::stage::client_cards::{OVERDUE_AFTER, ResponseStatus, is_stale_read, is_still_served, lost_writes};
 use crate::stage::locks;
 use crate::trace::counter_reads::stale_counter_reads;
-use crate::trace::index::{OperationSpan, granted_token, is_background};
+use crate::trace::index::{OperationSpan, granted_token, is_listed};
 
 /// A client's response, as a label on the message diagram.
 #[derive(Clone, Debug, PartialEq)]
@@ -97,9 +97,7 @@ type Candidate<'a> = (bool, SimTime, ResponseStatus, Hue, &'a OperationSpan);
 
 /// Whether the viewpoint may see a request, and it is worth drawing. A client that is waiting for a lock retries constantly.
 pub(super) fn is_drawn(input: &TimelineInput<'_>, op_span: &OperationSpan) -> bool {
-    let is_failed_acquire = op_span.operation.update.lock() == Some(LockOp::Acquire)
-        && matches!(op_span.ended, Some((_, Outcome::Ok { swapped: false, .. })));
-    input.seen_by.can_see(op_span.client.into()) && !is_background(op_span) && !is_failed_acquire
+    input.seen_by.can_see(op_span.client.into()) && is_listed(op_span)
 }
 
 /// How a request has turned out, as far as the timeline may show. It is idle while a response isn't due yet.

@@ -95,7 +95,8 @@ impl TimeScale {
             let next = periods.get(at + 1).map(|next| next.from);
             let until = next.map_or(times.len(), |next| times.partition_point(|(time, _)| *time < next));
             let period_times = &times[from..until.max(from)];
-            let end = next.unwrap_or(input.end_time);
+            let end =
+                next.unwrap_or_else(|| times.last().map_or(input.end_time, |(last, _)| input.end_time.max(*last)));
             let ends = period_times.iter().skip(1).map(|(time, _)| *time).chain([end]);
             let lengths: Vec<f64> =
                 period_times.iter().zip(ends).map(|((time, _), end)| weight(*time) * log_length(*time, end)).collect();
@@ -222,6 +223,7 @@ fn point_times(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
         .chain(ends)
         .chain(first_hops)
         .chain(releases)
+        .chain(input.times_beside.iter().map(|at| (*at, false)))
         .chain(keys)
         .chain(turns)
         .collect();

@@ -65,3 +65,11 @@ pub(crate) fn granted_token(op_span: &OperationSpan, seen: u64) -> Option<u64> {
 pub fn is_background(op_span: &OperationSpan) -> bool {
     matches!(op_span.operation.update.lock(), Some(LockOp::KeepAlive(_) | LockOp::Withdraw(_)))
 }
+
+/// Whether a request is drawn on the timeline, and counted beside it. A client that waits for a lock asks again and again.
+#[must_use]
+pub fn is_listed(op_span: &OperationSpan) -> bool {
+    let is_failed_acquire = op_span.operation.update.lock() == Some(LockOp::Acquire)
+        && matches!(op_span.ended, Some((_, Outcome::Ok { swapped: false, .. })));
+    !is_background(op_span) && !is_failed_acquire
+}

@@ -180,7 +180,9 @@ impl Side {
                 message: *it,
                 sender: person(self.message(*it).sender),
                 stamp: match self.run.settings().message_order {
-                    MessageOrder::Sequence if is_copy || !order.contains(it) => String::new(),
+                    // The run has only the stamp of the first copy.
+                    _ if is_copy => String::new(),
+                    MessageOrder::Sequence if !order.contains(it) => String::new(),
                     MessageOrder::Sequence => format!("no. {}", place(*it) + 1),
                     _ => clock(self.message(*it).timestamp, are_close),
                 },

@@ -48,7 +48,7 @@ pub(super) fn draw(it: &Cache, moment: &Moment, drawing: &mut Drawing, axis: Tim
         drawing.path(stroke, outline);
         let now = whole(at_store(run, run.records - 1));
         let text = match (it.runs.len(), axis.plot.width >= 480.0) {
-            (1, _) => format!("Now: {now}"),
+            (1, _) => format!("Waiting or running: {now}"),
             (_, true) => format!("{name} coalescing: {now}"),
             (_, false) => format!("{name}: {now}"),
         };

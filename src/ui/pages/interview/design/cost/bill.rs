@@ -74,7 +74,7 @@ fn design(problem: StoredValue<CostProblem>, pricing: Memo<Pricing>, side: Side,
     let longest = Signal::derive(move || pricing.get().totals().into_iter().fold(0.0, f64::max));
     let estimate = move || {
         let (said, longest) = (said.get()?, longest.get());
-        let note = if said > longest * 1.05 { ", off the scale" } else { "" };
+        let note = if said > longest * 1.05 { " →" } else { "" };
         let is_far = said > longest / 2.0;
         Some(view! {
             <span class="cost-said" class:is-far=is_far style=("--share", format!("{:.4}", (said / longest).min(1.05)))>
