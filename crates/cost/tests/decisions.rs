@@ -61,7 +61,7 @@ fn a_close_result_says_so() {
     let close = verdict(&format!("lost-write={}", even.ceil()));
     assert!(!close.is_clear && close.headline == "Too close to call: PC/EL or PA/EL.", "{close:?}");
     let free = verdict("partitions=0&slowness=0&lost-write=0&stale-read=0");
-    assert_eq!((free.is_clear, free.detail.as_str()), (false, "On these figures, both cost $0 a year."));
+    assert_eq!((free.is_clear, free.detail.as_str()), (false, "For this checkout, both cost $0 a year."));
 }
 
 #[test]

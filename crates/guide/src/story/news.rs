@@ -132,6 +132,11 @@ impl<'a> StoryNarrator<'a> {
         if is_miscounted || (is_about_sides || is_count) && self.has_intervention_after(news, is_count) {
             return false;
         }
+        // A link's new delay matters less than what has become of a request since.
+        let is_link_setting = |kind: &KeyEventKind| matches!(kind, KeyEventKind::Command(Command::SetLink { .. }));
+        if self.events_of(news).any(is_link_setting) && self.has_deliberate_request_after(news.record, None) {
+            return false;
+        }
         // A coordinator may give up long after its client has.
         let abandoned = self.events_of(news).find_map(|kind| match kind {
             KeyEventKind::Replica(ReplicaEvent::GaveUp { request, .. }) => Some(request.op),
@@ -148,6 +153,12 @@ impl<'a> StoryNarrator<'a> {
         let is_later = |other: &OperationSpan| other.record > bar.record || is_attempt && other.op == bar.op;
         let later = self.completed_operations().rfind(|other| other.client == bar.client && is_later(other));
         later.is_none_or(|later| !later.is_acknowledged())
+    }
+
+    /// Whether a request that was made on purpose after a record has ended, by anyone or by one client.
+    fn has_deliberate_request_after(&self, record: Option<RecordId>, client: Option<ClientId>) -> bool {
+        let is_later = |it: &&OperationSpan| Some(it.record) > record && it.is_scheduled;
+        self.completed_operations().filter(is_later).any(|it| client.is_none_or(|client| client == it.client))
     }
 
     /// Whether the user or the script has done more than send requests since a caption's event, or, `with_flaps`,
@@ -237,7 +248,9 @@ impl<'a> StoryNarrator<'a> {
         let is_old = |read: &&OperationSpan| is_stale_read(self.playback, read);
         let (_, people) = self.playback.trace_index().participants();
         let of_each = (0..people.len() as u8).filter_map(|client| reads(ClientId(client)).next());
-        let last = of_each.filter(is_old).max_by_key(|read| read.record)?;
+        let is_current =
+            |read: &&OperationSpan| !self.has_deliberate_request_after(Some(read.record), Some(read.client));
+        let last = of_each.filter(is_old).filter(is_current).max_by_key(|read| read.record)?;
         Some((last, reads(last.client).filter(is_old).count()))
     }
 }

@@ -52,7 +52,8 @@ impl Tried {
             && it.changes.app.iter().all(|it| !matches!(it.0, AppSetting::Abandoned | AppSetting::LatePayments));
         let passes = |other: &Design| {
             let mut own = self.question.requirements.iter().enumerate().filter(|(_, it)| it.trial == trial);
-            own.any(|(at, _)| self.exceeds(other, at) && (is_faultless || self.meets_without_faults(other, at)))
+            let has_control = |at| !is_faultless && self.meets_without_faults(&round.design, at);
+            own.any(|(at, _)| self.exceeds(other, at) && (!has_control(at) || self.meets_without_faults(other, at)))
         };
         assert!(self.without(&round.design, answer.cause).iter().any(passes), "{round:?} {report:?}");
     }

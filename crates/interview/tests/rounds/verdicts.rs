@@ -123,6 +123,13 @@ fn a_sale_that_a_failover_forgets_is_made_again() {
 }
 
 #[test]
+fn an_overdraft_protects_a_design_that_would_fail_without_the_partition() {
+    let it = named("credit-pool");
+    let prediction = it.report(&it.answered("funded", "empty.reject", None, "outage", "")).prediction;
+    assert!(prediction.is_right && prediction.detail.starts_with("thanks to"), "{prediction:?}");
+}
+
+#[test]
 fn the_budget_is_not_a_cause() {
     let it = named("chat");
     let report = |cause: &str| {

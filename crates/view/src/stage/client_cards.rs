@@ -25,7 +25,6 @@ use netsplit_sim::sim::{Action, Command, Outcome};
 use crate::facts::{Hue, SeenBy};
 use crate::playback::Playback;
 use crate::playback::pace::Speed;
-use crate::stage::map::format_whole_ms;
 use crate::stage::{WriteColours, client_hue};
 use crate::text::describe::Names;
 use crate::trace::index::{OperationSpan, is_background};
@@ -45,7 +44,7 @@ pub struct ClientCardContent {
     pub(super) shorter_requests: Vec<String>,
     /// Ever shorter wordings of the outcome: "ok" for "acknowledged".
     pub(super) shorter_responses: Vec<String>,
-    /// The wordings of a successful outcome with its latency: "ok in 50 ms".
+    /// The wordings of a successful or stale outcome with its latency: "ok in 50 ms".
     pub(super) timed_responses: Vec<String>,
     /// The request's operation, if there is one.
     pub op: Option<OpId>,
@@ -393,12 +392,8 @@ impl CardBuilder<'_> {
                 wording::card_outcomes(update, (outcome, op_span.is_interrupted), status, latency)
             }
         };
-        let timed = ended.filter(|_| status == ResponseStatus::Ok).map(|(end, outcome)| {
-            let took = end.at.since(op_span.invoked_at);
-            let mut all = wording::card_outcomes(update, (outcome, op_span.is_interrupted), status, Some(took));
-            all.insert(1, format_whole_ms(took));
-            all
-        });
+        let timed = ended
+            .map(|(end, outcome)| wording::timed_outcomes(update, outcome, status, end.at.since(op_span.invoked_at)));
         let is_followed = card.counter_amount.is_some() || playback.session().scenario().story.is_of_database();
         let is_earlier = is_followed && self.is_observer && self.is_earlier_read(op_span);
         if is_earlier {

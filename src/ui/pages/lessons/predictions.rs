@@ -103,6 +103,10 @@ impl LessonPlayer {
         let (lesson, here) = (self.lesson(), self.current_step.get_untracked());
         let Some(asked) = relevant_prediction(&lesson, here).filter(|asked| asked.decided_by == here) else { return };
         self.run_state.set_perspective(SeenBy::Observer);
+        // The second of two runs decides, and a phone may have room for only one.
+        if let Ok(Some(runs)) = document().query_selector(".stages.two") {
+            runs.set_scroll_top(runs.scroll_height());
+        }
         let step = &lesson.steps[asked.step];
         let has_own_highlights = self.stop().is_some() || !lesson.steps[here].shown_by.is_empty();
         if !has_own_highlights && matches!(&step.kind, StepKind::Predict(question) if is_about_requests(question)) {

@@ -110,7 +110,10 @@ pub(super) fn ObservationQuestion(question: MultipleChoice) -> impl IntoView {
     let feedback = move || {
         let (_, latest) = *player.tried_choices.read().iter().rfind(|(of, _)| *of == step)?;
         let choice = question.choices.get(latest)?;
-        Some(view! { <p class="why"><strong>{verdict_word(choice.is_right)}</strong> " " {line(&choice.why)}</p> })
+        let again = (!choice.is_right && !shows_answers && !is_wall).then_some(" Try another answer.");
+        Some(
+            view! { <p class="why"><strong>{verdict_word(choice.is_right)}</strong> " " {line(&choice.why)} {again}</p> },
+        )
     };
     let has_feedback = Memo::new(move |_| player.tried_choices.read().iter().any(|(of, _)| *of == step));
     view! {

@@ -113,6 +113,7 @@ fn look_of(run_state: RunState, placing: LayoutState, gestures: Gestures, id: No
     for (is_so, name) in [
         (!disc.is_committed && !disc.items.is_empty(), " open"),
         (disc.items.is_empty(), " bare"),
+        (disc.items.is_empty() && node.key_state.as_ref().is_some_and(|it| it.replica_rank.is_none()), " no-replica"),
         (disc.items.len() > 1 && siblings.is_none(), " several"),
         (siblings.is_some(), " split"),
         (disc.merged_hues.is_some(), " merged"),

@@ -221,5 +221,5 @@ fn the_stage_tells_a_late_promise_from_none_and_names_a_broken_promise() {
     assert!(told(&network).ends_with("so nothing changes."));
     network.propose(2, "Y").prepare(2, "C");
     assert!(told(network.accept(1, "C")).ends_with("n3 had promised ballot 2, and should have rejected it."));
-    assert!(told(network.accept(1, "A")).starts_with("X is chosen. n1 and n3 accepted it"));
+    assert!(told(network.accept(1, "A")).starts_with("X is chosen. n1 and n3 were the first majority"));
 }

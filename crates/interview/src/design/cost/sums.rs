@@ -97,7 +97,7 @@ impl CostProblem {
     pub fn assumptions(&self) -> [(String, String); 7] {
         let (it, requests) = (&self.card.before.assumed, self.requests());
         [
-            (format!("{} a second", capital(&requests)), Assumption::Requests),
+            (format!("{} a second, on average", capital(&requests)), Assumption::Requests),
             (format!("Margin per {}", self.round.request), Assumption::Margin),
             ("Partitions a year".to_owned(), Assumption::Partitions),
             ("Length of a partition".to_owned(), Assumption::PartitionLength),

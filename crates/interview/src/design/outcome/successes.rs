@@ -242,12 +242,9 @@ impl Side {
                     .partitioned_site()
                     .filter(|_| settings.overdraft == 0 && settings.reclaim_after.is_zero())
                     .map_or(String::new(), |site| {
-                        format!(" {site} kept its share while it was cut off, and gave out no more than that.")
+                        format!("No other region took over {site}’s share while it was cut off, and it gave out no more than that. ")
                     });
-                return Some(format!(
-                    "Each {} belongs to one region at a time, and only that region’s store can give it out.{closed}",
-                    words.record
-                ));
+                return Some(format!("{closed}Each {} belongs to one region at a time.", words.record));
             }
             (Harm::Oversold, _) if self.has_event(RecordEventKind::Expired) && settings.checks_hold => {
                 "A confirmation succeeds only while the hold is still there, so a late one changes nothing."

@@ -33,9 +33,11 @@ impl DesignQuestion {
     }
 
     /// The first of these designs that the round's fault breaks: it misses a requirement with the fault, and meets it in
-    /// a control run without.
+    /// a control run without. That can't be asked of it if the round's own design meets it only thanks to the fault, as
+    /// with an overdraft that applies only in a partition.
     fn first_broken_by_fault(
         &self,
+        round: &Round,
         designs: impl IntoIterator<Item = Design>,
         requirements: &[usize],
         runs: Runs<'_>,
@@ -43,8 +45,10 @@ impl DesignQuestion {
         let pairs = designs.into_iter().flat_map(|design| requirements.iter().map(move |at| (design.clone(), *at)));
         first(pairs, |(design, at)| {
             let run = self.run_for(design, *at, runs)?;
-            let control = self.key_of(design, run.key.trial, RunKind::Control { timing: run.timing });
-            Ok(!run.meets(*at) && (!self.has_control(control.trial) || runs(&control)?.meets(*at)))
+            let passes = |it: &Design| {
+                Ok(runs(&self.key_of(it, run.key.trial, RunKind::Control { timing: run.timing }))?.meets(*at))
+            };
+            Ok(!run.meets(*at) && (!self.has_control(run.key.trial) || passes(design)? || !passes(&round.design)?))
         })
     }
 
@@ -62,12 +66,13 @@ impl DesignQuestion {
     /// protect the design, and the change is to remove both.
     pub(super) fn protection(&self, round: &Round, choice: usize, runs: Runs<'_>) -> Result<Option<Reversal>, Pending> {
         let (design, all) = (&round.design, self.requirements_of(round.trial).collect::<Vec<_>>());
-        let alone = self.first_broken_by_fault(self.variants_with_opened(round, choice), &all, runs)?;
+        let alone = self.first_broken_by_fault(round, self.variants_with_opened(round, choice), &all, runs)?;
         let removal = |at: usize| Some((at, self.choices[at].absent.filter(|it| *it != design.0[at])?));
         let Some(own) = removal(choice).filter(|_| alone.is_none()) else { return Ok(alone) };
         for other in self.applying(design, round.trial).filter(|at| *at != choice).filter_map(removal) {
             if self.broken(&self.changed(design, &[other]), round.trial, runs)?.is_empty()
-                && let Some(found) = self.first_broken_by_fault([self.changed(design, &[own, other])], &all, runs)?
+                && let Some(found) =
+                    self.first_broken_by_fault(round, [self.changed(design, &[own, other])], &all, runs)?
             {
                 return Ok(Some(found));
             }
@@ -93,7 +98,7 @@ impl DesignQuestion {
         };
         for requirements in [&all.iter().copied().filter(is_feared).collect(), &all] {
             let variants = by_likelihood(requirements).into_iter().flat_map(|at| self.variants(&round.design, at));
-            if let Some(found) = self.first_broken_by_fault(variants, requirements, runs)? {
+            if let Some(found) = self.first_broken_by_fault(round, variants, requirements, runs)? {
                 return Ok(Some(found));
             }
         }

@@ -145,6 +145,25 @@ pub(super) fn card_outcomes(
     all
 }
 
+/// A response with its latency, for a card on which that is the point. Empty if the request didn't succeed.
+pub(super) fn timed_outcomes(
+    update: &Update,
+    outcome: &Outcome,
+    status: ResponseStatus,
+    took: SimDuration,
+) -> Vec<String> {
+    let (mut all, time) = (card_outcomes(update, (outcome, false), status, Some(took)), format_whole_ms(took));
+    match status {
+        ResponseStatus::Ok => all.insert(1, time),
+        ResponseStatus::Stale => {
+            let whole = format!("{}, {time}", all[0]);
+            all.splice(..0, [whole.clone(), whole.replacen("got ", "", 1), format!("stale, {time}")]);
+        }
+        _ => all.clear(),
+    }
+    all
+}
+
 /// A request and its outcome on the timeline: "write 4 ok", "read 4 stale", "write 9 waiting". On a map, the latency
 /// replaces "ok": "write 9, 96 ms".
 pub(crate) fn chip_words(op_span: &OperationSpan, status: ResponseStatus, is_on_map: bool) -> String {
