@@ -1,8 +1,8 @@
 //! A reason needs a control run, a harm needs a run that shows it, and no round asks what an earlier one has told.
 
 use netsplit_interview::design::outcome::Comparison;
-use netsplit_interview::design::{Design, DesignAttempt, Help, RunKind, USUAL_LOAD};
-use netsplit_load::application::Harm;
+use netsplit_interview::design::{Design, DesignAttempt, DesignQuestion, Help, RunKind, USUAL_LOAD};
+use netsplit_load::application::{AppSetting, Harm};
 
 use super::points;
 use crate::designs::{Tried, all, named};
@@ -245,7 +245,10 @@ fn a_request_that_times_out_was_slow_too() {
 
 #[test]
 fn a_lost_debit_that_overspends_nothing_is_explained() {
-    let it = named("ad-bidding");
+    // The auctions are then over before the failover is.
+    let mut question = DesignQuestion::clone(&named("ad-bidding").question);
+    question.trials.iter_mut().for_each(|trial| trial.changes.app.retain(|it| it.0 != AppSetting::Rush));
+    let it = Tried::new(question);
     let report = it.report(&it.answered(
         "failover",
         "replication.async",
