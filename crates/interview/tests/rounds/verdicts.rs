@@ -130,6 +130,14 @@ fn an_overdraft_protects_a_design_that_would_fail_without_the_partition() {
 }
 
 #[test]
+fn a_design_that_double_books_is_not_said_to_hold() {
+    let it = named("room-booking");
+    let contrast =
+        it.report(&it.answered("local", "place.anywhere", None, "claim", "")).contrast.expect("a miss is explained");
+    assert!(contrast.sentence.ends_with("so that setting solves a different problem."), "{contrast:?}");
+}
+
+#[test]
 fn the_budget_is_not_a_cause() {
     let it = named("chat");
     let report = |cause: &str| {

@@ -278,20 +278,16 @@ impl WriteColours {
         let conflicting: Vec<usize> = conflicting.into_iter().filter(is_apart).collect();
         let hue = match self.writes_to(key).rfind(continues) {
             // A write that was made on purpose can be followed by its colour until its client has an answer.
-            None if end.is_none() && op_span.is_some_and(|op_span| op_span.is_scheduled) => {
-                let own = client.filter(|it| conflicting.is_empty() && it.slot() < CONFLICT_HUES.len()).map(client_hue);
-                own.unwrap_or_else(|| self.unused_hue(&conflicting, client))
+            None if end.is_none() && op_span.is_some_and(|it| it.is_scheduled) => {
+                self.followed_hue(&conflicting, client)
             }
             _ if !network.is_partitioned() && (conflicting.is_empty() || had_no_effect) => Hue::Neutral,
             Some(write) => write.hue,
             None => self.unused_hue(&conflicting, client),
         };
         let ended = end.map(|(point, _)| point.record);
-        if is_acked {
-            let is_replaced = |it: &ColouredWrite| is_seen(it) && !(in_order && it.may_follow(ended));
-            self.writes.iter_mut().filter(|it| it.key == *key && is_replaced(it)).for_each(|it| it.is_live = false);
-        }
-        let reach = if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) };
+        let is_replaced = |it: &ColouredWrite| is_acked && is_seen(it) && !(in_order && it.may_follow(ended));
+        self.writes.iter_mut().filter(|it| it.key == *key && is_replaced(it)).for_each(|it| it.is_live = false);
         self.writes.push(ColouredWrite {
             issued: made,
             node,
@@ -301,7 +297,7 @@ impl WriteColours {
             element: op_span.and_then(|op_span| touched_element(&op_span.operation.update)),
             value,
             is_increment: is_added,
-            reached_nodes: reach,
+            reached_nodes: if had_no_effect { NodeSet::EMPTY } else { NodeSet::EMPTY.with(node) },
             hue,
             is_acknowledged: is_acked,
             is_live: !had_no_effect,
@@ -320,6 +316,12 @@ impl WriteColours {
             Some(write) => write.value.clone(),
             None => data.iter().find(|(first, _)| first == key).map(|(_, value)| value.clone()),
         }
+    }
+
+    /// The colour by which a write is followed: its client's own, unless it has to differ from conflicting ones.
+    fn followed_hue(&self, conflicting: &[usize], client: Option<ClientId>) -> Hue {
+        let own = client.filter(|it| conflicting.is_empty() && it.slot() < CONFLICT_HUES.len());
+        own.map_or_else(|| self.unused_hue(conflicting, client), client_hue)
     }
 
     /// A colour that none of the conflicting writes has. The first two clients always get their own colour if it is

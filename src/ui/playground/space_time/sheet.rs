@@ -36,10 +36,7 @@ pub(super) fn stage() -> AnyView {
     let picture = Memo::new(move |_| {
         let end = run_state.with_playback(|playback| playback.diagram_end()).flatten().unwrap_or_default();
         let (sheet, diagram) = (Sheet { width: width.get(), height: height.get(), end }, diagram.get());
-        let nodes = (0..diagram.lines.len()).map(NodeId::from_slot);
-        let highlighted = nodes.filter(|node| is_marked(run_state, (*node).into())).collect();
-        let mut marks =
-            Marks { drafted: Vec::new(), source: gestures.source.get(), cursor: gestures.cursor.get(), highlighted };
+        let mut marks = marks(run_state, gestures, &diagram);
         let preview = gestures.draft.get().and_then(|edit| {
             let after = preview(run_state, &edit)?;
             marks.drafted = drafted(&diagram, &after, &edit);
@@ -94,6 +91,13 @@ pub(super) fn stage() -> AnyView {
         </section>
     }
     .into_any()
+}
+
+/// What the user and a lesson point at. Tracked.
+fn marks(run_state: RunState, gestures: Gestures, diagram: &SpaceTime) -> Marks {
+    let nodes = (0..diagram.lines.len()).map(NodeId::from_slot);
+    let highlighted = nodes.filter(|node| is_marked(run_state, (*node).into())).collect();
+    Marks { drafted: Vec::new(), source: gestures.source.get(), cursor: gestures.cursor.get(), highlighted }
 }
 
 /// The diagram as it would be after an edit.

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use netsplit_load::application::Harm;
+
 use super::reasons::Reason;
 use super::{Answer, Contrast, Repair, Round};
 use crate::design::{Design, DesignQuestion, Pending, Runs};
@@ -41,7 +43,7 @@ impl DesignQuestion {
         let Some(&target) = targets.first() else {
             let requirement = self.requirements_of(round.trial).next().expect("every trial has a requirement");
             let sentence = match self.has_control(round.trial) {
-                true => "No single change would make it fail because of this fault alone, so only the outcome counts.",
+                true => "Any change that breaks it does so even without this fault, so only the outcome counts.",
                 false => "No single change would break it, so only the outcome counts.",
             };
             return Ok(Evidence { requirement, sentence: sentence.to_owned(), other: None });
@@ -80,7 +82,9 @@ impl DesignQuestion {
         let mut holding = Vec::new();
         if answer.harm.is_none() {
             for other in &others {
-                holding.extend(self.broken(other, round.trial, runs)?.is_empty().then(|| other.clone()));
+                let holds = self.broken(other, round.trial, runs)?.is_empty()
+                    && !self.begins_to_oversell(design, other, requirement, runs)?;
+                holding.extend(holds.then(|| other.clone()));
             }
         }
         let (all_hold, some_holds) = (holding.len() == others.len(), !holding.is_empty());
@@ -113,6 +117,18 @@ impl DesignQuestion {
         };
         let is_watchable = answer.harm.is_some() || some_holds;
         Ok((Contrast { sentence, other: is_watchable.then(|| other.clone()), requirement }, other))
+    }
+
+    /// Whether `other` oversells while `design` doesn't. It can't be said to hold then, even if the trial tests something else.
+    fn begins_to_oversell(
+        &self,
+        design: &Design,
+        other: &Design,
+        requirement: usize,
+        runs: Runs<'_>,
+    ) -> Result<bool, Pending> {
+        let (own, changed) = (self.run_for(design, requirement, runs)?, self.run_for(other, requirement, runs)?);
+        Ok(changed.harms()[Harm::Oversold] > 0 && own.harms()[Harm::Oversold] == 0)
     }
 
     /// The outcomes that a round has shown or described. Some of those are only in the review.
