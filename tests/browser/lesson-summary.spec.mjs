@@ -25,7 +25,7 @@ async function retry(page, step, isRight) {
   await expect(page.locator("#step-title")).toHaveText(step.title);
   await settled(page);
   const { choices } = step.kind.predict;
-  await expect(page.locator(".question .answer").nth(choiceOf(step, true))).not.toHaveText(textOf(choices[choiceOf(step, true)]));
+  await expect(page.locator(".question .answer.unmarked"), "no choice shows the earlier answer").toHaveCount(choices.length);
   await page.getByRole("button", { name: textOf(choices[choiceOf(step, isRight)]), exact: true }).click();
   await next(page).click();
   await settled(page);
