@@ -377,7 +377,7 @@ impl Comparison {
                     plural(&self.after.run.words().user, 2)
                 )
             }
-            _ => format!("What happened to {}, in order", name(&self.after)),
+            _ => format!("What happened to {}, in the order of the responses", name(&self.after)),
         }
     }
 

@@ -177,7 +177,7 @@ fn repair(form: Form, round: Round) -> AnyView {
         <For each=move || listed.get() key=|it| *it children=move |(choice, is_new)| options(form, &round.read_value(), choice, is_new) />
         {move || match is_editing() {
             true => view! {
-                <p class="quiet">"Select a setting or a part on the diagram. Change as little as you can. The earlier faults run again too."</p>
+                <p class="quiet">"Select a setting or a part on the diagram. Change as little as you can. It must keep whatever this design gets right in the earlier faults."</p>
                 {move || changes.get().ok().map(|text| view! { <p class="changes-made"><b>{text}</b> {button("Take back", "link", move || form.take_back())}</p> })}
             }.into_any(),
             false => button("Any other setting or part…", "radio any-other", move || form.pointing.set(Pointing::Change)),
