@@ -22,6 +22,7 @@ fn amounts_are_read_as_people_type_them() {
         ("1.250M", 1.25e6),
         ("~800k", 8e5),
         ("2e6", 2e6),
+        ("50 cents", 0.5),
         (" 12 USD ", 12.0),
     ];
     for (text, value) in typed {

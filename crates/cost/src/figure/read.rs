@@ -55,6 +55,7 @@ impl Unit {
         let (digits, suffix) = text.split_at(text.find(|it| !is_number(it)).unwrap_or(text.len()));
         let number = self.number(digits.trim(), !suffix.is_empty())?;
         match self {
+            Self::Dollars if ["cent", "cents", "¢"].contains(&suffix) => Ok(number / 100.0),
             Self::Dollars | Self::Count => Ok(number * scale(suffix).ok_or_else(|| self.unreadable())?),
             Self::Share if suffix.is_empty() && number > 0.0 && number < 1.0 => {
                 Err(FigureError::Ambiguous { one: self.write(number / 100.0), other: self.write(number) })

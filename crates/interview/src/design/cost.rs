@@ -13,7 +13,7 @@ use netsplit_cost::{Assumption, Assumptions, ByKind, Cost, Harms, Kind, price};
 use netsplit_sim::words;
 use serde::{Deserialize, Serialize};
 
-use super::{Design, DesignAttempt, DesignQuestion, Pending, Runs, Trial};
+use super::{Design, DesignAttempt, DesignQuestion, Pending, Runs, Trial, USUAL_LOAD};
 pub use cards::CARDS;
 pub use check::CostProof;
 pub use marks::{CostAnswers, CostMark, Estimates, Revision};
@@ -85,6 +85,8 @@ pub struct CostProblem {
     pub card: Card,
     /// Whether a design fails in the partition because a region has used up its share.
     pub runs_out: bool,
+    /// Whether each design may serve requests that it can't check. It isn't CP then, even if the run shows no wrong data.
+    pub has_overdraft: [bool; 2],
 }
 
 /// The assumptions of one attempt, and the fact that changes afterwards.
@@ -160,7 +162,12 @@ impl DesignQuestion {
         let Some(pair) = self.pair(round, design, runs)? else { return Ok(None) };
         let card = round.card(&pair.measured, cards::number(attempt.seed, attempt.repeats));
         let names = pair.designs.each_ref().map(|it| self.option(it, pair.choice).label.clone());
+        let has_overdraft = pair.designs.each_ref().map(|design| {
+            self.application(&self.key(design, self.cost_trials()[1], USUAL_LOAD))
+                .is_ok_and(|it| it.settings.overdraft > 0)
+        });
         Ok(card.map(|card| CostProblem {
+            has_overdraft,
             round: round.clone(),
             designs: pair.designs,
             names,

@@ -45,7 +45,7 @@ impl CostProblem {
     pub fn title(&self, side: Side) -> String {
         let it = self.card.before.rates[side as usize];
         let class = match (it.failed > 0.0, it.wrong_in_partition > 0.0) {
-            (true, false) => " (CP)",
+            (true, false) if !self.has_overdraft[side as usize] => " (CP)",
             (false, true) => " (AP)",
             _ => "",
         };
@@ -168,8 +168,8 @@ impl CostProblem {
         };
         let lead = if new == "1" { lead.replace("There are", "There is") } else { lead };
         let ask = match card.before.winner() {
-            Side::Own => "Do you stand by your design?",
-            Side::Alternative => "Do we keep the alternative?",
+            Side::Own => "Your design was cheaper. Do we keep it?",
+            Side::Alternative => "The alternative was cheaper. Do we keep it?",
         };
         [lead, new, format!("{rest}, not {old}. {ask}")]
     }
