@@ -199,7 +199,7 @@ fn each_of_two_runs_has_its_own_requests_and_verdict() {
     let outcomes = |ledger: &Ledger| ledger.rows.iter().map(|row| row.outcome.clone()).collect::<Vec<_>>();
     assert_eq!(outcomes(cp), ["rejected", "1", "acknowledged", "4"]);
     assert_eq!((cp.verdict, cp.is_linearizable), ("Consistent, but not available", Some(true)));
-    assert_eq!(cp.counts, "3 of 4 requests answered, none stale, no write lost.");
+    assert_eq!(cp.counts, "3 of 4 requests succeeded, none stale, no write lost.");
     assert_eq!(cp.rows[3].request, "After healing, Alice reads the price");
     assert_eq!(ap.rows[0].fate, Fate::Lost);
     assert_eq!(ap.rows[1].outcome, "1, stale", "Bob's read misses Alice's addition");

@@ -411,7 +411,7 @@ fn a_comparison_names_the_run_that_lost_a_write() {
     });
     let told = StoryPanel::of_comparison(&runs, false);
     assert_eq!(told.headline, "Only LWW lost an acknowledged write.");
-    assert_eq!(told.detail, "CRDT: 6 of 6 requests answered. LWW: 6 of 6 requests answered, 1 write lost.");
+    assert_eq!(told.detail, "CRDT: 6 of 6 requests succeeded. LWW: 6 of 6 requests succeeded, 1 write lost.");
     assert!(!text(&StoryPanel::of_comparison(&runs, true)).contains("lost"));
 }
 

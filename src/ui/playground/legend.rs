@@ -64,6 +64,7 @@ fn entry(entry: &LegendEntry) -> AnyView {
         Mark::Ack => ("is-ack", Some("check")),
         Mark::Countdown => ("is-countdown", None),
         Mark::CutLink => ("is-cut", None),
+        Mark::SlowLink => ("is-slow", None),
         Mark::Seam => ("is-seam", None),
         Mark::Selected => ("is-selection", Some("selected")),
         Mark::Heartbeat => ("is-heartbeat", None),

@@ -131,7 +131,7 @@ impl Ledger {
             (Some(true), false) if was_partitioned(playback) => "Consistent, but not available",
             (_, false) => "Not every request succeeded",
             (_, true) if ended < requests.len() => "No failure so far",
-            (_, true) => "Every request answered",
+            (_, true) => "Every request succeeded",
         };
         Self {
             rows: listed.iter().enumerate().map(row).collect(),
@@ -197,7 +197,7 @@ fn describe_fate(playback: &Playback, request: &OperationSpan, fate: Fate) -> St
     }
 }
 
-/// "3 of 4 requests answered, none stale, no write lost." Empty before the first response.
+/// "3 of 4 requests succeeded, none stale, no write lost." Empty before the first response.
 fn describe_counts([answered, ended, all]: [usize; 3], stale: usize, lost: usize) -> String {
     if ended == 0 {
         return String::new();
@@ -206,7 +206,7 @@ fn describe_counts([answered, ended, all]: [usize; 3], stale: usize, lost: usize
     let stale = if stale == 0 { "none stale".to_owned() } else { format!("{stale} stale read{}", plural(stale)) };
     let lost = if lost == 0 { "no write".to_owned() } else { format!("{lost} write{}", plural(lost)) };
     let waiting = if all > ended { format!(", {} more waiting", all - ended) } else { String::new() };
-    format!("{answered} of {ended} request{} answered{waiting}, {stale}, {lost} lost.", plural(ended))
+    format!("{answered} of {ended} request{} succeeded{waiting}, {stale}, {lost} lost.", plural(ended))
 }
 
 /// Whether any link has been cut so far. Only then do unanswered requests show the trade-off that CAP is about.

@@ -52,7 +52,7 @@ impl ComparedRun {
         let lost = format!(", {} lost", count(self.lost as u64, "write", "writes"));
         let ended = count(self.ended as u64, "request", "requests");
         let lost = if self.lost > 0 { lost.as_str() } else { "" };
-        format!("{}: {} of {ended} answered{lost}.", self.name, self.answered)
+        format!("{}: {} of {ended} succeeded{lost}.", self.name, self.answered)
     }
 }
 

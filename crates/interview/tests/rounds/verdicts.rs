@@ -138,6 +138,14 @@ fn a_design_that_double_books_is_not_said_to_hold() {
 }
 
 #[test]
+fn slicing_a_budget_and_never_refilling_both_strand_it() {
+    let it = named("ad-bidding");
+    let is_right =
+        |cause| it.report(&it.answered("skew", "empty.reject", Some(Harm::Unsold), cause, "")).prediction.is_right;
+    assert_eq!(["place", "empty", "retry"].map(is_right), [true, true, false]);
+}
+
+#[test]
 fn the_budget_is_not_a_cause() {
     let it = named("chat");
     let report = |cause: &str| {

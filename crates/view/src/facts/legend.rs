@@ -57,6 +57,7 @@ pub enum Mark {
     /// The ring of a timer or a lease.
     Countdown,
     CutLink,
+    SlowLink,
     /// A link that holds its messages.
     HoldingLink,
     /// The line that a healed partition leaves.

@@ -110,7 +110,7 @@ fn with_values(facts: StageFrame, playback: &Playback, seen_by: SeenBy) -> Stage
     let cards = cards_at_cursor(playback, &write_colours, seen_by).into_iter();
     let cards = cards
         .map(|card| ClientCardContent { hue: lock.as_ref().map_or(card.hue, |_| contender_hue(card.client)), ..card });
-    let (clients, cards) = (with_last_contacts(&facts.clients, playback), cards.collect());
+    let (clients, cards) = (with_last_contacts(&facts.clients, playback, seen_by), cards.collect());
     let is_explained = facts.has_counter && seen_by == SeenBy::Observer;
     let (clients, cards) =
         if is_explained { with_cut_wires_explained(clients, cards, facts.nodes.len()) } else { (clients, cards) };
@@ -126,7 +126,7 @@ fn with_own_values(facts: StageFrame, values: &[OwnValue], playback: &Playback, 
         return StageFrame { nodes, ..facts };
     }
     let cards = cards_at_cursor(playback, &facts.write_colours, seen_by);
-    StageFrame { nodes, cards, clients: with_last_contacts(&facts.clients, playback), ..facts }
+    StageFrame { nodes, cards, clients: with_last_contacts(&facts.clients, playback, seen_by), ..facts }
 }
 
 /// Lets the mechanisms on show decide the roles of replaced leaders, and the colours of discs and cards.

@@ -137,10 +137,12 @@ pub(super) fn with_cut_wires_explained(
 }
 
 /// Keeps each client's link on the node that got its last request, to show which node responded.
-pub(super) fn with_last_contacts(clients: &[ClientFrame], playback: &Playback) -> Vec<ClientFrame> {
+pub(super) fn with_last_contacts(clients: &[ClientFrame], playback: &Playback, seen_by: SeenBy) -> Vec<ClientFrame> {
     let with_contact = |client: &ClientFrame| {
         let last = if client.is_hidden { None } else { last_contacted_node(playback, client.id) };
-        ClientFrame { contact: last.unwrap_or(client.contact), ..client.clone() }
+        let contact = last.unwrap_or(client.contact);
+        let is_cut_off = seen_by == SeenBy::Observer && !client.reachable_nodes.contains(contact);
+        ClientFrame { contact, is_cut_off, ..client.clone() }
     };
     clients.iter().map(with_contact).collect()
 }

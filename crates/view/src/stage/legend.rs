@@ -19,8 +19,15 @@ const LINE_CHARS: usize = 104;
 const MARK_CHARS: usize = 6;
 
 /// The marks that go without saying when the line is full, the most obvious first.
-const DISPENSABLE: [Mark; 6] =
-    [Mark::Link, Mark::Connection, Mark::Selected, Mark::Value(Hue::Neutral), Mark::Heartbeat, Mark::Ack];
+const DISPENSABLE: [Mark; 7] = [
+    Mark::Link,
+    Mark::Connection,
+    Mark::Selected,
+    Mark::Value(Hue::Neutral),
+    Mark::Heartbeat,
+    Mark::Ack,
+    Mark::SlowLink,
+];
 
 /// From this many nodes, the links across a partition are counted instead of drawn.
 const CROWDED_NODES: usize = 7;
@@ -159,6 +166,11 @@ fn other_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Ve
     let is_counted = frame.nodes.len() >= CROWDED_NODES && !frame.sides.is_empty();
     let is_asking = also_drawn.contains(&Mark::Planned);
     add(Mark::CutLink, cut > 0 && !is_counted && (!is_asking || frame.sides.is_empty()), "Cut link");
+    add(
+        Mark::SlowLink,
+        frame.map.is_none() && frame.links.iter().any(|link| link.state == LinkState::Slow),
+        "Slow link",
+    );
     add(Mark::Seam, !mechanisms.former_sides().is_empty(), "Where the partition was");
     add(Mark::Selected, also_drawn.contains(&Mark::Selected), "Selected");
     add(Mark::Planned, is_asking, "Request still to come");

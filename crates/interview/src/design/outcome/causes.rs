@@ -126,10 +126,16 @@ impl Side {
             (Harm::Slow, _) => self.slowness(),
             (Harm::Waiting, _) => self.backlog(),
             (Harm::Unsold, _) if self.run.app().is_escrow() && self.run.harms()[Harm::Errors] == 0 => {
-                format!(
-                    "A region ran out of its own {} and turned requests down, although others had some left.",
-                    self.records()
-                )
+                match self.partitioned_site() {
+                    Some(site) => format!(
+                        "{site} ran out of its own {} while it was cut off. Others had some left, but it couldn’t check, so it turned requests down.",
+                        self.records()
+                    ),
+                    None => format!(
+                        "A region ran out of its own {} and turned requests down, although others had some left.",
+                        self.records()
+                    ),
+                }
             }
             (Harm::Unsold, _) if self.run.harms()[Harm::Errors] > 0 => self.errors(),
             (Harm::Unsold, _) => {

@@ -61,6 +61,8 @@ impl Side {
             RecordEventKind::Claimed { .. } => (format!("{name} ok, lost"), Tone::Bad),
             RecordEventKind::Rejected if of_user => (format!("{record}: taken"), Tone::Wait),
             RecordEventKind::Rejected if is_repeat => ("Duplicate rejected".to_owned(), Tone::Wait),
+            // Whoever takes any record goes on to the next.
+            RecordEventKind::Rejected if self.run.app().is_fungible() => (format!("{name}: taken"), Tone::Wait),
             RecordEventKind::Rejected => (format!("{name} rejected"), Tone::Wait),
             RecordEventKind::Held => (format!("{name} holds it"), Tone::Plain),
             RecordEventKind::Abandoned => (format!("{name} leaves"), Tone::Wait),
@@ -154,11 +156,18 @@ impl Side {
     }
 }
 
+/// The step that a timeline can best do without. The first bystander's error stays longest, since the card may show it.
+fn dispensable(steps: &[Step]) -> Option<usize> {
+    let first_error = steps.iter().position(|step| step.kind == Kind::BystanderError);
+    let optional = || (1..steps.len()).rev().filter(|at| steps[*at].kind != Kind::Essential);
+    optional().find(|at| Some(*at) != first_error).or_else(|| optional().next())
+}
+
 /// Cuts a timeline down to `STEPS_MAX` steps. It drops those that aren't essential, latest first, and then replaces
 /// any excess with "and more".
 fn shorten(steps: &mut Vec<Step>) {
     while steps.len() > STEPS_MAX
-        && let Some(at) = steps.iter().rposition(|step| step.kind != Kind::Essential).filter(|at| *at > 0)
+        && let Some(at) = dispensable(steps)
     {
         steps.remove(at);
     }

@@ -124,7 +124,7 @@ impl DesignQuestion {
         first(pairs, |(other, at)| self.meets(other, *at, runs))
     }
 
-    /// A change to the blamed choice that ends the wrong data which the answer predicts, even if the requirement then
+    /// A change to the blamed choice that ends the wrong data or the missed sales which the answer predicts, even if the requirement then
     /// fails in another way. Merely serving fewer users doesn't count.
     pub(super) fn partial_cure(
         &self,
@@ -134,7 +134,7 @@ impl DesignQuestion {
         runs: Runs<'_>,
     ) -> Result<Option<Design>, Pending> {
         let run = self.run_for(&round.design, target, runs)?;
-        let is_shown = |it: &Harm| WRONG_DATA.contains(it) && run.is_broken_by(target, *it);
+        let is_shown = |it: &Harm| (WRONG_DATA.contains(it) || *it == Harm::Unsold) && run.is_broken_by(target, *it);
         let Some(harm) = answer.harm.filter(is_shown) else { return Ok(None) };
         let served = |run: &Run| run.report.last().sum(|it| it.served);
         first(self.variants(&round.design, answer.cause), |other| {

@@ -13,7 +13,9 @@ use crate::text::values::short_operation;
 pub(super) fn log_board(world: &World<Raft>, seen_by: SeenBy) -> LogBoard {
     let known = || world.nodes().filter(|(id, _)| seen_by.can_see((*id).into()));
     let longest = known().map(|(_, slot)| current_log(slot).last_index().0).max().unwrap_or(0);
-    let first = longest.saturating_sub(VISIBLE_ENTRIES) + 1;
+    // Entries that every node has in its snapshot, such as the initial data, would be an empty column.
+    let compacted = known().map(|(_, slot)| current_log(slot).base().index.0).min().unwrap_or(0);
+    let first = longest.saturating_sub(VISIBLE_ENTRIES).max(compacted) + 1;
     let leaders =
         known().filter_map(|(_, slot)| slot.process()).filter(|raft| matches!(raft.role(), RaftRole::Leader(_)));
     let leader = leaders.max_by_key(|raft| raft.term());
