@@ -128,7 +128,7 @@ impl Situation<'_> {
             won.is_acknowledged() && won.ended.as_ref().is_some_and(|(end, _)| end.record < other.record)
         });
         LwwMerge {
-            is_skewed: self.frame.has_counter && is_earlier && !is_tie,
+            is_skewed: is_earlier && !is_tie,
             value: winner.value.clone(),
             winner: winner.client.filter(|_| winner.client != loser.client),
             is_tie,

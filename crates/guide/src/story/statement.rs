@@ -256,7 +256,7 @@ pub struct LwwMerge {
     pub value: String,
     /// The client whose write has won, if it isn't also the loser.
     pub winner: Option<ClientId>,
-    /// Whether the winning add had been acknowledged before the losing one began, which only clock skew explains.
+    /// Whether the winning write had been acknowledged before the losing one began, which only clock skew explains.
     pub is_skewed: bool,
     /// Whether the timestamps are equal.
     pub is_tie: bool,

@@ -146,6 +146,22 @@ fn slicing_a_budget_and_never_refilling_both_strand_it() {
 }
 
 #[test]
+fn crediting_what_prevents_overselling_in_a_partition_is_no_mistake() {
+    for (id, trial, design) in [("ad-bidding", "partition", "empty.forward"), ("credit-pool", "lease", "")] {
+        let it = named(id);
+        let prediction = it.report(&it.answered(trial, design, None, "place", "")).prediction;
+        assert_eq!((prediction.is_right, prediction.detail.as_str()), (true, "the reason isn’t scored"), "{id}");
+    }
+}
+
+#[test]
+fn a_cause_is_not_shown_by_a_design_that_oversells() {
+    let it = named("credit-pool");
+    let report = it.report(&it.answered("usual", "place.ledger", Some(Harm::Slow), "place", "place.replica"));
+    assert!(report.prediction.is_right && report.evidence.starts_with("The cause was"), "{report:?}");
+}
+
+#[test]
 fn the_budget_is_not_a_cause() {
     let it = named("chat");
     let report = |cause: &str| {

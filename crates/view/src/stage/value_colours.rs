@@ -278,9 +278,7 @@ impl WriteColours {
         let conflicting: Vec<usize> = conflicting.into_iter().filter(is_apart).collect();
         let hue = match self.writes_to(key).rfind(continues) {
             // A write that was made on purpose can be followed by its colour until its client has an answer.
-            None if end.is_none() && op_span.is_some_and(|it| it.is_scheduled) => {
-                self.followed_hue(&conflicting, client)
-            }
+            None if end.is_none() && op_span.is_some_and(|it| it.is_scheduled) => self.unused_hue(&conflicting, client),
             _ if !network.is_partitioned() && (conflicting.is_empty() || had_no_effect) => Hue::Neutral,
             Some(write) => write.hue,
             None => self.unused_hue(&conflicting, client),
@@ -318,16 +316,9 @@ impl WriteColours {
         }
     }
 
-    /// The colour by which a write is followed: its client's own, unless it has to differ from conflicting ones.
-    fn followed_hue(&self, conflicting: &[usize], client: Option<ClientId>) -> Hue {
-        let own = client.filter(|it| conflicting.is_empty() && it.slot() < CONFLICT_HUES.len());
-        own.map_or_else(|| self.unused_hue(conflicting, client), client_hue)
-    }
-
-    /// A colour that none of the conflicting writes has. The first two clients always get their own colour if it is
-    /// free.
+    /// A colour that none of the conflicting writes has. A client gets its own if that is free, since its reads have that one too.
     fn unused_hue(&self, conflicting: &[usize], client: Option<ClientId>) -> Hue {
-        let own = client.and_then(|client| CONFLICT_HUES[..2].get(client.slot()));
+        let own = client.and_then(|client| CONFLICT_HUES.get(client.slot()));
         let is_free = |hue: &&Hue| conflicting.iter().all(|at| self.writes[*at].hue != **hue);
         own.into_iter().chain(&CONFLICT_HUES).find(is_free).copied().unwrap_or(Hue::Overflow)
     }

@@ -6,7 +6,7 @@ use netsplit_load::application::Harm;
 
 use super::reasons::Reason;
 use super::{Answer, Contrast, Repair, Round};
-use crate::design::{Design, DesignQuestion, Pending, Runs};
+use crate::design::{Design, DesignQuestion, Level, Pending, Runs};
 
 /// The trials and designs whose outcomes a candidate has been told.
 pub type Told = BTreeSet<(usize, Design)>;
@@ -32,7 +32,10 @@ impl DesignQuestion {
         let reversal = match targets[..] {
             [] if is_right => self.protection(round, answer.cause, runs)?,
             [] => self.weak_point(round, answer.harm, runs)?,
-            _ if is_right => self.cure(round, answer, &targets, runs)?,
+            _ if is_right => match self.cure(round, answer, &targets, runs)? {
+                Some((other, _)) if self.trades_away_basics(design, &other, runs)? => None,
+                cure => cure,
+            },
             _ => None,
         };
         if let Some((other, requirement)) = reversal {
@@ -65,6 +68,12 @@ impl DesignQuestion {
         }
         let sentence = format!("The cause was {}.", causes.join(", together with "));
         Ok(Evidence { requirement, sentence, other: None })
+    }
+
+    /// Whether `other` misses a mid-level requirement while `design` misses none. Citing it would read as advice.
+    fn trades_away_basics(&self, design: &Design, other: &Design, runs: Runs<'_>) -> Result<bool, Pending> {
+        Ok(self.first_missed(other, Level::Mid, runs)?.is_some()
+            && self.first_missed(design, Level::Mid, runs)?.is_none())
     }
 
     /// Shows that the verdict doesn't depend on the choice that the candidate pointed at. Also returns the design of

@@ -1,6 +1,6 @@
 //! Judges the reason for a prediction: the setting that causes a harm, or the one that protects a design from a fault.
 
-use netsplit_load::application::Harm;
+use netsplit_load::application::{Fault, Harm};
 
 use super::judge::first;
 use super::{Answer, Round, WRONG_DATA};
@@ -11,7 +11,7 @@ use crate::design::{Design, DesignQuestion, Pending, Run, RunKind, Runs};
 pub(super) enum Reason {
     Right,
     Wrong,
-    /// The design holds, and there is no setting to name, so only the outcome counts.
+    /// The design holds, and there is no setting to name, or the named one helps in part. Only the outcome counts.
     Moot,
 }
 
@@ -27,9 +27,22 @@ impl DesignQuestion {
             _ if !targets.is_empty() => Reason::Wrong,
             Some(_) => Reason::Moot,
             None if self.protection(round, answer.cause, runs)?.is_some() => Reason::Right,
+            None if self.prevents_overselling_in_partition(round, answer.cause, runs)? => Reason::Moot,
             None if self.weak_point(round, None, runs)?.is_some() => Reason::Wrong,
             None => Reason::Moot,
         })
+    }
+
+    /// Whether a choice has an option that oversells in the round's partition. If that option oversells without one too, the
+    /// choice fails its control run. But it does keep the two sides apart, so naming it is no mistake.
+    fn prevents_overselling_in_partition(&self, round: &Round, choice: usize, runs: Runs<'_>) -> Result<bool, Pending> {
+        if !self.trials[round.trial].faults.iter().any(|(_, fault)| matches!(fault, Fault::Partition(_))) {
+            return Ok(false);
+        }
+        let pairs = self.variants(&round.design, choice);
+        let pairs = pairs.flat_map(|other| self.requirements_of(round.trial).map(move |at| (other.clone(), at)));
+        let oversells = |(other, at): &Reversal| Ok(self.run_for(other, *at, runs)?.is_broken_by(*at, Harm::Oversold));
+        Ok(first(pairs, oversells)?.is_some())
     }
 
     /// The first of these designs that the round's fault breaks: it misses a requirement with the fault, and meets it in
