@@ -18,11 +18,12 @@ pub(super) fn lww_merge(page: &Page<'_>, merge: &LwwMerge) -> bool {
     let is_spread = !merge.is_everywhere
         || merge.value.parse::<i64>().is_err()
         || truth.held().iter().all(is_kept) && truth.with_status(NodeStatus::Down).is_empty();
+    let has_skewed_clock = page.frame.nodes.iter().any(|node| node.clock_skew.is_some());
     let (least, most) = truth.added();
     let added = merge.correct_total.zip(truth.counter_start()).map(|(total, start)| total - start);
     merge.lost.iter().all(|op| lost(page, *op, false))
         && is_spread
-        && (!merge.is_skewed || page.has_unusual_machine())
+        && (!merge.is_skewed || page.has_unusual_machine() || has_skewed_clock)
         && (!page.is_free_play || merge.has_earlier_losses || page.score.lost_writes.count <= merge.lost.len())
         && (!page.is_free_play || added.is_none_or(|added| (least..=most).contains(&added)))
 }
