@@ -127,13 +127,20 @@ fn claims(form: &mut Form<'_, '_>) -> Vec<Claim> {
     form.optional("claim", CLAIMS, doc).unwrap_or_default()
 }
 
+/// Whether a step has a key, even one whose value couldn't be read.
+fn has(form: &Form<'_, '_>, key: &str) -> bool {
+    form.table().is_some_and(|table| table.get(key).is_some())
+}
+
 /// Reads a `{predict}` lesson step, in which the learner answers a multiple-choice question on what will happen.
 fn predict(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, StepKeyword::Predict);
     let (question, answers) = question(form, true)??;
     let mut step = step?;
-    if answers.len() != step.cost.as_ref().map_or(0, |_| question.choices.len()) {
-        form.problem("choice", "in a step with `cost`, every choice has `costs`; in any other step, none does");
+    if step.cost.is_some() && answers.len() != question.choices.len() {
+        form.problem("choice", "in a step with `cost`, every choice has `costs`");
+    } else if !answers.is_empty() && !has(form, "cost") {
+        form.report_missing("a step whose choices have `costs` needs the key `cost`");
     }
     if let Some(cost) = &mut step.cost {
         cost.answers = answers;
@@ -195,7 +202,6 @@ fn run(form: &mut Form<'_, '_>) -> Option<LessonStep> {
     let step = common(form, StepKeyword::Run);
     let script = form.optional("script", SCRIPT, "Actions that run while the learner watches.").unwrap_or_default();
     let to = stop(form, "to", "In a lesson with a `run`, instead of `until`: the stop up to which it is replayed.");
-    let has = |form: &Form<'_, '_>, key: &str| form.table().is_some_and(|table| table.get(key).is_some());
     let until = match () {
         () if has(form, "to") => to.map(WaitUntil::replayed_to),
         // The stage is hidden, so there is nothing to watch.

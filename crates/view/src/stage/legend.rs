@@ -166,11 +166,8 @@ fn other_entries(frame: &StageFrame, system: &System, also_drawn: &[Mark]) -> Ve
     let is_counted = frame.nodes.len() >= CROWDED_NODES && !frame.sides.is_empty();
     let is_asking = also_drawn.contains(&Mark::Planned);
     add(Mark::CutLink, cut > 0 && !is_counted && (!is_asking || frame.sides.is_empty()), "Cut link");
-    add(
-        Mark::SlowLink,
-        frame.map.is_none() && frame.links.iter().any(|link| link.state == LinkState::Slow),
-        "Slow link",
-    );
+    let has_slow_link = frame.links.iter().any(|link| link.state == LinkState::Slow);
+    add(Mark::SlowLink, has_slow_link && frame.map.is_none(), "Slow link");
     add(Mark::Seam, !mechanisms.former_sides().is_empty(), "Where the partition was");
     add(Mark::Selected, also_drawn.contains(&Mark::Selected), "Selected");
     add(Mark::Planned, is_asking, "Request still to come");
