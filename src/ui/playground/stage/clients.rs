@@ -120,7 +120,9 @@ fn add_readings(run_state: RunState, card: &mut ClientCardContent) {
     }
     let is_told = run_state.seen_by.get() == SeenBy::Observer && !guided.hides_outcomes.get();
     let is_offending = || card.op.is_some() && card.op == run_state.offending_op.get();
-    if is_told && guided.asks_for(Reading::Consistency) && is_offending() {
+    // The list of requests under each of a lesson's two runs says so too.
+    let is_listed = run_state.main().comparison.read().as_ref().is_some_and(|pair| pair.lesson_start.is_some());
+    if is_told && (is_listed || guided.asks_for(Reading::Consistency)) && is_offending() {
         card.mark_inconsistent();
     }
 }
