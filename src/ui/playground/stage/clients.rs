@@ -119,7 +119,10 @@ fn add_readings(run_state: RunState, card: &mut ClientCardContent) {
         card.show_latency();
     }
     let is_told = run_state.seen_by.get() == SeenBy::Observer && !guided.hides_outcomes.get();
-    let is_offending = || card.op.is_some() && card.op == run_state.offending_op.get();
+    // Returning siblings isn't linearizable, but it is what such a store promises.
+    let keeps_siblings =
+        || run_state.frame.read().nodes.iter().flat_map(|it| &it.key_state).any(|it| it.keeps_siblings);
+    let is_offending = || card.op.is_some() && card.op == run_state.offending_op.get() && !keeps_siblings();
     // The list of requests under each of a lesson's two runs says so too.
     let is_listed = run_state.main().comparison.read().as_ref().is_some_and(|pair| pair.lesson_start.is_some());
     if is_told && (is_listed || guided.asks_for(Reading::Consistency)) && is_offending() {

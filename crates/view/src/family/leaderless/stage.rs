@@ -90,7 +90,8 @@ fn disputed_other(world: &World<Leaderless>, replica: &Leaderless, shown: &Key) 
     };
     let keys = fullest.cells().nth(MAX_KEYS_COMPARED).is_none().then(|| fullest.cells().map(|(key, _)| key))?;
     match keys.filter(is_disputed).collect::<Vec<_>>()[..] {
-        [key] => Some(text(replica, key)),
+        // A shortened value might hide the difference.
+        [key] => Some(text(replica, key)).filter(|text| !text.contains('…')),
         _ => None,
     }
 }

@@ -235,7 +235,7 @@ fn draw_other_accounts(it: &Transfer, moment: &Moment, drawing: &mut Drawing, at
     drawing.text(
         "mute",
         (left, y - 13.0),
-        if locks == 0 { "None locked".to_owned() } else { format!("{locks} locked") },
+        if locks == 0 { "No others locked".to_owned() } else { format!("{locks} more locked") },
     );
     if is_served {
         drawing.path("wire moving toned tone-ok", line(&[(left + 20.0, y), (area.x - 20.0, y)]));
