@@ -68,8 +68,8 @@ pub(crate) fn replace_program(tools: &Toolbox, program: &Path, dist: &Path) -> O
     let (mut script, mut first) = (minified_script(tools, &work, &modules)?.into_bytes(), first?);
     number_imports([&mut script, &mut first]);
     let mut later = later?;
-    for (module, sheet) in styles::split_off_later(dist)? {
-        let file = carrier(&modules, &module)?;
+    for (names, sheet) in styles::split_off_later(dist)? {
+        let file = carrier(&modules, &names)?;
         for (_, bytes) in later.iter_mut().filter(|(name, _)| *name == file) {
             bytes.extend(custom_section("styles", sheet.as_bytes()));
         }
@@ -112,14 +112,14 @@ fn modules_of(loader: &str) -> Modules {
     loader.split(&format!("export const {ENTRY}")).skip(1).filter_map(entry).collect()
 }
 
-/// The file that carries a module's styles: of the chunks that it shares with the modules that include it, the one that the fewest
-/// modules need.
-fn carrier<'m>(modules: &'m Modules, module: &str) -> Outcome<&'m str> {
-    let chunks = modules.get(module).into_iter().flatten().filter(|file| file.starts_with("chunk_"));
+/// The file that carries a group of styles: of the chunks that all these modules load, the one that the fewest modules need.
+fn carrier<'m>(modules: &'m Modules, names: &[String]) -> Outcome<&'m str> {
+    let is_loaded_by_all =
+        |file: &&String| names.iter().all(|name| modules.get(name).is_some_and(|it| it.contains(file)));
+    let chunks = modules.values().flatten().filter(|file| file.starts_with("chunk_")).filter(is_loaded_by_all);
     let users = |file: &&String| modules.values().filter(|files| files.contains(file)).count();
-    let found = chunks.min_by_key(users).map(String::as_str);
-    found.ok_or_else(|| {
-        Failure::Step(format!("style/page.css has sheets for `{module}`, which no other module includes"))
+    chunks.min_by_key(users).map(String::as_str).ok_or_else(|| {
+        Failure::Step(format!("style/page.css has sheets for {}, which share no chunk", names.join(", ")))
     })
 }
 
@@ -268,15 +268,18 @@ mod tests {
     }
 
     #[test]
-    fn styles_travel_in_the_chunk_that_a_module_shares_with_the_fewest() {
-        let files = |names: &[&str]| names.iter().map(|it| (*it).to_owned()).collect();
+    fn styles_travel_in_the_least_shared_chunk_that_all_their_modules_load() {
+        let list = |names: &[&str]| -> Vec<String> { names.iter().map(|it| (*it).to_owned()).collect() };
         let modules = Modules::from([
-            ("runs".to_owned(), files(&["chunk_1", "split_runs"])),
-            ("lessons".to_owned(), files(&["chunk_1", "chunk_2", "split_lessons"])),
-            ("load".to_owned(), files(&["chunk_1", "chunk_2", "split_load"])),
+            ("runs".to_owned(), list(&["chunk_1", "chunk_3", "split_runs"])),
+            ("lessons".to_owned(), list(&["chunk_1", "chunk_2", "split_lessons"])),
+            ("load".to_owned(), list(&["chunk_1", "chunk_2", "split_load"])),
         ]);
-        assert_eq!(["runs", "lessons"].map(|it| carrier(&modules, it).ok()), [Some("chunk_1"), Some("chunk_2")]);
-        assert!(carrier(&modules, "misspelt").is_err());
+        let carrier_for = |names: &[&str]| carrier(&modules, &list(names)).ok();
+        assert_eq!(carrier_for(&["runs"]), Some("chunk_3"));
+        assert_eq!(carrier_for(&["runs", "lessons"]), Some("chunk_1"));
+        assert_eq!(carrier_for(&["lessons", "load"]), Some("chunk_2"));
+        assert_eq!(carrier_for(&["lessons", "misspelt"]), None);
     }
 
     #[test]

@@ -12,8 +12,8 @@ pub(crate) fn join() -> Outcome {
     fs::create_dir_all(&site).and_then(|()| fs::write(site.join("page.css"), sheet)).map_err(cannot("write", &site))
 }
 
-/// How a comment in `style/page.css` begins that names the later module with which the next sheets arrive.
-const LATER: &str = "/* With the module ";
+/// How a comment in `style/page.css` begins that names the later modules that need the next sheets.
+const LATER: &str = "/* For the modules ";
 
 /// Tells `split_loader.js` that the page's sheet lacks those. A whole sheet that replaces it must not get them again.
 const INCOMPLETE: &str = ":root{--later-styles:missing}";
@@ -23,12 +23,13 @@ pub(crate) fn replace_in(page: &Path) -> Outcome {
     install(page, &sheet()?)
 }
 
-/// Leaves a built page only the sheets of its first screen, and returns the others, each group after the name of its module.
-pub(crate) fn split_off_later(page: &Path) -> Outcome<Vec<(String, String)>> {
+/// Leaves a built page only the sheets of its first screen, and returns the others, each group after the names of its modules.
+pub(crate) fn split_off_later(page: &Path) -> Outcome<Vec<(Vec<String>, String)>> {
     let list = read(&paths::root().join("style"), "page.css")?;
     let mut groups = list.split(LATER);
     install(page, &(sheets_of(groups.next().unwrap_or_default())? + INCOMPLETE))?;
-    groups.map(|group| Ok((group.split('`').nth(1).unwrap_or_default().to_owned(), sheets_of(group)?))).collect()
+    let names = |group: &str| group.split('`').skip(1).step_by(2).map(str::to_owned).collect();
+    groups.map(|group| Ok((names(group), sheets_of(group)?))).collect()
 }
 
 /// Gives a built page another style sheet. Its name gets a new hash, as it would from Trunk.
