@@ -5,12 +5,12 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::thread;
 
-use netsplit_protocols::raft::node::{Break, Breaks};
-use netsplit_session::lesson::Scenario;
+use netsplit_protocols::raft::node::{Break, Breaks, Bug, RaftConfig};
+use netsplit_session::lesson::{Scenario, System};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::sim::Command;
 use netsplit_swarm::{
-    Coverage, Failure, FailureKind, FaultClass, Trial, draw, fingerprint_of, reduce, run_seed, try_scenario,
+    Coverage, Failure, FailureKind, FaultClass, Trial, draw, draw_for, fingerprint_of, reduce, run_seed, try_scenario,
 };
 
 /// Runs the jobs in parallel and returns their results sorted by class and seed.
@@ -136,6 +136,38 @@ fn disabled_rules_are_detected() {
         match first_failure(rule, 300) {
             Some((seed, Failure { kind, at, what })) => println!("{rule}: seed {seed}: {kind} at {at}: {what}"),
             None => panic!("{rule} was not found out in 300 seeds"),
+        }
+    }
+}
+
+/// The scenario that `--break` draws for a bug.
+fn draw_with_bug(bug: Bug, class: FaultClass, seed: u32) -> Scenario {
+    let mut system = System::from(RaftConfig::default());
+    assert!(system.switch_off(bug.name()));
+    draw_for(&system, class, seed)
+}
+
+#[test]
+fn the_safety_bugs_are_detected() {
+    for bug in Bug::ALL.into_iter().filter(|bug| !bug.only_affects_liveness()) {
+        let found = (1..=300).find_map(|seed| {
+            let failures = try_scenario(&draw_with_bug(bug, FaultClass::Safe, seed)).failures;
+            failures.into_iter().find(|it| matches!(it.kind, FailureKind::Invariant(_))).map(|it| (seed, it))
+        });
+        let (seed, failure) = found.unwrap_or_else(|| panic!("{bug:?} was not detected in 300 seeds"));
+        println!("{bug:?}: seed {seed}: {}", failure.what);
+        assert_eq!(run_seed(FaultClass::Safe, seed, Breaks::NONE).failures, [], "{bug:?} is the only cause");
+    }
+}
+
+#[test]
+#[ignore = "slow: runs many seeds"]
+fn no_bug_causes_a_panic_and_the_timer_bugs_violate_no_invariant() {
+    for bug in Bug::ALL {
+        for (class, seed) in FaultClass::ALL.into_iter().flat_map(|class| jobs(class, 1..=20)) {
+            let failures = try_scenario(&draw_with_bug(bug, class, seed)).failures;
+            let is_unsafe = failures.iter().any(|it| matches!(it.kind, FailureKind::Invariant(_)));
+            assert!(!(is_unsafe && bug.only_affects_liveness()), "{bug:?}, {class} {seed}: {failures:?}");
         }
     }
 }

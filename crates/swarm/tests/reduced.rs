@@ -14,7 +14,7 @@ const RUNS: u32 = 150;
 fn with_all_rules(scenario: &Scenario) -> Scenario {
     let mut scenario = scenario.clone();
     match &mut scenario.system {
-        System::Raft(config) => config.break_it = Default::default(),
+        System::Raft(config) => config.restore_rules(),
         System::Leaderless(config) => config.break_it = Default::default(),
         System::Backup(config) => config.break_it = Default::default(),
         System::Redlock(config) => config.break_it = Default::default(),

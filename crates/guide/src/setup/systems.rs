@@ -61,7 +61,7 @@ impl<'a> Draft<'a> {
         let (nodes, mut system) = (self.scenario.world.nodes, self.scenario.system.clone());
         match &mut system {
             System::Raft(raft) => {
-                raft.break_it = Default::default();
+                raft.restore_rules();
                 raft.follower_reads = match (class.otherwise, raft.follower_reads.may_be_stale()) {
                     (Otherwise::Wait, true) => FollowerReads::ReadIndex,
                     (Otherwise::BeFast, false) => FollowerReads::Local,

@@ -9,6 +9,7 @@
 
 mod apply;
 pub mod breaks;
+mod bugs;
 mod check_quorum;
 pub mod commit_rule;
 mod config_and_defaults;
@@ -41,6 +42,7 @@ mod typing;
 pub mod vote;
 
 pub use breaks::{Break, Breaks};
+pub use bugs::Bug;
 pub use config_and_defaults::{AppFeatures, FollowerReads, LockService, RaftConfig, ReadPath};
 pub use election::Candidacy;
 pub use leadership::Leadership;

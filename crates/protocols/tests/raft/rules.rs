@@ -3,7 +3,7 @@
 
 use netsplit_protocols::raft::node::log::LogEnd;
 use netsplit_protocols::raft::node::{
-    Append, AppendOutcome, Ballot, Command, ELECTION_TIMER, Entry, HEARTBEAT_TIMER, Index, Raft, RaftConfig,
+    Append, AppendOutcome, Ballot, Bug, Command, ELECTION_TIMER, Entry, HEARTBEAT_TIMER, Index, Raft, RaftConfig,
     RaftDurable, RaftMessage, RaftRole, Term,
 };
 use netsplit_sim::base::{ClientId, LocalTime, Monotonic, NodeId, NodeSet, OpId, PersistToken, RequestId};
@@ -343,4 +343,55 @@ fn a_refusal_of_an_older_term_s_message_confirms_no_round() {
     assert_eq!(round(&server), 0);
     server.receive(N2, RaftMessage::AppendReply { term, outcome: AppendOutcome::Matched(Index(1)), round: 1 });
     assert_eq!(round(&server), 1);
+}
+
+fn node_with(bug: Option<Bug>) -> TestNode {
+    let mut config = RaftConfig::default();
+    if let Some(bug) = bug {
+        config.options_mut().set_bug(bug, true);
+    }
+    TestNode::with(&config)
+}
+
+#[test]
+fn a_late_append_shortens_the_log_only_with_that_bug() {
+    for (bug, last) in [(None, 3), (Some(Bug::TruncateOnEveryAppend), 1)] {
+        let mut server = node_with(bug);
+        server.receive(N2, append(1, (0, 0), &[1, 1, 1], 0));
+        server.receive(N2, append(1, (0, 0), &[1], 0));
+        assert_eq!((server.raft.log().last_index(), server.disk.log.last_index()), (Index(last), Index(last)));
+    }
+}
+
+#[test]
+fn a_heartbeat_commits_unchecked_entries_only_with_that_bug() {
+    for (bug, committed) in [(None, 1), (Some(Bug::CommitUncheckedEntries), 2)] {
+        let mut server = node_with(bug);
+        server.receive(N2, append(1, (0, 0), &[1, 1, 1], 0));
+        server.receive(N3, append(2, (1, 1), &[], 2));
+        assert_eq!(server.raft.commit_index(), Index(committed));
+    }
+}
+
+#[test]
+fn each_timer_bug_changes_only_its_own_kind_of_vote() {
+    let resets = |server: &mut TestNode, term, ballot| {
+        let effects =
+            server.receive(N3, RaftMessage::RequestVote { term: Term(term), last: LogEnd::default(), ballot });
+        effects.iter().any(|effect| matches!(effect, Effect::SetTimer { id: ELECTION_TIMER, .. }))
+    };
+    for (bug, expected) in [
+        (None, (true, false)),
+        (Some(Bug::RefusedVoteResetsTimer), (true, true)),
+        (Some(Bug::GrantedVoteKeepsTimer), (false, false)),
+    ] {
+        let mut server = node_with(bug);
+        let on_granting = resets(&mut server, 1, Ballot::Real);
+        // With an entry in its log, it refuses a candidate that has none.
+        server.receive(N3, append(1, (0, 0), &[1], 0));
+        assert_eq!((on_granting, resets(&mut server, 2, Ballot::Real)), expected, "{bug:?}");
+        assert!(!resets(&mut server, 3, Ballot::Pre), "{bug:?}: a pre-vote leaves the timer alone");
+        let term = server.become_leader();
+        assert!(!resets(&mut server, term.0, Ballot::Real), "{bug:?}: a leader has no election timer");
+    }
 }

@@ -78,7 +78,12 @@ macro_rules! system {
             /// Switches a rule off. Returns false if there is no rule with this name.
             pub fn switch_off(&mut self, rule: &str) -> bool {
                 match self {
-                    $(Self::$Family(config) => switch_off::<netsplit_protocols::$module::node::$Config>(config, rule),)+
+                    $(Self::$Family(settings) => {
+                        let mut config = netsplit_protocols::$module::node::$Config::from(settings.clone());
+                        let is_known = switch_off(&mut config, rule);
+                        *settings = config.into();
+                        is_known
+                    })+
                     Self::Other(it) => it.table().switch_off(it, rule),
                 }
             }
@@ -96,7 +101,7 @@ macro_rules! system {
             #[must_use]
             pub fn switched_off(&self) -> Vec<&'static str> {
                 match self {
-                    $(Self::$Family(config) => switched_off::<netsplit_protocols::$module::node::$Config>(config),)+
+                    $(Self::$Family(config) => switched_off(&netsplit_protocols::$module::node::$Config::from(config.clone())),)+
                     Self::Other(it) => it.table().switched_off(it),
                 }
             }
@@ -171,7 +176,7 @@ macro_rules! system {
             pub fn class(&self, nodes: u8) -> Option<Class> {
                 match self {
                     _ if nodes < 2 => None,
-                    $(Self::$Family(config) => config.class(nodes),)+
+                    $(Self::$Family(config) => netsplit_protocols::$module::node::$Config::from(config.clone()).class(nodes),)+
                     Self::Other(it) => it.table().class(it, nodes),
                 }
             }

@@ -5,6 +5,7 @@ use netsplit_sim::base::{NodeId, NodeSet, PersistToken, SimDuration, WaitId};
 use netsplit_sim::protocol::Effects;
 
 use super::breaks::Break;
+use super::bugs::Bug;
 use super::log::Term;
 use super::message::RaftMessage;
 use super::note::{RaftNote, StepDownReason, VoteRefusal};
@@ -189,6 +190,11 @@ impl Raft {
         if ballot != Ballot::Pre && term > self.term && !has_leader {
             self.enter_term(term, None, out);
         }
+        // A pre-vote never touches the timer, and a leader has none.
+        let affects_timer = ballot != Ballot::Pre && !matches!(self.role, RaftRole::Leader(_));
+        if affects_timer && self.config.has_bug(Bug::RefusedVoteResetsTimer) {
+            self.reset_election_timer(out);
+        }
     }
 
     fn grant_vote(&mut self, request: VoteRequest, out: &mut Effects<Self>) {
@@ -199,7 +205,9 @@ impl Raft {
             self.persist_term(out);
         }
         out.note(RaftNote::VoteGranted { candidate: request.candidate, term: request.term });
-        self.reset_election_timer(out);
+        if !self.config.has_bug(Bug::GrantedVoteKeepsTimer) {
+            self.reset_election_timer(out);
+        }
     }
 
     pub(super) fn on_vote(&mut self, from: NodeId, term: Term, granted: bool, out: &mut Effects<Self>) {

@@ -5,6 +5,7 @@ use netsplit_sim::base::{NodeId, NodeSet, RequestId, WaitId};
 use netsplit_sim::protocol::Effects;
 
 use super::breaks::Break;
+use super::bugs::Bug;
 use super::config_and_defaults::ReadPath;
 use super::leadership::Leadership;
 use super::log::{Command, Entries, Entry, Index, LogEnd, Term};
@@ -30,7 +31,7 @@ impl Raft {
         out.cancel_timer(ELECTION_TIMER);
         self.start_check_quorum(out);
         if self.config.breaks(Break::LeaderDropsUncommitted) {
-            self.drop_uncommitted(out);
+            self.drop_after(self.commit_index, out);
         }
         if self.config.noop_on_election {
             self.append(Command::Noop, None, out);
@@ -211,8 +212,15 @@ impl Raft {
         }
         let last_new = Index(previous.index.0 + append.entries.len() as u64);
         self.merge(previous.index.next(), append.entries, out);
+        if self.config.has_bug(Bug::TruncateOnEveryAppend) {
+            // Deleting the entries that the message repeats, only to append them again, would leave the same log.
+            self.drop_after(last_new, out);
+        }
+        // Entries after `last_new` may be left over from a deposed leader, so this message can't commit them.
+        let checked = if self.config.has_bug(Bug::CommitUncheckedEntries) { self.log.last_index() } else { last_new };
         let applies_early = self.config.breaks(Break::ApplyBeforeCommit);
-        self.advance_commit(if applies_early { last_new } else { append.commit.min(last_new) }, out);
+        let committed = append.commit.min(checked);
+        self.advance_commit(if applies_early { committed.max(last_new) } else { committed }, out);
         if append.commit <= self.applied_index {
             self.caught_up_at = Some(self.now);
         }
@@ -246,10 +254,10 @@ impl Raft {
         self.revert_memberships(first, out);
     }
 
-    /// Drops a new leader's uncommitted entries, which a leader must never do (figure 3, leader append-only). Only for
-    /// `Break::LeaderDropsUncommitted`.
-    fn drop_uncommitted(&mut self, out: &mut Effects<Self>) {
-        let (first, last) = (self.commit_index.max(self.log.base().index).next(), self.log.last_index());
+    /// Drops the entries after `kept` without any conflict, which Raft never does. Only for
+    /// `Break::LeaderDropsUncommitted` and `Bug::TruncateOnEveryAppend`.
+    fn drop_after(&mut self, kept: Index, out: &mut Effects<Self>) {
+        let (first, last) = (kept.max(self.log.base().index).next(), self.log.last_index());
         if first <= last {
             self.truncate(first, last, out);
             self.persist_entries(first, Entries::default(), out);

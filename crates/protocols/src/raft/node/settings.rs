@@ -7,7 +7,8 @@ use netsplit_sim::protocol::settings::{
 use netsplit_sim::protocol::{Class, Key, LockPolicy, OnPartition, Otherwise, Role, StorageMode};
 use netsplit_sim::{chosen, field, length, maybe_length, number};
 
-use super::breaks::{Break, RULES};
+use super::breaks::{self, Break};
+use super::bugs::{self, Bug};
 use super::config_and_defaults::{FollowerReads, LockService, RaftConfig, ReadPath};
 
 impl Settings for RaftConfig {
@@ -70,13 +71,14 @@ impl Settings for RaftConfig {
     }
 
     fn cost(rule: &str) -> Consequence {
-        Break::named(rule).map_or(Consequence::Writes, cost)
+        Break::named(rule).map(cost).or_else(|| Bug::named(rule).map(Bug::cost)).unwrap_or(Consequence::Writes)
     }
 
     /// A minority commits nothing. Only reads from a follower's own state can miss a committed write.
     fn class(&self, _: u8) -> Option<Class> {
         let otherwise = if self.follower_reads.may_be_stale() { Otherwise::BeFast } else { Otherwise::Wait };
-        self.break_it.is_empty().then_some(Class::new(OnPartition::Refuse, otherwise))
+        (self.break_it.is_empty() && self.options().bugs.is_empty())
+            .then_some(Class::new(OnPartition::Refuse, otherwise))
     }
 
     fn locks(&self) -> Option<LockPolicy> {
@@ -87,6 +89,23 @@ impl Settings for RaftConfig {
     fn has_text_at(&self, key: &Key) -> bool {
         self.apps.as_ref().is_some_and(|apps| apps.text.as_ref() == Some(key))
     }
+}
+
+/// Every rule that can be switched off: the released ones, then the implementers' bugs.
+const RULES: [Setting<RaftConfig>; Break::ALL.len() + Bug::ALL.len()] = {
+    let mut all = [const { copy(&breaks::RULES[0]) }; _];
+    let mut at = 0;
+    while at < all.len() {
+        all[at] = copy(if at < Break::ALL.len() { &breaks::RULES[at] } else { &bugs::RULES[at - Break::ALL.len()] });
+        at += 1;
+    }
+    all
+};
+
+/// `Setting` isn't `Copy`, and a constant can't move one out of an array.
+const fn copy(rule: &Setting<RaftConfig>) -> Setting<RaftConfig> {
+    let SettingType::Switch(field) = rule.value else { panic!("a rule is a switch") };
+    Setting { value: SettingType::Switch(field), ..*rule }
 }
 
 /// Describes the settings in the "Elections" section: timeouts, pre-vote, stickiness, check quorum, the no-op entry.

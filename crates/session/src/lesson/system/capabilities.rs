@@ -4,7 +4,7 @@ use netsplit_protocols::backup::node::ReadRouting;
 use netsplit_protocols::backup::node::Terminology;
 use netsplit_protocols::clocked::node::ClockedConfig;
 use netsplit_protocols::leaderless::node::{Conflicts, LeaderlessConfig};
-use netsplit_protocols::raft::node::{Break, FollowerReads, ReadPath};
+use netsplit_protocols::raft::node::{Break, Bug, FollowerReads, ReadPath};
 use netsplit_protocols::redlock::node::RedlockConfig;
 use netsplit_sim::base::SimDuration;
 use netsplit_sim::protocol::{Key, StorageMode};
@@ -94,7 +94,7 @@ pub trait Capabilities {
         false
     }
 
-    /// Whether nodes apply a write before it is committed, which only a broken rule makes them do.
+    /// Whether nodes may apply a write before it is committed, which only a broken rule makes them do.
     fn applies_before_commit(&self) -> bool {
         false
     }
@@ -187,7 +187,7 @@ impl Capabilities for RaftSettings {
     }
 
     fn applies_before_commit(&self) -> bool {
-        self.breaks(Break::ApplyBeforeCommit)
+        self.breaks(Break::ApplyBeforeCommit) || self.options.has_bug(Bug::CommitUncheckedEntries)
     }
 
     fn follower_reads(&self) -> Option<FollowerReads> {
