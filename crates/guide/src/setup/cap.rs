@@ -166,7 +166,7 @@ pub fn cap(scenario: &Scenario) -> Cap {
     match (&scenario.system, scenario.system.class(nodes)) {
         _ if nodes < 2 => Cap::neither("A single node has no replicas to be partitioned from."),
         (system, _) if !system.switched_off().is_empty() => {
-            Cap::neither("A safety rule is switched off, so nothing is guaranteed.")
+            Cap::neither("A rule is switched off, so the usual guarantees may not hold.")
         }
         (system @ System::Other(_), _) if let Some(reads) = read_freshness(system) => match reads {
             ReadFreshness::Linearizable => Cap::MAJORITY,

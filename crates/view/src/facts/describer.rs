@@ -75,7 +75,10 @@ impl<'a, P: FamilyView> Describer<'a, P> {
             Kind::TimerFired { node, timer } => format!("{node}'s {} expires", P::timer_name(*timer)),
             Kind::Persisting { node, token } => format!("{node} starts writing to disk (write {})", token.0),
             Kind::Persisted { node, token } => format!("{node}'s disk reports that write {} is durable", token.0),
-            Kind::Note { node, note } => format!("{node} {}", note.describe(names)),
+            Kind::Note { node, note } => {
+                let words = P::describe_note_in_context(note, self.notes_after(record));
+                format!("{node} {}", words.unwrap_or_else(|| note.describe(names)))
+            }
             Kind::Awaits { node, wait, request: _, members, need } => {
                 format!("{node} waits for {need} of {}: {}", list(members.iter()), P::describe_wait(*wait))
             }
@@ -99,6 +102,15 @@ impl<'a, P: FamilyView> Describer<'a, P> {
             }
             Kind::Halted(halt) => format!("the run has stopped: {halt}"),
         }
+    }
+
+    /// The notes that follow a record in the same event. They are only read from the trace on demand.
+    fn notes_after(&self, record: &TraceRecord<P>) -> impl Iterator<Item = P::Note> {
+        let later = (record.id.0 + 1..).map_while(|id| self.trace.get(RecordId(id)));
+        later.take_while(|it| it.moment == record.moment).filter_map(|it| match it.kind {
+            Kind::Note { note, .. } => Some(note),
+            _ => None,
+        })
     }
 
     /// Describes a message, given the record that sent or duplicated it.

@@ -73,6 +73,11 @@ pub trait FamilyView: Protocol<Message: Describe, Note: Describe> {
 
     // Its words.
 
+    /// Other words for a note whose usual ones are wrong, given the `later` notes of the same event.
+    fn describe_note_in_context(_: &Self::Note, _later: impl Iterator<Item = Self::Note>) -> Option<String> {
+        None
+    }
+
     /// The name of each timer, which the inspector lists.
     const TIMERS: &'static [(TimerId, &'static str)] = &[];
 

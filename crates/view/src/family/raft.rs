@@ -11,7 +11,7 @@ mod under_replicated;
 pub mod words;
 
 use netsplit_protocols::raft::node::{
-    Break, Command, Configuration, ELECTION_TIMER, HEARTBEAT_TIMER, Index, PRE_VOTES_WAIT, Raft, RaftConfig,
+    Break, Bug, Command, Configuration, ELECTION_TIMER, HEARTBEAT_TIMER, Index, PRE_VOTES_WAIT, Raft, RaftConfig,
     RaftMessage, RaftNote, RaftRole, VOTES_WAIT,
 };
 use netsplit_sim::base::{NodeId, NodeSet, OpId, TimerId, WaitId};
@@ -44,6 +44,10 @@ impl FamilyView for Raft {
         words::describe_wait(wait)
     }
 
+    fn describe_note_in_context(note: &RaftNote, later: impl Iterator<Item = RaftNote>) -> Option<String> {
+        words::describe_needless_truncation(note, later)
+    }
+
     fn summary(message: &RaftMessage) -> MessageSummary {
         indexing::summary(message)
     }
@@ -56,8 +60,9 @@ impl FamilyView for Raft {
         timer == ELECTION_TIMER
     }
 
-    fn replication(_: &RaftConfig) -> Replication {
-        Replication { needs_majority: true, infers_entries: true, ..Replication::default() }
+    fn replication(config: &RaftConfig) -> Replication {
+        let drops_matching_entries = config.options().has_bug(Bug::TruncateOnEveryAppend);
+        Replication { needs_majority: true, infers_entries: true, drops_matching_entries, ..Replication::default() }
     }
 
     fn wait(wait: WaitId) -> Option<WaitFor> {

@@ -1,6 +1,7 @@
 //! The warning about protocol rules that are switched off and what can go wrong as a result. It appears wherever such a
 //! run is shown.
 
+use netsplit_protocols::raft::node::Bug;
 use netsplit_session::lesson::System;
 use netsplit_sim::protocol::settings::Consequence;
 
@@ -33,6 +34,10 @@ tokens_start_again: Reuse fencing tokens
 storage_forgets_tokens: Forget fencing tokens on restart
 storage_skips_check: Skip the fencing token check
 expiry_ignores_renewal: Expire a lease despite its renewal
+commit_unchecked_entries: Commit past the entries that were checked
+truncate_on_every_append: Truncate the log on every append
+refused_vote_resets_timer: Reset the election timer on a refused vote
+granted_vote_keeps_timer: Don’t reset the election timer on a granted vote
 answer_before_quorum: Acknowledge before W replicas have
 answer_before_write_back: Answer a read before its write-back
 server_version_vectors: Use version vectors without dots
@@ -72,7 +77,11 @@ pub fn rule_name(key: &'static str) -> &'static str {
 #[must_use]
 pub fn disabled_rules_warning(system: &System) -> Option<String> {
     let names = system.switched_off();
-    let mut costs: Vec<Consequence> = names.iter().map(|rule| system.cost(rule)).collect();
+    // The released `Consequence` has no variant for slow elections.
+    let slows_elections = |rule: &&&str| Bug::named(rule).is_some_and(Bug::only_affects_liveness);
+    let delay = names.iter().find(slows_elections).map(|_| "take longer to elect a stable leader");
+    let mut costs: Vec<Consequence> =
+        names.iter().filter(|rule| !slows_elections(rule)).map(|rule| system.cost(rule)).collect();
     netsplit_sim::base::sort(&mut costs);
     costs.dedup();
     let bugs = if names.len() == 1 { "a deliberate bug" } else { "deliberate bugs" };
@@ -83,7 +92,7 @@ pub fn disabled_rules_warning(system: &System) -> Option<String> {
             it if it.is_write_once() => "choose two different values".to_owned(),
             // It has no clients to harm, and its headline says what has gone wrong.
             it if it.is_drawn() => return format!("This run has {bugs}: {}.", named.join(", ")),
-            _ => list(costs.into_iter().map(Consequence::phrase)),
+            _ => list(costs.into_iter().map(Consequence::phrase).chain(delay)),
         };
         format!("This run has {bugs} in {}: {}. The cluster may {cost}.", system.title(), named.join(", "))
     })
@@ -111,6 +120,19 @@ mod tests {
     #[test]
     fn no_warning_while_every_rule_holds() {
         assert_eq!(told(&[]), None);
+    }
+
+    #[test]
+    fn only_the_safety_bugs_are_said_to_lose_writes() {
+        let consequences = Bug::ALL.map(|bug| {
+            let mut system = System::from(RaftConfig::default());
+            system.switch_off(bug.name());
+            let warning = disabled_rules_warning(&system).expect("there is something to say");
+            assert!(warning.contains(rule_name(bug.name())), "{warning}");
+            warning.split_once("The cluster may ").expect("it has a consequence").1.to_owned()
+        });
+        let (loses, delays) = ("lose writes that it acknowledged.", "take longer to elect a stable leader.");
+        assert_eq!(consequences, [loses, loses, delays, delays]);
     }
 
     #[test]

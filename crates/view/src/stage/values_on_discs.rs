@@ -192,7 +192,7 @@ fn uncommitted_value(cluster: &dyn AnyWorld, node: NodeId, key: &Key) -> Option<
     view_of(cluster).uncommitted_value(node, key)
 }
 
-/// Whether followers take a write for committed as soon as they store it, although no leader has committed it yet.
+/// Whether followers may take a write for committed, although no leader has committed it yet.
 pub(crate) fn is_applied_early(playback: &Playback, op: OpId) -> bool {
     let committed = || playback.trace_index().operation(op)?.committed;
     playback.session().scenario().system.capabilities().applies_before_commit()

@@ -76,6 +76,7 @@ const CHECKPOINT_BYTES_PER_KEY: u64 = 8_192;
 pub struct TraceIndex {
     is_primary_backup: bool,
     election: Election,
+    drops_matching_entries: bool,
     /// Whether it keeps neither checkpoints nor what is only drawn.
     is_for_report: bool,
     tables: Tables,
@@ -127,6 +128,7 @@ impl TraceIndex {
     pub(crate) fn index_new_records<P: Protocol>(&mut self, world: &World<P>, decoder: &Decoder<P>) {
         let trace = world.trace();
         (self.is_primary_backup, self.election) = (decoder.replication.is_primary_backup, decoder.replication.election);
+        self.drops_matching_entries = decoder.replication.drops_matching_entries;
         let mut reported_events = 0;
         while let Some(record) = trace.read_next(&mut self.position.cursor) {
             let indexer = self.position.indexer.get_or_insert_with(|| Indexer::new(world, decoder, &mut self.tables));
@@ -202,6 +204,11 @@ impl TraceIndex {
     #[must_use]
     pub fn election(&self) -> Election {
         self.election
+    }
+
+    /// Whether a deliberate bug lets a follower drop entries that its leader has too.
+    pub(crate) fn drops_matching_entries(&self) -> bool {
+        self.drops_matching_entries
     }
 
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.

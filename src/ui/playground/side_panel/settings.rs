@@ -90,7 +90,7 @@ pub(crate) fn SettingsPanel() -> impl IntoView {
             <Show when=move || !run_state.is_drawn()><NetworkPresets draft /> <MeasureClass /></Show>
             <section class="rules" hidden=move || of_system().1.is_empty()>
                 <h3>"Break a rule on purpose"</h3>
-                <p class="detail">"Each switch turns off one rule that keeps data safe."</p>
+                <p class="detail">"Each switch turns off one of the protocol’s rules."</p>
                 {breaks}
             </section>
             <p class="detail" role="status">

@@ -2,6 +2,8 @@
 
 mod notes;
 
+pub(super) use notes::describe_needless_truncation;
+
 use netsplit_protocols::raft::node::{
     Append, AppendOutcome, Ballot, CHECK_QUORUM_TIMER, Command, Configuration, ELECTION_TIMER, EXPIRY_TIMER, Entry,
     HEARTBEAT_TIMER, Index, LogEnd, PRE_VOTES_WAIT, Proposal, RaftMessage, TRANSFER_TIMER, Term, TextEditCommand,

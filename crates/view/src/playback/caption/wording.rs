@@ -452,6 +452,9 @@ impl CaptionWriter<'_> {
             1 => "1 entry".to_owned(),
             several => format!("{several} entries"),
         };
+        if self.trace_index.drops_matching_entries() {
+            return (Rank::Quorum, format!("{node} deleted {what} from its log."));
+        }
         let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
         let leader = if self.trace_index.is_primary_backup() { "primary" } else { "leader" };
         let did = match self.trace_index.election() {

@@ -21,7 +21,7 @@ pub(super) struct Offers {
 }
 
 /// What a switch says in place of its effect while a safety rule is switched off.
-const NO_PROMISE: &str = "Without a safety rule, this may not work.";
+const NO_PROMISE: &str = "With a rule off, this may not work.";
 
 /// Renders the lower part of the Setup tab: the PACELC class selector, or the main settings of the running protocol.
 pub(super) fn render(run_state: RunState, setup: Setup, offers: &Offers) -> AnyView {

@@ -8,6 +8,17 @@ use netsplit_sim::base::RequestId;
 use super::{describe_membership, entry_range};
 use crate::text::describe::{Describe, Names, admin_rejection_reason, list};
 
+/// Describes a truncation that no conflict caused, which takes a deliberate bug. After a conflict, the node accepts its
+/// leader's entries in the same event, so that is among the `later` notes.
+pub(crate) fn describe_needless_truncation(
+    note: &RaftNote,
+    mut later: impl Iterator<Item = RaftNote>,
+) -> Option<String> {
+    let RaftNote::Truncated { first, last } = note else { return None };
+    let has_conflict = later.any(|it| matches!(it, RaftNote::Accepted { .. }));
+    (!has_conflict).then(|| format!("drops {}, although it has seen no conflict", entry_range(*first, *last)))
+}
+
 impl Describe for RaftNote {
     fn describe(&self, names: &Names<'_>) -> String {
         match self {
