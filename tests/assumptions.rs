@@ -11,7 +11,7 @@ use std::path::Path;
 use netsplit_check::{Consistency, Invariant, InvariantInfo, Undecided, Verdict};
 use netsplit_guide::settings;
 use netsplit_protocols::leaderless::node as leaderless;
-use netsplit_protocols::raft::node::{RaftConfig, ReadPath};
+use netsplit_protocols::raft::node::{Bug, RaftConfig, ReadPath};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{RunReport, run_scenario};
 use netsplit_sim::sim::Command;
@@ -57,6 +57,11 @@ impl Fault {
             Self::WipedReturn => "a wiped server under its old name".to_owned(),
             Self::Drift => "a clock beyond the drift bound".to_owned(),
         }
+    }
+
+    /// Whether it only delays elections, which no invariant is about.
+    fn only_affects_liveness(self) -> bool {
+        matches!(self, Self::Rule { system, rule } if Bug::named(&Self::rule(system, rule).0).is_some_and(Bug::only_affects_liveness))
     }
 
     fn effect(self) -> &'static str {
@@ -188,7 +193,7 @@ fn every_rule_and_every_assumption_is_needed() {
         !shown.broken.is_empty() || shown.scenario.system.as_raft().is_none() && shown.not_linearizable
     };
     let is_red = |fault: Fault| shown.iter().any(|shown| shown.fault == fault && is_seen(shown));
-    for fault in all_rules().chain(Fault::HOSTILE) {
+    for fault in all_rules().filter(|it| !it.only_affects_liveness()).chain(Fault::HOSTILE) {
         assert!(is_red(fault), "no scenario shows what {} breaks", fault.name());
     }
     for invariant in Invariant::ALL {
@@ -217,6 +222,20 @@ fn without_the_fault_the_same_runs_violate_nothing() {
             scenario.id,
             fault.name()
         );
+    }
+}
+
+/// The claims of a bug's scenario describe its damage, so some must fail once the rule is back on.
+#[test]
+fn each_implementation_bug_has_a_scenario_that_differs_from_a_correct_one_only_in_its_rule() {
+    let all = scenarios();
+    for bug in Bug::ALL {
+        let buggy = all.iter().find(|it| it.system.switched_off() == [bug.name()]).expect("it has a scenario");
+        let fixed = all.iter().find(|it| it.id == format!("{}-fixed", buggy.id)).expect("it has a correct run");
+        let mended = without_fault(buggy, fault(buggy).expect("a rule is off"));
+        assert_eq!((&mended.system, &mended.world, mended.seed), (&fixed.system, &fixed.world, fixed.seed));
+        assert!(run(&mended).claims.iter().any(|claim| !claim.holds), "{} shows no damage", buggy.id);
+        assert_eq!(run(buggy).broken.is_empty(), bug.only_affects_liveness(), "{}", buggy.id);
     }
 }
 
@@ -253,7 +272,12 @@ fn faults_table(shown: &[FaultyRun]) -> String {
         for it in shown {
             let seen = if it.not_linearizable { "not linearizable" } else { it.also_seen };
             let clients = if seen.is_empty() { String::new() } else { format!("; clients see it: {seen}") };
-            let (name, effect, scenario, red) = (fault.name(), fault.effect(), link(&it.scenario), ids(&it.broken));
+            let red = if fault.only_affects_liveness() {
+                "nothing: it only hurts liveness".to_owned()
+            } else {
+                ids(&it.broken)
+            };
+            let (name, effect, scenario) = (fault.name(), fault.effect(), link(&it.scenario));
             writeln!(text, "| {name} | {effect} | {scenario} | {red}{clients} |").expect("a text takes text");
         }
     }

@@ -183,6 +183,15 @@ pub(super) const SUBJECTS: [Outline; 8] = [
                     "hostile-lying-disk hostile-wiped-return",
                 ],
             ),
+            (
+                "Bugs in Raft implementations",
+                &[
+                    "bug-unchecked-commit bug-unchecked-commit-fixed",
+                    "bug-late-append bug-late-append-fixed",
+                    "bug-refused-vote bug-refused-vote-fixed",
+                    "bug-granted-vote bug-granted-vote-fixed",
+                ],
+            ),
             ("Paxos and Zab", &["paxos", "paxos-crash", "multipaxos", "zab"]),
             ("Space-time diagrams", &["causality", "broadcast", "snapshot", "generals"]),
         ],

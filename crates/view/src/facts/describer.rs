@@ -75,10 +75,7 @@ impl<'a, P: FamilyView> Describer<'a, P> {
             Kind::TimerFired { node, timer } => format!("{node}'s {} expires", P::timer_name(*timer)),
             Kind::Persisting { node, token } => format!("{node} starts writing to disk (write {})", token.0),
             Kind::Persisted { node, token } => format!("{node}'s disk reports that write {} is durable", token.0),
-            Kind::Note { node, note } => {
-                let words = P::describe_note_in_context(note, self.notes_after(record));
-                format!("{node} {}", words.unwrap_or_else(|| note.describe(names)))
-            }
+            Kind::Note { node, note } => format!("{node} {}", self.describe_note(note, record)),
             Kind::Awaits { node, wait, request: _, members, need } => {
                 format!("{node} waits for {need} of {}: {}", list(members.iter()), P::describe_wait(*wait))
             }
@@ -104,13 +101,14 @@ impl<'a, P: FamilyView> Describer<'a, P> {
         }
     }
 
-    /// The notes that follow a record in the same event. They are only read from the trace on demand.
-    fn notes_after(&self, record: &TraceRecord<P>) -> impl Iterator<Item = P::Note> {
+    /// Describes the note of a record. The rest of its event is only read from the trace if the family asks for it.
+    fn describe_note(&self, note: &P::Note, record: &TraceRecord<P>) -> String {
         let later = (record.id.0 + 1..).map_while(|id| self.trace.get(RecordId(id)));
-        later.take_while(|it| it.moment == record.moment).filter_map(|it| match it.kind {
+        let notes = later.take_while(|it| it.moment == record.moment).filter_map(|it| match it.kind {
             Kind::Note { note, .. } => Some(note),
             _ => None,
-        })
+        });
+        P::describe_note_in_context(note, notes).unwrap_or_else(|| note.describe(&self.names))
     }
 
     /// Describes a message, given the record that sent or duplicated it.

@@ -448,10 +448,7 @@ impl CaptionWriter<'_> {
             ];
             return (Rank::LostWrite, first_fitting(&forms));
         }
-        let what = match loss.entries.len() {
-            1 => "1 entry".to_owned(),
-            several => format!("{several} entries"),
-        };
+        let what = crate::text::describe::count(loss.entries.len() as u64, "entry", "entries");
         if self.trace_index.drops_matching_entries() {
             return (Rank::Quorum, format!("{node} deleted {what} from its log."));
         }

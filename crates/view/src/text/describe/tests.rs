@@ -129,3 +129,20 @@ fn an_attempt_names_its_operation() {
     let end = AttemptEnd::Refused(Refusal::NotLeader { hint: Some(N3) });
     assert_eq!(describe_attempt_end(end, SimDuration::ZERO), "rejected, not the leader, try n3");
 }
+
+#[test]
+fn a_truncation_is_blamed_on_a_conflict_only_if_there_was_one() {
+    let truncations = |id| {
+        let scenario = netsplit_test_assets::scenario(id);
+        let cluster =
+            netsplit_session::session::run_scenario(&scenario, scenario.seed, scenario.until, |_| true).cluster;
+        let world = cluster.downcast::<Raft>().expect("it runs Raft");
+        let describer = Describer::new(world.config(), world.trace());
+        Vec::from_iter(world.trace().iter().map(|record| describer.line(&record)).filter(|it| it.contains(" drops ")))
+    };
+    assert_eq!(truncations("bug-late-append"), ["n2 drops entry 3, although it has seen no conflict"]);
+    assert_eq!(
+        truncations("bug-unchecked-commit-fixed"),
+        ["n1 drops entry 2: its leader has a different entry at index 2"]
+    );
+}
