@@ -78,6 +78,7 @@ fn the_page_reads_what_is_compiled() {
         "map",
         "what-consistency-costs",
         "raft-hard-cases",
+        "raft-bugs",
         "truetime",
     ];
     let under_load: Vec<String> = load_lessons().into_iter().map(|lesson| lesson.id).collect();

@@ -28,7 +28,7 @@ use netsplit_view::stage::thumbnail::Thumbnail;
 use netsplit_view::text::describe::Names;
 use netsplit_view::trace::index::{MessageOutcome, TraceIndex};
 
-pub(super) const LESSONS: [&str; 27] = [
+pub(super) const LESSONS: [&str; 28] = [
     "the-cut",
     "quorum-arithmetic",
     "minority-lockdown",
@@ -55,6 +55,7 @@ pub(super) const LESSONS: [&str; 27] = [
     "timeouts-and-retries",
     "what-your-driver-sees",
     "raft-hard-cases",
+    "raft-bugs",
     "consistency-per-request",
 ];
 

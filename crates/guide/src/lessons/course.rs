@@ -51,6 +51,7 @@ pub const PARTS: [(&str, &[&str]); 9] = [
             "gray-failure",
             "latency-tax",
             "raft-hard-cases",
+            "raft-bugs",
         ],
     ),
     (
