@@ -101,8 +101,10 @@ fn the_library_can_read_every_system_file_that_it_has() {
 fn every_lesson_converts_and_ends_alike() {
     let all = assets::lessons();
     assert!(all.len() > 30, "only {} lessons", all.len());
-    let (later, all): (Vec<_>, Vec<_>) =
-        all.into_iter().partition(|it| it.steps.iter().any(|step| step.cost.is_some()));
+    // The library has neither costs nor held messages.
+    let is_later =
+        |step: &engine::lesson::LessonStep| step.cost.is_some() || step.allow.contains(&engine::lesson::Tool::Messages);
+    let (later, all): (Vec<_>, Vec<_>) = all.into_iter().partition(|it| it.steps.iter().any(is_later));
     assert!(!later.is_empty() && later.iter().all(|lesson| Lesson::down(lesson).is_none()));
     for lesson in all.iter().map(|it| Arc::new(as_released(it))) {
         let (released, last) = (Arc::new(convert::<Lesson>(&lesson, &lesson.id)), lesson.steps.len() - 1);
