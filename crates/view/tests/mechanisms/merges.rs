@@ -27,7 +27,7 @@ fn the_later_timestamp_wins_and_the_loser_is_gone_once_no_replica_holds_it() {
     let merged = frame("show-lww-merge", 3_500);
     let shown = card(&merged);
     assert_eq!(shown.brief()[1..3], ["9 at 12:00:01.910", "7 at 12:00:02.510"]);
-    assert_eq!(shown.origin(0), ["Alice wrote at", "12:00:01.910"]);
+    assert_eq!(shown.origin(0), ["Alice’s timestamp", "12:00:01.910"]);
     assert!(tags(&merged).is_empty() && notes(&merged).is_empty(), "the card says it all");
     assert!(merged.nodes.iter().all(|node| node.disc.hue == Hue::Second) && shown.former_sides.len() == 2);
 }

@@ -30,7 +30,8 @@ impl MergeCard {
     pub fn origin(&self, side: usize) -> [String; 2] {
         let writer = &self.versions[side].writer;
         match self.rule {
-            MergeRule::Lww { .. } => [format!("{writer} wrote at"), self.timestamp(side)],
+            // Not "wrote at": a clock that is off stamps a write with another time than it happened at.
+            MergeRule::Lww { .. } => [format!("{writer}’s timestamp"), self.timestamp(side)],
             _ => [format!("{writer}’s write"), "hadn’t seen the other".to_owned()],
         }
     }
