@@ -5,7 +5,6 @@
 #[path = "../../src/cli"]
 pub(crate) mod cli {
     pub(crate) mod check;
-    pub(crate) mod encoding;
     mod exit_codes;
 
     pub(crate) mod args {
@@ -36,7 +35,32 @@ pub(crate) mod cli {
         }
     }
 
+    pub(crate) mod inputs {
+        pub(crate) fn protect(_path: &std::path::Path) {}
+    }
+
     pub(crate) mod output {
+        use std::io::Write;
+        use std::path::Path;
+
+        use super::Failure;
+
+        pub(crate) enum Kind {
+            Report,
+        }
+
+        pub(crate) fn check_writable(_path: &Path, _kind: Kind) -> Result<(), Failure> {
+            Ok(())
+        }
+
+        pub(crate) fn write_to(
+            _path: &Path,
+            _kind: Kind,
+            write: impl FnOnce(&mut dyn Write) -> Result<(), Failure>,
+        ) -> Result<(), Failure> {
+            write(&mut Vec::new())
+        }
+
         pub(crate) fn print_error(message: &str) {
             assert!(!message.trim().is_empty(), "an error has no message");
         }
@@ -48,12 +72,10 @@ pub(crate) mod cli {
     }
 
     pub(crate) mod warnings {
-        pub(crate) fn of_recording(_file: &str, recording: &netsplit_recording::Recording) {
-            recording.warnings.iter().for_each(|warning| super::output::print_error(&warning.to_string()));
+        pub(crate) fn of_recording(_file: &str, warnings: &[String]) {
+            warnings.iter().for_each(|warning| super::output::print_error(warning));
         }
     }
-
-    pub(crate) type ModelArg = check::ModelArg;
 
     pub(crate) const CHECK_FAILED: u8 = exit_codes::CHECK_FAILED;
     pub(crate) const BAD_INPUT: u8 = exit_codes::BAD_INPUT;

@@ -19,7 +19,7 @@ use libfuzzer_sys::{Corpus, fuzz_mutator, fuzz_target};
 
 use findings::Findings;
 // The included sources look for these at the root of their crate.
-use included::cli::{BAD_INPUT, CHECK_FAILED, Failure, UNDECIDED, args, check, encoding, interrupt, output, warnings};
+use included::cli::{BAD_INPUT, CHECK_FAILED, Failure, UNDECIDED, args, inputs, interrupt, output, warnings};
 use included::ui;
 use mutate::Mutator;
 use target::Target;

@@ -17,7 +17,7 @@ use crate::record::RecordArguments;
 use crate::under_load::parse_change;
 use crate::under_load::sweep::SweepArguments;
 
-pub(super) use check::{CheckArguments, EventOrder, HistoryFormat, InputDialectArg, TimeUnitArg};
+pub(super) use check::CheckArguments;
 pub(super) use search::{ChallengeCommand, FindArguments};
 pub(super) use swarm::{Shard, SwarmArguments, shard};
 pub(super) use teaching::{GradeArguments, PageArguments, ServeArguments};

@@ -1,50 +1,46 @@
 //! `netsplit check`: reads histories from files, and prints a checker's verdicts.
 
-mod clock;
-mod coverage;
-mod first_violation;
-mod history;
-mod initial_values;
-mod judge;
-mod keys;
-mod missing_keys;
-mod model;
-mod notes;
-mod order;
-mod read;
-mod remedies;
-mod report;
-mod sets;
-mod shorten;
-mod verdict_sentences;
+mod summary;
 
-use std::io::Write;
+use std::fs::File;
+use std::io::{self, Read, Write};
+use std::path::Path;
 
-use netsplit_check::{Consistency, HistoryDialect, Setup};
+use netsplit_histories::document::Document;
+use netsplit_histories::{Checked, Checker, EventFile, EventOrder, FileReport, Options, Remark};
 
-use crate::args::{CheckArguments, EventOrder, InputDialectArg};
-use crate::{Failure, interrupt, output};
-use history::{HistoryBuilder, HistoryFile};
-use judge::CheckerResult;
-pub(super) use model::ModelArg;
-use read::EventFile;
-use report::{CheckReport, FileReport};
+use self::summary::CheckReport;
+use crate::args::CheckArguments;
+use crate::output::{self, Kind};
+use crate::{Failure, inputs, interrupt, warnings};
+
+/// The maximum file size. The whole file is held in memory, and its history takes several times as much.
+const BYTES_MAX: u64 = 1 << 30;
 
 /// `netsplit check`: checks history files against a model, prints the report, and returns the worst verdict's exit
 /// code.
 pub(super) fn check(arguments: &CheckArguments) -> Result<u8, Failure> {
-    let checker = Checker::new(arguments)?;
-    let mut report = CheckReport::new(arguments.model.name(), checker.dialect, arguments.budget, arguments.merge);
+    let options = options(arguments);
+    let checker = Checker::new(arguments.model, &options).map_err(bad_input)?;
+    reject_contradictions(arguments)?;
+    arguments.files.iter().for_each(|path| inputs::protect(path));
+    arguments.report.iter().try_for_each(|path| output::check_writable(path, Kind::Report))?;
+    let check = |sources: &[EventFile]| {
+        let checked = checker.check(sources).map_err(bad_input)?;
+        interrupt::check()?;
+        arguments.report.iter().try_for_each(|path| save_report(path, &checked))?;
+        Ok(checked.report())
+    };
+    let mut report = CheckReport::new(arguments.model.name(), checker.dialect(), arguments.budget, arguments.merge);
     let mut sources = Vec::new();
     for path in &arguments.files {
         interrupt::check()?;
-        let source = EventFile::read(path, arguments.format, arguments.time_unit);
-        let found = match source {
+        let found = match read(path, &options) {
             Ok(source) if arguments.merge => {
                 sources.push(source);
                 continue;
             }
-            Ok(source) => checker.check_file(source),
+            Ok(source) => check(&[source]),
             Err(failure) => Err(failure),
         };
         report.add(report_bad_input(path.display().to_string(), found)?);
@@ -52,17 +48,62 @@ pub(super) fn check(arguments: &CheckArguments) -> Result<u8, Failure> {
     // Checking a merged history with one of its logs missing would give a wrong verdict.
     if arguments.merge && sources.len() == arguments.files.len() {
         let names: Vec<&str> = sources.iter().map(|source| &*source.name).collect();
-        report.add(report_bad_input(names.join(" + "), checker.check_merged(&sources))?);
+        report.add(report_bad_input(names.join(" + "), check(&sources))?);
     }
     let mut out = output::stdout();
     if arguments.json {
-        serde_json::to_writer(&mut out, &report).map_err(std::io::Error::from)?;
+        serde_json::to_writer(&mut out, &report).map_err(io::Error::from)?;
         writeln!(out)?;
     } else {
         write!(out, "{report}")?;
     }
     out.flush()?;
     Ok(report.exit_code)
+}
+
+fn options(arguments: &CheckArguments) -> Options {
+    Options {
+        format: arguments.format,
+        order: arguments.order,
+        merge: arguments.merge,
+        clock_error: arguments.clock_error,
+        time_unit: arguments.time_unit,
+        keep_pairs: arguments.keep_pairs,
+        dialect: arguments.dialect,
+        initial: arguments.init.clone(),
+        data: arguments.data.clone(),
+        budget: arguments.budget,
+        settle: arguments.settle,
+    }
+}
+
+fn reject_contradictions(arguments: &CheckArguments) -> Result<(), Failure> {
+    let CheckArguments { files, merge, order, report, .. } = arguments;
+    let is_by_time = order.map_or(*merge, |order| order == EventOrder::Time);
+    let repeated = files.iter().enumerate().find(|(at, path)| *merge && files[..*at].contains(path));
+    let problem = match (repeated, report) {
+        _ if *merge && !is_by_time => "--merge orders the lines of all files by time: leave --order out".to_owned(),
+        (Some((_, path)), _) => format!("{} is given twice, and --merge would count it twice", path.display()),
+        _ if arguments.clock_error.is_some() && !is_by_time => {
+            "--clock-error is about the order of times: say --merge or --order time too".to_owned()
+        }
+        (_, Some(_)) if files.len() > 1 && !merge => {
+            "--report draws one history: give it one file, or say --merge if they are logs of one test".to_owned()
+        }
+        (_, Some(path)) if !["html", "htm", "svg"].iter().any(|it| has_extension(path, it)) => {
+            format!("--report {}: the name must end in .html or .svg", path.display())
+        }
+        _ => return Ok(()),
+    };
+    Err(Failure::Input(format!("error: {problem}")))
+}
+
+fn has_extension(path: &Path, extension: &str) -> bool {
+    path.extension().is_some_and(|it| it.eq_ignore_ascii_case(extension))
+}
+
+fn bad_input(why: Remark) -> Failure {
+    Failure::Input(why.to_string())
 }
 
 /// Turns bad input into a per-file verdict, so that the remaining files are still checked.
@@ -76,122 +117,35 @@ fn report_bad_input(name: String, found: Result<FileReport, Failure>) -> Result<
     }
 }
 
-/// The options with which every history file is checked.
-struct Checker {
-    model: ModelArg,
-    dialect: InputDialectArg,
-    setup: Setup,
-    builder: HistoryBuilder,
-    order: Option<EventOrder>,
+fn save_report(path: &Path, checked: &Checked) -> Result<(), Failure> {
+    let (timeline, finding) = (checked.timeline(), checked.finding());
+    let document = Document::new(&timeline, &finding, None, &[]);
+    let text = if has_extension(path, "svg") { document.svg() } else { document.html() };
+    output::write_to(path, Kind::Report, |out| Ok(out.write_all(text.as_bytes())?))
 }
 
-impl Checker {
-    /// Builds the checker from the command's arguments, and rejects options that contradict each other.
-    fn new(arguments: &CheckArguments) -> Result<Self, Failure> {
-        let setup = initial_values::setup(arguments)?;
-        let dialect = arguments.dialect.unwrap_or(arguments.model.dialect());
-        let order = if arguments.merge { arguments.order.or(Some(EventOrder::Time)) } else { arguments.order };
-        if arguments.merge && order != Some(EventOrder::Time) {
-            let message = "error: --merge orders the lines of all files by time: leave --order out";
-            return Err(Failure::Input(message.to_owned()));
-        }
-        let mut files = arguments.files.iter().enumerate();
-        if arguments.merge
-            && let Some((_, path)) = files.find(|(at, path)| arguments.files[..*at].contains(path))
-        {
-            let path = path.display();
-            return Err(Failure::Input(format!("error: {path} is given twice, and --merge would count it twice")));
-        }
-        if arguments.clock_error.is_some() && order != Some(EventOrder::Time) {
-            let message = "error: --clock-error is about the order of times: say --merge or --order time too";
-            return Err(Failure::Input(message.to_owned()));
-        }
-        let builder = HistoryBuilder {
-            model: setup.model,
-            dialect: HistoryDialect::from(dialect),
-            splits_pairs: !arguments.keep_pairs,
-            allows_keyless_set: arguments.model == ModelArg::Consistency(Consistency::AcknowledgedWrites),
-            clock_error: arguments.clock_error.map_or(0, |error| i128::from(error.0) * 1_000),
-        };
-        Ok(Self { model: arguments.model, dialect, setup, builder, order })
-    }
+/// Reads the events of a file, or of stdin if the path is `-`.
+fn read(path: &Path, options: &Options) -> Result<EventFile, Failure> {
+    let name = path.display().to_string();
+    let bytes = read_bytes(path, &name)?;
+    let source = EventFile::parse(name, bytes, options).map_err(bad_input)?;
+    warnings::of_recording(&source.name, &source.warnings);
+    Ok(source)
+}
 
-    /// Checks one file's history. If no order was given and its lines contradict its indexes or timestamps, checks both
-    /// orders and fails unless the verdicts agree.
-    fn check_file(&self, source: EventFile) -> Result<FileReport, Failure> {
-        let order = self.order.or(source.has_whole_operations.then_some(EventOrder::Time));
-        let sources = [source];
-        if let Some(order) = order {
-            let history = self.builder.history(&sources, order)?;
-            return self.check_history(&history).map(|judged| self.report(&history, &judged, Vec::new()));
-        }
-        let history = match self.builder.history(&sources, EventOrder::Lines) {
-            Ok(history) => history,
-            Err(failure) => return Err(self.with_order_hint(&sources, failure)),
-        };
-        let judged = self.check_history(&history)?;
-        let Some(contradiction) = history.contradiction() else {
-            return Ok(self.report(&history, &judged, Vec::new()));
-        };
-        let by = contradiction.by.name();
-        let why = contradiction.describe(|event| history.line(event).unwrap_or_default());
-        let lines = judged.verdict_name();
-        let asked = |other: &str| {
-            let [source] = &sources;
-            let line = history.line(contradiction.second.0).unwrap_or_default();
-            Failure::Input(format!(
-                "{}:{line}: the lines contradict `{by}`: {why}. In the order of the lines the history is \
-                 {lines}, {other}. Say which holds: --order {by} if logs were joined or lines sorted, --order \
-                 lines if they're in the order in which things happened",
-                source.name
-            ))
-        };
-        let other = match self.builder.history(&sources, contradiction.by) {
-            Ok(other) => self.check_history(&other)?,
-            Err(Failure::Input(why)) => {
-                return Err(asked(&format!("and there is no other to compare it with ({why})")));
-            }
-            Err(failure) => return Err(failure),
-        };
-        if !other.agrees_with(&judged) {
-            return Err(asked(&format!("in that of `{by}` {}", other.verdict_name())));
-        }
-        let note = format!(
-            "the lines contradict `{by}`: {why}. In either order the history is {lines}; --order {by} shows the other"
-        );
-        Ok(self.report(&history, &judged, vec![note]))
+/// Reads a file, or stdin for `-`, and fails if it exceeds `BYTES_MAX`. `name` is used in error messages.
+fn read_bytes(path: &Path, name: &str) -> Result<Vec<u8>, Failure> {
+    let refuse = |error: io::Error| Failure::Input(format!("error: cannot read {name}: {error}"));
+    let mut bytes = Vec::new();
+    if path == Path::new("-") {
+        io::stdin().lock().take(BYTES_MAX + 1).read_to_end(&mut bytes).map_err(refuse)?;
+    } else if path.is_dir() {
+        return Err(refuse(io::ErrorKind::IsADirectory.into()));
+    } else {
+        File::open(path).and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes)).map_err(refuse)?;
     }
-
-    /// If the events would be valid in another order, adds that suggestion to the error.
-    fn with_order_hint(&self, sources: &[EventFile], failure: Failure) -> Failure {
-        let fits = |order: &&EventOrder| self.builder.history(sources, **order).is_ok();
-        match (failure, [EventOrder::Index, EventOrder::Time].iter().find(fits)) {
-            (Failure::Input(message), Some(order)) => {
-                let by = order.name();
-                Failure::Input(format!("{message}. In the order of `{by}` the lines fit together: say --order {by}"))
-            }
-            (failure, _) => failure,
-        }
+    if bytes.len() as u64 > BYTES_MAX {
+        return Err(Failure::Input(format!("error: {name} is larger than {} MB", BYTES_MAX >> 20)));
     }
-
-    /// Checks several logs as one history, ordered by time.
-    fn check_merged(&self, sources: &[EventFile]) -> Result<FileReport, Failure> {
-        let history = self.builder.history(sources, EventOrder::Time)?;
-        let judged = self.check_history(&history)?;
-        Ok(self.report(&history, &judged, notes::merge_notes(&history, self.builder.clock_error)))
-    }
-
-    /// Runs the chosen model's consistency checker on a history.
-    fn check_history(&self, history: &HistoryFile) -> Result<CheckerResult, Failure> {
-        initial_values::check_data_applies(history, &self.setup)?;
-        let judged = judge::judge(self.model, &history.observed, &history.with_empty_sets(&self.setup));
-        interrupt::check()?;
-        Ok(judged)
-    }
-
-    /// Builds a file's report from the checker's result, adding caveats and suggestions to the given `notes`.
-    fn report(&self, history: &HistoryFile, judged: &CheckerResult, mut notes: Vec<String>) -> FileReport {
-        notes.extend(notes::notes(self.model, self.dialect, history, judged, &history.with_empty_sets(&self.setup)));
-        FileReport::from_result(history, judged, self.model).with_notes(notes, self.dialect)
-    }
+    Ok(bytes)
 }

@@ -7,9 +7,9 @@ use std::path::{Path, PathBuf};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::lesson::packed::{self, PackedError};
 
-use crate::encoding::{EncodingError, to_utf8};
 use crate::library::{CHALLENGES, LESSONS, LOAD_SCENARIOS, Library, SCENARIOS, SYSTEMS};
 use crate::{Failure, inputs, saved, warnings};
+use netsplit_histories::encoding::{EncodingError, to_utf8};
 
 /// The maximum number of bytes read from a file. No compiled scenario is larger.
 const BYTES_MAX: usize = 16 << 20;

@@ -6,7 +6,6 @@ mod challenge;
 mod check;
 mod compile;
 mod cost;
-mod encoding;
 mod exit_codes;
 mod find;
 mod folder;

@@ -121,7 +121,7 @@ fn strips(cards: &[SystemCard], folder: &Path) -> Result<Vec<Strip>, Failure> {
         let cannot = |why: &dyn Display| Failure::Input(format!("error: cannot read {}: {why}", path.display()));
         let text = fs::read_to_string(&path).map_err(|error| cannot(&error))?;
         let recording = Recording::parse(&text).map_err(|error| cannot(&error))?;
-        warnings::of_recording(&path.display().to_string(), &recording);
+        warnings::of_recording(&path.display().to_string(), &recording.warnings);
         Ok(Strip::of(&card.id, &recording))
     };
     cards.iter().filter(|card| card.recorded.is_some() && databases::is_listed(&card.id)).map(strip).collect()

@@ -6,7 +6,6 @@ use std::sync::{Mutex, PoisonError};
 
 use netsplit_format::warnings::{self, Warning};
 use netsplit_load::LoadScenario;
-use netsplit_recording::Recording;
 use netsplit_session::lesson::{KnownSystem, Scenario};
 
 use crate::library::SCENARIOS;
@@ -34,8 +33,8 @@ pub(super) fn of_file(source: &SourceFile, find: impl FnOnce(&[u8]) -> Vec<Warni
 }
 
 /// Warns about the lines of a recording that were replaced or left out.
-pub(super) fn of_recording(file: &str, recording: &Recording) {
-    for warning in &recording.warnings {
+pub(super) fn of_recording(file: &str, warnings: &[String]) {
+    for warning in warnings {
         print_once(format!("warning: {file}: {warning}"));
     }
 }

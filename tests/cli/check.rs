@@ -8,5 +8,6 @@ mod meant;
 mod operations;
 mod order;
 mod program;
+mod proofs;
 mod remedies;
 mod written;

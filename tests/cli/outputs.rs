@@ -61,7 +61,7 @@ fn collect_path_options(command: &[&str], found: &mut BTreeSet<String>) {
 fn each_option_that_takes_a_path_is_known_as_an_input_or_an_output() {
     let inputs = "grade --lesson, page --page, record --servers, scenario build --gallery, serve --page, swarm --replay, \
                   sweep --merge, systems --recordings";
-    let outputs = "challenge build --out, find --out, grade --out, lesson build --out, page --out, record --out, \
+    let outputs = "challenge build --out, check --report, find --out, grade --out, lesson build --out, page --out, record --out, \
                    run --history, run --trace, scenario build --out, swarm --write, sweep --out, systems --out";
     let mut found = BTreeSet::new();
     collect_path_options(&[], &mut found);

@@ -5,12 +5,13 @@ use std::sync::LazyLock;
 use std::{env, fs, process};
 
 use clap::{Parser as _, ValueEnum};
+use netsplit_histories::CheckedModel;
 use netsplit_recording::{Client, Kind, Recording};
 
 use crate::args::CheckArguments;
 use crate::bundled;
 use crate::checks::accepted;
-use crate::included::cli::{ModelArg, run_check};
+use crate::included::cli::run_check;
 use crate::target::{Parser, Seeds, Syntax};
 use crate::{Failure, UNDECIDED};
 
@@ -20,7 +21,7 @@ pub(super) const PARSERS: &[Parser] = &[
 ];
 
 /// The options that an input can choose from. They aren't mutated themselves, because they could then name any file.
-const OPTIONS: [&str; 10] = [
+const OPTIONS: [&str; 12] = [
     "",
     "--json",
     "--order time --clock-error 2ms",
@@ -31,13 +32,15 @@ const OPTIONS: [&str; 10] = [
     "--format json",
     "--format edn",
     "--format text",
+    "--format exercise",
+    "--report report.svg",
 ];
 
 /// The checker's budget of steps. Even a short history can need a very long search, which isn't a bug.
 const BUDGET: &str = "2000";
 
 /// A history in each syntax, and for each kind of object. The repository has none as files.
-const EXAMPLES: [&str; 9] = [
+const EXAMPLES: [&str; 10] = [
     r#"{"process": 0, "type": "invoke", "f": "write", "key": "x", "value": 1, "time": 10, "index": 0}
 {"process": 0, "type": "ok", "f": "write", "key": "x", "value": 1, "time": 20, "index": 1}
 {"process": 1, "type": "invoke", "f": "cas", "key": "x", "value": [1, 2], "time": 30, "index": 2}
@@ -71,6 +74,7 @@ INFO {"process": 2, "type": "ok", "f": "read", "value": [], "time": "2027-01-15T
      INFO  jepsen.util - 1\t:invoke\t:write\t2\nINFO  jepsen.util - 1\t:info\t:write\t:timed-out\n",
     "0 :invoke :add 1\n0 :ok :add 1\n1 :invoke :remove 2\n1 :ok :remove 2\n1 :invoke :read nil\n1 :ok :read #{2 3}\n",
     "0 :invoke :acquire nil\n0 :ok :acquire 2\n1 :invoke :acquire nil\n1 :ok :acquire 1\n0 :invoke :release nil\n",
+    "x = 0\nAlice: W(x)1 @1-? CAS(x)1>2! @3-4\nBob: R(x)1 @2-4 R(x)0 @5-7.5 APPEND(\"y\")[1] @8-9\n",
 ];
 
 #[derive(clap::Parser)]
@@ -86,12 +90,12 @@ static FILE: LazyLock<PathBuf> = LazyLock::new(|| {
 
 /// For each model, its arguments with each of the options.
 static ARGUMENTS: LazyLock<Vec<[CheckArguments; OPTIONS.len()]>> = LazyLock::new(|| {
-    let arguments = |model: &ModelArg, options: &str| {
+    let arguments = |model: &CheckedModel, options: &str| {
         let model = model.to_possible_value().expect("every model has a name");
         let words = ["check", "--model", model.get_name(), "--budget", BUDGET, FILE.to_str().expect("it is text")];
         CommandLine::parse_from(words.into_iter().chain(options.split_whitespace())).arguments
     };
-    ModelArg::value_variants().iter().map(|model| OPTIONS.map(|options| arguments(model, options))).collect()
+    CheckedModel::value_variants().iter().map(|model| OPTIONS.map(|options| arguments(model, options))).collect()
 });
 
 /// Each starts with a line of two numbers, which choose its model and its options.

@@ -2,11 +2,10 @@
 
 use std::path::PathBuf;
 
-use clap::{Args, ValueEnum};
-use netsplit_check::{HistoryDialect, Setup};
+use clap::Args;
+use netsplit_check::Setup;
+use netsplit_histories::{CheckedModel, EventOrder, HistoryFormat, InputDialect, TimeUnit};
 use netsplit_sim::base::SimDuration;
-
-use crate::check::ModelArg;
 
 #[derive(Debug, Args)]
 #[command(after_help = "Exit codes: 0 satisfied, 1 violated, 2 bad input, 3 undecided; of several files the worst: \
@@ -17,7 +16,7 @@ pub(crate) struct CheckArguments {
     pub(crate) files: Vec<PathBuf>,
     /// The consistency model to check against
     #[arg(long, value_enum, value_name = "MODEL")]
-    pub(crate) model: ModelArg,
+    pub(crate) model: CheckedModel,
     /// The format of the histories, if it's detected wrongly
     #[arg(long, value_enum, value_name = "FORMAT")]
     pub(crate) format: Option<HistoryFormat>,
@@ -33,13 +32,13 @@ pub(crate) struct CheckArguments {
     pub(crate) clock_error: Option<SimDuration>,
     /// The unit of times that are numbers; nanoseconds, or seconds where some have a fraction
     #[arg(long, value_enum, value_name = "UNIT")]
-    pub(crate) time_unit: Option<TimeUnitArg>,
+    pub(crate) time_unit: Option<TimeUnit>,
     /// Take every value `[a, b]` as it is, and not as a key and its value as in Jepsen's independent tests
     #[arg(long)]
     pub(crate) keep_pairs: bool,
     /// Which tool's conventions the history follows; porcupine for `etcd-cas-register` and `kv-append`, or else jepsen
     #[arg(long, value_enum, value_name = "DIALECT")]
-    pub(crate) dialect: Option<InputDialectArg>,
+    pub(crate) dialect: Option<InputDialect>,
     /// What every key holds at the start, as JSON or a plain word; `nil` is nothing
     #[arg(long, value_name = "VALUE", allow_hyphen_values = true)]
     pub(crate) init: Option<String>,
@@ -52,66 +51,10 @@ pub(crate) struct CheckArguments {
     /// How long after the last write of a key its reads should agree, for `convergence`
     #[arg(long, value_name = "TIME", value_parser = netsplit_format::duration, default_value = "2s")]
     pub(crate) settle: SimDuration,
+    /// Save a picture of the verdict, as an .html page or an .svg image; for one history
+    #[arg(long, value_name = "FILE")]
+    pub(crate) report: Option<PathBuf>,
     /// Print the verdicts as one JSON object
     #[arg(long)]
     pub(crate) json: bool,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum HistoryFormat {
-    /// Objects: one a line, over several lines, or in a list
-    Json,
-    /// Maps in the same ways, as in Jepsen's history.edn
-    Edn,
-    /// Process, type, operation and value in a line, as in Jepsen's history.txt and its log
-    Text,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum EventOrder {
-    /// In file order
-    Lines,
-    /// By `index`, the number that one recorder gave every event
-    Index,
-    /// By `time`, for logs concatenated from several clients
-    Time,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum TimeUnitArg {
-    Ns,
-    Us,
-    Ms,
-    S,
-}
-
-impl TimeUnitArg {
-    pub(crate) const fn nanoseconds(self) -> i128 {
-        match self {
-            Self::Ns => 1,
-            Self::Us => 1_000,
-            Self::Ms => 1_000_000,
-            Self::S => 1_000_000_000,
-        }
-    }
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
-pub(crate) enum InputDialectArg {
-    /// `fail` did not happen; a read of `null` may have found anything, unless the line says `absent`
-    Jepsen,
-    /// A `fail` of a cas found another value; `null` is an absent key
-    Porcupine,
-    /// As `run --dialect plain` writes it: `swapped` says what a cas did; `null` is an absent key
-    Plain,
-}
-
-impl From<InputDialectArg> for HistoryDialect {
-    fn from(word: InputDialectArg) -> Self {
-        match word {
-            InputDialectArg::Jepsen => Self::Jepsen,
-            InputDialectArg::Porcupine => Self::Porcupine,
-            InputDialectArg::Plain => Self::Plain,
-        }
-    }
 }

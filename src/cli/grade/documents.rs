@@ -5,7 +5,7 @@ use html5gum::{Token, Tokenizer};
 use netsplit_session::session::homework::{FoundHomework, HomeworkFileError, SummaryCheck};
 
 use super::rtf;
-use crate::encoding::to_utf8;
+use netsplit_histories::encoding::to_utf8;
 
 /// The most text that is searched for homework, in bytes. Real homework has a few thousand.
 const TEXT_MAX: usize = 1 << 20;

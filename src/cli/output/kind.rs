@@ -32,6 +32,8 @@ pub(crate) enum Kind {
     Page,
     /// Data for the page: a `.json` file, or its packed copy.
     Compiled,
+    /// The picture of a verdict on a history.
+    Report,
 }
 
 impl Kind {
@@ -46,12 +48,13 @@ impl Kind {
             Self::Lesson => "lesson",
             Self::Page => "page",
             Self::Compiled => "compiled file",
+            Self::Report => "report",
         }
     }
 
     /// Whether people edit such files in ways that only a stamp reveals.
     pub(super) fn needs_stamp(self) -> bool {
-        matches!(self, Self::Scenario | Self::Sweep | Self::Grades | Self::Page)
+        matches!(self, Self::Scenario | Self::Sweep | Self::Grades | Self::Page | Self::Report)
     }
 
     /// Whether the file `old` is an earlier output of this kind, which the file `new` may replace.
@@ -59,7 +62,7 @@ impl Kind {
         match self {
             Self::Trace => has_numbered_lines(old, r#"{"rules_switched_off":"#, ["id", "cause", "time_us"]),
             Self::History => has_numbered_lines(old, r#"{"f":"rules-switched-off","#, ["index", "time", "client"]),
-            Self::Scenario | Self::Lesson => self.compare(old, new, |_, _| false),
+            Self::Scenario | Self::Lesson | Self::Report => self.compare(old, new, |_, _| false),
             Self::Sweep => self.compare(old, new, is_sweep),
             Self::Grades => self.compare(old, new, has_only_rows_of),
             Self::Recording => self.compare(old, new, |old, _| Recording::parse(old).is_ok()),

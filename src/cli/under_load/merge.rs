@@ -8,8 +8,8 @@ use netsplit_load::Setting;
 use netsplit_load::sweep::Outcome;
 
 use super::refuse;
-use crate::encoding::to_utf8;
 use crate::{Failure, inputs, output, patterns};
+use netsplit_histories::encoding::to_utf8;
 
 /// More than the largest sweep writes.
 const PART_BYTES_MAX: u64 = 800 << 20;

@@ -1,0 +1,142 @@
+//! The sentences and marks that explain a verdict, and whether the history bears them out.
+
+use netsplit_check::{Verdict, linearizable};
+use netsplit_histories::finding::{Finding, Mark, Standing};
+use netsplit_histories::timeline::{Action, Outcome, Timeline};
+use netsplit_histories::write_exercise;
+
+use crate::generated::{DataType, Dice};
+use crate::{STALE_READ, check};
+
+#[test]
+fn a_stale_read_is_told_in_three_steps() {
+    let (_, finding) = check(STALE_READ);
+    assert_eq!(finding.headline, "Not linearizable: a read returned an old value.");
+    assert_eq!(finding.summary, "D read 310 after C had read 927, and nothing could have written 310 again.");
+    assert_eq!(finding.heading, "Four operations prove it");
+    let steps = Vec::from_iter(finding.steps.iter().map(|step| (&*step.text, step.mark)));
+    let expected = [
+        ("A’s write of 310 ended before B’s write of 927 began.", Mark::EndsBefore(1, 2)),
+        ("C read 927, so B’s write of 927 had taken effect by then, although it timed out.", Mark::SeenBy(2, 3)),
+        ("D’s read began after that, and still returned 310.", Mark::EndsBefore(3, 4)),
+    ];
+    assert_eq!(steps, expected);
+    assert_eq!(finding.closing, "Nothing else in the history writes 310 to k.");
+    let possible = finding.possible.expect("a register has possible values");
+    let texts = Vec::from_iter(possible.stretches.iter().map(|it| &*it.text));
+    assert!(texts.ends_with(&["145 or 310", "310", "310 or 927", "927"]) && possible.rules_out_wrong, "{texts:?}");
+}
+
+#[test]
+fn a_write_that_is_not_drawn_still_counts_among_the_possible_values() {
+    let (_, finding) = check(&format!("{STALE_READ}\nE: W(k)55 @6-?"));
+    assert_eq!(finding.shown.len(), 4);
+    assert_eq!(finding.possible.expect("it has some").stretches.last().map(|it| &*it.text), Some("55 or 927"));
+}
+
+#[test]
+fn each_kind_of_violation_gets_its_own_headline() {
+    for (history, cause) in [
+        ("A: R(x)7 @1-2", "nobody wrote what was read"),
+        ("A: R(x)7 @1-2\nB: W(x)7 @3-4", "a read came before its write"),
+        ("0 :invoke :write 1\n0 :fail :write 1\n1 :invoke :read nil\n1 :ok :read 1", "a read saw a write that failed"),
+        ("x = 0\nA: CAS(x)0>1 @1-5\nB: CAS(x)0>2 @2-7", "one value was replaced twice"),
+        ("A: W(x)1 @1-3\nB: W(x)2 @2-4\nC: R(x)2 @5-7\nD: R(x)1 @6-8", "two reads disagree"),
+        ("A: W(x)0 @1-2 CAS(x)0>1! @3-4", "a compare-and-set should have matched"),
+        ("A: W(x)0 @1-2 W(x)1 @3-4 CAS(x)0>2 @5-6", "a compare-and-set can’t have matched"),
+        ("A: APPEND(x)a @1-2 APPEND(x)b @3-4 R(x)a @5-6", "a read missed an append"),
+        ("A: INCLUDE(s)1 @1-2 INCLUDE(s)2 @3-4 R(s)[2] @5-6", "a read missed an element"),
+        (
+            "A: INCLUDE(s)1 @1-9\nB: INCLUDE(s)2 @1-9\nC: R(s)[1] @2-5\nD: R(s)[2] @3-6",
+            "no order explains these results",
+        ),
+        ("A: ADD(x)5 @1-2 ADD(x)1 @3-4 R(x)1 @5-6", "a read doesn’t match the adds"),
+        ("A: ADD(x)5 @1-?\nB: R(x)5 @2-3 R(x)0 @4-5", "a counter went backwards"),
+        (
+            "0 :invoke :acquire nil\n0 :ok :acquire nil\n1 :invoke :acquire nil\n1 :ok :acquire nil",
+            "a held lock was acquired",
+        ),
+    ] {
+        let (_, finding) = check(history);
+        assert_eq!(finding.headline, format!("Not linearizable: {cause}."), "{history}");
+        assert!(finding.heading.contains("prove"), "{history}");
+    }
+}
+
+#[test]
+fn without_a_short_proof_it_says_so() {
+    let (_, finding) = check("A: ADD(x)2 @1-?\nB: R(x)1 @2-3");
+    assert_eq!((finding.standing, finding.wrong), (Standing::Violated, Some(1)));
+    assert_eq!(finding.summary, "No short proof found: this depends on earlier operations.");
+}
+
+/// Random violations, as the exercises that a link from the playground would hold.
+pub(crate) fn random_violations() -> impl Iterator<Item = String> {
+    let types = DataType::ALL.into_iter().filter(|it| !matches!(it, DataType::Lock | DataType::Transactions));
+    types.flat_map(|it| (0..150).map(move |seed| (it, seed))).filter_map(|(data_type, seed)| {
+        let (observed, setup) = (data_type.history(&mut Dice(seed), true), data_type.setup());
+        let Verdict::Violated(violation) = linearizable(&observed, &setup) else { return None };
+        let clients = Vec::from_iter((0..observed.ops().len()).map(|at| format!("c{at}")));
+        Some(
+            write_exercise(&observed, &setup, violation.operation, &clients)
+                .expect("the notation has these operations"),
+        )
+    })
+}
+
+fn assert_marks_hold(timeline: &Timeline, finding: &Finding, history: &str) {
+    for step in &finding.steps {
+        let (first, second) = match step.mark {
+            Mark::Nowhere => continue,
+            Mark::On(bar) => (bar, bar),
+            Mark::EndsBefore(first, second) | Mark::SeenBy(first, second) => (first, second),
+        };
+        assert!(finding.shown.contains(&first) && finding.shown.contains(&second), "{history}");
+        let (first, second) = (timeline.bars[first], timeline.bars[second]);
+        match step.mark {
+            Mark::EndsBefore(..) => assert!(first.outcome != Outcome::Unknown && first.end < second.start, "{history}"),
+            Mark::SeenBy(..) => assert!(first.action != Action::Read && first.start < second.end, "{history}"),
+            Mark::On(_) | Mark::Nowhere => {}
+        }
+    }
+}
+
+#[test]
+fn a_violation_survives_the_notation_and_its_arrows_are_true() {
+    let mut count = 0;
+    for history in random_violations() {
+        let (timeline, finding) = check(&history);
+        assert_eq!(finding.standing, Standing::Violated, "{history}");
+        assert_marks_hold(&timeline, &finding, &history);
+        count += 1;
+    }
+    assert!(count > 200, "{count}");
+}
+
+/// A read of a value that the strip rules out, put anywhere in that stretch instead of the wrong read, must be wrong too.
+#[test]
+fn a_value_that_the_strip_rules_out_cannot_be_read() {
+    let mut tried = 0;
+    for history in
+        random_violations().filter(|it| !["APPEND", "CLUDE", "ADD", "["].iter().any(|word| it.contains(word)))
+    {
+        let (timeline, finding) = check(&history);
+        let wrong = timeline.bars[finding.wrong.expect("it is violated")];
+        let Some(possible) = finding.possible.filter(|_| wrong.action == Action::Read) else { continue };
+        let own_line = format!("{}:", timeline.clients[wrong.client as usize]);
+        let rest = Vec::from_iter(history.lines().filter(|line| !line.starts_with(&own_line))).join("\n");
+        for stretch in possible.stretches.iter().filter(|it| it.text != "unknown") {
+            let is_ruled_out = |value: &&str| match stretch.text.strip_prefix("not ") {
+                Some(other) => other == *value,
+                None => !stretch.text.split(" or ").any(|it| it == *value),
+            };
+            for value in ["0", "1", "2", "nothing"].into_iter().filter(is_ruled_out) {
+                let (start, end) = (stretch.from + 3e-7, stretch.to - 3e-7);
+                let probed = format!("{rest}\nprobe: R(k){value} @{start:.7}-{end:.7}");
+                assert_eq!(check(&probed).1.standing, Standing::Violated, "{probed}");
+                tried += 1;
+            }
+        }
+    }
+    assert!(tried > 100, "{tried}");
+}
