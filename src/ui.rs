@@ -17,7 +17,7 @@ use self::kit::modules::LoadError;
 use self::kit::{panic_screen, url_parameters};
 use self::playground::later::{self, runs::RunCode};
 
-/// Mounts the page. From here on, a panic is also shown on the page. In a web worker, it serves a sweep's runs instead.
+/// Mounts the page. From here on, a panic is also shown on the page. In a web worker, it answers the page's requests instead.
 pub fn mount() {
     if web_sys::window().is_none() {
         return wasm_bindgen_futures::spawn_local(pages::work());
@@ -30,10 +30,10 @@ pub fn mount() {
     wasm_bindgen_futures::spawn_local(async move {
         let loaded = match pages::Module::of(&query) {
             Some(module) => module.load().await.map(|page| (page.runs, Some(page))),
-            None => later::runs::load().await.map(|runs| (runs, None)),
+            None => later::runs::load().await.map(|runs| (Some(runs), None)),
         };
         match loaded {
-            Ok((runs, page)) => mount_with(query, Some(runs), page),
+            Ok((runs, page)) => mount_with(query, runs, page),
             Err(LoadError) => panic_screen::show_error(
                 "Part of its program could not be loaded. Check the connection, then load the page again.",
             ),

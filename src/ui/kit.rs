@@ -29,3 +29,4 @@ pub(crate) mod text_width;
 pub(crate) mod time_labels;
 pub(crate) mod time_slice;
 pub(crate) mod url_parameters;
+pub(crate) mod worker;

@@ -1,5 +1,5 @@
 //! Everything that the playground doesn't need: lessons, challenges, the search for failures, interviews, embeds and the lists. In the
-//! release page their code is in five WebAssembly modules, and an address loads the smallest that has its page.
+//! release page their code is in several WebAssembly modules, and an address loads the smallest that has its page.
 
 pub(crate) mod batch_runs;
 pub(crate) mod challenges;
@@ -8,6 +8,7 @@ pub(crate) mod databases;
 pub(crate) mod embed;
 pub(crate) mod failures;
 pub(crate) mod gallery;
+pub(crate) mod histories;
 pub(crate) mod interview;
 pub(crate) mod lesson_tabs;
 pub(crate) mod lessons;
@@ -37,11 +38,13 @@ use self::walkthrough::EditorPage;
 use crate::ui::kit::dropped_files::RecordingDrop;
 use crate::ui::kit::modules::{LoadError, later_module};
 use crate::ui::kit::url_parameters::{Query, Route};
+use crate::ui::kit::worker::{self, Duty};
 use crate::ui::playground::later::runs::{self, RunCode};
 use crate::ui::playground::later::{self, LaterCode};
 use crate::ui::playground::page_panels::{FetchPanels, PagePanel, RenderPanel};
 
-/// The modules. Each includes those before it, except that no other includes the interviews, and they lack the other pages.
+/// The modules. Each includes those before it, except that no other includes the interviews, and they lack the other pages. The
+/// histories stand alone.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Module {
     /// Lessons, walkthroughs and embeds.
@@ -50,10 +53,12 @@ pub(crate) enum Module {
     Load,
     /// The lists, challenges and the editor, with the whole playground.
     OtherPages,
-    /// Interviews, and what web workers do.
+    /// Interviews, and the runs of web workers.
     Interviews,
     /// What a cluster costs, as a page and in lessons.
     Cost,
+    /// The Histories page, and the checks of its web worker.
+    Histories,
 }
 
 impl Module {
@@ -63,6 +68,7 @@ impl Module {
             Route::NotFound => None,
             Route::Load => Some(Self::Load),
             Route::Cost => Some(Self::Cost),
+            Route::Histories => Some(Self::Histories),
             Route::Main if query.lesson.is_some() || query.has_walkthrough() => Some(Self::Lessons),
             Route::Main if query.challenge.is_some() => Some(Self::OtherPages),
             Route::Main if query.is_scene => Some(Self::Lessons),
@@ -78,6 +84,7 @@ impl Module {
             Self::OtherPages => load_other_pages().await,
             Self::Interviews => load_interviews().await.map(|(code, _)| code),
             Self::Cost => load_cost().await.map(|(code, _)| code),
+            Self::Histories => load_histories().await.map(|(code, _)| code),
         }
     }
 }
@@ -88,7 +95,7 @@ pub(crate) struct PageCode {
     /// Renders the page of an address that asks for this module.
     pub(crate) render: fn(Query) -> AnyView,
     render_panel: fn(PagePanel) -> AnyView,
-    pub(crate) runs: &'static RunCode,
+    pub(crate) runs: Option<&'static RunCode>,
     pub(crate) playground: Option<&'static LaterCode>,
 }
 
@@ -97,12 +104,18 @@ later_module!(load: fn load_under_load() -> (PageCode, &'static LoadLessonCode) 
 later_module!(other_pages: fn load_other_pages() -> PageCode = link_other_pages);
 later_module!(interviews: fn load_interviews() -> (PageCode, fn()) = link_interviews);
 later_module!(cost: fn load_cost() -> (PageCode, StartCosts) = link_cost);
+later_module!(histories: fn load_histories() -> (PageCode, fn()) = link_histories);
 
 /// Starts measuring the cluster of a lesson that shows costs.
 type StartCosts = fn(&Lesson) -> Result<DrawCosts, String>;
 
 fn link_lessons() -> PageCode {
-    PageCode { render: render_lesson, render_panel: lesson_panel, runs: runs::link_with_analysis(), playground: None }
+    PageCode {
+        render: render_lesson,
+        render_panel: lesson_panel,
+        runs: Some(runs::link_with_analysis()),
+        playground: None,
+    }
 }
 
 fn link_under_load() -> (PageCode, &'static LoadLessonCode) {
@@ -128,11 +141,20 @@ fn link_cost() -> (PageCode, StartCosts) {
     (PageCode { render: render_cost, ..link_other_pages() }, cost::lesson::start)
 }
 
+fn link_histories() -> (PageCode, fn()) {
+    let render_panel = |_| unreachable!("the Histories page has no run, and so none of a run's panels");
+    (PageCode { render: render_histories, render_panel, runs: None, playground: None }, histories::serve)
+}
+
 /// What the program does in a web worker.
 pub(crate) async fn work() {
-    match load_interviews().await {
-        Ok((_, serve_runs)) => serve_runs(),
-        Err(LoadError) => run_pool::decline(),
+    let loaded = match Duty::own() {
+        Duty::Runs => load_interviews().await,
+        Duty::Histories => load_histories().await,
+    };
+    match loaded {
+        Ok((_, serve)) => serve(),
+        Err(LoadError) => worker::decline(),
     }
 }
 
@@ -195,6 +217,11 @@ fn render_interview(query: Query) -> AnyView {
 fn render_cost(query: Query) -> AnyView {
     embed::leave_keys_to_deck();
     cost::page(query)
+}
+
+fn render_histories(query: Query) -> AnyView {
+    embed::leave_keys_to_deck();
+    histories::page(query)
 }
 
 fn lesson_panel(panel: PagePanel) -> AnyView {

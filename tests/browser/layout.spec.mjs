@@ -66,7 +66,7 @@ test("works in a sandboxed frame, where its own origin is a foreign one", async 
 });
 
 test("every page has the same header, with its section marked", async ({ page }) => {
-  const pages = { "": "Playground", "?page=lessons": "Lessons", "?page=databases": "Databases", "?page=explore": "Lessons", "?page=challenges": "Challenges", "?page=interview": "Interview" };
+  const pages = { "": "Playground", "?page=lessons": "Lessons", "?page=databases": "Databases", "?page=explore": "Lessons", "?page=challenges": "Challenges", "?page=histories": "Histories", "?page=interview": "Interview" };
   const places = new Set();
   for (const [query, name] of Object.entries(pages)) {
     await page.goto(`./${query}`);

@@ -64,6 +64,7 @@ const OTHER_PAGES = {
   "?page=explore": ".card svg",
   "?challenge=redis": "#wait",
   "?page=interview&question=concert-seats": ".design-panel",
+  "?page=histories#redis": ".history-why li",
   "?page=runs": ".runs h1",
   "?embed=1&scenario=across-oceans": ".scene #node-n1",
 };

@@ -112,14 +112,14 @@ fn modules_of(loader: &str) -> Modules {
     loader.split(&format!("export const {ENTRY}")).skip(1).filter_map(entry).collect()
 }
 
-/// The file that carries a group of styles: of the chunks that all these modules load, the one that the fewest modules need.
+/// The file that carries a group of styles: of those that all these modules load, the one that the fewest modules need.
 fn carrier<'m>(modules: &'m Modules, names: &[String]) -> Outcome<&'m str> {
     let is_loaded_by_all =
         |file: &&String| names.iter().all(|name| modules.get(name).is_some_and(|it| it.contains(file)));
-    let chunks = modules.values().flatten().filter(|file| file.starts_with("chunk_")).filter(is_loaded_by_all);
+    let shared = modules.values().flatten().filter(is_loaded_by_all);
     let users = |file: &&String| modules.values().filter(|files| files.contains(file)).count();
-    chunks.min_by_key(users).map(String::as_str).ok_or_else(|| {
-        Failure::Step(format!("style/page.css has sheets for {}, which share no chunk", names.join(", ")))
+    shared.min_by_key(users).map(String::as_str).ok_or_else(|| {
+        Failure::Step(format!("style/page.css has sheets for {}, which share no file", names.join(", ")))
     })
 }
 
@@ -277,6 +277,7 @@ mod tests {
         ]);
         let carrier_for = |names: &[&str]| carrier(&modules, &list(names)).ok();
         assert_eq!(carrier_for(&["runs"]), Some("chunk_3"));
+        assert_eq!(carrier_for(&["load"]), Some("split_load"));
         assert_eq!(carrier_for(&["runs", "lessons"]), Some("chunk_1"));
         assert_eq!(carrier_for(&["lessons", "load"]), Some("chunk_2"));
         assert_eq!(carrier_for(&["lessons", "misspelt"]), None);

@@ -13,6 +13,11 @@ const RECORDING_KEY: &str = "netsplit.recording";
 
 /// Calls `open` with a file that is dropped anywhere on the page, for as long as the calling component lives.
 pub(crate) fn listen(open: impl Fn(File) + 'static) {
+    listen_for_all(move |files| files.get(0).into_iter().for_each(&open));
+}
+
+/// Like [`listen`], for a page that takes several files at once.
+pub(crate) fn listen_for_all(open: impl Fn(FileList) + 'static) {
     // The browser would leave the page and show the file instead.
     let over = window_event_listener(leptos::ev::dragover, move |event| {
         if has_files(&event) {
@@ -20,9 +25,9 @@ pub(crate) fn listen(open: impl Fn(File) + 'static) {
         }
     });
     let dropped = window_event_listener(leptos::ev::drop, move |event| {
-        let Some(file) = files(&event).and_then(|files| files.get(0)) else { return };
+        let Some(files) = files(&event).filter(|files| files.length() > 0) else { return };
         event.prevent_default();
-        open(file);
+        open(files);
     });
     on_cleanup(move || {
         over.remove();

@@ -3,16 +3,17 @@
 use leptos::prelude::*;
 
 use super::icon::Icon;
-use super::url_parameters::{Query, Section};
+use super::url_parameters::{HISTORIES_PAGE, Query, Section};
 use crate::ui::kit::focus::focus;
 use crate::ui::kit::modal::SharePage;
 
 /// The site's sections, each with its address and name.
-const SECTIONS: [(Section, &str, &str); 5] = [
+const SECTIONS: [(Section, &str, &str); 6] = [
     (Section::Playground, "./", "Playground"),
     (Section::Lessons, "?page=lessons", "Lessons"),
     (Section::Challenges, "?page=challenges", "Challenges"),
     (Section::Databases, "?page=databases", "Databases"),
+    (Section::Histories, HISTORIES_PAGE, "Histories"),
     (Section::Interview, "?page=interview", "Interview"),
 ];
 
@@ -24,9 +25,9 @@ pub(crate) struct ShareRun(pub(crate) Callback<(), bool>);
 #[derive(Clone, Copy)]
 pub(crate) struct PresentRun(pub(crate) Callback<()>);
 
-/// Context: replaces the playground's run with a fresh one.
+/// Context: the label and the action of the button that starts the page afresh.
 #[derive(Clone, Copy)]
-pub(crate) struct ResetRun(pub(crate) Callback<()>);
+pub(crate) struct ResetRun(pub(crate) &'static str, pub(crate) Callback<()>);
 
 /// The header. On a phone the sections are behind a button that is named after the current one.
 #[component]
@@ -61,8 +62,8 @@ pub(crate) fn Header() -> impl IntoView {
                 <Icon name="menu" /> {name}
             </button>
             <nav aria-label="Sections">{links.into_iter().collect_view()}</nav>
-            {use_context::<ResetRun>().map(|ResetRun(reset)| view! {
-                <button type="button" class="go quiet" id="reset" on:click=move |_| reset.run(())>"Reset"</button>
+            {use_context::<ResetRun>().map(|ResetRun(label, reset)| view! {
+                <button type="button" class="go quiet" id="reset" on:click=move |_| reset.run(())>{label}</button>
             })}
             {use_context::<PresentRun>().map(|PresentRun(present)| view! {
                 <button type="button" class="go quiet" id="present-run" on:click=move |_| present.run(())>"Present this run"</button>

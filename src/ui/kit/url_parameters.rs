@@ -12,7 +12,7 @@ use web_sys::UrlSearchParams;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Query {
     /// A part of the page by name: `lessons`, `explore`, `challenges`, `databases`, `recording`, `load`, `sweep`, `interview`, `runs`, `pack`, `teacher`,
-    /// `walkthrough`, `cost`.
+    /// `walkthrough`, `cost`, `histories`.
     pub(crate) page: Option<String>,
     /// A lesson's id.
     pub(crate) lesson: Option<String>,
@@ -78,6 +78,8 @@ pub(crate) enum Route {
     Walkthrough,
     /// What a cluster costs under each PACELC class.
     Cost,
+    /// A history of the user's own.
+    Histories,
     /// No page has the name that the address gives.
     NotFound,
 }
@@ -89,6 +91,7 @@ pub(crate) enum Section {
     Lessons,
     Challenges,
     Databases,
+    Histories,
     Interview,
 }
 
@@ -182,6 +185,7 @@ impl Query {
             Route::Catalogue | Route::Summary | Route::TeacherPack | Route::Teacher => Section::Lessons,
             Route::Gallery | Route::Load | Route::Sweep => Section::Lessons,
             Route::Challenges => Section::Challenges,
+            Route::Histories => Section::Histories,
             Route::Databases | Route::Recording => Section::Databases,
             Route::Main if self.lesson.is_some() => Section::Lessons,
             Route::Main if self.challenge.is_some() => Section::Challenges,
@@ -211,6 +215,7 @@ impl Query {
             Some("teacher") => Route::Teacher,
             Some("walkthrough") => Route::Walkthrough,
             Some("cost") => Route::Cost,
+            Some("histories") => Route::Histories,
             Some("summary") => Route::Summary,
             _ if self.run => Route::Runs,
             None | Some("" | "interview") => Route::Main,
@@ -245,6 +250,15 @@ impl Query {
             _ => Err(shortened(text)),
         }
     }
+}
+
+pub(crate) const HISTORIES_PAGE: &str = "?page=histories";
+
+/// The fragment with which the Histories page opens an exercise. Brackets are encoded too, because they would end a link in
+/// Markdown or a chat.
+pub(crate) fn exercise_fragment(text: &str) -> String {
+    let encoded = String::from(js_sys::encode_uri_component(text));
+    format!("#exercise={}", encoded.replace('(', "%28").replace(')', "%29").replace('!', "%21"))
 }
 
 /// How many characters of an invalid URL parameter's value an error message quotes.

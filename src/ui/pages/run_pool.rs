@@ -1,7 +1,7 @@
 //! Runs many scenarios in web workers, for sweeps, batches and searches. Where the browser allows none, as in a sandboxed frame or a page
 //! that is one file, they run on the main thread in time slices.
 //!
-//! A worker loads the page's own program. It gets each job packed, and answers with the packed report.
+//! A worker gets each job packed, and answers with the packed report.
 
 mod job;
 
@@ -9,19 +9,17 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use js_sys::{Promise, Reflect, Uint8Array};
-use leptos::prelude::{document, window};
+use js_sys::Uint8Array;
+use leptos::prelude::window;
 use netsplit_session::lesson::packed;
-use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
-use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
+use wasm_bindgen_futures::spawn_local;
+use web_sys::Worker;
 
 use crate::ui::kit::time_slice::TimeSlice;
+use crate::ui::kit::worker::{self, Duty};
 use job::Running;
 pub(crate) use job::{Job, Report, RunSummary};
-
-const SCRIPT: &str = "./run-worker.js";
 
 /// Each worker has a copy of the program, so more than this cost more memory than they save time.
 pub(crate) const WORKERS_MAX: usize = 8;
@@ -55,7 +53,7 @@ impl RunPool {
         on_report: impl Fn(u32, Report) + 'static,
     ) -> Self {
         let count = (window().navigator().hardware_concurrency() as usize).min(runs.len()).clamp(1, workers_max);
-        let workers: Vec<Worker> = (0..count).map_while(|_| new_worker()).collect();
+        let workers: Vec<Worker> = (0..count).map_while(|_| worker::start()).collect();
         let jobs = Rc::new(Jobs {
             waiting: RefCell::new(runs),
             job_of: Box::new(job_of),
@@ -86,22 +84,6 @@ impl RunPool {
     }
 }
 
-/// Starts a web worker, or returns `None` if the page is a single file or the browser doesn't allow one.
-fn new_worker() -> Option<Worker> {
-    let is_one_file = document().document_element()?.has_attribute("data-one-file");
-    if is_one_file { None } else { Worker::new(SCRIPT).ok() }
-}
-
-/// Sends a worker a message, and waits for its answer. `None` if the worker fails.
-async fn ask(worker: &Worker, message: &JsValue) -> Option<JsValue> {
-    let answer = Promise::new(&mut |resolve, reject| {
-        worker.set_onmessage(Some(&resolve));
-        worker.set_onerror(Some(&reject));
-    });
-    worker.post_message(message).ok()?;
-    Some(JsFuture::from(answer).await.ok()?.unchecked_into::<MessageEvent>().data())
-}
-
 impl Jobs {
     /// Takes the next run number from the queue, or `None` if it is empty or the pool has been stopped.
     fn next(&self) -> Option<u32> {
@@ -118,12 +100,10 @@ impl Jobs {
     /// Feeds queued jobs to one web worker until none is left or it fails, which requeues its job. After the last
     /// worker ends, any remaining jobs run on the main thread.
     async fn run_in(self: Rc<Self>, worker: Worker) {
-        // `index.html` keeps the names of the program's files, which have a hash in them.
-        let files = Reflect::get(&window(), &"netsplit".into()).and_then(|it| Reflect::get(&it, &"files".into()));
-        let is_ready = ask(&worker, &files.unwrap_or_default()).await.is_some_and(|it| it.is_truthy());
+        let is_ready = worker::assign(&worker, Duty::Runs).await;
         while is_ready && let Some(run) = self.next() {
             let job = Uint8Array::from(&packed::pack(&(self.job_of)(run))[..]);
-            let answer = ask(&worker, &job).await.and_then(|it| it.dyn_into::<Uint8Array>().ok());
+            let answer = worker::ask(&worker, &job).await.and_then(|it| it.dyn_into::<Uint8Array>().ok());
             let Some(report) = answer.and_then(|bytes| packed::unpack(&bytes.to_vec()).ok()) else {
                 self.waiting.borrow_mut().push_front(run);
                 break;
@@ -159,24 +139,13 @@ impl Jobs {
     }
 }
 
-/// The worker's side: says that it is ready, and then answers each job with its report.
+/// The worker's side: answers each job with its report.
 pub(crate) fn serve() {
-    let scope: DedicatedWorkerGlobalScope = js_sys::global().unchecked_into();
-    let replying = scope.clone();
-    let on_message = Closure::<dyn Fn(MessageEvent)>::new(move |event: MessageEvent| {
-        let job = event.data().dyn_into::<Uint8Array>().ok().and_then(|bytes| packed::unpack(&bytes.to_vec()).ok());
-        let bytes = job.map(|job| {
-            let mut running = Running::start(job);
-            while running.step() {}
-            packed::pack(&running.report())
-        });
-        let _ = replying.post_message(&bytes.map_or(JsValue::NULL, |bytes| Uint8Array::from(&bytes[..]).into()));
-    });
-    scope.set_onmessage(Some(on_message.into_js_value().unchecked_ref()));
-    let _ = scope.post_message(&JsValue::TRUE);
-}
-
-/// Tells the page that this worker can't run anything.
-pub(crate) fn decline() {
-    let _ = js_sys::global().unchecked_into::<DedicatedWorkerGlobalScope>().post_message(&JsValue::FALSE);
+    worker::serve(Box::new(|message| {
+        let job = message.dyn_into::<Uint8Array>().ok().and_then(|bytes| packed::unpack(&bytes.to_vec()).ok());
+        let Some(job) = job else { return JsValue::NULL };
+        let mut running = Running::start(job);
+        while running.step() {}
+        Uint8Array::from(&packed::pack(&running.report())[..]).into()
+    }));
 }

@@ -38,7 +38,7 @@ pub(crate) fn PageLayout(query: Query) -> impl IntoView {
     provide_context(ShareRun(Callback::new(move |()| share(run_state))));
     if query.is_home() {
         run_state.set_home(true);
-        provide_context(ResetRun(Callback::new(move |()| show_me::open(run_state, HOME_SCENARIO))));
+        provide_context(ResetRun("Reset", Callback::new(move |()| show_me::open(run_state, HOME_SCENARIO))));
     }
     if query.is_free_play() {
         // Sharing replaces the address, which may hold a draft.

@@ -6,5 +6,6 @@ pub(crate) mod inspector;
 pub(crate) mod lanes;
 pub(crate) mod readings;
 pub(crate) mod scoreboard;
+mod see_why;
 pub(crate) mod settings;
 pub(crate) mod setup;

@@ -1,7 +1,7 @@
 //! Measures the built page in headless Chromium: how long the user waits, and how much the page demands of the machine.
 
 use super::build::Page;
-use super::{browser_test, compiled};
+use super::{browser_test, cli, compiled};
 use crate::args::Args;
 use crate::pack;
 use crate::paths;
@@ -14,7 +14,7 @@ use std::process::Command;
 
 /// The task `bench-page`. Its table goes to stdout, and all figures go to a file in the build folder. With `--start`, it only
 /// measures how soon the page is usable on slow connections, with `--load` runs under load, with `--search` the search for failures,
-/// and with `--cost` the table of costs. With `--against`, it compares the main thread's load and the scenarios with those of the page that was packed at a revision.
+/// with `--cost` the table of costs, and with `--histories` the check of a long history. With `--against`, it compares the main thread's load and the scenarios with those of the page that was packed at a revision.
 pub(super) fn run(args: &Args) -> Outcome {
     let earlier = args.last("--against").map(unpack_page).transpose()?;
     Page::Release.build()?;
@@ -24,6 +24,11 @@ pub(super) fn run(args: &Args) -> Outcome {
     }
     if args.has("--cost") {
         return process::run(&mut browser_test::script("bench/cost.mjs")?, "the bench of the page of costs");
+    }
+    if args.has("--histories") {
+        let mut bench = browser_test::script("bench/histories.mjs")?;
+        bench.env("NETSPLIT_CLI", cli::build_optimised(cli::INSTALLED, None)?);
+        return process::run(&mut bench, "the bench of the Histories page");
     }
     if args.has("--search") {
         return process::run(&mut browser_test::script("bench/search.mjs")?, "the bench of the search");

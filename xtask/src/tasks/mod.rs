@@ -130,9 +130,12 @@ const TASKS: [Task; 20] = [
     },
     Task {
         name: "bench-page",
-        usage: "[--start | --load | --search | --cost | --against REVISION]",
-        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow connections; with --load its runs under load; with --search its search for failures; with --cost its table of costs; with --against its main thread and scenarios beside an earlier page's",
-        accepts: Accepts { flags: &["--start", "--load", "--search", "--cost"], options: &["--against"] },
+        usage: "[--start | --load | --search | --cost | --histories | --against REVISION]",
+        summary: "Measure the release page in headless Chromium: loading, main thread, frames, seeks, memory; with --start its start on slow connections; with --load its runs under load; with --search its search for failures; with --cost its table of costs; with --histories its check of a long history; with --against its main thread and scenarios beside an earlier page's",
+        accepts: Accepts {
+            flags: &["--start", "--load", "--search", "--cost", "--histories"],
+            options: &["--against"],
+        },
         run: bench_page::run,
     },
     Task {

@@ -24,7 +24,7 @@ pub use duration_stats::DurationStats;
 pub(crate) use guarantees::RETRIES_COUNT_TWICE;
 pub use headline::{Headline, HeadlineSeverity};
 pub use incidents::{DirtyRead, RunIncidents};
-pub use linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation};
+pub use linearizability::{LinearizabilityReport, LinearizabilityResult, OffendingOperation, ViolatingHistory};
 pub use observed_reads::MissedWrites;
 pub use other_consistency_levels::{Grade, Grades};
 pub use traffic::{Leaders, TrafficRate};

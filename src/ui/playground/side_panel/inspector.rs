@@ -20,6 +20,7 @@ use crate::ui::kit::icon::Icon;
 use crate::ui::kit::time_labels;
 use crate::ui::playground::run_state::{RunState, Selected, use_run_state};
 use crate::ui::playground::side_panel::details::{RenderTick, pause_at};
+use crate::ui::playground::side_panel::see_why::see_why;
 use node::NodeSummary;
 use overview::Overview;
 use ring::RingDiagram;
@@ -42,6 +43,10 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
     let node =
         Memo::new(move |_| if let Some(Selected::Node(node)) = run_state.selected.get() { Some(node) } else { None });
+    let is_violation = Memo::new(move |_| {
+        let offending = run_state.offending_op.get().filter(|_| run_state.seen_by.get() == SeenBy::Observer);
+        offending.is_some_and(|op| run_state.selected.get() == Some(Selected::Operation(op)))
+    });
     finish_step_down_of(node);
     let deselect = move |_| {
         run_state.selected.set(None);
@@ -75,6 +80,7 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
             </div>
             {move || node.get().map(|node| view! { <NodeSummary node /> })}
             {move || stale_read_note(run_state)}
+            {move || is_violation.get().then(|| view! { <p>"No order explains this response. " {see_why(run_state)}</p> })}
             {move || follow_button(run_state)}
             {move || perspective_of(run_state.selected.get()?).map(switch)}
             {names}

@@ -292,6 +292,29 @@ pub(super) fn find_linearization(seen: &RunPrefix<'_>) -> Option<Vec<OpId>> {
     }
 }
 
+/// A run's history that isn't linearizable, in the form that the checkers take.
+pub struct ViolatingHistory {
+    pub observed: Observed,
+    pub setup: Setup,
+    /// The index of the operation whose response can't be explained.
+    pub operation: usize,
+    /// The name of each operation's client.
+    pub clients: Vec<String>,
+}
+
+impl ViolatingHistory {
+    /// The history before the cursor, unless it is linearizable or undecided.
+    #[must_use]
+    pub fn at_cursor(playback: &Playback) -> Option<Self> {
+        let seen = RunPrefix::at_cursor(playback);
+        let bars: Vec<&OperationSpan> = seen.operations().iter().collect();
+        let (observed, setup) = (checker_history(&seen, &bars), checker_setup(seen.scenario));
+        let operation = linearizable(&observed, &setup).violation()?.operation;
+        let clients = bars.iter().map(|bar| seen.names().client(bar.client)).collect();
+        Some(Self { observed, setup, operation, clients })
+    }
+}
+
 /// An operation's session, key and request, in the form that the checkers take.
 fn checker_request(op_span: &OperationSpan) -> (u64, Option<Arc<str>>, OpRequest) {
     (u64::from(op_span.client.0), Some(op_span.operation.key.name().clone()), request_of(&op_span.operation.update))

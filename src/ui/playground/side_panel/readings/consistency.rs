@@ -10,6 +10,7 @@ use super::parts::{figure, seek_button, select_button};
 use super::{Meters, MetricContext, MetricSpec, any_system};
 use crate::ui::kit::glossary::Term;
 use crate::ui::playground::run_state::RunState;
+use crate::ui::playground::side_panel::see_why::see_why;
 
 /// The metrics panel's consistency section: whether the clients' history is linearizable.
 pub(super) const METRIC: MetricSpec = MetricSpec {
@@ -84,7 +85,8 @@ fn render_verdict(
                 {figure("broken", "not linearizable")}
                 <p class="detail">
                     "This response isn't linearizable: "
-                    {seek_button(run_state, offender.description.clone(), offender.at, Some(offender.op))} ". " {not_promised}
+                    {seek_button(run_state, offender.description.clone(), offender.at, Some(offender.op))} ". " {not_promised} " "
+                    {see_why(run_state)}
                 </p>
             }
             .into_any()
