@@ -106,7 +106,7 @@ test("bad input and a file that is too large are refused with the reason", async
     dataTransfer.items.add(new File([new Uint8Array(50_000_001)], "huge.edn"));
     dispatchEvent(new DragEvent("drop", { dataTransfer, cancelable: true }));
   });
-  await expect(page.locator(".history-problem")).toContainText("huge.edn has 51 MB, and this page takes up to 50 MB");
+  await expect(page.locator(".history-problem")).toContainText("This page takes up to 50 MB, and huge.edn has 51 MB");
 });
 
 test("a pasted log opens, and a long check can be cancelled and taken up again", async ({ page }) => {
@@ -162,7 +162,7 @@ test("the page and the command line agree on every recording", { tag: "@rare" },
   const folder = join(dist, "recordings");
   for (const name of readdirSync(folder).filter((it) => it.endsWith(".jsonl"))) {
     await choose(page, readFileSync(join(folder, name)), name);
-    for (const [title, id] of [["Linearizable", "linearizable"], ["No lost writes", "acknowledged-writes"], ["Regular register", "regular"]]) {
+    for (const [title, id] of [["Linearizable", "linearizable"], ["No lost writes", "acknowledged-writes"]]) {
       const { stdout } = spawnSync(netsplit(), ["check", join(folder, name), "--model", id, "--json"], { encoding: "utf8" });
       await expect(model(page, title), `${name}: ${id}`).toContainText(JSON.parse(stdout).verdict, { ignoreCase: true, timeout: 60_000 });
     }

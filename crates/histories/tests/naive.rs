@@ -67,7 +67,7 @@ pub(crate) fn has_no_order(observed: &Observed, core: &[usize], is_from_start: b
             let waits = (0..core.len()).any(|other| !is_past[other] && all[other].precedes(op));
             let Some((next, response)) = execute(&state, &op.ask).filter(|_| !waits) else { continue };
             let is_told = op.response().is_some_and(|it| *it != OpResponse::Unsaid);
-            if at < core.len() && is_told && op.response() != Some(&response) {
+            if is_told && op.response() != Some(&response) {
                 continue;
             }
             // Whatever ended before this operation began has had its chance.

@@ -141,10 +141,11 @@ impl Checks {
         self.open(self.source.get_value(), options);
     }
 
-    /// Gives up on the models that have no verdict yet.
+    /// Gives up on the listed models that have no verdict yet.
     pub(super) fn cancel(self) {
         self.stop();
-        for slot in self.slots.write().iter_mut().filter(|it| it.progress == Progress::Waiting) {
+        let listed = untrack(|| self.listed()).len();
+        for slot in self.slots.write().iter_mut().take(listed).filter(|it| it.progress == Progress::Waiting) {
             (slot.progress, slot.outcome) = (Progress::Cancelled, None);
         }
     }
@@ -239,7 +240,7 @@ impl Checks {
         let outcome = match connection.ask(request, &[]).await {
             _ if !is_wanted() || *self.edits.read_untracked() != edits => return Ok(()),
             Response::Checked(_, Some(timeline)) if timeline.bars.is_empty() => {
-                return Err(format!("{} has no operations", timeline.name).into());
+                return Err(format!("there are no operations in {}", timeline.name).into());
             }
             Response::Checked(finding, timeline) => {
                 if let Some(timeline) = timeline {

@@ -42,7 +42,7 @@ fn refuses(page: Page, name: &str, bytes: f64) -> bool {
     if is_too_large {
         let (size, limit) = ((bytes / 1e6).ceil(), limit());
         page.checks.refuse(
-            format!("{name} has {size} MB, and this page takes up to {limit}. `netsplit check` takes up to 1 GB")
+            format!("this page takes up to {limit}, and {name} has {size} MB. `netsplit check` takes up to 1 GB")
                 .into(),
         );
     }

@@ -43,10 +43,6 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
     let is_free = Memo::new(move |_| run_state.selected.read().is_none());
     let node =
         Memo::new(move |_| if let Some(Selected::Node(node)) = run_state.selected.get() { Some(node) } else { None });
-    let is_violation = Memo::new(move |_| {
-        let offending = run_state.offending_op.get().filter(|_| run_state.seen_by.get() == SeenBy::Observer);
-        offending.is_some_and(|op| run_state.selected.get() == Some(Selected::Operation(op)))
-    });
     finish_step_down_of(node);
     let deselect = move |_| {
         run_state.selected.set(None);
@@ -80,7 +76,7 @@ pub(crate) fn InspectorPanel(tick: RwSignal<RenderTick>) -> impl IntoView {
             </div>
             {move || node.get().map(|node| view! { <NodeSummary node /> })}
             {move || stale_read_note(run_state)}
-            {move || is_violation.get().then(|| view! { <p>"No order explains this response. " {see_why(run_state)}</p> })}
+            {violation_note(run_state)}
             {move || follow_button(run_state)}
             {move || perspective_of(run_state.selected.get()?).map(switch)}
             {names}
@@ -108,6 +104,15 @@ fn stale_read_note(run_state: RunState) -> Option<impl IntoView> {
     let Selected::Operation(op) = run_state.selected.get()? else { return None };
     let is_stale = run_state.seen_by.get() == SeenBy::Observer && run_state.anomalous_ops.read().contains(&op);
     is_stale.then(|| view! { <p>{STALE_READ_NOTE}</p> })
+}
+
+/// Leads to the proof, if the selected request is the one that breaks linearizability.
+fn violation_note(run_state: RunState) -> impl IntoView {
+    let is_violation = Memo::new(move |_| {
+        let offending = run_state.offending_op.get().filter(|_| run_state.seen_by.get() == SeenBy::Observer);
+        offending.is_some_and(|op| run_state.selected.get() == Some(Selected::Operation(op)))
+    });
+    move || is_violation.get().then(|| view! { <p>"No order explains this response. " {see_why(run_state)}</p> })
 }
 
 /// The button that replays the selected request slowly.
