@@ -87,7 +87,9 @@ test("gives the hashes of the native command line for 200 runs and more", async 
   const own = names.map((id) => new Set(all.filter(([run]) => run.startsWith(`${id} `)).map(([, hash]) => hash)).size);
   own.forEach((size, at) => expect([1, last + 1], `${names[at]} has ${size} different runs`).toContain(size));
   // `lease-election-paused` corrects a deadline of this one, which matters only if the user wakes Alice early.
-  const shared = own[names.indexOf("lease-election-sleeper")];
+  // With most seeds a Raft bug has no effect, and its run is that of the corrected scenario.
+  const harmless = all.filter(([run, hash]) => run.startsWith("bug-") && found[run.replace(" ", "-fixed ")] === hash);
+  const shared = own[names.indexOf("lease-election-sleeper")] + harmless.length;
   expect(new Set(all.map(([, hash]) => hash)).size, "scenarios share no run").toBe(own.reduce((sum, size) => sum + size) - shared);
   expect(own.filter((size) => size > 1).length, "most scenarios draw something").toBeGreaterThan(names.length / 2);
 });
