@@ -52,7 +52,9 @@ test("a course of short lessons heads the list in its author's order, and can be
   await expect(page.locator(".lesson .why")).toContainText("Correct.", { timeout: 60_000 });
   await next(page).click();
   await settled(page);
-  await expect(page.locator("#why-not")).toHaveText("Lesson beta, 4 min");
+  await expect(next(page)).toHaveText("Next: your summary");
+  await next(page).click();
+  await expect(page.getByRole("link", { name: /^Next/ })).toHaveAttribute("href", /lesson=beta/);
   await page.goto(`${author.url}?page=pack&lesson=alpha`);
   await expect(page.locator(".still [id$=node-n1]")).toHaveCount(3);
 });
