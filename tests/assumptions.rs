@@ -232,9 +232,9 @@ fn each_implementation_bug_has_a_scenario_that_differs_from_a_correct_one_only_i
     for bug in Bug::ALL {
         let buggy = all.iter().find(|it| it.system.switched_off() == [bug.name()]).expect("it has a scenario");
         let fixed = all.iter().find(|it| it.id == format!("{}-fixed", buggy.id)).expect("it has a correct run");
-        let mended = without_fault(buggy, fault(buggy).expect("a rule is off"));
-        assert_eq!((&mended.system, &mended.world, mended.seed), (&fixed.system, &fixed.world, fixed.seed));
-        assert!(run(&mended).claims.iter().any(|claim| !claim.holds), "{} shows no damage", buggy.id);
+        let restored = without_fault(buggy, fault(buggy).expect("a rule is off"));
+        assert_eq!((&restored.system, &restored.world, restored.seed), (&fixed.system, &fixed.world, fixed.seed));
+        assert!(run(&restored).claims.iter().any(|claim| !claim.holds), "{} shows no damage", buggy.id);
         assert_eq!(run(buggy).broken.is_empty(), bug.only_affects_liveness(), "{}", buggy.id);
     }
 }

@@ -10,7 +10,7 @@ use crate::history::is_nemesis;
 use crate::timeline::{Edit, Timeline};
 use crate::{Checked, CheckedModel, Checker, EventFile, Options, Remark};
 
-/// The most bytes that the page accepts, in all files together. A history takes about ten times as much memory.
+/// The most bytes that the page accepts, in all files together.
 pub const BYTES_MAX: usize = 50_000_000;
 
 /// How many of the [`Study::models`] are listed before *More models*.

@@ -17,7 +17,7 @@ fn a_stale_read_is_told_in_three_steps() {
     let steps = Vec::from_iter(finding.steps.iter().map(|step| (&*step.text, step.mark)));
     let expected = [
         ("A’s write of 310 ended before B’s write of 927 began.", Mark::EndsBefore(1, 2)),
-        ("C read 927, so B’s write of 927 had taken effect by then, although it timed out.", Mark::SeenBy(2, 3)),
+        ("C read 927, so B’s write of 927 had taken effect by then, although it got no response.", Mark::SeenBy(2, 3)),
         ("D’s read began after that, and still returned 310.", Mark::EndsBefore(3, 4)),
     ];
     assert_eq!(steps, expected);
@@ -61,6 +61,13 @@ fn each_kind_of_violation_gets_its_own_headline() {
         assert_eq!(finding.headline, format!("Not linearizable: {cause}."), "{history}");
         assert!(finding.heading.contains("prove"), "{history}");
     }
+}
+
+#[test]
+fn two_compare_and_sets_are_not_blamed_if_the_value_was_there_twice() {
+    let (_, finding) = check("x = 0\nA: W(x)0 @1-9\nB: CAS(x)0>1 @2-6\nC: CAS(x)0>2 @3-7\nD: CAS(x)0>3 @4-8");
+    assert_eq!(finding.headline, "Not linearizable: a compare-and-set can’t have matched.");
+    assert!(!finding.summary.contains("both"), "{}", finding.summary);
 }
 
 #[test]

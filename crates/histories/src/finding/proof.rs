@@ -160,12 +160,12 @@ impl<'p> Proof<'p> {
         self.window.core.iter().copied().rfind(|it| it.precedes(self.wrong) && rules_it_out(it) && is_final(it))
     }
 
-    /// Another operation of the core that changed the same value that the wrong one changed.
+    /// The other operation of a core of two, if both replaced the same value. In a larger core, those two might both succeed.
     fn competitor(&self) -> Option<&'p Effect> {
         let consumes =
             |it: &Effect| matches!((&it.need, &it.change), (Need::Value(old), Some(Change::Set(new))) if old != new);
         let is_twin = |it: &&Effect| it.op != self.wrong.op && it.need == self.wrong.need && consumes(it);
-        self.window.core.iter().copied().find(is_twin).filter(|_| consumes(self.wrong))
+        self.window.core.iter().copied().find(is_twin).filter(|_| consumes(self.wrong) && self.window.core.len() == 2)
     }
 
     fn cause(&self) -> &'static str {
@@ -309,7 +309,7 @@ impl<'p> Proof<'p> {
                     Datum::Bool(is_held) if cast.is_lock() => {
                         format!("The lock was {} at the start.", if *is_held { "held" } else { "free" })
                     }
-                    Datum::Nil => "No initial value is given, so the key starts empty.".to_owned(),
+                    Datum::Nil => "At the start, the key was empty, which is the default.".to_owned(),
                     value => format!(
                         "At the start, {} held {}.",
                         cast.key(self.wrong.op).unwrap_or("the key".to_owned()),
@@ -341,7 +341,7 @@ impl<'p> Proof<'p> {
             let mark = before.map_or(Mark::On(cast.bar(effect.op)), |before| self.ends_before(before, effect));
             return self.step(effect, &format!("{deed}."), mark);
         };
-        let although = if source.returned.is_none() { ", although it timed out" } else { "" };
+        let although = if source.returned.is_none() { ", although it got no response" } else { "" };
         let text = format!("{deed}, so {} had taken effect by then{although}.", cast.noun(source.op));
         self.step(effect, &text, Mark::SeenBy(cast.bar(source.op), cast.bar(effect.op)))
     }

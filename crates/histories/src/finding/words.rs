@@ -175,7 +175,7 @@ impl<'c> Cast<'c> {
         capitalise(&match ops[op].response() {
             Some(_) => format!("{} {}{key}.", self.client(op), self.deed(op)),
             None if ops[op].has_failed() => format!("{}{key} failed.", self.noun(op)),
-            None => format!("{}{key} timed out, so it may have taken effect.", self.noun(op)),
+            None => format!("{}{key} got no response, so it may have taken effect.", self.noun(op)),
         })
     }
 }

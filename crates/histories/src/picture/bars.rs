@@ -167,7 +167,8 @@ fn draw_label(
     svg.text((left + taken / 2.0, y), style, &label.0, &label.1);
     let aside = Text { size: size.min(13.0), anchor: "end", ..style };
     let from = if right < placed.rect.right { right + NUMBER_WIDTH } else { left + taken };
-    let asides = ["timed out, so it could take effect at any later time", "timed out"];
+    // It may have timed out, or still be running when the history ends.
+    let asides = ["no response, so it could take effect at any later time", "no response"];
     let fits = |text: &&str| text_width(text, aside.size) + 12.0 < placed.rect.right - from;
     if let Some(text) = asides.into_iter().skip(usize::from(placed.bar.action == Action::Read)).find(fits) {
         svg.text((placed.rect.right - 4.0, y), aside, text, "");
