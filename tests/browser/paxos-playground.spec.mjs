@@ -72,3 +72,38 @@ test("the open menu shows all its groups, and its keys aren't the playground's",
   await page.keyboard.press("Space");
   await expect(menu(page)).toHaveValue("Multi-Paxos");
 });
+
+test("a typed value is proposed to five acceptors, and a prepare can be duplicated", async ({ page }) => {
+  await open(page, "?scenario=paxos");
+  await details(page, "All settings");
+  await page.locator("#set-nodes").fill("7");
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#node-n7")).toBeVisible();
+  await page.locator("#set-acceptors").fill("5");
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#node-n6")).toHaveAccessibleName(/Proposer 1/i);
+  await page.locator("#node-n6").press("Enter");
+  await page.getByRole("textbox", { name: "Value" }).fill("apple");
+  await page.getByRole("menuitem", { name: /^Propose/ }).click();
+  await expect(headline(page)).toHaveText("Proposer 1 started ballot 3.");
+  await expect(page.locator(".node-card").filter({ hasText: "Proposer 1" })).toContainText("apple");
+  const waiting = page.getByRole("button", { name: /waiting from n7 to n1/ });
+  await waiting.press("Delete");
+  await page.getByRole("button", { name: "Duplicate" }).click();
+  await expect(page.locator("#spoken")).toContainText("Duplicated prepare 2 from n7 to n1.");
+});
+
+test("a node starts late, and a follower's timer is fired, from their menus", async ({ page }) => {
+  const choose = async (node, name) => {
+    await page.locator(node).press("Enter");
+    await page.getByRole("menuitem", { name, exact: true }).click();
+  };
+  await open(page);
+  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  await choose("#node-n5", "Start late");
+  await expect(page.locator("#node-n5")).toHaveAccessibleName(/not started/);
+  await choose("#node-n5", "Start");
+  await expect(page.locator("#node-n5")).toHaveAccessibleName(/follower/);
+  await choose("#node-n5", "Fire election timer");
+  await expect(page.locator("#node-n5")).toHaveAccessibleName(/candidate|pre-vote|leader/);
+});

@@ -1,5 +1,6 @@
 // Space-time diagrams by mouse, touch and keyboard. What they show for any run is checked natively.
 import { findings } from "./axe.mjs";
+import { shared } from "./desk.mjs";
 import { settled } from "./lesson.mjs";
 import { expect, overflow, test } from "./page.mjs";
 
@@ -76,4 +77,50 @@ test("on a phone, time runs downwards and two taps send money", { tag: "@rare" }
   await page.mouse.click(...(await point(page, 2, 4.5)));
   await expect(page.locator("#stage-summary")).toContainText("n1 sends $20 to n2");
   expect(await overflow(page)).toBe(0);
+});
+
+test("an exercise is drawn on empty lines, with names and a cut, and its link opens the same", async ({ page }) => {
+  await page.goto("./?scenario=causality");
+  await page.getByRole("button", { name: "Start over" }).click();
+  await expect(headline(page)).toHaveText("Draw your own diagram.");
+  await expect(sheet(page).locator(".event")).toHaveCount(0);
+  await page.getByRole("button", { name: "More nodes" }).click();
+  await expect(sheet(page).locator(".process")).toHaveCount(4);
+  await drag(page, [1, 2], [4, 3]);
+  await page.mouse.click(...(await point(page, 4, 3)));
+  await page.getByRole("textbox", { name: "Name" }).fill("e41");
+  await page.mouse.click(...(await point(page, 1, 2)));
+  await expect(page.getByRole("textbox", { name: "Name" })).toHaveValue("");
+  await page.getByRole("button", { name: "Name all events" }).click();
+  await expect(headline(page)).toHaveText("a happened before e41.");
+  await page.getByRole("button", { name: "Draw a cut" }).click();
+  await expect(headline(page)).toHaveText("This cut is consistent.");
+  await drag(page, [1, 4.05], [1, 1]);
+  await expect(headline(page)).toHaveText("This cut is inconsistent.");
+  await expect(label(page, "sent after the cut")).toBeVisible();
+  expect(await findings(page)).toEqual([]);
+  await page.goto(await shared(page));
+  await page.reload();
+  await expect(headline(page)).toHaveText("This cut is inconsistent.");
+  await expect(label(page, "e41")).toBeVisible();
+});
+
+test("a snapshot takes the user's balances, channels and amounts", { tag: "@rare" }, async ({ page }) => {
+  await page.goto("./?scenario=snapshot");
+  await page.getByRole("button", { name: "Start over" }).click();
+  await expect(headline(page)).toHaveText("Draw your own diagram.");
+  await page.getByRole("textbox", { name: "Opening balance of n1" }).fill("7");
+  await page.getByRole("checkbox", { name: "Channel from n1 to n3" }).check();
+  await expect(label(page, "$7")).toBeVisible();
+  await drag(page, [1, 1], [3, 2]);
+  await page.mouse.click(...(await point(page, 1, 1)));
+  await page.getByRole("textbox", { name: "Amount" }).fill("3");
+  await page.keyboard.press("Enter");
+  await expect(page.locator("#stage-summary")).toContainText("n1 sends $3 to n3, and has $4 left");
+  await page.getByRole("button", { name: "New snapshot" }).click();
+  await expect(headline(page)).toHaveText("The snapshot finds all $207.");
+  await page.getByRole("checkbox", { name: "Channel from n1 to n2" }).uncheck();
+  await page.getByRole("checkbox", { name: "Channel from n3 to n2" }).uncheck();
+  await expect(headline(page)).toHaveText("No marker can reach n2.");
+  expect(await findings(page)).toEqual([]);
 });

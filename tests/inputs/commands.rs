@@ -60,7 +60,7 @@ fn a_bank_that_differs_from_its_file_is_reported() {
         ]"#
     );
     let expected = [
-        ":8: `data` has no effect here: every node starts with $100",
+        ":8: `data` has no effect here: set `balances` in [system.snapshot] instead",
         ":11: this message arrives at 4 s, not at 3 s",
         ":11: n1 has only $30 at 2 s, so it sends that instead of $70",
         ":15: this entry does nothing: a run has one snapshot, and n1 recorded its state at 6 s",
@@ -87,18 +87,19 @@ fn an_error_in_a_diagram_points_at_its_entry() {
 
 #[test]
 fn the_advice_on_a_late_start_works() {
-    let body = |first: &str| {
+    let body = |late_start: &str| {
         format!(
-            "until = \"10s\"\ncluster.nodes = 3\nsystem.zab = {{}}\nat = [{first}{{ time = \"0s\", crash = \"n3\" }}]\n\
+            "until = \"10s\"\ncluster.nodes = 3\nsystem.zab = {{}}\n{late_start}\n\
              claim = [{{ name = \"the highest id that is up\", eventually = {{ leads = \"n2\" }} }}]"
         )
     };
-    let (code, said) = on_file("late", &["run"], &body(""));
+    let crash = r#"at = [{ time = "0s", crash = "n3" }]"#;
+    let (code, said) = on_file("late", &["run"], &body(crash));
     assert!(code == Some(1) && said.contains("n3 starts before the commands at 0 s"), "{said}");
-    assert!(said.contains("`isolate = \"n3\"` and `heal_all = true`"), "{said}");
-    assert_says("late", &["run"], &body(r#"{ time = "0s", isolate = "n3" }, { time = "0s", heal_all = true }, "#), &[]);
+    assert!(said.contains("list it under `late` in [cluster]"), "{said}");
+    assert_says("late", &["run"], &body(r#"cluster.late = [{ node = "n3" }]"#), &[]);
     // A Raft node sends nothing when it starts.
-    assert_says("late", CHECK, &body("").replace("zab", "raft"), &[]);
+    assert_says("late", CHECK, &body(crash).replace("zab", "raft"), &[]);
 }
 
 #[test]

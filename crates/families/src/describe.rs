@@ -1,7 +1,8 @@
 //! Ties a family's types to the engine and to each crate that has a part in it.
 
 /// Defines `FAMILY` from a family's name, its node and its configuration. The name is used in files and links, and is also the id
-/// of its main scenario. A family that implements `Answers` itself adds `answers` as a last argument.
+/// of its main scenario. A family that implements `Answers` itself adds `answers` as a last argument, and one that also
+/// implements `FileConfigurable` adds `answers, tables`.
 #[macro_export]
 macro_rules! family {
     ($name:literal, $Node:ty, $Config:ty) => {
@@ -11,6 +12,12 @@ macro_rules! family {
         impl $crate::Answers for $Node {}
     };
     ($name:literal, $Node:ty, $Config:ty, answers) => {
+        $crate::family!($name, $Node, $Config, answers, tables);
+
+        #[cfg(feature = "files")]
+        impl ::netsplit_format::system::FileConfigurable for $Config {}
+    };
+    ($name:literal, $Node:ty, $Config:ty, answers, tables) => {
         /// This family, for the registry.
         pub static FAMILY: ::netsplit_session::lesson::Family = ::netsplit_session::lesson::Family::of::<$Node>(
             $name,
@@ -43,8 +50,5 @@ macro_rules! family {
         }
 
         impl ::netsplit_guide::settings::ProtocolSettings for $Config {}
-
-        #[cfg(feature = "files")]
-        impl ::netsplit_format::system::FileConfigurable for $Config {}
     };
 }

@@ -5,10 +5,11 @@ pub(crate) mod random;
 #[cfg(test)]
 pub(crate) mod sketch;
 
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::{Act, Edit, Effects, Observation, Protocol, Refusal, Reply, Request, Role};
 use netsplit_sim::sim::{Schedule, World};
 use netsplit_view::space_time::Line;
+use netsplit_view::text::describe::list;
 use netsplit_view::text::headline::Headline;
 
 pub(crate) const OBSERVATION: Observation =
@@ -24,6 +25,24 @@ pub(crate) fn answer<P: Protocol>(request: &Request, out: &mut Effects<P>) {
 /// The node and the act of the event that an edit adds or moves.
 pub(crate) fn placed(schedule: &Schedule, edit: &Edit) -> Option<(NodeId, Act)> {
     schedule.placed_by(edit).ok().flatten().map(|(_, event)| (event.node, event.act))
+}
+
+/// Refuses names and cuts, which only the diagram of logical clocks shows.
+pub(crate) fn refuse_annotation(edit: &Edit) -> Result<(), &'static str> {
+    match edit {
+        Edit::Name(..) | Edit::Cut(..) => Err("names and cuts are only for `causality`"),
+        _ => Ok(()),
+    }
+}
+
+/// A vector for a legend: these entries, and zeros for any further nodes.
+pub(crate) fn sample_vector(first: &[u32], nodes: usize) -> String {
+    vector(&first.iter().copied().chain(std::iter::repeat(0)).take(nodes).collect::<Vec<_>>())
+}
+
+/// The nodes to which a vector's entries belong: "n1, n2 and n3", or "n1 to n9".
+pub(crate) fn entry_names(members: NodeSet) -> String {
+    if members.len() > 5 { format!("n1 to n{}", members.len()) } else { list(members.iter()) }
 }
 
 /// An empty line for each node.

@@ -3,6 +3,8 @@
 //!
 //! The rules cover shading, timestamps, sums and headlines, and the layout in three sizes.
 
+use netsplit_guide::settings::{Rerun, prepare_blank_diagram, prepare_rerun};
+use netsplit_guide::setup::{Change, prepare_change};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{ScenarioRef, Session, link, run_with};
 use netsplit_sim::base::{NodeId, SimTime};
@@ -71,6 +73,36 @@ impl Visitor {
     }
 }
 
+/// What only a diagram outside lessons allows.
+impl Visitor {
+    fn customize(&mut self) {
+        let (diagram, spot, other) = (self.diagram(), self.spot(), self.spot().node);
+        let (choice, number, session) = (self.below(12), self.below(200) as u32, &self.session);
+        let (scenario, schedule) = (session.scenario(), session.cluster().drawn().expect("it is drawn"));
+        let editor = Editor { diagram: &diagram, schedule, end: scenario.until };
+        let with = |system| prepare_rerun(session, Scenario { system, ..scenario.clone() });
+        let field = self.selection.current.and_then(|id| editor.field(id)).map(|(field, _)| field);
+        let rerun = match (choice, &diagram.bank) {
+            _ if diagram.tools.between_lines.is_none() => return,
+            (0, _) if number < 50 => prepare_blank_diagram(session),
+            (0..3, _) => prepare_change(session, &Change::Nodes(2 + number as u8 % 8), &[]),
+            (3..5, Some(bank)) => with((bank.with_balance)(scenario, spot.node, number)),
+            (5..9, Some(bank)) => with((bank.with_channel)(scenario, (spot.node, other), number % 3 > 0)),
+            _ => {
+                let edit = match choice {
+                    3..8 => Some(editor.cut_at(spot)),
+                    8 => editor.name_all().pop(),
+                    _ => field.and_then(|field| field.edit(&number.to_string()).ok()),
+                };
+                self.selection = Selection::default();
+                return edit.into_iter().for_each(|edit| apply_and_check_undo(&mut self.session, Extra::Draw(edit)));
+            }
+        };
+        let Rerun { scenario, record, .. } = rerun.expect("the diagram is made to fit");
+        self.session = Session::replay(&scenario, &record).expect("it replays");
+    }
+}
+
 /// Makes an edit. On a copy, Undo must then restore the whole run, and Redo the edited one.
 fn apply_and_check_undo(session: &mut Session, edit: Extra) {
     let whole = |it: &Session| {
@@ -110,7 +142,13 @@ fn numbers(text: &str) -> Vec<u64> {
 fn check_causality(diagram: &SpaceTime) {
     let (pasts, timestamp) =
         (pasts(diagram), |at: usize| numbers(diagram.events[at].label.as_deref().unwrap_or_default()));
-    for (a, b) in (0..pasts.len()).flat_map(|a| (0..pasts.len()).map(move |b| (a, b))) {
+    let events = || (0..pasts.len()).filter(|at| diagram.events[*at].form != Form::Handle);
+    if let Shading::Cut(handles) = &diagram.shading {
+        let is_before = |at: usize| Some(at) < handles[diagram.events[at].node.slot()];
+        let is_closed = events().all(|a| !is_before(a) || events().all(|b| !pasts[a][b] || is_before(b)));
+        assert_eq!(diagram.headline.text == "This cut is consistent.", is_closed);
+    }
+    for (a, b) in events().flat_map(|a| events().map(move |b| (a, b))) {
         let (x, y) = (timestamp(a), timestamp(b));
         let is_lower = x != y && x.iter().zip(&y).all(|(x, y)| x <= y);
         assert!(if x.len() > 1 { is_lower == pasts[b][a] } else { is_lower || !pasts[b][a] }, "{x:?} and {y:?}");
@@ -122,8 +160,8 @@ fn check_causality(diagram: &SpaceTime) {
             (pasts[selected][at], pasts[at][selected])
         );
     }
-    let (text, named) = (&diagram.headline.text, |name: Option<char>| {
-        diagram.events.iter().position(|it| it.name == name).expect("it is shown")
+    let (text, named) = (&diagram.headline.text, |name: &str| {
+        diagram.events.iter().position(|it| it.name == name.trim_end_matches('.').parse().ok()).expect("it is shown")
     });
     if text.contains("concurrent with") {
         assert_eq!(
@@ -131,9 +169,9 @@ fn check_causality(diagram: &SpaceTime) {
             relations.iter().filter(|it| **it == Relation::Concurrent).count() as u64
         );
     } else if let Some((a, b)) = text.split_once(" happened before ") {
-        assert!(pasts[named(b.chars().next())][named(a.chars().last())], "{text}");
+        assert!(pasts[named(b)][named(a)], "{text}");
     } else if let Some((a, b)) = text.split_once(" didn’t cause ") {
-        assert!(!pasts[named(b.chars().next())][named(a.chars().last())], "{text}");
+        assert!(!pasts[named(b)][named(a.rsplit(' ').next().unwrap_or(a))], "{text}");
     }
 }
 
@@ -186,9 +224,10 @@ fn check_snapshot(diagram: &SpaceTime) {
     let sum = diagram.sum.as_ref().expect("a snapshot has a sum");
     let markers_left = diagram.arrows.iter().any(|arrow| arrow.id.number == 0 && !matches!(arrow.end, ArrowEnd::At(_)));
     if let Some((_, total, is_right)) = &sum.total {
+        let opening: u64 = diagram.lines.iter().flat_map(|line| numbers(line.initial.as_deref().unwrap_or(""))).sum();
         assert_eq!(
-            (sum.terms.iter().flat_map(|(_, value, _)| numbers(value)).sum::<u64>(), &total[..], *is_right),
-            (300, "$300", true)
+            (sum.terms.iter().flat_map(|(_, value, _)| numbers(value)).sum::<u64>(), numbers(total), *is_right),
+            (opening, vec![opening], true)
         );
         assert!(!markers_left, "there is a total before the last marker");
     }
@@ -272,7 +311,11 @@ fn visit(seeds: std::ops::Range<u64>) {
         visitor.session.advance(scenario.until);
         println!("{}, seed {seed}", scenario.id);
         for _ in 0..30 {
-            visitor.act();
+            if seed % 2 == 1 && visitor.below(3) == 0 {
+                visitor.customize()
+            } else {
+                visitor.act()
+            }
             let (diagram, session) = (visitor.diagram(), &visitor.session);
             assert_eq!(
                 diagram.arrows.len(),
@@ -285,7 +328,9 @@ fn visit(seeds: std::ops::Range<u64>) {
                 "snapshot" => check_snapshot(&diagram),
                 _ => assert_eq!(diagram.headline.is_violation, session.cluster().measure("attackers", None) == Some(1)),
             }
-            assert!(!diagram.headline.is_violation || folder.family.name == "generals", "{}", diagram.headline.text);
+            let text = &diagram.headline.text;
+            let is_expected = folder.family.name == "generals" || text.contains("cut is") || text.contains("No marker");
+            assert!(!diagram.headline.is_violation || is_expected, "{text}");
             for (width, height) in [(872.0, 500.0), (366.0, 290.0), (600.0, 240.0)] {
                 check_layout(&diagram, Sheet { width, height, end: scenario.until });
             }

@@ -7,8 +7,10 @@ mod diagrams;
 mod editing;
 #[path = "../example/mod.rs"]
 mod example;
+mod exercises;
 mod folders;
 mod guarantees;
+mod manual_control;
 mod runs;
 
 use netsplit_families::family;

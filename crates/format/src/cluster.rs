@@ -1,11 +1,11 @@
 //! `[cluster]`, `[network]`, `[disk]`, `[limits]`: the world around the protocol.
 
 use netsplit_session::lesson::Scenario;
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::sim::{DiskSettings, Limits, LinkPatch, LinkRule, LinkSettings, LinkSpec, NetworkConfig};
 
 use super::keys::{Form, TableDef};
-use super::kinds::{Delay, Flag, Integer, LinkName, List, Percent, RegionName};
+use super::kinds::{Delay, Flag, Instant, Integer, LinkName, List, NodeName, Percent, RegionName};
 
 /// The description of a link's `delay` key in the generated documentation.
 const DELAY_DOC: &str = "How long a message takes, one way.";
@@ -15,8 +15,27 @@ const LOSS_DOC: &str = "The probability that a message is lost.";
 /// The most `[[network.link]]` entries.
 const RULES_MAX: usize = 500;
 
-/// A scenario's `[cluster]` table: the number of nodes, which is its result, and their regions.
-pub(super) const CLUSTER: TableDef<u8> = TableDef {
+/// What a scenario's `[cluster]` table says, besides the nodes' regions.
+pub(super) struct Cluster {
+    pub(super) nodes: u8,
+    /// The nodes that don't start with the others, and when they do.
+    pub(super) late: Vec<(NodeId, Option<SimTime>)>,
+}
+
+const LATE_NODE: TableDef<(NodeId, Option<SimTime>)> = TableDef {
+    name: "late node",
+    heading: "an entry of `late`",
+    doc: "A node that starts after the others. It is a member all along, and its disk has the scenario's `data`.",
+    form: |form| {
+        let node = form.required("node", NodeName, "Which node.");
+        let time =
+            form.optional("time", Instant, "When it starts. Otherwise it waits for the user, or for a `restart`.");
+        Some((node?, time))
+    },
+};
+
+/// A scenario's `[cluster]` table.
+pub(super) const CLUSTER: TableDef<Cluster> = TableDef {
     name: "cluster",
     heading: "[cluster]",
     doc: "The nodes that start: `n1`, `n2`, ...",
@@ -32,8 +51,14 @@ pub(super) const CLUSTER: TableDef<u8> = TableDef {
         if let Some(reader) = form.reader() {
             let place = |(slot, region)| (NodeId::from_slot(slot).into(), region);
             reader.names.regions.extend(regions.into_iter().enumerate().map(place));
+            reader.names.nodes = nodes.unwrap_or(reader.names.nodes);
         }
-        nodes
+        let list = List { of: LATE_NODE, min: 1, max: usize::from(Scenario::NODES_MAX) };
+        let late = form.optional("late", list, "The nodes that aren't running at first.").unwrap_or_default();
+        if let Some(at) = (1..late.len()).find(|at| late[..*at].iter().any(|(node, _)| *node == late[*at].0)) {
+            form.problem_of_entry("late", at, Some("node"), format!("{} is listed twice", late[at].0));
+        }
+        Some(Cluster { nodes: nodes?, late })
     },
 };
 

@@ -115,7 +115,7 @@ fn add_link_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
 fn add_process_commands(choice: &mut KeyChoice<'_, '_, '_, Command>) {
     let doc = "Crashes a process. Durable writes survive on its disk. Takes a node such as `\"n3\"`, or a table.";
     choice.case("crash", CrashKind, doc, |command| command);
-    choice.case("restart", NodeName, "Restarts a crashed process from the state on its disk.", Command::Restart);
+    choice.case("restart", NodeName, "Starts a process that is down, from the state on its disk.", Command::Restart);
     choice.case("wipe", NodeName, "Stops a process and erases its disk.", Command::Wipe);
     choice.case(
         "pause",

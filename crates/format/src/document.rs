@@ -3,11 +3,11 @@
 use netsplit_session::lesson::{ExtraStore, Predicate, SCENARIO_FORMAT, Scenario, Stores, region_links};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
 use netsplit_sim::protocol::{Key, Value};
-use netsplit_sim::sim::{ClientConfig, Limits, NetworkConfig, WorldConfig};
+use netsplit_sim::sim::{Action, ClientConfig, Command, Extra, Limits, NetworkConfig, WorldConfig};
 
 use super::claim::CLAIM;
 use super::client::CLIENT;
-use super::cluster::{self, CLUSTER, DISK, LIMITS, NETWORK};
+use super::cluster::{self, CLUSTER, Cluster, DISK, LIMITS, NETWORK};
 use super::command;
 use super::data::InitialData;
 use super::fact::PREDICATE;
@@ -15,7 +15,7 @@ use super::faults::FAULTS;
 use super::keys::{Form, TableDef, TomlItem};
 use super::kinds::{DurationKind, Integer, LenientList, List, Text};
 use super::reader::FileReader;
-use super::store::{self, StoreEntries};
+use super::store::{self, InStore, StoreEntries};
 use super::story::STORY;
 
 /// The most `[[claim]]` entries.
@@ -43,10 +43,8 @@ pub fn scenario_body(form: &mut Form<'_, '_>) -> Option<Scenario> {
 #[doc(hidden)]
 pub fn scenario_body_until(form: &mut Form<'_, '_>, until: Option<SimTime>) -> Option<Scenario> {
     let time = seed_and_end(form, until);
-    let nodes = form.required("cluster", CLUSTER, "The nodes.");
-    if let (Some(reader), Some(nodes)) = (form.reader(), nodes) {
-        reader.names.nodes = nodes;
-    }
+    let cluster = form.required("cluster", CLUSTER, "The nodes.");
+    let nodes = cluster.as_ref().map(|it| it.nodes);
     let stores = store::stores(form);
     let list = LenientList(List { of: CLIENT, min: 0, max: Scenario::CLIENTS_MAX });
     let clients = form.optional("client", list, "The clients.").unwrap_or_default();
@@ -72,7 +70,7 @@ pub fn scenario_body_until(form: &mut Form<'_, '_>, until: Option<SimTime>) -> O
     let (seed, until) = time?;
     let said = StoreEntries {
         clients: clients.into_iter().flatten().collect(),
-        schedule,
+        schedule: late_starts(cluster?).chain(schedule).collect(),
         claims: claims.into_iter().flatten().collect(),
     };
     let extras = [diagram, said.extras()].concat();
@@ -110,6 +108,14 @@ pub fn scenario_body_until(form: &mut Form<'_, '_>, until: Option<SimTime>) -> O
         extras,
         load: None,
     })
+}
+
+/// The actions that keep a cluster's late nodes down, and start them.
+fn late_starts(cluster: Cluster) -> impl Iterator<Item = InStore<(SimTime, Action)>> {
+    let actions = cluster.late.into_iter().flat_map(|(node, time)| {
+        [Some((SimTime::ZERO, Extra::StartLate(node).into())), time.map(|time| (time, Command::Restart(node).into()))]
+    });
+    actions.flatten().map(|it| InStore { store: 0, it })
 }
 
 /// Reads the data of a scenario with one store.

@@ -14,7 +14,9 @@ pub use basic::{Flag, Integer, Keywords, Percent, Text, TrueOnly};
 #[doc(hidden)]
 pub use collections::{LenientList, List, MapOf};
 pub(crate) use distribution::{Delay, RepeatInterval};
-pub(crate) use names::{ClientName, EndpointName, LinkName, NodeName, RegionName, StoreName};
+#[doc(hidden)]
+pub use names::LinkName;
+pub(crate) use names::{ClientName, EndpointName, NodeName, RegionName, StoreName};
 pub use time::duration;
 #[doc(hidden)]
 pub use time::{DurationKind, DurationRange, Instant, SignedDuration};

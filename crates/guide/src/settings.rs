@@ -2,6 +2,7 @@
 //! scenario and written to one. The controls themselves are in `ui`, and `rerun` applies a change to a run.
 
 mod class;
+mod diagram;
 mod networks;
 mod on_map;
 mod rerun;
@@ -12,6 +13,7 @@ mod world;
 pub(crate) use class::raft_system_for;
 pub(crate) use class::shared_text_key;
 pub use class::{class_obstacle, comparison_class, describe_implementation, reassign_cut_off_clients, with_class};
+pub use diagram::prepare_blank_diagram;
 pub use networks::{NetworkPreset, presets};
 pub use on_map::TEACHING_DELAY;
 pub(crate) use on_map::{clear_regions, place_in_regions, spans_the_globe, spread_over_the_globe};

@@ -24,7 +24,7 @@ use std::sync::Arc;
 use netsplit_protocols::leaderless::node::Conflicts;
 use netsplit_session::lesson::{KnownSystem, Scenario, ScenarioError};
 use netsplit_session::session::Session;
-use netsplit_sim::base::{ClientId, Moment, SimTime};
+use netsplit_sim::base::{ClientId, Moment, NodeId, SimTime};
 use netsplit_sim::protocol::Class;
 use netsplit_sim::sim::{Action, Command, Extra, LinkPatch, LinkSpec};
 
@@ -39,6 +39,8 @@ pub enum Change {
     Protocol(Protocol),
     Database(Box<KnownSystem>),
     Nodes(u8),
+    /// Keeps a node from starting with the others. The user then starts it.
+    StartLate(NodeId),
     AddClient,
     RemoveClient(ClientId),
     /// One of [`LOADS`], or the clients' own pace.
@@ -93,6 +95,7 @@ pub fn prepare_change(
         Change::Protocol(protocol) => draft.set_protocol(*protocol),
         Change::Database(known) => draft.set_database(known),
         Change::Nodes(nodes) => draft.set_nodes(*nodes),
+        Change::StartLate(node) => draft.start_late(*node),
         Change::AddClient => draft.add_client(),
         Change::RemoveClient(client) => draft.remove_client(*client),
         Change::Load(rate) => draft.set_load(*rate),
@@ -151,8 +154,9 @@ impl Draft<'_> {
 fn edit_extra(time: &mut SimTime, extra: &mut Extra, edit: &mut dyn FnMut(&mut SimTime, &mut Command) -> bool) -> bool {
     let (from, to) = match extra {
         Extra::Hold { link, .. } => (&mut link.from, &mut link.to),
-        Extra::Deliver(message) | Extra::Drop(message) => (&mut message.from, &mut message.to),
-        Extra::Draw(_) => return true,
+        Extra::Deliver(it) | Extra::Drop(it) | Extra::Duplicate(it) => (&mut it.from, &mut it.to),
+        Extra::Draw(_) | Extra::StartLate(_) => return true,
+        Extra::FireTimer { node, .. } => return edit(time, &mut Command::Resume(*node)),
         Extra::HoldAll(_) | Extra::DeliverAll | Extra::UnderLoad(_) => return edit(time, &mut Command::HealAll),
     };
     let mut alike = Command::SetLink { wire: LinkSpec::one_way(*from, *to), patch: LinkPatch::default() };

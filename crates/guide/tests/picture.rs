@@ -2,7 +2,7 @@
 //! checked against the simulated world and the clients' history. Lessons, listed scenarios and challenges get the same checks.
 //!
 //! A visitor takes 30 actions, with a theme that `actions` chooses by the seed. Every fourth opens the Log tab, so that the page
-//! checks the invariants too. A second set of visitors stays with Multi-Paxos or Zab, and a third with chain replication. For Raft, leaderless and primary/backup, one
+//! checks the invariants too. A second set of visitors stays with Multi-Paxos or Zab, a third with chain replication, and a fourth starts nodes late and fires timers. For Raft, leaderless and primary/backup, one
 //! fixed visit is repeated under each choice of *All settings*, except broken rules, a storage node, causal consistency and retries
 //! without an ID. Forecasts are checked by running a copy of the world on, except after a node was slowed or its clock was moved.
 //!
@@ -131,6 +131,17 @@ fn check_scripted(runs: impl Iterator<Item = (String, Session, SimTime, Audience
     }
     assert!(failures.is_empty(), "the picture contradicts the run:\n{}", failures.join("\n"));
     checks
+}
+
+#[test]
+fn a_few_visitors_who_start_nodes_late_and_fire_timers_find_no_contradiction() {
+    swarm(0..4, actions::draw_with_manual_control);
+}
+
+#[test]
+#[ignore = "slow: runs many seeds"]
+fn many_visitors_who_start_nodes_late_and_fire_timers_find_no_contradiction() {
+    swarm(4..150, actions::draw_with_manual_control);
 }
 
 #[test]

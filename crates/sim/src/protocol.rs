@@ -15,6 +15,7 @@ pub mod settings;
 mod space_time;
 pub mod storage;
 mod switches;
+mod timers;
 mod typing;
 
 pub use effect::{Effect, Effects};
@@ -27,7 +28,9 @@ pub use register::RegisterChange;
 #[doc(hidden)]
 pub use registers::Registers;
 #[doc(hidden)]
-pub use space_time::{Act, DrawnEvent, Edit, MessageId};
+pub use space_time::{Act, DrawnEvent, Edit, EventId, EventName, MessageId};
+#[doc(hidden)]
+pub use timers::TimerKind;
 pub use typing::Typing;
 
 #[doc(hidden)]

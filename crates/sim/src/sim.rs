@@ -46,7 +46,7 @@ pub use space_time::Schedule;
 pub use trace::{TRACE_HASH_NAME, Trace, TraceCursor, TraceRecord};
 pub use workload::{ClientPool, Mix, Pace, UserAction, ValueKind, Workload};
 #[doc(hidden)]
-pub use world::{APPLICATION_TIMER, HoldHistory, TraceFold};
+pub use world::{APPLICATION_TIMER, ManualHistory, TraceFold};
 pub use world::{Counters, Halt, World};
 
 #[doc(hidden)]

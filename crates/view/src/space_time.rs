@@ -1,17 +1,19 @@
 //! The space-time diagram: a line for each node, with its events and the messages between them. A family says what the diagram
 //! has, from the run's [`History`]. [`layout`] turns that into shapes, and [`editing`] turns gestures into edits.
 
+pub mod cut;
 pub mod editing;
 mod history;
 pub mod layout;
 
-use netsplit_session::lesson::{StageHighlight, System};
+use netsplit_session::lesson::{Scenario, StageHighlight, System};
 use netsplit_sim::base::{NodeId, SimTime};
-use netsplit_sim::protocol::{Act, MessageId};
+use netsplit_sim::protocol::{Act, EventName, MessageId};
 
 use crate::text::headline::Headline;
 
 pub use history::{Fate, History, Step, Transit};
+pub use netsplit_sim::protocol::EventId;
 
 /// Ends the line under the headline of a diagram in which selecting an event shows more. A caption leaves it out.
 pub const SELECTION_HINT: &str = "Select any event to see its past and future.";
@@ -37,6 +39,7 @@ pub struct SpaceTime {
     pub legend: Vec<(Sample, String)>,
     pub switch: Option<Switch>,
     pub tools: Tools,
+    pub bank: Option<Bank>,
 }
 
 /// The event that the user has selected, and the one that they selected before it.
@@ -56,16 +59,6 @@ pub struct Line {
     pub results: Vec<(String, Tone)>,
 }
 
-/// Names an event across edits, and says how it can be edited.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EventId {
-    /// One that was drawn, by its number.
-    Drawn(u16),
-    Arrival(MessageId),
-    /// One that follows from others, with a number of the protocol's choice.
-    Derived(NodeId, u16),
-}
-
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Event {
     pub id: EventId,
@@ -75,7 +68,7 @@ pub struct Event {
     pub tone: Tone,
     /// The text beside it, such as a timestamp. It is left out where there is no room, unless the event has a name.
     pub label: Option<String>,
-    pub name: Option<char>,
+    pub name: Option<EventName>,
     /// What happened, in a sentence.
     pub description: String,
 }
@@ -87,6 +80,8 @@ pub enum Form {
     Chip(String),
     /// A stroke across the line.
     Tick,
+    /// A grip by which the user moves the cut.
+    Handle,
 }
 
 /// A colour.
@@ -98,6 +93,7 @@ pub enum Tone {
     Second,
     Third,
     Calm,
+    Wrong,
 }
 
 impl Tone {
@@ -116,6 +112,7 @@ impl Tone {
             Self::Second => "second",
             Self::Third => "third",
             Self::Calm => "calm",
+            Self::Wrong => "wrong",
         }
     }
 }
@@ -160,7 +157,7 @@ pub enum Shading {
     None,
     /// How each event relates to the selected one.
     Causality(Vec<Relation>),
-    /// For each line, the event at which its node has recorded its state.
+    /// For each line, the event at which its node has recorded its state, or the handle of the user's cut.
     Cut(Vec<Option<usize>>),
     /// A time by which something must have happened, and its name.
     Deadline(SimTime, &'static str),
@@ -215,6 +212,29 @@ pub struct Switch {
     pub chosen: usize,
 }
 
+/// The opening balances and the channels, where the user can set them.
+#[derive(Clone, Debug)]
+pub struct Bank {
+    /// One for each node.
+    pub balances: Vec<u32>,
+    /// Each with its sender first.
+    pub channels: Vec<(NodeId, NodeId)>,
+    /// The system with another opening balance for one node.
+    pub with_balance: fn(&Scenario, NodeId, u32) -> System,
+    /// The system with a channel, or without it.
+    pub with_channel: fn(&Scenario, (NodeId, NodeId), bool) -> System,
+}
+
+impl Bank {
+    pub const BALANCE_MAX: u32 = 1_000;
+}
+
+impl PartialEq for Bank {
+    fn eq(&self, other: &Self) -> bool {
+        (&self.balances, &self.channels) == (&other.balances, &other.channels)
+    }
+}
+
 /// What the user can add.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tools {
@@ -223,6 +243,8 @@ pub struct Tools {
     /// What can be added at one point of a line.
     pub on_a_line: Option<Act>,
     pub can_lose: bool,
+    /// Whether events can be named, and a cut can be drawn.
+    pub can_annotate: bool,
     /// How to begin with a mouse, and with a finger.
     pub hints: [&'static str; 2],
 }

@@ -1,5 +1,6 @@
 //! A run that is shown as a space-time diagram. Its parts take the place of the cluster's stage, legend, timeline and side panel.
 
+mod controls;
 mod gestures;
 mod parts;
 mod sheet;
@@ -15,7 +16,7 @@ use netsplit_sim::protocol::Edit;
 use netsplit_sim::sim::Extra;
 use netsplit_view::family::space_time;
 use netsplit_view::space_time::editing::Editor;
-use netsplit_view::space_time::{Selection, SpaceTime};
+use netsplit_view::space_time::{EventId, Selection, SpaceTime};
 
 use super::run_state::{RunState, use_run_state};
 pub(crate) use parts::table;
@@ -108,11 +109,20 @@ fn can_edit(run_state: RunState) -> bool {
     run_state.allows(Tool::Messages)
 }
 
+/// Whether the user may also make the diagram their own, with other nodes, names and a cut. A lesson keeps to its own. Tracked.
+fn is_free(run_state: RunState) -> bool {
+    run_state.guided.allowed_tools.read().is_none()
+}
+
 /// Makes an edit, and moves the cursor on if it lies ahead.
 fn apply(run_state: RunState, edit: Edit) {
     let applied = || run_state.with_playback(|playback| playback.session().applied());
     let before = applied();
     run_state.apply(Extra::Draw(edit));
+    if let Edit::Cut(node, _) = edit {
+        // The cut is hidden while an event is selected.
+        run_state.selected_events.set(Selection { current: Some(EventId::Cut(node)), ..Selection::default() });
+    }
     if let Some(at) = edit.latest_time().filter(|at| applied() != before && *at > run_state.status.get_untracked().time)
     {
         run_state.update(|playback| playback.seek(at));

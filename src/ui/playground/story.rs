@@ -90,7 +90,7 @@ fn skip_to(run_state: RunState, to: SimTime) {
 fn answer_prediction(run_state: RunState, answer: Option<usize>) {
     let (people, scenario) = (run_state.frame.read_untracked().clients.len(), run_state.scenario());
     let bet = scenario.as_ref().and_then(|scenario| scenario.story.bet.as_ref());
-    bet.iter().for_each(|bet| run_state.apply_together(&commands_after_answer(bet, people)));
+    bet.iter().for_each(|bet| run_state.apply_together(commands_after_answer(bet, people)));
     // The commands that an answer triggers count as part of the story.
     if let Some(reader) = run_state.reader.get_untracked() {
         set_story(run_state, reader.schedule, Some(answer));

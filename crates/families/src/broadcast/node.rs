@@ -185,6 +185,7 @@ impl Protocol for Broadcaster {
     }
 
     fn check_edit(_: &BroadcastConfig, schedule: &Schedule, edit: &Edit) -> Result<(), &'static str> {
+        drawn::refuse_annotation(edit)?;
         match edit {
             Edit::Add { event, .. } if event.act != Act::Broadcast => {
                 Err("ordered broadcast only has `broadcast` events")

@@ -70,8 +70,8 @@ fn legend(world: &World<Broadcaster>, held: Option<Tone>) -> Vec<(Sample, String
     let (sample, meaning) = match config.order {
         Order::Fifo => ("#1".to_owned(), "The sender’s sequence number".to_owned()),
         Order::Causal => (
-            drawn::vector(&[1, 1, 0, 0, 0][..members.len()]),
-            format!("Broadcasts delivered from {}", list(members.iter())),
+            drawn::sample_vector(&[1, 1], members.len()),
+            format!("Broadcasts delivered from {}", drawn::entry_names(members)),
         ),
         Order::Total => ("#1".to_owned(), format!("Position from the sequencer, {SEQUENCER}")),
     };
@@ -101,6 +101,7 @@ fn frame(world: &World<Broadcaster>, it: &Deliveries) -> SpaceTime {
             between_lines: Some(Act::Broadcast),
             on_a_line: Some(Act::Broadcast),
             can_lose: true,
+            can_annotate: false,
             hints: ["Drag an arrival, or from line to line to broadcast", "Drag an arrival"],
         },
         ..SpaceTime::default()

@@ -4,7 +4,7 @@ use netsplit_sim::sim::World;
 use netsplit_view::space_time::{History, Step};
 use serde_json::json;
 
-use super::checks::{name_of, timestamp};
+use super::checks::{is_cut_consistent, name_of, timestamp};
 use super::node::{Clock, Happening, Note};
 use super::settings::Kind;
 use crate::{Answer, Answers, Table};
@@ -42,16 +42,28 @@ impl Answers for Clock {
                 Kind::Vector => (lamport, timestamp(step).to_vec()),
             };
             let node = step.node.to_string();
-            [json!(step.at.0), json!(node), json!(event), json!(name_of(world, step)), json!(lamport), json!(vector)]
+            [
+                json!(step.at.0),
+                json!(node),
+                json!(event),
+                json!(name_of(world, &history, step)),
+                json!(lamport),
+                json!(vector),
+            ]
         });
         let (kept, other) = if clock == Kind::Lamport { ("Lamport", "vector") } else { ("vector", "Lamport") };
-        let summary = match events.len() {
+        let mut summary = match events.len() {
             0 => "the diagram has no events".to_owned(),
             _ => format!("the nodes keep {kept} clocks; the {other} timestamps are calculated from the diagram"),
         };
+        let mut figures = vec![("clock", json!(kept.to_lowercase()))];
+        if let Some(is_consistent) = is_cut_consistent(world) {
+            summary += if is_consistent { "; the cut is consistent" } else { "; the cut is inconsistent" };
+            figures.push(("cut_is_consistent", json!(is_consistent)));
+        }
         Some(Answer {
             summary,
-            figures: vec![("clock", json!(kept.to_lowercase()))],
+            figures,
             tables: vec![Table::new("events", &["time_us", "node", "event", "name", "lamport", "vector"], rows)],
         })
     }

@@ -3,12 +3,14 @@
 use netsplit_check::{InvariantInfo, MonitorReport};
 use netsplit_session::lesson::{Configures, FamilyNode, MeasureQuestion, Scenario};
 use netsplit_sim::base::NodeId;
-use netsplit_sim::sim::World;
+use netsplit_sim::protocol::{EventId, EventName};
+use netsplit_sim::sim::{Schedule, World};
+use netsplit_view::space_time::cut::Crossings;
 use netsplit_view::space_time::{History, Step};
 
 use super::node::{Clock, Happening, Note};
 use super::settings::{ClockConfig, Kind};
-use super::view::show;
+use super::view::{events_and_arrows, show};
 
 const CLOCK_CONDITION: InvariantInfo = InvariantInfo {
     id: "LC1",
@@ -33,10 +35,22 @@ pub(super) fn timestamp(step: &Step<Note>) -> &[u32] {
     step.notes.first().map_or(&[], |note| &note.timestamp)
 }
 
-/// The name of a drawn event, if it has one.
-pub(super) fn name_of(world: &World<Clock>, step: &Step<Note>) -> Option<char> {
-    let (Happening::Local { number } | Happening::Sends { number, .. }) = step.notes.first()?.what else { return None };
-    world.drawn()?.event(number)?.name.map(char::from)
+pub(super) fn id_of(history: &History<Clock>, step: &Step<Note>) -> Option<EventId> {
+    Some(match step.notes.first()?.what {
+        Happening::Local { number } | Happening::Sends { number, .. } => EventId::Drawn(number),
+        Happening::Receives { .. } => EventId::Arrival(history.transits[step.received?].id),
+    })
+}
+
+/// The name of an event, if it has one.
+pub(super) fn name_of(world: &World<Clock>, history: &History<Clock>, step: &Step<Note>) -> Option<EventName> {
+    world.drawn()?.name(id_of(history, step)?)
+}
+
+/// Whether the cut that is drawn is consistent, if there is one.
+pub(super) fn is_cut_consistent(world: &World<Clock>) -> Option<bool> {
+    let cut = world.drawn().map(Schedule::cut).filter(|cut| !cut.is_empty())?;
+    Some(Crossings::of(&events_and_arrows(world).1, cut).orphans.is_empty())
 }
 
 /// How many consistent cuts the run has, including the empty and the whole one.
@@ -103,6 +117,7 @@ impl FamilyNode for Clock {
             "consistent_cuts",
             "At any node: how many consistent cuts the run has, including the empty and the whole one.",
         ),
+        ("cut_is_consistent", "1 if the cut that `cut_line` draws is consistent, and otherwise 0."),
     ];
     const QUESTIONS: &'static [MeasureQuestion] = &[MeasureQuestion {
         measure: "reading",
@@ -133,8 +148,10 @@ impl FamilyNode for Clock {
     fn measure(world: &World<Self>, name: &str, node: Option<NodeId>) -> Option<u64> {
         let history = world.folded::<History<Self>>();
         let own = || history.lasting_steps().filter(|(_, step)| node.is_none_or(|node| step.node == node));
-        let named =
-            |letter| history.lasting_steps().find(|(_, step)| name_of(world, step) == Some(letter)).map(|(at, _)| at);
+        let named = |letter: char| {
+            let name = Some(EventName::letter(letter as u8));
+            history.lasting_steps().find(|(_, step)| name_of(world, &history, step) == name).map(|(at, _)| at)
+        };
         let after = |letter| {
             named(letter).map_or(0, |cause| own().filter(|(at, _)| history.happened_before(cause, *at)).count())
         };
@@ -156,6 +173,7 @@ impl FamilyNode for Clock {
             "after_f" => after('f') as u64,
             "e_before_f" => is_before('e', 'f').into(),
             "f_before_e" => is_before('f', 'e').into(),
+            "cut_is_consistent" => is_cut_consistent(world)?.into(),
             // Reports ask for every measure of the whole cluster, and this one takes exponential time.
             "consistent_cuts" => node.map(|_| consistent_cuts(&history, world.initial_members().len()))?,
             _ => return None,

@@ -92,6 +92,7 @@ impl Protocol for Clock {
     fn check_edit(_: &ClockConfig, schedule: &Schedule, edit: &Edit) -> Result<(), &'static str> {
         match drawn::placed(schedule, edit) {
             Some((_, Act::Broadcast | Act::Snapshot)) => Err("logical clocks only have `local` and `send` events"),
+            _ if matches!(edit, Edit::Amount { .. }) => Err("these messages carry no money"),
             _ => Ok(()),
         }
     }

@@ -1,17 +1,17 @@
 //! The diagram of logical clocks: timestamps, and the causal past and future of the selected event.
 
 use netsplit_sim::base::NodeId;
-use netsplit_sim::protocol::Act;
-use netsplit_sim::sim::World;
+use netsplit_sim::protocol::{Act, EventName};
+use netsplit_sim::sim::{Schedule, World};
 use netsplit_view::facts::{FamilyView, NodeFacts, RunningNode};
 use netsplit_view::space_time::{
     Arrow, Event, EventId, Form, History, Relation, SELECTION_HINT, Sample, Selection, Shading, SpaceTime, Step,
     Switch, Table, Tone, Tools,
 };
-use netsplit_view::text::describe::{Describe, Names, list};
+use netsplit_view::text::describe::{Describe, Names};
 use netsplit_view::text::headline::Headline;
 
-use super::checks::{is_lower, name_of, timestamp};
+use super::checks::{id_of, is_lower, name_of, timestamp};
 use super::node::{Clock, Happening, Message, Note};
 use super::settings::{ClockConfig, Kind};
 use crate::drawn::{self, headline, violation};
@@ -56,16 +56,12 @@ impl FamilyView for Clock {
     }
 
     fn space_time(world: &World<Self>, selection: Selection) -> Option<SpaceTime> {
-        let history = world.folded::<History<Self>>();
-        let (steps, events): (Vec<usize>, Vec<Event>) =
-            history.lasting_steps().filter_map(|(at, step)| Some((at, event(world, &history, step)?))).unzip();
-        let event_of = |step: usize| steps.binary_search(&step).ok();
-        let arrows = history.transits.iter().enumerate().filter_map(|(at, transit)| {
-            let (from, end) = (event_of(transit.sender)?, history.arrow_end(world, at, event_of));
-            Some(Arrow { id: transit.id, from, end, tone: Tone::Plain, is_faint: false, tag: None })
-        });
-        let mut diagram = SpaceTime { events, arrows: arrows.collect(), ..frame(world) };
-        if let Some((selected, other)) = choose(&mut diagram, selection) {
+        let (history, schedule) = (world.folded::<History<Self>>(), world.drawn()?);
+        let (steps, mut diagram) = events_and_arrows(world);
+        // A cut and a causal past can't both be shaded, so the cut makes way while an event is selected.
+        if !schedule.cut().is_empty() && selection.current.and_then(|id| diagram.find(id)).is_none() {
+            diagram.show_cut(schedule.cut(), selection.current);
+        } else if let Some((selected, other)) = choose(&mut diagram, schedule, selection) {
             let relations: Vec<Relation> =
                 steps.iter().map(|step| relation(&history, *step, steps[selected])).collect();
             for (event, relation) in diagram.events.iter_mut().zip(&relations) {
@@ -75,20 +71,43 @@ impl FamilyView for Clock {
                     Relation::Same | Relation::Concurrent => Tone::Plain,
                 };
             }
-            let stamped = |at: usize| (diagram.events[at].name.unwrap_or('?'), timestamp(&history.steps[steps[at]]));
+            let stamped = |at: usize| {
+                (diagram.events[at].name.unwrap_or(EventName::letter(b'?')), timestamp(&history.steps[steps[at]]))
+            };
             let other = other.map(|at| (stamped(at), relations[at]));
-            let goes_on = world.drawn().is_some_and(|drawn| drawn.events().any(|(_, event)| event.at > diagram.now));
+            let goes_on = schedule.events().any(|(_, event)| event.at > diagram.now);
             let headline = narrate(stamped(selected), other, &relations, goes_on);
             let table = compare(stamped(selected), other.map(|it| it.0));
             (diagram.headline, diagram.table) = (headline, table);
             (diagram.selected, diagram.shading) = (Some(selected), Shading::Causality(relations));
+        } else if schedule.events().next().is_none() {
+            diagram.headline = headline(
+                "Draw your own diagram.",
+                "Drag from one line to another to send a message. Select a point on a line to add an event there.",
+            );
         }
+        let sample = match world.protocol().clock {
+            Kind::Lamport => "2".to_owned(),
+            Kind::Vector => drawn::sample_vector(&[2, 3, 1], diagram.lines.len()),
+        };
         diagram.legend[2].0 =
-            Sample::Text(diagram.selected.and_then(|at| diagram.events[at].label.clone()).unwrap_or_else(|| {
-                show(&[2, 3, 1, 0, 0][..if world.protocol().clock == Kind::Lamport { 1 } else { diagram.lines.len() }])
-            }));
+            Sample::Text(diagram.selected.and_then(|at| diagram.events[at].label.clone()).unwrap_or(sample));
         Some(diagram)
     }
+}
+
+/// The diagram with nothing selected, and the step of the run's history that each of its events shows.
+pub(super) fn events_and_arrows(world: &World<Clock>) -> (Vec<usize>, SpaceTime) {
+    let history = world.folded::<History<Clock>>();
+    let (steps, events): (Vec<usize>, Vec<Event>) =
+        history.lasting_steps().filter_map(|(at, step)| Some((at, event(world, &history, step)?))).unzip();
+    let event_of = |step: usize| steps.binary_search(&step).ok();
+    let arrows = history.transits.iter().enumerate().filter_map(|(at, transit)| {
+        let (from, end) = (event_of(transit.sender)?, history.arrow_end(world, at, event_of));
+        Some(Arrow { id: transit.id, from, end, tone: Tone::Plain, is_faint: false, tag: None })
+    });
+    let diagram = SpaceTime { events, arrows: arrows.collect(), ..frame(world) };
+    (steps, diagram)
 }
 
 /// The diagram without its events.
@@ -105,7 +124,7 @@ fn frame(world: &World<Clock>) -> SpaceTime {
             ),
         ),
         Kind::Vector => (
-            format!("Events seen from {}", list(world.initial_members().iter())),
+            format!("Events seen from {}", drawn::entry_names(world.initial_members())),
             headline(
                 "Each node counts the events it has seen.",
                 format!("A message passes on the sender’s counts. {SELECTION_HINT}"),
@@ -126,6 +145,7 @@ fn frame(world: &World<Clock>) -> SpaceTime {
             between_lines: Some(Act::Send { to: NodeId(1), amount: 1 }),
             on_a_line: Some(Act::Local),
             can_lose: true,
+            can_annotate: true,
             hints: ["Drag from line to line to send a message", "Tap two lines to send"],
         },
         ..SpaceTime::default()
@@ -133,29 +153,34 @@ fn frame(world: &World<Clock>) -> SpaceTime {
 }
 
 fn event(world: &World<Clock>, history: &History<Clock>, step: &Step<Note>) -> Option<Event> {
-    let note = step.notes.first()?;
-    let id = match note.what {
-        Happening::Local { number } | Happening::Sends { number, .. } => EventId::Drawn(number),
-        Happening::Receives { .. } => EventId::Arrival(history.transits[step.received?].id),
-    };
-    let (label, name) = (Some(show(&note.timestamp)), name_of(world, step));
+    let (note, id) = (step.notes.first()?, id_of(history, step)?);
+    let (label, name) = (Some(show(&note.timestamp)), name_of(world, history, step));
     let description = format!("{} {}. {THIS_EVENT} has timestamp {}.", step.node, note.deed(), show(&note.timestamp));
     Some(Event { id, node: step.node, at: step.at, form: Form::Dot, tone: Tone::Plain, label, name, description })
 }
 
 /// The selected event and the one to compare it with, each of which gets a name. The scenario's named events stand in for the user's.
-fn choose(diagram: &mut SpaceTime, selection: Selection) -> Option<(usize, Option<usize>)> {
-    let mut named: Vec<usize> = (0..diagram.events.len()).filter(|at| diagram.events[*at].name.is_some()).collect();
+fn choose(diagram: &mut SpaceTime, schedule: &Schedule, selection: Selection) -> Option<(usize, Option<usize>)> {
+    let is_named_by_scenario = |at: &usize| match diagram.events[*at].id {
+        EventId::Drawn(number) => schedule.event(number).is_some_and(|event| event.name.is_some()),
+        _ => false,
+    };
+    let mut named: Vec<usize> = (0..diagram.events.len()).filter(is_named_by_scenario).collect();
     netsplit_sim::base::sort_by_key(&mut named, |at| diagram.events[*at].name);
     let current = selection.current.and_then(|id| diagram.find(id));
     let previous = selection.previous.filter(|_| current.is_some()).and_then(|id| diagram.find(id));
-    let stand_in = named.iter().copied().find(|at| diagram.events[*at].name == Some('e') && !selection.is_awaited);
+    let stand_in = named
+        .iter()
+        .copied()
+        .find(|at| diagram.events[*at].name == Some(EventName::letter(b'e')) && !selection.is_awaited);
     let selected = current.or(stand_in)?;
     let other = previous.into_iter().chain(named).find(|at| *at != selected);
     for at in [selected].into_iter().chain(other) {
-        let free = ['x', 'y', 'z', 'w']
+        let free = (*b"xyzw")
             .into_iter()
-            .chain('a'..'w')
+            .chain(b'a'..b'w')
+            .chain(b'A'..=b'Z')
+            .map(EventName::letter)
             .find(|name| diagram.events.iter().all(|it| it.name != Some(*name)));
         let event = &mut diagram.events[at];
         event.name = event.name.or(free);
@@ -177,7 +202,7 @@ fn relation(history: &History<Clock>, step: usize, selected: usize) -> Relation 
 }
 
 /// An event's name and timestamp.
-type Stamped<'a> = (char, &'a [u32]);
+type Stamped<'a> = (EventName, &'a [u32]);
 
 fn narrate(
     selected: Stamped<'_>,

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use netsplit_protocols::raft::node::store::StateMachine;
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, PersistToken, TimerId};
-use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Request, Role, Value};
+use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Request, Role, TimerKind, Value};
 
 use super::configuration::{Configuration, Member, Number, master_of};
 use super::log::{Change, Durable, Entry, Index, Log};
@@ -295,6 +295,10 @@ impl Protocol for Chain {
     fn holds(&self, key: &Key, value: &Value) -> bool {
         let mut operations = self.log.range(1..=self.log.last()).map(|it| &it.proposal.operation);
         operations.any(|it| it.key == *key && it.update.written() == Some(value)) || self.data.get(key) == Some(value)
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        (kind == TimerKind::Retry).then_some(RESEND_TIMER)
     }
 
     fn is_heartbeat(message: &Message) -> bool {

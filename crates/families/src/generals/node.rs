@@ -93,6 +93,7 @@ impl Protocol for General {
     }
 
     fn check_edit(_: &GeneralsConfig, _: &Schedule, edit: &Edit) -> Result<(), &'static str> {
+        drawn::refuse_annotation(edit)?;
         match edit {
             Edit::Arrive(message, _) | Edit::Lose(message)
                 if message.number > 0 && message.from == sender_of(message.number) =>

@@ -93,6 +93,7 @@ impl FamilyView for General {
             }),
             tools: Tools {
                 can_lose: true,
+                can_annotate: false,
                 hints: ["Select an arrival to lose its message, or drag it", "Tap an arrival"],
                 ..Tools::default()
             },

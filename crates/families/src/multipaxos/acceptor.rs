@@ -15,6 +15,13 @@ pub(super) struct Grant {
     until: Monotonic,
 }
 
+impl Grant {
+    /// Whether it still keeps the acceptor from promising this candidate's ballot.
+    pub(super) fn excludes(self, candidate: NodeId, now: Monotonic) -> bool {
+        now < self.until && self.holder != Some(candidate)
+    }
+}
+
 impl MultiPaxos {
     pub(super) fn grant_lease(&mut self, holder: Option<NodeId>) {
         if self.config.reads == Reads::Lease {
@@ -24,7 +31,7 @@ impl MultiPaxos {
 
     /// Whether another node's lease forbids a promise to this candidate.
     pub(super) fn is_bound_by_lease(&self, candidate: NodeId) -> bool {
-        self.grant.is_some_and(|grant| self.now < grant.until && grant.holder != Some(candidate))
+        self.grant.is_some_and(|grant| grant.excludes(candidate, self.now))
     }
 
     /// Promises a ballot if it is higher than any before. That ends its own ballot, and its loyalty to a leader.

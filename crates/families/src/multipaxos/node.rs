@@ -3,7 +3,9 @@
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_protocols::raft::node::store::StateMachine;
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, PersistToken, TimerId};
-use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Refusal, Reply, Request, Role, Value};
+use netsplit_sim::protocol::{
+    Effects, Input, Key, Observation, Protocol, Refusal, Reply, Request, Role, TimerKind, Value,
+};
 
 use super::acceptor::Grant;
 use super::election::Candidacy;
@@ -224,6 +226,15 @@ impl Protocol for MultiPaxos {
         let mut operations = (1..=self.log.last()).filter_map(|slot| self.log.get(slot)?.command.as_ref());
         operations.any(|it| it.operation.key == *key && it.operation.update.written() == Some(value))
             || self.data.get(key) == Some(value)
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        let own = if matches!(self.state, State::Rebuilding(_)) { TimerKind::Retry } else { TimerKind::Election };
+        (kind == own).then_some(ELECTION_TIMER)
+    }
+
+    fn has_promised_to_wait(&self, now: LocalTime) -> bool {
+        self.grant.is_some_and(|grant| grant.excludes(self.id, now.monotonic))
     }
 
     fn is_heartbeat(message: &Message) -> bool {

@@ -1,14 +1,14 @@
 //! A node: it passes each input to its role, and keeps its writes to disk in order.
 
-use netsplit_sim::base::{LocalTime, NodeId, NodeSet, PersistToken};
+use netsplit_sim::base::{LocalTime, NodeId, NodeSet, PersistToken, TimerId};
 use netsplit_sim::protocol::{
-    Effects, Input, Key, Observation, Operation, Protocol, Refusal, Reply, Request, Role, Update, Value,
+    Effects, Input, Key, Observation, Operation, Protocol, Refusal, Reply, Request, Role, TimerKind, Update, Value,
 };
 
 use super::acceptor::Acceptor;
 use super::learner::Learner;
 use super::message::{Ballot, Message, Note, Vote};
-use super::proposer::Proposer;
+use super::proposer::{BACKOFF_TIMER, Proposer};
 use super::settings::{PaxosConfig, Roles};
 
 /// The key whose value is decided.
@@ -127,6 +127,10 @@ impl Protocol for Paxos {
             }
             Part::Proposer(_) | Part::Learner(_) => self.values(key).contains(value),
         }
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        (kind == TimerKind::Retry).then_some(BACKOFF_TIMER)
     }
 
     fn is_heartbeat(_: &Message) -> bool {

@@ -27,8 +27,9 @@ impl Answers for Branch {
                 "the snapshot has ${total}: ${} in balances and ${} in channels; the nodes began with ${}",
                 audit.in_balances(),
                 audit.in_channels(),
-                audit.expected()
+                audit.expected
             ),
+            None if let Some(node) = audit.unreachable.iter().next() => format!("no marker can reach {node}"),
             None if audit.has_begun() => format!(
                 "the snapshot is incomplete: a marker has arrived on {} of {} channels",
                 audit.channels.iter().filter(|it| it.state.is_some()).count(),
@@ -38,7 +39,7 @@ impl Answers for Branch {
         };
         Some(Answer {
             summary,
-            figures: vec![("total", json!(audit.total())), ("expected_total", json!(audit.expected()))],
+            figures: vec![("total", json!(audit.total())), ("expected_total", json!(audit.expected))],
             tables: vec![
                 Table::new("states", &["node", "time_us", "balance"], states),
                 Table::new("channels", &["from", "to", "transfers", "amount"], channels),

@@ -1,10 +1,11 @@
 //! What the snapshot has recorded, beside where each transfer really was relative to the cut.
 
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, NodeSet};
+use netsplit_sim::protocol::Act;
 use netsplit_sim::sim::World;
 use netsplit_view::space_time::{Fate, History};
 
-use super::node::{Branch, Message, Note, OPENING_BALANCE};
+use super::node::{Branch, Message, Note};
 
 #[derive(Clone, Debug)]
 pub(super) struct Audit {
@@ -14,6 +15,10 @@ pub(super) struct Audit {
     pub(super) transfers: Vec<Transfer>,
     /// What has happened that the algorithm doesn't allow for, if anything.
     pub(super) fault: Option<&'static str>,
+    /// The nodes that no marker can reach from where the snapshot starts. Empty if it starts nowhere.
+    pub(super) unreachable: NodeSet,
+    /// The money that there is.
+    pub(super) expected: u32,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -47,6 +52,13 @@ impl Transfer {
     }
 }
 
+fn unreachable_nodes(world: &World<Branch>) -> NodeSet {
+    let events = world.drawn().into_iter().flat_map(|schedule| schedule.events());
+    let starters: NodeSet = events.filter(|(_, it)| it.act == Act::Snapshot).map(|(_, it)| it.node).collect();
+    let members = world.initial_members();
+    if starters.is_empty() { starters } else { members.difference(world.protocol().reached_from(starters, members)) }
+}
+
 impl Audit {
     pub(super) fn of(world: &World<Branch>) -> Self {
         let (history, members) = (world.folded::<History<Branch>>(), world.initial_members());
@@ -73,8 +85,6 @@ impl Audit {
                 .filter(|it| it.body == Message::Marker && (it.id.from, it.id.to) == (from, to))
                 .count(),
         };
-        let ends =
-            members.iter().flat_map(|from| world.protocol().peers(from, members).iter().map(move |to| (from, to)));
         let is_before = |step: usize| records[history.steps[step].node.slot()].is_none_or(|(cut, _)| step < cut);
         let transfers = history.transits.iter().enumerate().filter_map(|(at, transit)| {
             let Message::Transfer { amount, .. } = transit.body else { return None };
@@ -100,7 +110,9 @@ impl Audit {
         let fault = faults.into_iter().find(|(has_happened, _)| *has_happened).map(|(_, words)| words);
         Self {
             fault,
-            channels: ends.map(|(from, to)| channel(from, to)).collect(),
+            unreachable: unreachable_nodes(world),
+            expected: members.iter().map(|node| world.protocol().opening_balance(node)).sum(),
+            channels: world.protocol().all_channels(members).into_iter().map(|(from, to)| channel(from, to)).collect(),
             transfers: transfers.collect(),
             records,
         }
@@ -108,11 +120,6 @@ impl Audit {
 
     pub(super) fn has_begun(&self) -> bool {
         self.records.iter().any(Option::is_some)
-    }
-
-    /// The money that there is.
-    pub(super) fn expected(&self) -> u32 {
-        OPENING_BALANCE * self.records.len() as u32
     }
 
     /// The sum of the balances that have been recorded.
@@ -127,7 +134,8 @@ impl Audit {
 
     /// The money in the snapshot, once the last marker has arrived.
     pub(super) fn total(&self) -> Option<u32> {
-        self.channels.iter().all(|channel| channel.state.is_some()).then(|| self.in_balances() + self.in_channels())
+        let is_complete = self.records.iter().all(Option::is_some) && self.channels.iter().all(|it| it.state.is_some());
+        is_complete.then(|| self.in_balances() + self.in_channels())
     }
 
     /// The sum of the transfers that a complete snapshot counts this often.

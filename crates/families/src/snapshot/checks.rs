@@ -25,7 +25,7 @@ const CONSERVATION: InvariantInfo =
 const MARKERS: InvariantInfo = invariant(
     "CL4",
     "one marker per channel",
-    "No channel carries two markers. Once a snapshot has begun and nothing is in flight, each has carried one.",
+    "No channel carries two markers. Once its sender has recorded its state and nothing is in flight, it has carried one.",
 );
 
 fn dollars(_: &Scenario, amount: u64) -> Option<String> {
@@ -77,14 +77,14 @@ impl FamilyNode for Branch {
                     format!("${crossing} crossed the cut from {from} to {to}, and ${recorded} was recorded")
                 });
             }
-            let is_due = audit.has_begun() && history.is_settled();
+            let is_due = audit.records[from.slot()].is_some() && history.is_settled();
             report.require(markers == 1 || markers == 0 && !is_due, MARKERS, || {
                 format!("{from} has sent {to} {markers} markers")
             });
         }
         if let Some(total) = audit.total() {
-            report.require(total == audit.expected(), CONSERVATION, || {
-                format!("the snapshot has ${total} of ${}", audit.expected())
+            report.require(total == audit.expected, CONSERVATION, || {
+                format!("the snapshot has ${total} of ${}", audit.expected)
             });
         }
     }
@@ -127,7 +127,7 @@ mod swarm {
             let (count, mut is_first) = (draws.range(2, 24), true);
             plan.has_faults = false;
             draw_diagram(plan, draws, count, |draws, node, nodes| {
-                let peers: Vec<NodeId> = self.peers(node, NodeSet::first(nodes)).iter().collect();
+                let peers: Vec<NodeId> = self.receivers(node, NodeSet::first(nodes)).iter().collect();
                 match std::mem::take(&mut is_first) || draws.percent(5) {
                     true => Act::Snapshot,
                     false => Act::Send { to: draws.pick(&peers), amount: draws.range(1, 60) as u32 },

@@ -13,4 +13,4 @@ mod settings;
 mod tests;
 mod view;
 
-crate::family!("snapshot", node::Branch, settings::SnapshotConfig, answers);
+crate::family!("snapshot", node::Branch, settings::SnapshotConfig, answers, tables);

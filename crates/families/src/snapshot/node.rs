@@ -10,12 +10,12 @@ use serde::{Deserialize, Serialize};
 use super::settings::{Break, SnapshotConfig};
 use crate::drawn;
 
-pub(super) const OPENING_BALANCE: u32 = 100;
-
 #[derive(Clone, Debug)]
 pub(super) struct Branch {
     config: SnapshotConfig,
-    peers: NodeSet,
+    /// The other ends of its outgoing channels, and of its incoming ones.
+    receivers: NodeSet,
+    senders: NodeSet,
     pub(super) balance: u32,
     pub(super) recorded: Option<u32>,
     /// The incoming channels that it is recording, with the money that has arrived on each.
@@ -59,9 +59,9 @@ impl Branch {
     fn record(&mut self, number: Option<u16>, out: &mut Effects<Self>) {
         if self.recorded.is_none() {
             self.recorded = Some(self.balance);
-            self.recording = self.peers.iter().map(|peer| (peer, 0)).collect();
+            self.recording = self.senders.iter().map(|peer| (peer, 0)).collect();
             out.note(Note::Records { number, balance: self.balance });
-            self.peers.iter().for_each(|peer| out.send(peer, Message::Marker));
+            self.receivers.iter().for_each(|peer| out.send(peer, Message::Marker));
         }
     }
 
@@ -94,8 +94,15 @@ impl Protocol for Branch {
     const IS_DRAWN: bool = true;
 
     fn new(id: NodeId, members: NodeSet, config: &SnapshotConfig) -> Self {
-        let peers = config.peers(id, members);
-        Self { config: config.clone(), peers, balance: OPENING_BALANCE, recorded: None, recording: BTreeMap::new() }
+        let (receivers, senders) = (config.receivers(id, members), config.senders(id, members));
+        Self {
+            config: config.clone(),
+            receivers,
+            senders,
+            balance: config.opening_balance(id),
+            recorded: None,
+            recording: BTreeMap::new(),
+        }
     }
 
     fn handle(&mut self, _: LocalTime, input: Input<Self>, out: &mut Effects<Self>) {
@@ -115,10 +122,15 @@ impl Protocol for Branch {
     }
 
     fn check_edit(config: &SnapshotConfig, schedule: &Schedule, edit: &Edit) -> Result<(), &'static str> {
+        drawn::refuse_annotation(edit)?;
         match drawn::placed(schedule, edit) {
             Some((_, Act::Local | Act::Broadcast)) => Err("snapshots only have `send` and `snapshot` events"),
             Some((from, Act::Send { to, .. })) if !config.has_channel(from, to) => {
-                Err("these two nodes share no channel")
+                Err(if config.has_channel(to, from) {
+                    "their channel only goes the other way"
+                } else {
+                    "these two nodes share no channel"
+                })
             }
             _ if matches!(edit, Edit::Lose(_)) => Err("a snapshot needs channels that lose nothing"),
             _ => Ok(()),

@@ -1,20 +1,40 @@
 //! The diagram of a snapshot: the cut, the channels that are being recorded, and the sum.
 
-use netsplit_sim::base::NodeId;
+use netsplit_session::lesson::{Configures, Scenario};
+use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::Act;
 use netsplit_sim::sim::World;
 use netsplit_view::facts::{FamilyView, NodeFacts, RunningNode};
 use netsplit_view::space_time::{
-    Arrow, Band, Event, EventId, Fate, Form, History, Line, Sample, Selection, Shading, SpaceTime, Step, Sum, Table,
-    Tone, Tools,
+    Arrow, Band, Bank, Event, EventId, Fate, Form, History, Line, Sample, Selection, Shading, SpaceTime, Step, Sum,
+    Table, Tone, Tools,
 };
 use netsplit_view::text::describe::{Describe, Names};
 use netsplit_view::text::headline::Headline;
 
 use super::audit::{Audit, Channel};
-use super::node::{Branch, Message, Note, OPENING_BALANCE};
+use super::node::{Branch, Message, Note};
 use super::settings::{Break, Channels, SnapshotConfig};
 use crate::drawn::{headline, violation};
+
+const LEGEND: [(Sample, &str); 5] = [
+    (Sample::Chip(Tone::Second), "Recorded state"),
+    (Sample::Arrow(Tone::Plain), "Transfer"),
+    (Sample::Arrow(Tone::Third), "Marker"),
+    (Sample::Band(Tone::First), "Recording a channel"),
+    (Sample::Tear, "The cut"),
+];
+
+const TOOLS: Tools = Tools {
+    between_lines: Some(Act::Send { to: NodeId(1), amount: 20 }),
+    on_a_line: Some(Act::Snapshot),
+    can_lose: false,
+    can_annotate: false,
+    hints: ["Drag an arrival, or from line to line to send $20", "Drag an arrival, or tap two lines to send $20"],
+};
+
+/// The most nodes whose balances each have a term in the sum.
+const TERMS_MAX: usize = 5;
 
 impl Describe for Message {
     fn describe(&self, _: &Names<'_>) -> String {
@@ -70,6 +90,7 @@ impl FamilyView for Branch {
         let (steps, events): (Vec<usize>, Vec<Event>) =
             history.lasting_steps().filter_map(|(at, step)| Some((at, event(&history, step)?))).unzip();
         let event_of = |step: usize| steps.binary_search(&step).ok();
+        let has_many_markers = config.channels == Channels::All || audit.channels.len() > 2 * audit.records.len();
         let arrows = history.transits.iter().enumerate().filter_map(|(at, transit)| {
             let is_first = matches!(transit.fate, Fate::Received(step) if matches!(history.steps[step].notes[..], [Note::Records { .. }, ..]));
             let (tone, tag, is_faint) = match audit.transfers.iter().find(|it| it.transit == at) {
@@ -79,7 +100,7 @@ impl FamilyView for Branch {
                 Some(it) if it.is_sent_before && !it.is_received_before => (Tone::First, Some(format!("${} in flight", it.amount)), false),
                 Some(it) if it.times_counted() == 2 => (Tone::First, Some(format!("${} twice", it.amount)), false),
                 Some(it) => (Tone::Plain, Some(format!("${}", it.amount)), false),
-                None if config.channels == Channels::All && !is_first => (Tone::Third, None, true),
+                None if has_many_markers && !is_first => (Tone::Third, None, true),
                 None => (Tone::Third, Some("marker".to_owned()), false),
             };
             Some(Arrow { id: transit.id, from: event_of(transit.sender)?, end: history.arrow_end(world, at, event_of), tone, is_faint, tag })
@@ -100,39 +121,41 @@ impl FamilyView for Branch {
                 let caption = Some(format!("{} → {}: {state}", channel.from, channel.to));
                 (to != Some(from)).then_some(Band { from, to, tone: Tone::First, is_faint: is_empty, caption })
             });
-        let legend = [
-            (Sample::Chip(Tone::Second), "Recorded state"),
-            (Sample::Arrow(Tone::Plain), "Transfer"),
-            (Sample::Arrow(Tone::Third), "Marker"),
-            (Sample::Band(Tone::First), "Recording a channel"),
-            (Sample::Tear, "The cut"),
-        ];
+        let bank = bank(config, world.initial_members());
         Some(SpaceTime {
             now: world.now().time,
-            lines: vec![
-                Line { initial: Some(format!("${OPENING_BALANCE}")), results: Vec::new() };
-                audit.records.len()
-            ],
+            lines: bank
+                .balances
+                .iter()
+                .map(|it| Line { initial: Some(format!("${it}")), results: Vec::new() })
+                .collect(),
+            bank: Some(bank),
             arrows: arrows.collect(),
             bands: bands.collect(),
             shading: Shading::Cut(audit.records.iter().map(|record| event_of((*record)?.0)).collect()),
             sum: Some(sum(&audit)),
             selected: selection.current.and_then(|id| events.iter().position(|event| event.id == id)),
             events,
-            headline: narrate(&audit, config),
+            headline: narrate(&audit, config, world.drawn()?.events().next().is_none()),
             table: (audit.has_begun() && !config.break_it.contains(Break::SkipChannels)).then(|| table(&audit, config)),
-            legend: legend.map(|(sample, meaning)| (sample, meaning.to_owned())).into(),
-            tools: Tools {
-                between_lines: Some(Act::Send { to: NodeId(1), amount: 20 }),
-                on_a_line: Some(Act::Snapshot),
-                can_lose: false,
-                hints: [
-                    "Drag an arrival, or from line to line to send $20",
-                    "Drag an arrival, or tap two lines to send $20",
-                ],
-            },
+            legend: LEGEND.map(|(sample, meaning)| (sample, meaning.to_owned())).into(),
+            tools: TOOLS,
             ..SpaceTime::default()
         })
+    }
+}
+
+fn bank(config: &SnapshotConfig, members: NodeSet) -> Bank {
+    fn config_of(scenario: &Scenario) -> SnapshotConfig {
+        SnapshotConfig::of(&scenario.system).unwrap_or_default()
+    }
+    Bank {
+        balances: members.iter().map(|node| config.opening_balance(node)).collect(),
+        channels: config.all_channels(members),
+        with_balance: |scenario, node, balance| config_of(scenario).with_balance(node, balance).into(),
+        with_channel: |scenario, channel, is_there| {
+            config_of(scenario).with_channel(channel, is_there, NodeSet::first(scenario.world.nodes)).into()
+        },
     }
 }
 
@@ -169,6 +192,10 @@ fn sum(audit: &Audit) -> Sum {
         term(NodeId::from_slot(slot).to_string(), record.map(|it| it.1), Tone::Second)
     };
     let mut terms: Vec<_> = audit.records.iter().enumerate().map(balance).collect();
+    if terms.len() > TERMS_MAX {
+        let all = audit.records.iter().all(Option::is_some).then(|| audit.in_balances());
+        terms = vec![term("Balances".to_owned(), all, Tone::Second)];
+    }
     let with_money: Vec<&Channel> =
         audit.channels.iter().filter(|it| it.state.is_some_and(|(_, amount)| amount > 0)).collect();
     let name = match (&with_money[..], audit.total()) {
@@ -177,9 +204,9 @@ fn sum(audit: &Audit) -> Sum {
     };
     terms.push(term(name, audit.total().map(|_| audit.in_channels()), Tone::First));
     let total = audit.total().map(|total| {
-        let is_right = total == audit.expected();
+        let is_right = total == audit.expected;
         (
-            if is_right { "as at the start".to_owned() } else { format!("should be ${}", audit.expected()) },
+            if is_right { "as at the start".to_owned() } else { format!("should be ${}", audit.expected) },
             format!("${total}"),
             is_right,
         )
@@ -207,12 +234,18 @@ fn table(audit: &Audit, config: &SnapshotConfig) -> Table {
     }
 }
 
-fn narrate(audit: &Audit, config: &SnapshotConfig) -> Headline {
-    let (expected, nodes) = (audit.expected(), audit.records.len());
+fn narrate(audit: &Audit, config: &SnapshotConfig, is_blank: bool) -> Headline {
+    let (expected, nodes) = (audit.expected, audit.records.len());
     if let Some(fault) = audit.fault {
         return violation(
             format!("{fault}."),
             "The algorithm assumes that this never happens, so the snapshot may be wrong or never finish.",
+        );
+    }
+    if let Some(node) = audit.unreachable.iter().next() {
+        return violation(
+            format!("No marker can reach {node}."),
+            "The snapshot only finishes if a path of channels leads from where it starts to every node.",
         );
     }
     let Some(total) = audit.total() else {
@@ -222,6 +255,10 @@ fn narrate(audit: &Audit, config: &SnapshotConfig) -> Headline {
             if open == 1 { "is 1".to_owned() } else { format!("are {open}") }
         );
         return match audit.records.iter().flatten().count() {
+            0 if is_blank => headline(
+                "Draw your own diagram.",
+                "Drag from one line to another to send money. Select a point on a line to start the snapshot there.",
+            ),
             0 => headline(
                 format!("There is ${expected} in the system."),
                 "Some of it may be in flight, and no node can see all of it at once.",

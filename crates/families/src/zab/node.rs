@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use netsplit_protocols::raft::node::quorum::majority;
 use netsplit_protocols::raft::node::store::StateMachine;
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, PersistToken, TimerId};
-use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Role, Value};
+use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Role, TimerKind, Value};
 
 use super::clients::Clients;
 use super::connection::Port;
@@ -265,6 +265,14 @@ impl Protocol for Zab {
     /// A client remembers the latest zxid that it has seen, whatever the key.
     fn keeps_pasts(_: &ZabConfig) -> bool {
         true
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        match (kind, &self.state) {
+            (TimerKind::Election, _) => Some(SILENCE_TIMER),
+            (TimerKind::Retry, State::Looking(_) | State::Following(_)) => Some(TICK_TIMER),
+            _ => None,
+        }
     }
 
     fn is_heartbeat(message: &Message) -> bool {

@@ -1,13 +1,14 @@
 //! The actions that change a space-time diagram, and a scenario's list of them.
 
 use netsplit_sim::base::SimTime;
-use netsplit_sim::protocol::{Act, DrawnEvent, Edit, MessageId};
-use netsplit_sim::sim::{Action, Direction, Extra};
+use netsplit_sim::protocol::{Act, DrawnEvent, Edit, EventId, EventName, MessageId};
+use netsplit_sim::sim::{Action, Direction, Extra, LinkSpec, Schedule};
 
 use crate::keys::{Form, KeyChoice, TableDef};
 use crate::kinds::{Instant, Integer, LinkName, List, NodeName, Text, TrueOnly};
 
 const NUMBER: Integer<u16> = Integer { min: 1, max: 999 };
+const DOLLARS: Integer<u32> = Integer { min: 1, max: Schedule::AMOUNT_MAX };
 
 /// Reads a scenario's `diagram`.
 pub(crate) fn diagram(form: &mut Form<'_, '_>) -> Vec<(SimTime, Extra)> {
@@ -40,6 +41,11 @@ fn add_edits<T>(choice: &mut KeyChoice<'_, '_, '_, T>, wrap: fn(Edit) -> T) {
     choice.case("remove_event", NUMBER, "Removes the event with this number.", move |it| wrap(Edit::Remove(it)));
     choice.case("arrive", ARRIVAL, "Sets when a message of the diagram arrives.", wrap);
     choice.case("lose", LOSS, "Loses a message of the diagram.", wrap);
+    choice.case("name_event", NAME, "Names an event or the arrival of its message, under `causality`.", wrap);
+    choice.case("set_amount", AMOUNT, "Changes how much an event sends, under `snapshot`.", wrap);
+    let doc = "Draws a cut, under `causality`. The first entry cuts all lines at its time, and later ones move it on one line.";
+    choice.case("cut_line", CUT, doc, wrap);
+    choice.case("remove_cut", TrueOnly, "Removes that cut.", move |()| wrap(Edit::RemoveCut));
 }
 
 const EVENT: TableDef<Edit> = TableDef {
@@ -49,8 +55,7 @@ const EVENT: TableDef<Edit> = TableDef {
     form: |form| {
         let node = form.required("node", NodeName, "On whose line.");
         let at = form.required("time", Instant, "When.");
-        let amount =
-            form.with_default("amount", Integer { min: 1, max: 1_000_u32 }, "The dollars that `send` transfers.", 10);
+        let amount = form.with_default("amount", DOLLARS, "The dollars that `send` transfers.", 10);
         let mut choice = form.choice("what happens");
         choice.case("local", TrueOnly, "An event that involves no other node.", |()| Act::Local);
         choice.case("send", NodeName, "Sends a message to this node.", move |to| Act::Send { to, amount });
@@ -103,11 +108,55 @@ const LOSS: TableDef<Edit> = TableDef {
     form: |form| message(form).map(Edit::Lose),
 };
 
+const NAME: TableDef<Edit> = TableDef {
+    name: "named event",
+    heading: "`name_event`",
+    doc: "An event, and what the diagram calls it.",
+    form: |form| {
+        let number = form.required("event", NUMBER, "Its number.");
+        let link =
+            form.optional("link", LinkName, "The link of its message, such as `\"n1->n2\"`, to name the arrival.");
+        let text = form.required("name", Text { min: 1, max: EventName::LENGTH_MAX }, "Letters and digits.");
+        let name = text?.parse::<EventName>().map_err(|problem| form.problem("name", problem)).ok();
+        let event = match link {
+            Some(link) => EventId::Arrival(on_link(form, link, number?)?),
+            None => EventId::Drawn(number?),
+        };
+        Some(Edit::Name(event, Some(name?)))
+    },
+};
+
+const AMOUNT: TableDef<Edit> = TableDef {
+    name: "new amount",
+    heading: "`set_amount`",
+    doc: "A transfer, and its amount.",
+    form: |form| {
+        let event = form.required("event", NUMBER, "The number of the event that sends it.");
+        let amount = form.required("amount", DOLLARS, "In dollars.");
+        Some(Edit::Amount { event: event?, amount: amount? })
+    },
+};
+
+const CUT: TableDef<Edit> = TableDef {
+    name: "cut line",
+    heading: "`cut_line`",
+    doc: "Where a cut crosses a node's line.",
+    form: |form| {
+        let node = form.required("node", NodeName, "Whose line.");
+        let at = form.required("time", Instant, "The node's events up to and including this time are before the cut.");
+        Some(Edit::Cut(node?, at?))
+    },
+};
+
 fn message(form: &mut Form<'_, '_>) -> Option<MessageId> {
     let link = form.required("link", LinkName, "Its sender and receiver, such as `\"n1->n2\"`.");
     let doc = "The number of the event that it stems from, or of a general's message. A snapshot's marker has none.";
     let number = form.optional("message", NUMBER, doc).unwrap_or(0);
-    let ends = link.map(|link| link.from.node().zip(link.to.node()).filter(|_| link.direction != Direction::Both))?;
+    on_link(form, link?, number)
+}
+
+fn on_link(form: &mut Form<'_, '_>, link: LinkSpec, number: u16) -> Option<MessageId> {
+    let ends = link.from.node().zip(link.to.node()).filter(|_| link.direction != Direction::Both);
     if ends.is_none() {
         form.problem("link", "a message goes from one node to another, as in `\"n1->n2\"`");
     }

@@ -1,9 +1,10 @@
-//! The actions that hold a link's messages, and deliver or drop them.
+//! The actions that hold a link's messages, deliver, drop or duplicate them, and fire timers.
 
+use netsplit_sim::protocol::TimerKind;
 use netsplit_sim::sim::{Action, Direction, Extra, HeldMessage};
 
 use crate::keys::{FieldKind, KeyChoice, TableDef, TomlItem};
-use crate::kinds::{Integer, LinkName, TrueOnly};
+use crate::kinds::{Integer, Keywords, LinkName, NodeName, TrueOnly};
 use crate::reader::FileReader;
 use crate::schema_model::{SchemaBuilder, SchemaType};
 
@@ -21,7 +22,23 @@ pub(super) fn add_keys(choice: &mut KeyChoice<'_, '_, '_, Action>) {
     choice.case("drop", MessageKind, "Drops a held message.", |message| Extra::Drop(message).into());
     let doc = "Delivers all held messages, oldest first. The links go on holding new ones.";
     choice.case("deliver_all", TrueOnly, doc, |()| Extra::DeliverAll.into());
+    let doc = "Copies a held message, unless it is a client's request. The link holds the copy as its newest.";
+    choice.case("duplicate", MessageKind, doc, |message| Extra::Duplicate(message).into());
+    let doc = "Lets a running timer expire now, unless a lease relies on it.";
+    choice.case("fire_timer", FIRE_TIMER, doc, Action::from);
 }
+
+const FIRE_TIMER: TableDef<Extra> = TableDef {
+    name: "fire_timer",
+    heading: "`fire_timer`",
+    doc: "A timer that expires early.",
+    form: |form| {
+        let node = form.required("node", NodeName, "Which node.");
+        let timer =
+            form.required("timer", Keywords { what: "a timer", words: &TimerKind::ALL }, "Which of its timers.");
+        Some(Extra::FireTimer { node: node?, timer: timer? })
+    },
+};
 
 /// Parses a link in one direction, as the oldest message that it holds.
 struct OldestOnLink;

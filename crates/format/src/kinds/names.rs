@@ -136,7 +136,7 @@ impl FieldKind for EndpointName {
 
 /// Reads a link: `"n1-n2"` for both directions, `"n1->n2"` for one.
 #[derive(Clone, Copy)]
-pub(crate) struct LinkName;
+pub struct LinkName;
 
 impl FieldKind for LinkName {
     type Value = LinkSpec;

@@ -102,7 +102,7 @@ fn fates(scenario: &Scenario, schedule: &Schedule) -> Vec<Fate> {
             }
             Edit::Arrive(message, time) => ("arrive", message, Some(time)),
             Edit::Lose(message) => ("lose", message, None),
-            Edit::Move { .. } | Edit::Remove(_) => return None,
+            _ => return None,
         };
         Some(Fate { key: format!("diagram.{at}.{key}"), message, arrives })
     };

@@ -4,7 +4,7 @@ use netsplit_session::lesson::Scenario;
 use netsplit_session::session::{AnyWorld, start_world};
 use netsplit_sim::base::{NodeId, SimDuration, SimTime, sort_by_key};
 use netsplit_sim::protocol::Role;
-use netsplit_sim::sim::{Action, Command, Extra, LinkHealth, NodeStatus};
+use netsplit_sim::sim::{Action, ActionError, Command, Extra, LinkHealth, NodeStatus};
 
 use super::{FamilyChecks, Finding, Script, operations};
 
@@ -70,7 +70,9 @@ impl Trial {
     fn follow_schedule(&mut self, scenario: &Scenario) {
         let mut commands = Vec::from_iter(&scenario.world.schedule);
         sort_by_key(&mut commands, |(time, _)| *time);
-        let extras = Vec::from_iter(scenario.extras.iter().filter(|(_, extra)| !matches!(extra, Extra::Draw(_))));
+        let extras = Vec::from_iter(
+            scenario.extras.iter().filter(|(_, it)| !matches!(it, Extra::Draw(_) | Extra::StartLate(_))),
+        );
         let mut times = Vec::from_iter(commands.iter().map(|it| it.0).chain(extras.iter().map(|it| it.0)));
         times.sort_unstable();
         times.dedup();
@@ -114,33 +116,38 @@ impl Trial {
         let (Command::Crash { node, .. } | Command::Wipe(node) | Command::Pause(node)) = *command else { return };
         if self.world.flights().iter().any(|flight| flight.from == node.into()) {
             let message = format!(
-                "{node} starts before the commands at 0 s, so its first messages still arrive. To drop them, begin `at` with \
-                 `isolate = \"{node}\"` and `heal_all = true`, both at 0 s"
+                "{node} starts before the commands at 0 s, so its first messages still arrive. To start it later, list it under \
+                 `late` in [cluster]"
             );
             self.found.push(Finding::of_entry(SimTime::ZERO, command.clone(), message));
         }
     }
 
-    /// Runs the rest of an instant, with these actions on held messages.
+    /// Runs the rest of an instant, with these actions on held messages and timers.
     fn check_holds(&mut self, time: SimTime, extras: &[&Extra]) {
         if extras.is_empty() {
             return;
         }
         let state = |world: &dyn AnyWorld| (world.held_links().len(), world.held_messages().len());
         let mut copy = self.world.clone();
-        let mut idle = Vec::new();
+        let (mut idle, mut effective) = (Vec::new(), 0);
         for extra in extras {
             let (before, action) = (state(&*copy), Action::Extra((*extra).clone()));
             let why = match (copy.apply(&action), extra) {
+                (Ok(()), Extra::FireTimer { .. } | Extra::Duplicate(_)) => {
+                    effective += 1;
+                    continue;
+                }
                 (Ok(()), _) if state(&*copy) != before => continue,
-                (Err(_), _) | (_, Extra::DeliverAll) => "no such message is held at that time",
+                (Err(ActionError::NotHeld(_)), _) | (_, Extra::DeliverAll) => "no such message is held at that time",
+                (Err(error), _) => &error.to_string(),
                 (_, Extra::Hold { on: true, .. } | Extra::HoldAll(true)) => "those links already hold their messages",
                 _ => "it releases no link that is held",
             };
             idle.push(Finding::idle_entry(time, action, why));
         }
         // These actions leave no record. In the run, unlike in the copy, another event of the same instant may come first.
-        let (mut effective, mut before) = (0, state(&*self.world));
+        let mut before = state(&*self.world);
         while self.step(time) {
             let after = state(&*self.world);
             effective += usize::from(after.0 != before.0 || after.1 < before.1);

@@ -192,7 +192,7 @@ pub(super) const SUBJECTS: [Outline; 8] = [
                     "bug-granted-vote bug-granted-vote-fixed",
                 ],
             ),
-            ("Paxos and Zab", &["paxos", "paxos-crash", "multipaxos", "zab"]),
+            ("Paxos and Zab", &["paxos", "paxos-crash", "multipaxos", "zab", "zab-late-start"]),
             ("Space-time diagrams", &["causality", "broadcast", "snapshot", "generals"]),
         ],
     },

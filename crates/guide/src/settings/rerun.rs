@@ -6,7 +6,9 @@ use netsplit_session::session::{RunRecord, ScenarioRef, Session};
 use netsplit_sim::base::{Moment, NodeId, NodeSet, SimTime};
 use netsplit_sim::protocol::{AdminCommand, Update};
 use netsplit_sim::sim::{Action, Command, Contact};
-use netsplit_view::text::describe::{Names, describe_command, describe_intervention};
+use netsplit_view::text::describe::{Names, count, describe_command, describe_intervention};
+
+use super::diagram::fit_diagram;
 
 /// Appended to the title of a scenario whose protocol or settings were changed. It is part of the format of links and
 /// saved runs, which have no other record of the change, so it must not be reworded.
@@ -48,6 +50,8 @@ pub(crate) fn prepare_rerun_with(
     let mut given = given.to_vec();
     follow_contact_nodes(session.scenario(), &mut scenario, &mut given);
     let (mut scenario, mut left_out) = drop_inapplicable(scenario);
+    let gone = fit_diagram(session, &mut scenario, &mut given) as u64;
+    left_out.extend((gone > 0).then(|| format!("{} of the diagram", count(gone, "event", "events"))));
     // A title such as "Like Cassandra" no longer describes the changed system.
     if scenario.system != session.scenario().system && !is_changed(&scenario) {
         scenario.title += CHANGED_SUFFIX;

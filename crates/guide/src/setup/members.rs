@@ -4,7 +4,7 @@
 use netsplit_session::lesson::hands::manual_key;
 use netsplit_session::lesson::{Scenario, current_sites, move_command};
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, NodeSet, SimDuration, SimTime};
-use netsplit_sim::sim::{ClientConfig, Command, Contact, LinkSpec, Mix, Pace, Workload};
+use netsplit_sim::sim::{ClientConfig, Command, Contact, Extra, LinkSpec, Mix, Pace, Workload};
 use netsplit_view::layout::nearest_node_index;
 
 use super::Draft;
@@ -55,6 +55,14 @@ impl Draft<'_> {
             Endpoint::Node(node) if node.0 == from => (from..=to).map(|id| NodeId(id).into()).collect(),
             _ => vec![end],
         });
+    }
+
+    /// Keeps a node down from the beginning. Whatever has started it so far is dropped, so that it waits for the user.
+    pub(super) fn start_late(&mut self, node: NodeId) {
+        self.edit_commands(&mut |_, command| *command != Command::Restart(node));
+        if !self.scenario.late_nodes().contains(node) {
+            self.scenario.extras.push((SimTime::ZERO, Extra::StartLate(node)));
+        }
     }
 
     /// Adds a client that reads once a second, if the run has a key for automatic traffic.

@@ -99,6 +99,7 @@ fn announce(scenario: &Scenario, planned: &[(SimTime, Command)]) -> Option<Vec<S
     let sentence = |step: &[(SimTime, Command)]| match &step[0].1 {
         Command::HealAll => Some("The partition heals.".to_owned()),
         Command::Crash { node, .. } => Some(format!("{node} crashes.")),
+        Command::Restart(node) if scenario.late_nodes().contains(*node) => Some(format!("{node} starts.")),
         Command::Restart(node) => Some(format!("{node} restarts.")),
         Command::Invoke { client, .. } => {
             let requests = step.iter().filter_map(|(_, it)| match it {

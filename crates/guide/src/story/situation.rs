@@ -238,7 +238,8 @@ impl<'a> Situation<'a> {
         let (index, cluster) = (self.playback.trace_index(), self.playback.session().cluster());
         let (now, seen) = (self.playback.session().now().time, self.playback.records_at_cursor());
         let waits = |node: &NodeId| {
-            let mut crashes = index.outages().iter().filter(|it| it.fault == OutageKind::Down(*node));
+            let mut crashes =
+                index.outages().iter().filter(|it| it.fault == OutageKind::Down(*node) && !it.is_late_start);
             let crash = crashes.rfind(|it| it.from.record.0 < seen);
             let Some(restart) = crash.and_then(|it| it.until).filter(|it| it.at + FIRST_CONTACT < now) else {
                 return false;

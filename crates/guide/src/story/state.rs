@@ -29,6 +29,8 @@ pub enum ClusterState {
         larger: NodeSet,
     },
     Down(NodeSet),
+    /// These nodes start late, and all others run.
+    NotStarted(NodeSet),
     Paused(NodeSet),
     DownAndPaused(NodeSet, NodeSet),
     /// This many links are cut, but there is no partition.
@@ -54,6 +56,11 @@ impl ClusterState {
             }
             ([_, ..], _) if partition_groups(frame).len() < frame.sides.len() => Self::Groups(frame.sides.len()),
             ([_, ..], _) => Self::Partitions(frame.sides.len()),
+            _ if let Some(late) = nodes(|node| node.awaits_start)
+                && frame.nodes.iter().all(|node| node.awaits_start || node.is_running()) =>
+            {
+                Self::NotStarted(late)
+            }
             _ if let Some(down) = nodes(|node| node.role == DisplayRole::Down) => {
                 nodes(|node| node.is_paused).map_or(Self::Down(down), |paused| Self::DownAndPaused(down, paused))
             }
@@ -84,6 +91,11 @@ impl fmt::Display for ClusterState {
                 "The network is split into two partitions.",
             ),
             Self::Down(nodes) => are(nodes, "down", "Most nodes have stopped."),
+            Self::NotStarted(nodes) => {
+                let have = if nodes.len() == 1 { "hasn’t" } else { "haven’t" };
+                let general = format!("{} nodes haven’t started yet.", number_word(nodes.len()));
+                headline_or(format!("{} {have} started yet.", list(nodes.iter())), &general)
+            }
             Self::Paused(nodes) => are(nodes, "paused", "Most nodes have stopped."),
             Self::DownAndPaused(down, paused) => {
                 let both = format!("{}, and {}.", clause(down, "down"), clause(paused, "paused"));

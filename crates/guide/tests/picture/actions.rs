@@ -3,7 +3,7 @@
 
 use netsplit_guide::setup::{Change, Mode, Protocol};
 use netsplit_protocols::leaderless::node::Conflicts;
-use netsplit_sim::base::{ClientId, Purpose, Stream, StreamId, range};
+use netsplit_sim::base::{ClientId, NodeId, Purpose, Stream, StreamId, range};
 use netsplit_sim::protocol::Class;
 
 #[derive(Clone, Debug)]
@@ -53,6 +53,8 @@ pub(super) enum Action {
     /// Starts another node, which isn't a member.
     StartNode,
     MakeLeader(u8),
+    /// Fires the first timer that a node's menu offers.
+    FireTimer(u8),
     /// Drags a node to one of the map's sites.
     Move(u8, u8),
     Change(Change),
@@ -131,6 +133,20 @@ pub(super) fn draw(seed: u32, count: usize) -> Vec<Action> {
     }
     add_theme(&mut actions, seed, &mut below);
     add_menu_theme(&mut actions, seed, &mut below);
+    actions
+}
+
+/// The same for a visitor who also starts nodes late and fires timers.
+pub(super) fn draw_with_manual_control(seed: u32, count: usize) -> Vec<Action> {
+    let mut actions = draw(seed, count);
+    let node = |at: usize| ((seed as usize / 3 + at / 2) % 5) as u8;
+    for at in (2..count).step_by(4) {
+        actions[at] = match (at / 4 + seed as usize) % 5 {
+            0 | 1 => Action::Change(Change::StartLate(NodeId::from_slot(node(at).into()))),
+            2 => Action::ToggleCrash(node(at - 4.min(at))),
+            _ => Action::FireTimer(node(at)),
+        };
+    }
     actions
 }
 

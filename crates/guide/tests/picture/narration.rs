@@ -402,7 +402,7 @@ fn state_holds(page: &Page<'_>, state: ClusterState) -> bool {
             truth.running().difference(smaller.union(larger)).is_empty()
                 && smaller.iter().all(|one| larger.iter().all(|other| !truth.is_linked(one, other)))
         }
-        ClusterState::Down(nodes) => {
+        ClusterState::Down(nodes) | ClusterState::NotStarted(nodes) => {
             nodes == truth.with_status(NodeStatus::Down) && nodes.union(truth.running()) == truth.all()
         }
         ClusterState::DownAndPaused(down, paused) => {

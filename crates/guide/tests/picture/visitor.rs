@@ -11,8 +11,8 @@ use netsplit_protocols::leaderless::node::Leaderless;
 use netsplit_session::lesson::{KnownSystem, Scenario};
 use netsplit_session::session::{ScenarioRef, Session, link};
 use netsplit_sim::base::{ClientId, Distribution, Endpoint, NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::{AdminCommand, Operation, Update, Value};
-use netsplit_sim::sim::{Command, LinkPatch, LinkSpec};
+use netsplit_sim::protocol::{AdminCommand, Operation, TimerKind, Update, Value};
+use netsplit_sim::sim::{Command, Extra, LinkPatch, LinkSpec};
 use netsplit_test_assets::{known_systems, scenario};
 use netsplit_view::facts::{DisplayRole, Hue, SeenBy};
 use netsplit_view::layout::input::LayoutInput;
@@ -113,6 +113,7 @@ impl Visitor {
                 }
             }
             Action::Undo => self.undo(checks)?,
+            Action::FireTimer(number) => self.fire_timer(NodeId::from_slot(usize::from(*number) % frame.nodes.len())),
             _ => {
                 if let Some(command) = self.command_for(action, &frame) {
                     self.apply(&command, checks)?;
@@ -135,6 +136,15 @@ impl Visitor {
         checks.expect("a node that is restarted runs", is_up, || node.to_string())?;
         let is_final = self.score().lost_writes.count >= before.lost_writes.count;
         checks.expect("a restart brings back no lost write", is_final, || format!("{before:?}"))
+    }
+
+    fn fire_timer(&mut self, node: NodeId) {
+        let mut timers = TimerKind::ALL.into_iter().map(|(_, timer, _)| timer);
+        let Some(timer) = timers.find(|it| self.playback.session().cluster().has_timer(node, *it)) else { return };
+        self.playback.finish_step_down();
+        let run = WholeRun::of(self.playback.session());
+        // A lease may forbid it.
+        self.before_actions.extend(self.playback.apply(Extra::FireTimer { node, timer }).ok().map(|()| run));
     }
 
     fn undo(&mut self, checks: &mut Checks) -> Verdict {

@@ -46,7 +46,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, PersistToken, SharedVec, TimerId};
-use netsplit_sim::protocol::{AdminCommand, Effects, Input, Key, Observation, Protocol, Registers, Role, Value};
+use netsplit_sim::protocol::{
+    AdminCommand, Effects, Input, Key, Observation, Protocol, Registers, Role, TimerKind, Value,
+};
 
 use self::disk::DiskWrites;
 use self::session::WaitingRead;
@@ -212,6 +214,19 @@ impl Protocol for Backup {
 
     fn is_heartbeat(message: &BackupMessage) -> bool {
         matches!(message, BackupMessage::Copy(copy) if copy.entries.is_empty())
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        match (kind, &self.role) {
+            (TimerKind::Retry, BackupRole::Primary(_)) => Some(REPLICATION_TIMER),
+            (_, BackupRole::Primary(_)) => None,
+            (kind, _) => (kind == TimerKind::Failover).then_some(FAILOVER_TIMER),
+        }
+    }
+
+    fn has_promised_to_wait(&self, now: LocalTime) -> bool {
+        let is_promised = self.promised_to.is_some_and(|to| to != self.id) && now.monotonic < self.promised_until;
+        is_promised && !self.config.breaks(Break::GrantDuringLease)
     }
 }
 

@@ -32,7 +32,9 @@ pub use crate::compat::clocked_node::*;
 use std::sync::Arc;
 
 use netsplit_sim::base::{LocalTime, NodeId, NodeSet, PersistToken, SimDuration, TimerId};
-use netsplit_sim::protocol::{AdminCommand, Effects, Input, Key, Observation, Protocol, Refusal, Reply, Role, Value};
+use netsplit_sim::protocol::{
+    AdminCommand, Effects, Input, Key, Observation, Protocol, Refusal, Reply, Role, TimerKind, Value,
+};
 
 use self::group::MAX_TIMESTAMP;
 use self::time::{ClockState, add_micros};
@@ -145,6 +147,16 @@ impl Protocol for Clocked {
 
     fn is_heartbeat(message: &ClockedMessage) -> bool {
         matches!(&message.body, ClockedBody::Raft { message, .. } if message.is_heartbeat())
+    }
+
+    /// That of the first group in which it could campaign.
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        let mut groups = (0..).zip(&self.groups).filter(|_| !self.has_stopped);
+        groups.find_map(|(at, group)| Some(TimerId(at * TIMERS_PER_GROUP + group.raft.timer_of_kind(kind)?.0)))
+    }
+
+    fn has_promised_to_wait(&self, now: LocalTime) -> bool {
+        self.groups.iter().any(|group| group.raft.has_promised_to_wait(now))
     }
 }
 

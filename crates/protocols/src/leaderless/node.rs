@@ -60,7 +60,7 @@ use std::sync::Arc;
 
 use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, RequestId, SharedMap, TimerId};
 use netsplit_sim::data::{Ring, VersionVector};
-use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Role, Value};
+use netsplit_sim::protocol::{Effects, Input, Key, Observation, Protocol, Role, TimerKind, Value};
 
 use self::anti_entropy::RepairBudget;
 use self::causal::HeldBack;
@@ -227,6 +227,10 @@ impl Protocol for Leaderless {
 
     fn is_request(message: &LeaderlessMessage) -> bool {
         matches!(message, LeaderlessMessage::Forward(_))
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        (kind == TimerKind::Retry && self.hints().next().is_some()).then_some(HANDOFF_TIMER)
     }
 }
 

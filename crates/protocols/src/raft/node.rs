@@ -70,7 +70,7 @@ use netsplit_sim::base::{LocalTime, Monotonic, NodeId, NodeSet, RequestId, Timer
 use netsplit_sim::protocol::locks::token_value;
 use netsplit_sim::protocol::settings::Settings;
 use netsplit_sim::protocol::storage::{Files, Storage};
-use netsplit_sim::protocol::{Effects, Input, Key, LockPolicy, Observation, Protocol, Role, Value};
+use netsplit_sim::protocol::{Effects, Input, Key, LockPolicy, Observation, Protocol, Role, TimerKind, Value};
 
 use self::held_requests::HeldRequest;
 use self::membership::ConfigurationHistory;
@@ -234,6 +234,17 @@ impl Protocol for Raft {
 
     fn is_heartbeat(message: &RaftMessage) -> bool {
         message.is_heartbeat()
+    }
+
+    fn timer_of_kind(&self, kind: TimerKind) -> Option<TimerId> {
+        let could_campaign = self.may_campaign() && !matches!(self.role, RaftRole::Leader(_));
+        (kind == TimerKind::Election && could_campaign).then_some(ELECTION_TIMER)
+    }
+
+    /// A candidate votes for itself, which breaks the promise behind a lease like any other vote.
+    fn has_promised_to_wait(&self, now: LocalTime) -> bool {
+        let is_recent = |heard| now.monotonic.since(heard) < self.config.election_timeout.min;
+        self.config.reads == ReadPath::Lease && self.heard_leader_at.is_some_and(is_recent)
     }
 }
 

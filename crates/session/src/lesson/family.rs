@@ -189,8 +189,8 @@ fn diagram_problem<P: FamilyNode>(scenario: &Scenario) -> Option<(&'static str, 
     if !P::IS_DRAWN {
         return None;
     }
-    if !(2..=5).contains(&scenario.world.nodes) {
-        return Some(("cluster.nodes", "a space-time diagram has 2 to 5 nodes"));
+    if !(2..=Scenario::NODES_MAX).contains(&scenario.world.nodes) {
+        return Some(("cluster.nodes", "a space-time diagram has 2 to 9 nodes"));
     }
     let empty = WorldConfig { nodes: scenario.world.nodes, ..WorldConfig::default() };
     let mut world = World::<P>::new(&empty, &P::Config::of(&scenario.system)?, 0);

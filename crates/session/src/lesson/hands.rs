@@ -70,6 +70,7 @@ pub fn handled_at(action: &Action, cluster: &dyn AnyWorld) -> Option<SimTime> {
     let (now, is_holding) = (cluster.now().time, !cluster.held_links().is_empty());
     let arrives_at = match action {
         Action::Extra(extra) if extra.delivers() => now,
+        Action::Extra(Extra::FireTimer { .. }) => now,
         Action::Command(Command::Restart(_) | Command::Resume(_)) if is_holding => now,
         Action::Command(Command::Invoke { client, .. }) if is_holding => {
             let requests = cluster.flights().into_iter().filter(|it| it.from == (*client).into() && it.sent_at == now);
@@ -98,6 +99,13 @@ pub fn action_keyword(action: &Action) -> &'static str {
         Action::Extra(Extra::Draw(Edit::Remove(_))) => "remove_event",
         Action::Extra(Extra::Draw(Edit::Arrive(..))) => "arrive",
         Action::Extra(Extra::Draw(Edit::Lose(_))) => "lose",
+        Action::Extra(Extra::Draw(Edit::Name(..))) => "name_event",
+        Action::Extra(Extra::Draw(Edit::Amount { .. })) => "set_amount",
+        Action::Extra(Extra::Draw(Edit::Cut(..))) => "cut_line",
+        Action::Extra(Extra::Draw(Edit::RemoveCut)) => "remove_cut",
+        Action::Extra(Extra::Duplicate(_)) => "duplicate",
+        Action::Extra(Extra::FireTimer { .. }) => "fire_timer",
+        Action::Extra(Extra::StartLate(_)) => "late",
     }
 }
 
@@ -148,6 +156,7 @@ pub fn tools_for(action: &Action) -> &'static [Tool] {
     let command = match action {
         Action::Command(command) => command,
         Action::Extra(Extra::UnderLoad(_)) => return &[Tool::Settings],
+        Action::Extra(Extra::StartLate(_)) => return &[],
         Action::Extra(_) => return &[Tool::Messages],
     };
     match command {

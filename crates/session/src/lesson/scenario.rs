@@ -1,7 +1,7 @@
 //! A scenario: everything that a run needs except its seed and the user's commands. Only the field `system` depends on the
 //! protocol. Authors write TOML; this is the compiled form, which the page fetches.
 
-use netsplit_sim::base::{SimTime, sort_by_key};
+use netsplit_sim::base::{NodeSet, SimTime, sort_by_key};
 use netsplit_sim::protocol::Edit;
 use netsplit_sim::sim::fault_plan::{Baseline, FaultPlan};
 use netsplit_sim::sim::{CommandError, Extra, WorldConfig};
@@ -120,9 +120,19 @@ impl Scenario {
     /// happens then until the user delivers one.
     #[must_use]
     pub fn waits_for_user_at(&self) -> Option<SimTime> {
-        let [(held_at, Extra::HoldAll(true))] = &self.extras[..] else { return None };
+        let mut timed = self.extras.iter().filter(|(_, extra)| !matches!(extra, Extra::StartLate(_)));
+        let (Some((held_at, Extra::HoldAll(true))), None) = (timed.next(), timed.next()) else { return None };
         let last = self.world.schedule.iter().map(|(time, _)| *time).fold(*held_at, SimTime::max);
         Some(last + super::hands::HANDLING_TIME)
+    }
+
+    /// The nodes that don't start with the others.
+    #[must_use]
+    pub fn late_nodes(&self) -> NodeSet {
+        self.extras
+            .iter()
+            .filter_map(|(_, it)| if let Extra::StartLate(node) = it { Some(*node) } else { None })
+            .collect()
     }
 
     /// What it draws in its space-time diagram.

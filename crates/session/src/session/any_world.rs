@@ -11,7 +11,7 @@ use netsplit_protocols::{Invariants, families};
 use netsplit_sim::base::deferred::Deferred;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId, RecordId, SimTime};
 use netsplit_sim::deferred;
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, TimerKind};
 use netsplit_sim::sim::{ClientView, Counters, Footprint, Link, MemoryLimit, Record, Schedule, World, WorldConfig};
 
 use super::{Difference, Run};
@@ -44,6 +44,12 @@ pub trait AnyWorld: Run + Facts {
 
     /// The messages that they hold, oldest first.
     fn held_messages(&self) -> Vec<AnyFlight>;
+
+    /// Whether a node has a timer of this kind running.
+    fn has_timer(&self, node: NodeId, kind: TimerKind) -> bool;
+
+    /// Whether a node has ever run. One that starts late is down until then.
+    fn has_started(&self, node: NodeId) -> bool;
 
     /// What has been drawn, if the run is a space-time diagram.
     fn drawn(&self) -> Option<&Schedule>;
@@ -112,6 +118,7 @@ pub struct AnyFlight {
     pub sent_at: SimTime,
     /// When it arrives, unless it is dropped.
     pub arrives_at: SimTime,
+    pub may_duplicate: bool,
 }
 
 impl dyn AnyWorld {
@@ -170,7 +177,7 @@ where
     World<P>: AnyWorld,
 {
     let config = P::Config::of(&scenario.system).expect("the scenario runs this protocol");
-    let mut world = World::<P>::new(&scenario.world_config(seed), &config, seed);
+    let mut world = World::<P>::with_late_nodes(&scenario.world_config(seed), &config, seed, scenario.late_nodes());
     scenario.counter.iter().for_each(|amounts| world.share_counter(amounts));
     world.schedule_extras(&scenario.extras);
     Box::new(world)

@@ -4,7 +4,6 @@
 use super::record::RunRecord;
 use super::steering::{Session, SessionError, SessionOptions};
 use crate::lesson::Scenario;
-use netsplit_sim::sim::ActionError;
 
 /// A saved run that is being re-simulated from its seed and commands, a slice at a time.
 #[derive(Clone, Debug)]
@@ -74,15 +73,15 @@ impl Replay {
         }
     }
 
-    /// Like [`Replay::advance_some`], for a run with other settings. Its links may hold other messages, so it skips the
-    /// delivery or drop of one that doesn't exist.
+    /// Like [`Replay::advance_some`], for a run with other settings. Its links may hold other messages, and its nodes
+    /// have other timers, so it skips an action on one that doesn't exist.
     ///
     /// # Errors
     /// When any other command cannot be carried out.
     pub fn advance_changed(&mut self, events: u64) -> Result<bool, SessionError> {
         loop {
             match self.advance_some(events) {
-                Err(SessionError::Action(ActionError::NotHeld(_))) => self.skip_command(),
+                Err(SessionError::Action(error)) if error.depends_on_the_moment() => self.skip_command(),
                 result => return result,
             }
         }

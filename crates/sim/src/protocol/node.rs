@@ -6,7 +6,7 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use super::storage::Files;
-use super::{Act, AdminCommand, Edit, Effects, Key, LockPolicy, Request, Typing, Value};
+use super::{Act, AdminCommand, Edit, Effects, Key, LockPolicy, Request, TimerKind, Typing, Value};
 use crate::base::{LocalTime, NodeId, NodeSet, PersistToken, TimerId};
 use crate::sim::Schedule;
 use crate::words;
@@ -109,6 +109,19 @@ pub trait Protocol: Clone + Debug + 'static {
 
     /// Whether a message forwards a client's request. Like the client's own attempt, it is sent over a connection.
     fn is_request(_: &Self::Message) -> bool {
+        false
+    }
+
+    /// Its timer of this kind, if it has one in its current state.
+    #[doc(hidden)]
+    fn timer_of_kind(&self, _: TimerKind) -> Option<TimerId> {
+        None
+    }
+
+    /// Whether it has promised not to replace the leader yet. A lease relies on that, so its election or failover timer can't
+    /// be fired by hand.
+    #[doc(hidden)]
+    fn has_promised_to_wait(&self, _now: LocalTime) -> bool {
         false
     }
 

@@ -49,6 +49,18 @@ pub trait Settings: Clone + Debug + Default + PartialEq + 'static {
     /// nothing is guaranteed then.
     fn class(&self, nodes: u8) -> Option<Class>;
 
+    /// A setting of the type [`SettingType::Table`] as a list of numbers, which is how a registered family stores it.
+    #[doc(hidden)]
+    fn list(&self, _key: &str) -> Vec<u64> {
+        Vec::new()
+    }
+
+    /// Sets such a setting. Returns false if it can't have this value.
+    #[doc(hidden)]
+    fn set_list(&mut self, _key: &str, _: &[u64]) -> bool {
+        false
+    }
+
     /// The lock policy, if the protocol provides locks.
     fn locks(&self) -> Option<LockPolicy> {
         None

@@ -1,5 +1,8 @@
 //! What a user can draw in a space-time diagram: events on the nodes' lines, and the arrivals of messages.
 
+use std::fmt;
+use std::str::FromStr;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::{NodeId, SimTime};
@@ -29,13 +32,74 @@ pub struct MessageId {
     pub to: NodeId,
 }
 
+/// Identifies an event across edits.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum EventId {
+    /// One that was drawn, by its number.
+    Drawn(u16),
+    Arrival(MessageId),
+    /// One that follows from others, with a number of the protocol's choice.
+    Derived(NodeId, u16),
+    /// The point at which the user's cut crosses a node's line.
+    Cut(NodeId),
+}
+
+/// What texts call an event: up to three ASCII letters or digits, such as `b` or `e12`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[serde(try_from = "String", into = "String")]
+pub struct EventName([u8; Self::LENGTH_MAX]);
+
+impl EventName {
+    pub const LENGTH_MAX: usize = 3;
+
+    /// The name that consists of one ASCII letter.
+    #[must_use]
+    pub const fn letter(letter: u8) -> Self {
+        Self([letter, 0, 0])
+    }
+}
+
+impl FromStr for EventName {
+    type Err = &'static str;
+
+    fn from_str(text: &str) -> Result<Self, Self::Err> {
+        if !(1..=Self::LENGTH_MAX).contains(&text.len()) || !text.bytes().all(|it| it.is_ascii_alphanumeric()) {
+            return Err("an event’s name has one to three letters or digits, such as b or e12");
+        }
+        let mut name = [0; Self::LENGTH_MAX];
+        name[..text.len()].copy_from_slice(text.as_bytes());
+        Ok(Self(name))
+    }
+}
+
+impl TryFrom<String> for EventName {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        text.parse()
+    }
+}
+
+impl From<EventName> for String {
+    fn from(name: EventName) -> Self {
+        name.0.iter().take_while(|it| **it != 0).map(|it| char::from(*it)).collect()
+    }
+}
+
+impl fmt::Display for EventName {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&String::from(*self))
+    }
+}
+
 /// An event that the user or the scenario has put on a node's line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct DrawnEvent {
     pub node: NodeId,
     pub at: SimTime,
     pub act: Act,
-    /// The ASCII letter by which texts refer to it.
+    /// The ASCII letter that its scenario calls it. Until the user selects events, a diagram compares those that have one.
     pub name: Option<u8>,
 }
 
@@ -58,6 +122,16 @@ pub enum Edit {
     /// Sets when a message arrives. If it is sent later than that, it takes its link's usual delay.
     Arrive(MessageId, SimTime),
     Lose(MessageId),
+    /// Names a drawn event or an arrival, or takes its name away.
+    Name(EventId, Option<EventName>),
+    /// Sets how much money an event sends.
+    Amount {
+        event: u16,
+        amount: u32,
+    },
+    /// Lets the cut cross a node's line just after a time. A new cut crosses all lines at that time.
+    Cut(NodeId, SimTime),
+    RemoveCut,
 }
 
 impl Edit {
@@ -66,8 +140,8 @@ impl Edit {
     pub fn latest_time(&self) -> Option<SimTime> {
         match *self {
             Self::Add { event, arrival } => Some(arrival.map_or(event.at, |(_, at)| at.max(event.at))),
-            Self::Move { at, .. } | Self::Arrive(_, at) => Some(at),
-            Self::Remove(_) | Self::Lose(_) => None,
+            Self::Move { at, .. } | Self::Arrive(_, at) | Self::Cut(_, at) => Some(at),
+            Self::Remove(_) | Self::Lose(_) | Self::Name(..) | Self::Amount { .. } | Self::RemoveCut => None,
         }
     }
 }

@@ -6,8 +6,8 @@ mod encoding;
 use serde::{Deserialize, Serialize};
 
 use super::command::{Command, CommandError, LinkSpec};
-use crate::base::Endpoint;
-use crate::protocol::Edit;
+use crate::base::{Endpoint, NodeId};
+use crate::protocol::{Edit, TimerKind};
 
 /// An intervention in a run. A command is encoded exactly as it is on its own, so older links stay valid.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +35,12 @@ pub enum Extra {
     UnderLoad(Vec<u8>),
     /// Changes a space-time diagram. A world only takes it before its first event.
     Draw(Edit),
+    /// Copies a held message. The link holds the copy too, as its newest.
+    Duplicate(HeldMessage),
+    /// Lets a node's timer expire, as the next event.
+    FireTimer { node: NodeId, timer: TimerKind },
+    /// Keeps a node from starting with the others, until a [`Command::Restart`] starts it. Only a scenario can say this.
+    StartLate(NodeId),
 }
 
 /// Names a held message by its place on its link. Record ids wouldn't do, because they change when a run is replayed with
@@ -60,6 +66,22 @@ pub enum ActionError {
     InvalidUnderLoad,
     #[error("{0}")]
     CannotDraw(&'static str),
+    #[error("a client’s request is sent over a connection, which delivers it at most once")]
+    DuplicateRequest,
+    #[error("{} has no {} timer running", .0, .1.word())]
+    NoTimer(NodeId, TimerKind),
+    #[error("{0} has promised not to replace the leader yet, and a lease may rely on that")]
+    PromisedToWait(NodeId),
+    #[error("{0} has already started")]
+    AlreadyStarted(NodeId),
+}
+
+impl ActionError {
+    /// Whether the action depends on a message or a timer that another run of the same cluster may have.
+    #[must_use]
+    pub fn depends_on_the_moment(self) -> bool {
+        matches!(self, Self::NotHeld(_) | Self::DuplicateRequest | Self::NoTimer(..) | Self::PromisedToWait(_))
+    }
 }
 
 impl Action {
@@ -97,14 +119,17 @@ impl Action {
 }
 
 impl Extra {
-    /// Checks that the link that it names exists, given the number of nodes and clients.
+    /// Checks that the link or node that it names exists, given the number of nodes and clients.
     ///
     /// # Errors
-    /// What is wrong with the link.
+    /// What is wrong with it.
     pub fn check(&self, nodes: u8, clients: u8) -> Result<(), CommandError> {
         let link = match *self {
             Self::Hold { link, .. } => link,
-            Self::Deliver(message) | Self::Drop(message) => LinkSpec::one_way(message.from, message.to),
+            Self::Deliver(it) | Self::Drop(it) | Self::Duplicate(it) => LinkSpec::one_way(it.from, it.to),
+            Self::FireTimer { node, .. } | Self::StartLate(node) => {
+                return Command::Restart(node).check(nodes, clients);
+            }
             Self::HoldAll(_) | Self::DeliverAll | Self::UnderLoad(_) | Self::Draw(_) => return Ok(()),
         };
         Command::Cut(link).check(nodes, clients)

@@ -82,6 +82,8 @@ pub(super) struct Timer {
     pub(super) generation: u32,
     /// How often the timer has been set: the index of the next draw.
     pub(super) sets: u64,
+    /// Whether it has been fired by hand since it was last set.
+    pub(super) is_fired_early: bool,
     pub(super) draws: Stream,
 }
 
@@ -171,7 +173,8 @@ impl<P: Protocol> NodeSlot<P> {
     pub(super) fn timer_mut(&mut self, seed: u32, node: NodeId, id: TimerId) -> &mut Timer {
         let at = self.timers.iter().position(|timer| timer.id == id).unwrap_or_else(|| {
             let draws = Stream::new(seed, Purpose::Timer, StreamId(u32::from(node.0), u32::from(id.0)));
-            self.timers.push(Timer { id, deadline: None, queued: None, generation: 0, sets: 0, draws });
+            let (deadline, queued) = (None, None);
+            self.timers.push(Timer { id, deadline, queued, generation: 0, sets: 0, is_fired_early: false, draws });
             self.timers.len() - 1
         });
         &mut self.timers[at]

@@ -45,7 +45,7 @@ use super::trace::Trace;
 use crate::base::{ClientId, Endpoint, Moment, NodeId, NodeSet, OpId, RecordId, SimTime};
 use crate::protocol::{Effects, Protocol};
 
-pub use self::{drawing::APPLICATION_TIMER, holding::HoldHistory, memo::TraceFold};
+pub use self::{drawing::APPLICATION_TIMER, holding::ManualHistory, memo::TraceFold};
 
 /// The whole simulation of one protocol at one moment: nodes, clients, network, event queue and trace. A clone is a
 /// checkpoint: it continues exactly as the original does.
@@ -153,6 +153,13 @@ impl<P: Protocol> World<P> {
     /// A world at time 0. All processes have been started, and no event has been processed.
     #[must_use]
     pub fn new(config: &WorldConfig, protocol: &P::Config, seed: u32) -> Self {
+        Self::with_late_nodes(config, protocol, seed, NodeSet::EMPTY)
+    }
+
+    /// The same, but the `late` nodes are down until a command starts them. The trace has a stop without a cause for each.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_late_nodes(config: &WorldConfig, protocol: &P::Config, seed: u32, late: NodeSet) -> Self {
         let clients = config.clients.len() as u8;
         let make_client = |(at, client)| Client::new(seed, ClientId(at as u8), clients, config.nodes, client);
         let storage = P::locks(protocol).and_then(|policy| policy.storage_node(config.nodes));
@@ -197,7 +204,10 @@ impl<P: Protocol> World<P> {
             world.queue.push(*time, Event::Scheduled { index: index as u32 });
         }
         for node in NodeSet::first(config.nodes).iter() {
-            world.start_process(node, None);
+            match late.contains(node) {
+                true => _ = world.record(None, &Kind::Stopped { node, lost_writes: 0 }),
+                false => world.start_process(node, None),
+            }
         }
         for client in 0..clients {
             world.start_workload(ClientId(client));

@@ -40,6 +40,7 @@ impl<'a, P: FamilyView> Describer<'a, P> {
             Kind::Started { node, incarnation } => {
                 format!("{node} restarts with what is on its disk (start {incarnation})")
             }
+            Kind::Stopped { node, .. } if cause.is_none() => format!("{node} doesn't start yet"),
             Kind::Stopped { node, lost_writes: 0 } => format!("{node} stops"),
             Kind::Stopped { node, lost_writes } => {
                 let lost = count(u64::from(*lost_writes), "write", "writes");

@@ -2,7 +2,7 @@
 
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, SimDuration, SimTime};
-use netsplit_sim::protocol::{Act, DrawnEvent, Edit};
+use netsplit_sim::protocol::{Act, DrawnEvent, Edit, EventName, MessageId};
 use netsplit_sim::sim::{Extra, Schedule};
 
 use super::{ArrowEnd, EventId, SpaceTime};
@@ -19,6 +19,48 @@ pub struct Spot {
 pub enum Target {
     Event(EventId),
     Line(Spot),
+}
+
+/// Something that the user types for the selected event.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Field {
+    Name(EventId),
+    /// The money that the event with this number sends.
+    Amount(u16),
+}
+
+impl Field {
+    #[must_use]
+    pub fn label(self) -> &'static str {
+        match self {
+            Self::Name(_) => "Name",
+            Self::Amount(_) => "Amount",
+        }
+    }
+
+    /// The edit that a typed text stands for.
+    ///
+    /// # Errors
+    /// What is wrong with the text.
+    pub fn edit(self, typed: &str) -> Result<Edit, &'static str> {
+        Ok(match (self, typed.trim()) {
+            (Self::Name(id), "") => Edit::Name(id, None),
+            (Self::Name(id), name) => Edit::Name(id, Some(name.parse()?)),
+            (Self::Amount(event), amount) => {
+                Edit::Amount { event, amount: dollars(amount).ok_or("an amount is a whole number of dollars")? }
+            }
+        })
+    }
+}
+
+/// A typed amount of money, with or without its sign and a thousands separator.
+#[must_use]
+pub fn dollars(typed: &str) -> Option<u32> {
+    let digits = typed.trim().trim_start_matches('$');
+    match digits.split_once(',') {
+        Some((thousands, rest)) if rest.len() == 3 => [thousands, rest].concat().parse().ok(),
+        _ => digits.parse().ok(),
+    }
 }
 
 /// Into how many steps the time axis is divided. Events snap to them.
@@ -66,6 +108,7 @@ impl Editor<'_> {
     #[must_use]
     pub fn drag(&self, from: Target, to: Spot) -> Option<Edit> {
         match from {
+            Target::Event(id @ EventId::Cut(_)) => self.move_to(id, to.at),
             Target::Event(id) if self.spot(from)?.node == to.node || self.diagram.tools.between_lines.is_none() => {
                 self.move_to(id, to.at)
             }
@@ -96,7 +139,39 @@ impl Editor<'_> {
                 let sent = self.diagram.events[self.diagram.arrow_into(index)?.from].at;
                 Some(Edit::Arrive(message, self.arrival(sent, at)))
             }
+            EventId::Cut(node) => Some(self.cut_at(Spot { node, at })),
             EventId::Derived(..) => None,
+        }
+    }
+
+    /// The edit that lets the cut pass through a point. It falls between two steps of the axis, so it is never on an event.
+    #[must_use]
+    pub fn cut_at(&self, spot: Spot) -> Edit {
+        let step = self.step().0;
+        Edit::Cut(spot.node, SimTime((spot.at.0 / step).min(STEPS - 1) * step + step / 2))
+    }
+
+    /// The edits that name the unnamed events with free letters, line by line, as exercises do.
+    #[must_use]
+    pub fn name_all(&self) -> Vec<Edit> {
+        let is_unnamed =
+            |id: &EventId| matches!(id, EventId::Drawn(_) | EventId::Arrival(_)) && self.schedule.name(*id).is_none();
+        let on_line = |slot: usize| self.diagram.events.iter().filter(move |it| it.node.slot() == slot).map(|it| it.id);
+        let letters = (b'a'..=b'z').chain(b'A'..=b'Z').map(EventName::letter).filter(|it| !self.schedule.has_name(*it));
+        let events = (0..self.diagram.lines.len()).flat_map(on_line).filter(is_unnamed);
+        events.zip(letters).map(|(id, name)| Edit::Name(id, Some(name))).collect()
+    }
+
+    /// What can be typed for an event, with its current text.
+    #[must_use]
+    pub fn field(&self, id: EventId) -> Option<(Field, String)> {
+        let (EventId::Drawn(event) | EventId::Arrival(MessageId { number: event, .. })) = id else { return None };
+        match self.diagram.find(id).and(self.schedule.event(event))?.act {
+            Act::Send { amount, .. } if self.diagram.bank.is_some() => Some((Field::Amount(event), amount.to_string())),
+            _ if self.diagram.tools.can_annotate => {
+                Some((Field::Name(id), self.schedule.name(id).map(String::from).unwrap_or_default()))
+            }
+            _ => None,
         }
     }
 
@@ -151,6 +226,7 @@ impl Editor<'_> {
         match id {
             EventId::Drawn(event) => Some(("Remove", Edit::Remove(event))),
             EventId::Arrival(message) if self.diagram.tools.can_lose => Some(("Lose the message", Edit::Lose(message))),
+            EventId::Cut(_) => Some(("Remove the cut", Edit::RemoveCut)),
             EventId::Arrival(_) | EventId::Derived(..) => None,
         }
     }
@@ -211,6 +287,7 @@ pub fn drafted(before: &SpaceTime, after: &SpaceTime, edit: &Edit) -> Vec<EventI
         }
         Edit::Move { event, .. } => vec![EventId::Drawn(event)],
         Edit::Arrive(message, _) => vec![EventId::Arrival(message)],
-        Edit::Remove(_) | Edit::Lose(_) => Vec::new(),
+        Edit::Cut(node, _) => vec![EventId::Cut(node)],
+        Edit::Remove(_) | Edit::Lose(_) | Edit::Name(..) | Edit::Amount { .. } | Edit::RemoveCut => Vec::new(),
     }
 }

@@ -127,10 +127,13 @@ impl Painter<'_> {
         let it = self.geometry;
         let (centre, radius) = (it.point(it.start - it.radius - 4.0, node), it.radius);
         self.shapes.push(line("process", it.point(it.start, node), it.point(it.end, node)));
-        self.shapes.extend([circle("halo", centre, radius + 4.0), circle("disc", centre, radius)]);
+        self.shapes.extend((it.spacing() >= 2.0 * radius + 8.0).then(|| circle("halo", centre, radius + 4.0)));
+        self.shapes.push(circle("disc", centre, radius));
         labels.keep_clear(Rect::around(centre, 2.0 * radius, 2.0 * radius));
         let is_small = radius < 24.0;
         match &self.diagram.lines[node.slot()].initial {
+            // There is room for only one line of text.
+            Some(_) if radius < 17.0 => self.shapes.push(text("calm on-hue tiny strong", centre, &node.to_string())),
             Some(initial) => self.shapes.extend([
                 text(
                     if is_small { "calm on-hue tiny strong" } else { "calm on-hue large" },
@@ -195,11 +198,12 @@ impl Painter<'_> {
             Form::Dot => {
                 let is_picked = is_selected && event.name.is_some();
                 let class = if is_picked { "event picked".to_owned() } else { format!("event {tone}") };
-                self.shapes.push(circle(class + look, centre, rect.width / 2.0));
+                self.shapes.push(shapes::rounded(class + look, rect, rect.height / 2.0));
                 let class = if is_picked && look.is_empty() { "strong on-ink" } else { "strong" };
                 let class = if event.tone == Tone::Plain || !look.is_empty() { class } else { "strong on-ink" };
                 self.shapes.extend(event.name.map(|name| text(class, centre.moved(0.0, -0.5), &name.to_string())));
             }
+            Form::Handle => self.shapes.push(shapes::rounded(format!("event handle {tone}{look}"), rect, 4.0)),
             Form::Chip(label) => {
                 self.shapes.extend(chip(rect, &format!("{tone}{look}"), label, self.geometry.is_compact))
             }

@@ -1,4 +1,4 @@
-//! The messages that links hold, as labels that the user can pick to deliver or drop them.
+//! The messages that links hold, as labels that the user can pick to deliver, drop or duplicate them.
 
 use netsplit_sim::base::{Endpoint, RecordId};
 use netsplit_sim::sim::HeldMessage;
@@ -29,6 +29,7 @@ pub struct Held {
     pub message: HeldMessage,
     pub text: String,
     pub hue: Hue,
+    pub may_duplicate: bool,
 }
 
 /// The messages that a link holds in one direction.
@@ -60,7 +61,13 @@ impl HeldQueue {
             if queue.count < LISTED_MAX {
                 let (text, hue) = describe(playback, flight.message);
                 let message = HeldMessage { from, to, older: queue.count as u32 };
-                queue.listed.push(Held { record: flight.message, message, text, hue });
+                queue.listed.push(Held {
+                    record: flight.message,
+                    message,
+                    text,
+                    hue,
+                    may_duplicate: flight.may_duplicate,
+                });
             }
             queue.count += 1;
         }

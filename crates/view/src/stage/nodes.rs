@@ -40,6 +40,8 @@ pub struct NodeFrame {
     pub awaits_operator: bool,
     /// The other in-sync replicas, if it is a primary that waits for all of them.
     pub in_sync_backups: NodeSet,
+    /// Whether it is down because it starts late.
+    pub awaits_start: bool,
     /// Whether its process is paused. It keeps its role.
     pub is_paused: bool,
     /// Whether its machine handles inputs slowly.
@@ -73,6 +75,16 @@ pub struct NodeFrame {
 }
 
 impl NodeFrame {
+    /// The name of the action that stops it, or starts it if it is down.
+    #[must_use]
+    pub fn power_label(&self) -> &'static str {
+        match self.role {
+            DisplayRole::Down if self.awaits_start => "Start",
+            DisplayRole::Down => "Restart",
+            _ => "Crash",
+        }
+    }
+
     /// Whether it handles messages: it is neither down nor paused.
     #[must_use]
     pub fn is_running(&self) -> bool {
@@ -123,7 +135,8 @@ impl SeenNode {
         }
         let cut_links = if seen_by == SeenBy::Observer { cut_links(cluster, id) } else { None };
         let Some((facts, machine)) = view_of(cluster).node(id, seen_by == SeenBy::Observer) else {
-            return Self { cut_links, ..plain(NodeFacts::new(DisplayRole::Down, "down")) };
+            let label = if cluster.has_started(id) { "down" } else { "not started" };
+            return Self { cut_links, ..plain(NodeFacts::new(DisplayRole::Down, label)) };
         };
         // A storage server and a node that has stopped itself take no part in the protocol, so their machines matter little.
         let unremarkable = Machine { service_time: machine.service_time, inbox: machine.inbox, ..Machine::default() };
@@ -151,6 +164,7 @@ impl SeenNode {
         let in_sync = view.in_sync_backups(*id).filter(|_| !self.is_hidden).unwrap_or_default();
         NodeFrame {
             is_removed,
+            awaits_start: facts.role == DisplayRole::Down && !cluster.has_started(*id),
             is_unaware_of_removal: members.is_some() && is_removed && is_own_voter(),
             is_learner: members.is_some_and(|it| it.learners.contains(*id)),
             in_sync_backups: in_sync.into_iter().map(|(backup, _)| backup).collect(),
@@ -175,6 +189,7 @@ impl SeenNode {
             is_erased: facts.is_erased,
             awaits_operator: facts.awaits_operator,
             in_sync_backups: NodeSet::EMPTY,
+            awaits_start: false,
             is_paused: machine.is_paused,
             is_slow: machine.is_slow,
             queued: self.queued(),

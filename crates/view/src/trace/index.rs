@@ -53,7 +53,7 @@ use netsplit_protocols::leaderless::node::Versions;
 use netsplit_session::lesson::Election;
 use netsplit_sim::base::{Endpoint, NodeId, NodeSet, OpId, RecordId, SimTime};
 use netsplit_sim::protocol::Protocol;
-use netsplit_sim::sim::{HoldHistory, Site, TraceCursor, World};
+use netsplit_sim::sim::{ManualHistory, Site, TraceCursor, World};
 
 use crate::trace::checkpoints::thin_out;
 use crate::trace::decoder::Decoder;
@@ -86,7 +86,7 @@ pub struct TraceIndex {
     checkpoints: Vec<IndexPosition>,
     halted_at: Option<SimTime>,
     value_changes: Option<Vec<ValueChange>>,
-    holds: Option<Arc<HoldHistory>>,
+    by_hand: Option<Arc<ManualHistory>>,
 }
 
 /// A position in the trace, with the state that the indexer needs to resume from there.
@@ -149,7 +149,7 @@ impl TraceIndex {
         if self.position.records == trace.len() {
             self.halted_at = world.halted().map(|_| world.now().time);
             self.value_changes = (decoder.value_changes)(world);
-            self.holds = world.hold_history().cloned();
+            self.by_hand = world.manual_history().cloned();
         }
     }
 

@@ -7,7 +7,7 @@ use leptos::prelude::*;
 use netsplit_guide::setup::Change;
 use netsplit_session::lesson::{Tool, one_way_delay, regions, round_trip_between};
 use netsplit_sim::base::{ClientId, Distribution, Drift, Endpoint, NodeId, RecordId, SimDuration};
-use netsplit_sim::protocol::{AdminCommand, Level, Update};
+use netsplit_sim::protocol::{AdminCommand, Level, TimerKind, Update};
 use netsplit_sim::sim::{Action, Command, Extra, LinkPatch, LinkSpec};
 use netsplit_view::facts::{DisplayRole, SeenBy};
 use netsplit_view::playback::Playback;
@@ -140,8 +140,8 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: St
     let frame = run_state.frame.get_untracked();
     let Some(now) = frame.node(node) else { return Vec::new() };
     let (is_down, is_slow) = (now.role == DisplayRole::Down, now.is_slow);
-    let (tool, label) = if is_down { (Tool::Restart, "Restart") } else { (Tool::Crash, "Crash") };
-    let mut faults = vec![entry(label, move || interventions::toggle_crash(run_state, node)).needs(tool)];
+    let tool = if is_down { Tool::Restart } else { Tool::Crash };
+    let mut faults = vec![entry(now.power_label(), move || interventions::toggle_crash(run_state, node)).needs(tool)];
     if !is_down {
         let label = if now.is_paused { "Resume" } else { "Pause" };
         faults.push(entry(label, move || interventions::toggle_freeze(run_state, node)).needs(Tool::Pause));
@@ -157,6 +157,10 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: St
         faults.push(command_entry(run_state, label, slow_command(node, !is_slow)));
     }
     faults.push(command_entry(run_state, "Wipe disk", Command::Wipe(node)));
+    // A node that was added during the run has started late anyway.
+    if !now.awaits_start && run_state.scenario().is_some_and(|it| node.0 <= it.world.nodes) {
+        faults.push(entry("Start late", move || setup::change_setup(run_state, Change::StartLate(node))));
+    }
     let if_up = |entries: Vec<MenuEntry>| if is_down { Vec::new() } else { entries };
     vec![
         ("", if_up(request_entries(run_state, node.into(), typed))),
@@ -186,14 +190,19 @@ fn isolate_entry(run_state: RunState, end: Endpoint, is_cut_off: bool) -> MenuEn
     .needs(Tool::Isolate)
 }
 
-/// The menu entries that step a node's clock forward or back, make it drift, or stop its drift.
+/// The menu entries that fire a node's timers, step its clock forward or back, make it drift, or stop its drift.
 fn clock_entries(run_state: RunState, node: NodeId) -> Vec<MenuEntry> {
-    vec![
+    let is_running = |timer| run_state.with_playback(|it| it.session().cluster().has_timer(node, timer)) == Some(true);
+    let timers = TimerKind::ALL.into_iter().filter(|(_, timer, _)| is_running(*timer)).map(|(name, timer, _)| {
+        command_entry(run_state, &format!("Fire {name} timer"), Extra::FireTimer { node, timer }).needs(Tool::Messages)
+    });
+    let clock = [
         command_entry(run_state, "Clock +0.5 s", Command::StepWall { node, by_us: 500_000 }),
         command_entry(run_state, "Clock −0.5 s", Command::StepWall { node, by_us: -500_000 }),
         command_entry(run_state, "Drift 10% slow", Command::SetDrift { node, drift: Drift(-100_000) }),
         command_entry(run_state, "Stop drifting", Command::SetDrift { node, drift: Drift(0) }),
-    ]
+    ];
+    timers.chain(clock).collect()
 }
 
 /// An entry that opens the inspector on an element.

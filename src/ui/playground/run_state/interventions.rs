@@ -4,7 +4,7 @@
 use leptos::prelude::*;
 use netsplit_session::lesson::hands::permits;
 use netsplit_session::session::SessionError;
-use netsplit_sim::sim::{Action, Command};
+use netsplit_sim::sim::Action;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::undo::{Direction, PairChange};
 
@@ -32,11 +32,11 @@ impl RunState {
         self.apply_action(&action.into(), false);
     }
 
-    /// Applies several commands as one action, which one undo takes back.
-    pub(crate) fn apply_together(self, commands: &[Command]) {
+    /// Applies several actions as one, which one undo takes back.
+    pub(crate) fn apply_together(self, actions: impl IntoIterator<Item: Into<Action>>) {
         let mut has_begun = false;
-        for command in commands {
-            has_begun |= self.apply_action(&command.into(), has_begun);
+        for action in actions {
+            has_begun |= self.apply_action(&action.into(), has_begun);
         }
     }
 

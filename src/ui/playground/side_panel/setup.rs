@@ -77,7 +77,9 @@ pub(crate) async fn change_setup_now(run_state: RunState, change: Change) -> Res
     });
     match prepared {
         Some((before, Ok(prepared)))
-            if prepared.scenario.system != before.system || prepared.scenario.world != before.world =>
+            if prepared.scenario.system != before.system
+                || prepared.scenario.world != before.world
+                || matches!(change, Change::StartLate(_)) =>
         {
             earlier.update_value(|earlier| {
                 earlier.retain(|other| other.id == before.id);
@@ -163,6 +165,15 @@ pub(crate) fn SetupTab() -> impl IntoView {
         })
     };
     view! { <div class="setup"><ProtocolMenu /> {content} {cost_link::cost_link(run_state)}</div> }
+}
+
+/// The number of nodes of a space-time diagram, which has no Setup tab.
+#[component]
+pub(crate) fn NodeStepper() -> impl IntoView {
+    let run_state = use_run_state();
+    let steps =
+        move || Some(stepper(run_state, ["More nodes", "Fewer nodes"], Count::Nodes, &current_setup(run_state)?));
+    view! { <div class="setup-row nodes">"Nodes" {steps}</div> }
 }
 
 /// The controls for the clients, in All settings: their load, and the button that adds one.

@@ -9,7 +9,7 @@ use netsplit_view::space_time::editing::{Editor, Spot, Target};
 use netsplit_view::space_time::layout::Picture;
 use netsplit_view::space_time::{EventId, Selection, SpaceTime};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, KeyboardEvent, PointerEvent};
+use web_sys::{Element, HtmlInputElement, KeyboardEvent, PointerEvent};
 
 use super::{apply, can_edit, with_editor};
 use crate::ui::kit::time_labels::format_time;
@@ -89,6 +89,10 @@ impl Gestures {
 
     pub(super) fn on_down(self, event: &PointerEvent, picture: &Picture) {
         let Some(at) = position(event).filter(|_| event.button() == 0) else { return };
+        // What has been typed belongs to the event that is still selected. A finger would move the focus too late for that.
+        if let Some(field) = document().active_element().and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
+            let _ = field.blur();
+        }
         self.press.set_value(Some(Press { target: target_of(event, picture), at, has_moved: false }));
         self.cursor.set(None);
         if let Some(sheet) = event.current_target().and_then(|it| it.dyn_into::<Element>().ok()) {
@@ -139,6 +143,7 @@ impl Gestures {
         let before = self.tapped.try_update_value(|tapped| std::mem::replace(tapped, target)).flatten();
         let Some(target) = target else { return self.clear() };
         let message = self.ask(|editor| match (self.source.get_untracked(), before, target) {
+            (_, Some(Target::Event(EventId::Cut(_))), _) | (.., Target::Event(EventId::Cut(_))) => None,
             (Some(from), ..) => editor.send(from, editor.spot(target)?),
             (None, Some(from @ Target::Event(id)), Target::Line(to)) => {
                 let (is_selected, at) =

@@ -7,6 +7,7 @@ use netsplit_view::playback::Playback;
 use netsplit_view::space_time::layout::sample;
 use netsplit_view::space_time::{Sample, Selection, Table};
 
+use super::controls::{controls, is_own, start_from_empty_lines};
 use super::sheet::shapes;
 use super::{apply, can_edit, current, with_editor};
 use crate::ui::kit::icon::Icon;
@@ -22,9 +23,9 @@ pub(super) fn head_buttons() -> AnyView {
     let another = Memo::new(move |_| with_editor(run_state, &*current(run_state)?, |editor| editor.another_snapshot()));
     let take_another = move |_| another.get_untracked().into_iter().for_each(|edit| apply(run_state, edit));
     let start_over = move |_| start_over(run_state);
-    let is_snapshot = Memo::new(move |_| another.read().is_some());
+    let is_snapshot = Memo::new(move |_| another.read().is_some() && !is_own(run_state));
     view! {
-        // The headline leaves room for only one of them, and Undo takes back the edits of a snapshot.
+        // The headline leaves room for only one of them. In a lesson, Undo takes back the edits of a snapshot.
         <Show when=move || can_edit(run_state) && !is_snapshot.get()>
             <button type="button" class="go quiet" on:click=start_over>"Start over"</button>
         </Show>
@@ -35,8 +36,11 @@ pub(super) fn head_buttons() -> AnyView {
     .into_any()
 }
 
-/// Takes back the user's edits. Without any, it plays the run again if time may pass.
+/// Empties the user's own diagram. Elsewhere it takes back their edits, or without any, plays the run again if time may pass.
 fn start_over(run_state: RunState) {
+    if untrack(|| is_own(run_state)) {
+        return start_from_empty_lines(run_state);
+    }
     let floor = Some(run_state.guided.undo_floor.get_untracked());
     let has_edits = run_state.with_playback(|it| it.session().next_undo() >= floor).unwrap_or(false);
     run_state.selected_events.set(Selection::default());
@@ -167,6 +171,7 @@ pub(super) fn panel() -> AnyView {
                 {if is_playground { view! { <ProtocolMenu /> }.into_any() } else { list_link() }}
                 <h2 id="step-title">{move || about.get().0}</h2>
                 <p>{move || about.get().1}</p>
+                {controls(run_state)}
                 {table()}
                 <LessonDetails />
                 {(!is_playground).then(|| view! { <p class="asides">{others}</p> })}

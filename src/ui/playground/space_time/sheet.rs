@@ -8,12 +8,12 @@ use netsplit_session::lesson::{Scenario, Tool};
 use netsplit_sim::base::NodeId;
 use netsplit_sim::protocol::Edit;
 use netsplit_view::family::space_time;
-use netsplit_view::space_time::editing::{Target, drafted, with_edit};
+use netsplit_view::space_time::editing::{Field, Target, drafted, with_edit};
 use netsplit_view::space_time::layout::{Marks, Picture, Shape, Sheet};
 use netsplit_view::space_time::{SpaceTime, Switch};
 
 use super::gestures::{Gestures, NUDGE};
-use super::{can_edit, current};
+use super::{can_edit, current, is_free};
 use crate::ui::kit::element_size::use_size;
 use crate::ui::kit::text_width::measure;
 use crate::ui::playground::run_state::{RunState, use_run_state};
@@ -136,13 +136,46 @@ fn switch_view(run_state: RunState, switch: Switch) -> AnyView {
     view! { <div class="segmented" role="group" aria-label=switch.name>{buttons.collect_view()}</div> }.into_any()
 }
 
+/// The field for the selected event's name or amount.
+fn field(run_state: RunState, diagram: Memo<Arc<SpaceTime>>, gestures: Gestures) -> impl IntoView {
+    let shown: Memo<Option<(Field, String)>> = Memo::new(move |_| {
+        diagram.track();
+        let id = run_state
+            .selected_events
+            .read()
+            .current
+            .filter(|_| gestures.source.read().is_none() && is_free(run_state))?;
+        gestures.ask(|editor| editor.field(id))
+    });
+    let which = Memo::new(move |_| shown.get().map(|(field, _)| field));
+    let text = move || shown.try_get().flatten().map(|(_, text)| text).unwrap_or_default();
+    move || {
+        let field = which.get()?;
+        let enter = move |event| {
+            match field.edit(&event_target_value(&event)) {
+                Ok(edit) => gestures.edit(Some(edit)),
+                Err(problem) => run_state.main().notice.set(Some(format!("Nothing changed: {problem}"))),
+            }
+            event_target::<web_sys::HtmlInputElement>(&event).set_value(&untrack(text));
+        };
+        let input = view! {
+            <input aria-label=field.label() placeholder=field.label() autocomplete="off" autocapitalize="off" prop:value=text on:change=enter />
+        };
+        Some(view! { <label>{matches!(field, Field::Amount(_)).then_some("$")} {input}</label> })
+    }
+}
+
 /// The buttons for the selected point or event, or else a hint on how to begin.
 fn actions(run_state: RunState, diagram: Memo<Arc<SpaceTime>>, gestures: Gestures, is_upright: Memo<bool>) -> AnyView {
-    let offered = Memo::new(move |_| {
+    let offered: Memo<Vec<(&str, Edit)>> = Memo::new(move |_| {
         diagram.track();
         let (source, selected) = (gestures.source.get(), run_state.selected_events.read().current);
         let offered = gestures.ask(|editor| match (source, selected) {
-            (Some(spot), _) => Some(vec![editor.act_at(spot)?]),
+            (Some(spot), _) => {
+                let cut = (editor.diagram.tools.can_annotate && is_free(run_state))
+                    .then(|| ("Cut here", editor.cut_at(spot)));
+                Some([editor.act_at(spot)?].into_iter().chain(cut).collect())
+            }
             (None, Some(id)) => {
                 let moves =
                     [("Earlier", -NUDGE), ("Later", NUDGE)].map(|(name, by)| Some((name, editor.nudge(id, by)?)));
@@ -176,6 +209,6 @@ fn actions(run_state: RunState, diagram: Memo<Arc<SpaceTime>>, gestures: Gesture
         };
         view! { <button type="button" class="go quiet" on:click=press>{name}</button> }
     };
-    view! { <p class="edits">{hint} {move || names.get().into_iter().enumerate().map(button).collect_view()}</p> }
+    view! { <p class="edits">{hint} {field(run_state, diagram, gestures)} {move || names.get().into_iter().enumerate().map(button).collect_view()}</p> }
         .into_any()
 }

@@ -1,5 +1,5 @@
 //! The messages that links hold. Each is a button on its link, which delivers it. Holding the button, or its context
-//! menu, also offers to drop it.
+//! menu, also offers to drop or duplicate it.
 
 use std::time::Duration;
 
@@ -181,7 +181,7 @@ impl Picker {
                     class=move || format!("label {}{}", label.read().as_ref().map_or("", |it| it.messages[0].hue.class()), if is_cued() { " cue" } else { "" })
                     aria-label=of_label(accessible_name)
                     aria-expanded=move || (is_picked.get() || !is_single()).then(|| is_picked.get().to_string())
-                    title=move || is_single().then_some("Click to deliver. To drop it, hold it or press Delete.")
+                    title=move || is_single().then_some("Click to deliver. To drop or duplicate it, hold it or press Delete.")
                     disabled=move || !run_state.allows(Tool::Messages)
                     on:click=move |_| self.click(record)
                     on:contextmenu=open_menu
@@ -202,18 +202,20 @@ impl Picker {
         }
     }
 
-    /// A message's name, and the buttons that deliver and drop it.
-    fn choices_view(self, Held { record, text, hue, .. }: Held) -> impl IntoView {
+    /// A message's name, and the buttons that deliver, drop and duplicate it.
+    fn choices_view(self, Held { record, text, hue, may_duplicate, .. }: Held) -> impl IntoView {
+        let duplicate = move |_| self.handle(record, Extra::Duplicate, "Duplicated");
         view! {
             <div role="group" aria-label=text.clone()>
                 <b class=hue.class()>{text.clone()}</b>
                 <button type="button" class="go" id=self.id("deliver", record) on:click=move |_| self.handle(record, Extra::Deliver, "Delivered")>"Deliver"</button>
                 <button type="button" class="go quiet" on:click=move |_| self.handle(record, Extra::Drop, "Dropped")>"Drop"</button>
+                {may_duplicate.then(|| view! { <button type="button" class="go quiet" on:click=duplicate>"Duplicate"</button> })}
             </div>
         }
     }
 
-    /// Delivers or drops a message. The focus goes to the newest label, which is often the reply.
+    /// Delivers, drops or duplicates a message. The focus goes to the newest label, which is often the reply.
     fn handle(self, record: RecordId, action: fn(HeldMessage) -> Extra, done: &str) {
         let Self { run_state, labels, picked, .. } = self;
         let found = labels.with_untracked(|labels| {

@@ -65,7 +65,10 @@ fn card_view(
     ] {
         class += if is_so { name } else { "" };
     }
-    let fault = if node.role == DisplayRole::Down { Some("down") } else { node.is_paused.then_some("paused") };
+    let fault = match node.role {
+        DisplayRole::Down => Some(if node.awaits_start { "not started" } else { "down" }),
+        _ => node.is_paused.then_some("paused"),
+    };
     let px = |length: f32| format!("{length:.1}px");
     view! {
         <div

@@ -87,7 +87,7 @@ fn partition_cluster(run_state: RunState) {
 fn heal_cluster(run_state: RunState) {
     if let Some(reader) = run_state.reader.get_untracked() {
         let clients = run_state.frame.read_untracked().clients.len();
-        run_state.apply_together(&heal_commands(clients));
+        run_state.apply_together(heal_commands(clients));
         set_story(run_state, reader.schedule.extended_for_heal(run_state.status.get_untracked().time), reader.answer);
     } else {
         interventions::heal_all(run_state);

@@ -8,19 +8,22 @@ use netsplit_session::session::AnyWorld;
 use netsplit_sim::protocol::{Act, DrawnEvent};
 use netsplit_sim::sim::Kind;
 
-use super::{Break, SnapshotConfig};
-use crate::snapshot::node::{Branch, Note, OPENING_BALANCE};
+use super::{Break, Channels, SnapshotConfig};
+use crate::snapshot::audit::Audit;
+use crate::snapshot::node::{Branch, Note};
 
 impl Warnings for SnapshotConfig {
     type Node = Branch;
 
     const FEATURES: &'static [Feature] = &[Feature::NodeLinks, Feature::Amounts];
-    const WITHOUT_DATA: &'static str =
-        "every node starts with $100. For uneven balances, draw transfers that arrive before the snapshot";
+    const WITHOUT_DATA: &'static str = "set `balances` in [system.snapshot] instead";
 
     fn help_with_event(&self, event: &DrawnEvent) -> Option<String> {
         let Act::Send { to, .. } = event.act else { return None };
-        let help = format!("{} and {to} aren't neighbours: set `channels = \"all\"` in [system.snapshot]", event.node);
+        let help = match self.channels {
+            Channels::Listed => format!("add `\"{}->{to}\"` to `channel_list`", event.node),
+            _ => format!("{} and {to} aren't neighbours: set `channels = \"all\"` in [system.snapshot]", event.node),
+        };
         (event.node != to && !self.has_channel(event.node, to)).then_some(help)
     }
 
@@ -30,6 +33,15 @@ impl Warnings for SnapshotConfig {
         if scenario.world.network.between_nodes.reorder && !self.break_it.contains(Break::ReorderMessages) {
             let message = "a snapshot's channels stay FIFO despite `reorder`: set `break_it = [\"reorder_messages\"]`";
             found.push(Finding::at("network.between_nodes.reorder", message));
+        }
+        if self.balances.len() > usize::from(scenario.world.nodes) {
+            let message = format!("`balances` has {} entries for {} nodes", self.balances.len(), scenario.world.nodes);
+            found.push(Finding::at("system.snapshot.balances", message));
+        }
+        if let Some(node) = Audit::of(world).unreachable.iter().next() {
+            let message =
+                format!("the snapshot never finishes: no path of channels leads from where it starts to {node}");
+            found.push(Finding::at("system.snapshot", message));
         }
         let (mut first_recorded, mut starters) = (BTreeMap::new(), Vec::new());
         for record in world.trace().iter() {
@@ -43,9 +55,9 @@ impl Warnings for SnapshotConfig {
                         continue;
                     };
                     let message = format!(
-                        "{node} has only ${sent} at {}, so it sends that instead of ${amount}. Every node starts with \
-                         ${OPENING_BALANCE}",
-                        written(at)
+                        "{node} has only ${sent} at {}, so it sends that instead of ${amount}. It starts with ${}",
+                        written(at),
+                        self.opening_balance(node)
                     );
                     found.extend((sent < amount).then(|| Finding::at(event_key(scenario, number), message)));
                 }

@@ -99,13 +99,10 @@ fn is_acknowledgement<B, N>(
 ) -> bool {
     let is_between = matches!(kind, Kind::Delivered { from, to }
         if *from == Endpoint::Node(home) && *to == Endpoint::Node(node));
-    let sent = cause.filter(|_| is_between).and_then(|cause| input.world.trace().get(cause));
-    let sent = match sent.map(|record| (record.kind, record.cause)) {
-        // The record of a duplicate refers to the original.
-        Some((Kind::Duplicated { .. }, Some(original))) => input.world.trace().get(original).map(|record| record.kind),
-        Some((kind, _)) => Some(kind),
-        None => None,
-    };
+    let get = |record: Option<_>| input.world.trace().get(record?);
+    // The record of a duplicate refers to the message that was copied, which may be a duplicate too.
+    let mut causes = std::iter::successors(get(cause.filter(|_| is_between)), |record| get(record.cause));
+    let sent = causes.find(|record| !matches!(record.kind, Kind::Duplicated { .. })).map(|record| record.kind);
     let Some(Kind::Sent { payload: Payload::Node(message), .. }) = sent else { return false };
     matches!(message, LeaderlessMessage::HandoffAck { key: about, .. } | LeaderlessMessage::LettersAck { key: about, .. }
         if about == *key)

@@ -25,6 +25,8 @@ pub enum SettingValue {
     Span(TimeSpan),
     /// The key of an option.
     Choice(String),
+    /// A table, as its family encodes it.
+    List(Vec<u64>),
 }
 
 impl FamilyConfig {
@@ -32,8 +34,8 @@ impl FamilyConfig {
     pub fn new<C: Settings>(name: &str, config: &C) -> Self {
         let default = C::default();
         let changed = all_settings::<C>().filter_map(|setting| {
-            let value = value_of(setting, config)?;
-            (value_of(setting, &default).as_ref() != Some(&value)).then(|| (setting.key.to_owned(), value))
+            let value = value_of(setting, config);
+            (value_of(setting, &default) != value).then(|| (setting.key.to_owned(), value))
         });
         Self { name: name.to_owned(), settings: changed.collect() }
     }
@@ -70,15 +72,14 @@ fn all_settings<C: Settings>() -> impl Iterator<Item = &'static Setting<C>> {
     C::SECTIONS.iter().flat_map(|section| section.settings).chain(C::RULES)
 }
 
-/// `None` for a table, which only the library's families can have.
-fn value_of<C>(setting: &Setting<C>, config: &C) -> Option<SettingValue> {
-    Some(match &setting.value {
+fn value_of<C: Settings>(setting: &Setting<C>, config: &C) -> SettingValue {
+    match &setting.value {
         SettingType::Switch(field) => SettingValue::Switch((field.get)(config)),
         SettingType::Number(_, field) => SettingValue::Number((field.get)(config)),
         SettingType::Span(_, field) => SettingValue::Span((field.get)(config)),
         SettingType::Choice(options, field) => SettingValue::Choice(options[(field.get)(config)].key.to_owned()),
-        SettingType::Table => return None,
-    })
+        SettingType::Table => SettingValue::List(config.list(setting.key)),
+    }
 }
 
 /// Changes a setting. Returns false if there is none with this key, or it can't have this value.
@@ -99,6 +100,7 @@ fn set<C: Settings>(config: &mut C, key: &str, value: &SettingValue) -> bool {
             let Some(at) = options.iter().position(|option| option.key == word) else { return false };
             (field.set)(config, at);
         }
+        (SettingType::Table, SettingValue::List(list)) => return config.set_list(key, list),
         _ => return false,
     }
     true

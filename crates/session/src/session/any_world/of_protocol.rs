@@ -11,7 +11,7 @@ use netsplit_protocols::redlock::node::Redlock;
 use netsplit_sim::base::deferred::Deferred;
 use netsplit_sim::base::{ClientId, Endpoint, Moment, NodeId, RecordId, SimTime};
 use netsplit_sim::deferred;
-use netsplit_sim::protocol::Protocol;
+use netsplit_sim::protocol::{Protocol, TimerKind};
 use netsplit_sim::sim::{
     Action, ActionError, ClientView, Counters, Flight, Footprint, Halt, Link, MemoryLimit, Schedule, World, WorldConfig,
 };
@@ -55,8 +55,9 @@ macro_rules! simulated {
 
 simulated!(Leaderless, Backup, Redlock, Clocked);
 
-fn without_content<M>(&Flight { message, from, to, sent_at, arrives_at, .. }: &Flight<M>) -> AnyFlight {
-    AnyFlight { message, from, to, sent_at, arrives_at }
+fn without_content<P: Protocol>(flight: &Flight<P::Message>) -> AnyFlight {
+    let &Flight { message, from, to, sent_at, arrives_at, .. } = flight;
+    AnyFlight { message, from, to, sent_at, arrives_at, may_duplicate: World::<P>::may_duplicate(&flight.payload) }
 }
 
 impl<P: Simulated> Run for World<P>
@@ -141,7 +142,7 @@ where
     }
 
     fn flights(&self) -> Vec<AnyFlight> {
-        World::flights(self).map(without_content).collect()
+        World::flights(self).map(without_content::<P>).collect()
     }
 
     fn held_links(&self) -> &[(Endpoint, Endpoint)] {
@@ -149,7 +150,15 @@ where
     }
 
     fn held_messages(&self) -> Vec<AnyFlight> {
-        World::held_messages(self).iter().map(without_content).collect()
+        World::held_messages(self).iter().map(without_content::<P>).collect()
+    }
+
+    fn has_timer(&self, node: NodeId, kind: TimerKind) -> bool {
+        self.running_timer(node, kind).is_some()
+    }
+
+    fn has_started(&self, node: NodeId) -> bool {
+        self.node(node).is_some_and(|slot| slot.incarnation() > 0)
     }
 
     fn drawn(&self) -> Option<&Schedule> {

@@ -16,15 +16,7 @@ impl<P: Protocol> World<P> {
         }
         let message = self.record(Some(cause), &Kind::Sent { from, to, payload: &payload });
         self.counters.sent += 1;
-        // A client's attempt is sent over a connection, which delivers at most once, and so is an attempt that a node
-        // forwards. Otherwise a node could reject the original and apply the duplicate, although the client was told
-        // that nothing happened; or an addition could count twice.
-        let may_duplicate = match &payload {
-            Payload::Request(_) => false,
-            Payload::Node(message) => !P::is_request(message),
-            Payload::Reply { .. } | Payload::Reset { .. } => true,
-        };
-        let transmission = self.network.link_mut(from, to).transmit(self.now.time, may_duplicate);
+        let transmission = self.network.link_mut(from, to).transmit(self.now.time, Self::may_duplicate(&payload));
         let refused = to.node().is_some_and(|node| self.nodes[node.slot()].status == NodeStatus::Down);
         let fate = transmission.dropped.map_or(DeliveryOutcome::Arrives, |(at, why)| DeliveryOutcome::Dies { at, why });
         let mut flight = Flight {
@@ -45,6 +37,19 @@ impl<P: Protocol> World<P> {
         if let Some(mut copy) = copy {
             copy.message = self.record(Some(message), &Kind::Duplicated { from, to });
             self.schedule_flight(copy);
+        }
+    }
+
+    /// Whether a message can arrive twice. A client's attempt is sent over a connection, which delivers at most once, and
+    /// so is an attempt that a node forwards. Otherwise a node could reject the original and apply the duplicate, although
+    /// the client was told that nothing happened; or an addition could count twice.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn may_duplicate(payload: &Payload<P::Message>) -> bool {
+        match payload {
+            Payload::Request(_) => false,
+            Payload::Node(message) => !P::is_request(message),
+            Payload::Reply { .. } | Payload::Reset { .. } => true,
         }
     }
 

@@ -2,19 +2,21 @@
 
 use std::sync::Arc;
 
-use super::{Event, Flight, World};
+use super::{Event, Flight, Kind, World};
 use crate::base::{Endpoint, RecordId, SimTime, sort_by_key};
 use crate::protocol::Protocol;
 use crate::sim::action::{Action, ActionError, Extra, HeldMessage};
 use crate::sim::command::CommandError;
 use crate::sim::record::DropReason;
 
-/// When links held their messages. The trace doesn't show it, and playback must not wait for a held message to arrive.
+/// When links held their messages, and which timers were fired by hand. The trace shows neither, but playback must not wait
+/// for a held message to arrive, and a caption must not blame a silent leader for a timer that the user has fired.
 #[doc(hidden)]
 #[derive(Clone, Debug, Default)]
-pub struct HoldHistory {
+pub struct ManualHistory {
     periods: Vec<HoldPeriod>,
     handled_at: Vec<SimTime>,
+    fired_timers: Vec<RecordId>,
 }
 
 /// A period in which a directed link held its messages, from one trace record up to another.
@@ -25,7 +27,7 @@ struct HoldPeriod {
     until: Option<RecordId>,
 }
 
-impl HoldHistory {
+impl ManualHistory {
     /// Whether a link held the message that was sent at the record `sent`, and arrived or was dropped at `ended`.
     #[must_use]
     pub fn has_held(&self, link: (Endpoint, Endpoint), sent: RecordId, ended: Option<RecordId>) -> bool {
@@ -41,6 +43,12 @@ impl HoldHistory {
     pub fn handled_at(&self) -> &[SimTime] {
         &self.handled_at
     }
+
+    /// Whether the timer that expired at this record was fired by hand.
+    #[must_use]
+    pub fn was_fired(&self, expiry: RecordId) -> bool {
+        self.fired_timers.contains(&expiry)
+    }
 }
 
 /// The directed links that hold their messages, and those messages.
@@ -50,7 +58,7 @@ pub(super) struct Holds<M> {
     /// In the order in which they were sent.
     messages: Vec<Flight<M>>,
     scheduled: Option<Arc<[(SimTime, Extra)]>>,
-    history: Option<Arc<HoldHistory>>,
+    history: Option<Arc<ManualHistory>>,
 }
 
 impl<M> Holds<M> {
@@ -87,11 +95,19 @@ impl<M> Holds<M> {
         periods.extend(begun.into_iter().map(|link| HoldPeriod { link, since: next, until: None }));
     }
 
-    fn take(&mut self, message: HeldMessage) -> Result<Flight<M>, ActionError> {
+    /// Notes in the history that the timer which expired at this record was fired by hand.
+    pub(super) fn note_fired_timer(&mut self, expiry: RecordId) {
+        Arc::make_mut(self.history.get_or_insert_default()).fired_timers.push(expiry);
+    }
+
+    fn position(&self, message: HeldMessage) -> Result<usize, ActionError> {
         let is_on_link = |(_, flight): &(usize, &Flight<M>)| (flight.from, flight.to) == (message.from, message.to);
         let found = self.messages.iter().enumerate().filter(is_on_link).nth(message.older as usize);
-        let (at, _) = found.ok_or(ActionError::NotHeld(message))?;
-        Ok(self.messages.remove(at))
+        found.map(|(at, _)| at).ok_or(ActionError::NotHeld(message))
+    }
+
+    fn take(&mut self, message: HeldMessage) -> Result<Flight<M>, ActionError> {
+        Ok(self.messages.remove(self.position(message)?))
     }
 }
 
@@ -116,6 +132,7 @@ impl<P: Protocol> World<P> {
             match extra {
                 // Scenarios are checked before they run.
                 Extra::Draw(edit) => _ = self.draw(edit),
+                Extra::StartLate(_) => {}
                 _ => self.queue.push(*time, Event::ScheduledExtra { index: index as u32 }),
             }
         }
@@ -134,9 +151,9 @@ impl<P: Protocol> World<P> {
         &self.holds.messages
     }
 
-    /// When links held their messages, if any has.
+    /// What the user has done to messages and timers, if anything.
     #[must_use]
-    pub fn hold_history(&self) -> Option<&Arc<HoldHistory>> {
+    pub fn manual_history(&self) -> Option<&Arc<ManualHistory>> {
         self.holds.history.as_ref()
     }
 }
@@ -169,6 +186,9 @@ impl<P: Protocol> World<P> {
                 self.drop_message(&flight, DropReason::Lost);
             }
             Extra::DeliverAll => {}
+            Extra::Duplicate(message) => return self.duplicate(message),
+            Extra::FireTimer { node, timer } => return self.fire_early(node, timer),
+            Extra::StartLate(node) => return Err(ActionError::AlreadyStarted(node)),
             Extra::Draw(ref edit) => return self.draw(edit).map_err(ActionError::CannotDraw),
             Extra::UnderLoad(_) => return Err(ActionError::NotUnderLoad),
         }
@@ -180,6 +200,17 @@ impl<P: Protocol> World<P> {
         if self.holds.len() < held_before {
             Arc::make_mut(self.holds.history.get_or_insert_default()).handled_at.push(self.now.time);
         }
+        Ok(())
+    }
+
+    fn duplicate(&mut self, message: HeldMessage) -> Result<(), ActionError> {
+        let original = self.holds.messages[self.holds.position(message)?].clone();
+        if !Self::may_duplicate(&original.payload) {
+            return Err(ActionError::DuplicateRequest);
+        }
+        let copy = self.record(Some(original.message), &Kind::Duplicated { from: original.from, to: original.to });
+        self.holds.insert(Flight { message: copy, sent_at: self.now.time, ..original });
+        self.check_limits();
         Ok(())
     }
 

@@ -4,7 +4,8 @@
 
 use super::{Event, Kind, NodeStatus, World};
 use crate::base::{NodeId, SimDuration, SimTime, TimeSpan, TimerId, range};
-use crate::protocol::{Input, Protocol};
+use crate::protocol::{Input, Protocol, TimerKind};
+use crate::sim::action::ActionError;
 use crate::sim::node::{Deadline, NodeSlot, QueuedInput, Timer};
 
 impl<P: Protocol> World<P> {
@@ -17,8 +18,32 @@ impl<P: Protocol> World<P> {
         let timer = slot.timer_mut(seed, node, id);
         let local = clock.read(now).monotonic + timer.draw(span);
         timer.deadline = Some(Deadline { local, at: clock.true_time_of(local).max(now), sequence, set_at: now });
+        timer.is_fired_early = false;
         Self::forget_expired(slot, id);
         self.queue_timer(node, id);
+    }
+
+    /// A running node's timer of this kind, if it is set.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn running_timer(&self, node: NodeId, kind: TimerKind) -> Option<TimerId> {
+        let slot = self.node(node).filter(|slot| slot.status == NodeStatus::Up)?;
+        slot.process()?.timer_of_kind(kind).filter(|id| slot.timer(*id).is_some())
+    }
+
+    /// Moves a timer's deadline to the present. Its expiry is then an event like any other, which the monitors see.
+    pub(super) fn fire_early(&mut self, node: NodeId, kind: TimerKind) -> Result<(), ActionError> {
+        let id = self.running_timer(node, kind).ok_or(ActionError::NoTimer(node, kind))?;
+        let (at, slot) = (self.now.time, &mut self.nodes[node.slot()]);
+        let local = slot.clock.read(at);
+        if kind != TimerKind::Retry && slot.process().is_some_and(|it| it.has_promised_to_wait(local)) {
+            return Err(ActionError::PromisedToWait(node));
+        }
+        let (timer, sequence) = (slot.timer_mut(self.seed, node, id), self.queue.sequence());
+        timer.deadline = timer.deadline.map(|it| Deadline { local: local.monotonic, at, sequence, ..it });
+        timer.is_fired_early = true;
+        self.queue_timer(node, id);
+        Ok(())
     }
 
     pub(super) fn cancel_timer(&mut self, node: NodeId, id: TimerId) {
@@ -86,6 +111,9 @@ impl<P: Protocol> World<P> {
     /// Records a timer's expiry in the trace and runs the node's handler for it.
     pub(super) fn fire_timer(&mut self, node: NodeId, timer: TimerId) {
         let fired = self.record(None, &Kind::TimerFired { node, timer });
+        if self.nodes[node.slot()].timer_mut(self.seed, node, timer).is_fired_early {
+            self.holds.note_fired_timer(fired);
+        }
         self.handle(node, Input::Timer(timer), fired);
     }
 

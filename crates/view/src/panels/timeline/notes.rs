@@ -102,11 +102,15 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
     let recent = &visible[visible.len().saturating_sub(16 * MAX_NOTES)..];
     for outage in recent {
         let until = outage.until.filter(|until| input.is_visible(until)).map(|until| until.at);
-        let alike = || recent.iter().filter(|it| discriminant(&it.fault) == discriminant(&outage.fault));
+        let kind = |it: &Outage| (discriminant(&it.fault), it.is_late_start);
+        let alike = || recent.iter().filter(|it| kind(it) == kind(outage));
         let began_with = || alike().filter(|it| it.from.at == outage.from.at);
         let ended_with =
             || alike().filter(|it| it.until.filter(|end| input.is_visible(end)).map(|end| end.at) == until);
         let (began, ended) = match outage.fault {
+            OutageKind::Down(_) if outage.is_late_start => {
+                (nodes_do(began_with(), "not started", "not started"), nodes_do(ended_with(), "starts", "start"))
+            }
             OutageKind::Down(_) if is_wipe(input.trace_index, outage) => {
                 let wiped = began_with().filter(|it| is_wipe(input.trace_index, it));
                 (nodes_do(wiped, "wiped", "wiped"), nodes_do(ended_with(), "restarts", "restart"))

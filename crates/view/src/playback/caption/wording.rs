@@ -302,13 +302,18 @@ impl CaptionWriter<'_> {
             self.trace_index.leadership_spans().iter().rev().find(|it| it.node == node && it.from.record < when.record);
         let before =
             before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
+        let why = match self.trace_index.follows_fired_timer(node, when) {
+            true => "timed out early",
+            false if self.trace_index.is_primary_backup() => "heard no primary",
+            false => "heard no leader",
+        };
         let text = match (role, before) {
             _ if self.trace_index.is_primary_backup() && is_transfer => {
                 format!("{node} asked to be primary in epoch {term}, at the primary's request.")
             }
-            _ if self.trace_index.is_primary_backup() => format!("{node} heard no primary and asked for epoch {term}."),
+            _ if self.trace_index.is_primary_backup() => format!("{node} {why} and asked for epoch {term}."),
             _ if self.trace_index.election() == Election::Promises => {
-                format!("{node} heard no leader and asked for promises in ballot {term}.")
+                format!("{node} {why} and asked for promises in ballot {term}.")
             }
             _ if self.trace_index.election() == Election::LatestHistory => {
                 format!("{node} began to look for a leader.")
@@ -316,7 +321,7 @@ impl CaptionWriter<'_> {
             _ if is_transfer => format!("{node} started an election in term {term}, as the leader asked."),
             (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asked again whether it would win term {term}."),
             (LeadershipRole::PreCandidate, None) => {
-                format!("{node} heard no leader and asked whether it would win a vote.")
+                format!("{node} {why} and asked whether it would win a vote.")
             }
             (_, Some((LeadershipRole::Candidate, old))) => {
                 format!("{node} did not win term {old} and tried again in term {term}.")
@@ -325,7 +330,7 @@ impl CaptionWriter<'_> {
                 format!("{node} would win, so it started an election in term {term}.")
             }
             (_, Some((LeadershipRole::Leader, _)) | None) => {
-                format!("{node} heard no leader and started an election in term {term}.")
+                format!("{node} {why} and started an election in term {term}.")
             }
         };
         Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))

@@ -21,7 +21,10 @@ const PADDING: f64 = 4.0;
 pub(super) fn result_grid(diagram: &SpaceTime, it: &Geometry) -> Option<Grid> {
     let count = diagram.results?.1.max(2);
     let is_small = it.is_compact || count > 3;
-    let cell = if is_small { (35.0, 22.0) } else { (50.0, 32.0) };
+    let mut cell: (f64, f64) = if is_small { (35.0, 22.0) } else { (50.0, 32.0) };
+    if it.is_upright {
+        cell.0 = cell.0.min(it.spacing() - 2.0 * PADDING - 3.0);
+    }
     let columns = match it.is_upright {
         true => (((it.spacing() - 2.0 * PADDING) / cell.0) as usize).clamp(1, count),
         false => count.div_ceil((((it.spacing() - 16.0) / cell.1) as usize).clamp(1, count.div_ceil(4))),
@@ -40,7 +43,7 @@ pub(super) fn foot_height(diagram: &SpaceTime, is_compact: bool) -> f64 {
                 90.0
             }
         }
-        (None, Shading::Causality(_)) => {
+        (None, Shading::Causality(_) | Shading::Cut(_)) => {
             if is_compact {
                 20.0
             } else {

@@ -5,10 +5,13 @@ use netsplit_sim::base::{NodeId, SimTime};
 use super::cards;
 use super::shapes::{Measure, Rect};
 use crate::space_time::editing::Spot;
-use crate::space_time::{ArrowEnd, Form, Shading, SpaceTime};
+use crate::space_time::{ArrowEnd, Event, Form, Shading, SpaceTime};
 
 /// The least distance along the axis between the two ends of a message.
 pub(super) const LEAD: f64 = 8.0;
+
+/// With more lines than this, marks are small and the lines take the whole sheet.
+const ROOMY_LINES_MAX: usize = 5;
 
 /// The sheet's size in pixels, and the time at which its axis ends.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -65,11 +68,14 @@ impl Geometry {
     pub(super) fn new(diagram: &SpaceTime, sheet: Sheet, measure: Measure<'_>) -> Self {
         let Sheet { width, height, .. } = sheet;
         let is_upright = width < 480.0 && height > 220.0;
-        let is_compact = is_upright || width < 640.0 || height < 330.0;
+        let is_crowded = diagram.lines.len() > ROOMY_LINES_MAX;
+        let is_compact = is_upright || is_crowded || width < 640.0 || height < 330.0;
         let mut it = Self { sheet, is_upright, is_compact, ..Self::default() };
         let (count, foot) = (diagram.lines.len() as f64, cards::foot_height(diagram, is_compact));
         let (first, last) = if is_upright {
             (width / count / 2.0 + 4.0, width - width / count / 2.0 - 4.0)
+        } else if is_crowded {
+            (Self::CONTROLS + 30.0, height - foot.max(20.0) - 24.0)
         } else if diagram.sum.is_some() {
             ((0.168 * height).max(Self::CONTROLS + 22.0), height - foot - (0.14 * height).min(70.0))
         } else {
@@ -80,6 +86,9 @@ impl Geometry {
         let has_initial = diagram.lines.iter().any(|line| line.initial.is_some());
         it.radius =
             if is_compact { if has_initial { 19.0 } else { 15.0 } } else { (spacing / 2.0 - 6.0).clamp(19.0, 28.0) };
+        if is_crowded {
+            it.radius = it.radius.min(spacing / 2.0 - 1.0).max(10.0);
+        }
         let before = if is_upright {
             Self::CONTROLS + 4.0
         } else if is_compact {
@@ -92,36 +101,36 @@ impl Geometry {
             .map_or(0.0, |grid| if is_upright { grid.height + 4.0 } else { grid.width });
         it.end = if is_upright { height - foot - 10.0 } else { width - 22.0 } - after;
         it.end = it.end.max(it.start + 40.0);
-        it.boxes = diagram
-            .events
-            .iter()
-            .enumerate()
-            .map(|(at, event)| {
-                let (width, height) = match &event.form {
-                    Form::Dot if event.name.is_none() => {
-                        if is_compact {
-                            (12.0, 12.0)
-                        } else {
-                            (15.0, 15.0)
-                        }
-                    }
-                    Form::Dot if is_compact => (19.0, 19.0),
-                    Form::Dot => {
-                        if diagram.selected == Some(at) {
-                            (26.0, 26.0)
-                        } else {
-                            (24.0, 24.0)
-                        }
-                    }
-                    Form::Chip(text) if is_compact => (measure(text, 12.0, true) + 14.0, 20.0),
-                    Form::Chip(text) => (measure(text, 15.0, true) + 22.0, 30.0),
-                    Form::Tick => (12.0, 12.0),
-                };
-                (event.node, width, height)
-            })
-            .collect();
+        let event_box = |(at, event): (usize, &Event)| {
+            let (width, height) = it.event_size(event, diagram.selected == Some(at), measure);
+            (event.node, width, height)
+        };
+        it.boxes = diagram.events.iter().enumerate().map(event_box).collect();
         it.places = it.spread(diagram);
         it
+    }
+
+    /// An event's width and height.
+    fn event_size(&self, event: &Event, is_selected: bool, measure: Measure<'_>) -> (f64, f64) {
+        match (&event.form, event.name.map(String::from)) {
+            (Form::Dot, None) if self.is_compact => (12.0, 12.0),
+            (Form::Dot, None) => (15.0, 15.0),
+            (Form::Dot, Some(name)) => {
+                let height = if self.is_compact {
+                    19.0
+                } else if is_selected {
+                    26.0
+                } else {
+                    24.0
+                };
+                (if name.len() > 1 { (measure(&name, 13.0, true) + 8.0).max(height) } else { height }, height)
+            }
+            (Form::Chip(text), _) if self.is_compact => (measure(text, 12.0, true) + 14.0, 20.0),
+            (Form::Chip(text), _) => (measure(text, 15.0, true) + 22.0, 30.0),
+            (Form::Tick, _) => (12.0, 12.0),
+            (Form::Handle, _) if self.is_upright => (26.0, 12.0),
+            (Form::Handle, _) => (12.0, 26.0),
+        }
     }
 
     /// Places each event at its time, but moves it as far as it takes to keep it clear of its neighbours and after its causes.

@@ -38,6 +38,11 @@ fn region(class: &str, it: &Geometry, edge: f64, boundary: &[Point]) -> Shape {
     path(format!("region {class}"), through(&[boundary, &corners[..]].concat()) + "Z")
 }
 
+/// Where the captions at the foot of the sheet are, and how far from its sides.
+fn foot_line(it: &Geometry) -> (f64, f64) {
+    if it.is_compact { (it.sheet.height - 13.0, 14.0) } else { (it.sheet.height - 22.0, 20.0) }
+}
+
 fn causality(
     diagram: &SpaceTime,
     relations: &[Relation],
@@ -70,8 +75,7 @@ fn causality(
         }
         shapes.push(region(class, it, edge, &boundary));
     }
-    let y = it.sheet.height - if it.is_compact { 13.0 } else { 22.0 };
-    let inset = if it.is_compact { 14.0 } else { 20.0 };
+    let (y, inset) = foot_line(it);
     let counts = [
         (Relation::Past, "first hued start", inset, ["Causal past", "Past"]),
         (Relation::Concurrent, "plain", it.sheet.width * 0.48, ["Concurrent", "Concurrent"]),
@@ -126,7 +130,11 @@ fn cut(
     shapes.push(region("second", it, 0.0, &boundary));
     let size = if it.is_compact { " thin" } else { "" };
     shapes.extend([path(format!("tear edge{size}"), tear.clone()), path(format!("tear{size}"), tear)]);
-    if !it.is_compact {
+    if diagram.sum.is_none() {
+        let (y, inset) = foot_line(it);
+        shapes.push(labels.caption("second hued strong start", Point { x: inset, y }, "Before the cut"));
+        shapes.push(labels.caption("mute strong end", Point { x: it.sheet.width - inset, y }, "After the cut"));
+    } else if !it.is_compact {
         shapes.push(labels.caption(
             "second hued strong start",
             Point { x: 20.0, y: 25.0 },
@@ -136,12 +144,15 @@ fn cut(
     }
 }
 
-/// How far the tear bulges towards the past on its way to the line with this index. A straight one would lie under the marker. It
-/// stays clear of the messages that don't cross it.
+/// How far the tear bulges towards the past on its way to the line with this index. A straight one would lie under a snapshot's
+/// marker. It stays clear of the messages that don't cross it.
 fn bulge(diagram: &SpaceTime, recorded: &[Option<usize>], it: &Geometry, line: usize) -> f64 {
     let Some(&[Some(a), Some(b)]) = line.checked_sub(1).and_then(|before| recorded.get(before..=line)) else {
         return 0.0;
     };
+    if diagram.sum.is_none() {
+        return 0.0;
+    }
     let is_before = |event: usize| Some(event) < recorded[diagram.events[event].node.slot()];
     let gaps = diagram.arrows.iter().filter_map(|arrow| {
         let ArrowEnd::At(to) = arrow.end else { return None };

@@ -8,7 +8,7 @@ use netsplit_sim::sim::{DropReason, Outcome};
 use super::{is_stale_read, lost_writes, requests_of};
 use crate::playback::Playback;
 use crate::text::describe::{Names, format_values, unquoted};
-use crate::trace::index::{MessageOutcome, MessageSpan, OperationSpan, OutageKind, TraceIndex, TracePoint};
+use crate::trace::index::{MessageOutcome, MessageSpan, OperationSpan, Outage, OutageKind, TraceIndex, TracePoint};
 
 /// One step in the explanation of why a client got a timeout, rejection, stale read or lost write.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -96,9 +96,13 @@ fn fault_start(trace_index: &TraceIndex, what: &OutageKind, when: TracePoint) ->
 
 /// The step that explains a failed request, if the contacted node was down or paused.
 fn explain_stopped_node(trace_index: &TraceIndex, end: TracePoint, node: NodeId) -> Option<Vec<ExplanationStep>> {
-    [(OutageKind::Down(node), "crashed"), (OutageKind::Paused(node), "was paused")].into_iter().find_map(
-        |(what, verb)| Some(vec![new_step(format!("{node} {verb}"), fault_start(trace_index, &what, end)?.at, node)]),
-    )
+    let is_late = |it: &Outage| {
+        it.fault == OutageKind::Down(node) && it.is_late_start && it.until.is_none_or(|until| until > end)
+    };
+    let down = if trace_index.outages().iter().any(is_late) { "hadn’t started" } else { "crashed" };
+    [(OutageKind::Down(node), down), (OutageKind::Paused(node), "was paused")].into_iter().find_map(|(what, verb)| {
+        Some(vec![new_step(format!("{node} {verb}"), fault_start(trace_index, &what, end)?.at, node)])
+    })
 }
 
 /// The steps that explain a bad response if the client was cut off from the node, or the node from its peers: the

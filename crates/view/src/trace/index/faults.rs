@@ -114,6 +114,13 @@ impl FaultTracker {
         }
     }
 
+    /// Records that a node doesn't start with the others. A majority that has never existed isn't reported as lost.
+    pub(super) fn on_late_node(&mut self, node: NodeId, voters: NodeSet, when: TracePoint, tables: &mut Tables) {
+        self.on_stopped(node, when, tables);
+        tables.outages[self.crash_outages[&node]].is_late_start = true;
+        self.has_quorum = voters.intersection(self.running_nodes()).len() >= majority(voters.len());
+    }
+
     /// Records that a flapping link went up or down, and closes or opens its outage.
     pub(super) fn on_flapped(&mut self, link: DirectedLink, is_up: bool, when: TracePoint, tables: &mut Tables) {
         if is_up {
@@ -236,7 +243,7 @@ impl FaultTracker {
 
 /// Appends an outage (a fault's period) that begins at `when`, and returns its index in the outage table.
 fn open_outage(what: OutageKind, when: TracePoint, tables: &mut Tables) -> usize {
-    tables.outages.push(Outage { fault: what, from: when, until: None });
+    tables.outages.push(Outage { fault: what, from: when, until: None, is_late_start: false });
     tables.outages.len() - 1
 }
 

@@ -172,6 +172,7 @@ impl Indexer {
         match record.kind {
             Kind::Command(command) => self.on_command(command, when, tables),
             Kind::Started { node, .. } => self.on_started(node, when, tables),
+            Kind::Stopped { node, .. } if cause.is_none() => self.faults.on_late_node(node, self.voters, when, tables),
             Kind::Stopped { node, lost_writes } => self.on_stopped(node, lost_writes, when, tables),
             Kind::Sent { from, to, payload } => self.on_sent((from, to), (&payload, decoder), cause, when, tables),
             Kind::Duplicated { .. } => self.on_duplicated(cause, when, tables),

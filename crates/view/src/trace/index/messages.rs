@@ -203,7 +203,8 @@ impl Indexer {
         if let Some(reply) = self.replies_in_flight.get(&first.message).copied() {
             self.replies_in_flight.insert(when.record, reply);
         }
-        let copy = MessageSpan { message: when.record, cause: original, end: None, promoted_at: None, ..first.clone() };
+        let (message, sent_at) = (when.record, when.at);
+        let copy = MessageSpan { message, sent_at, cause: original, end: None, promoted_at: None, ..first.clone() };
         tables.messages.push(copy);
     }
 

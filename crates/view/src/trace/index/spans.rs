@@ -161,6 +161,8 @@ pub struct Outage {
     pub from: TracePoint,
     /// The record that ended it; `None` while it lasts.
     pub until: Option<TracePoint>,
+    /// Whether it is the time before a node's late start.
+    pub is_late_start: bool,
 }
 
 /// The kind of fault behind an outage.

@@ -48,9 +48,9 @@ fn actions(run_state: RunState, node: NodeId) -> [NodeAction; 4] {
     let when = |applies: bool, tool: Tool, label: &'static str, act: fn(RunState, NodeId)| {
         (applies && run_state.allows(tool)).then_some((label, act))
     };
-    let (crash_tool, crash_label) = if is_down { (Tool::Restart, "Restart") } else { (Tool::Crash, "Crash") };
+    let crash_tool = if is_down { Tool::Restart } else { Tool::Crash };
     [
-        when(true, crash_tool, crash_label, interventions::toggle_crash),
+        when(true, crash_tool, now.power_label(), interventions::toggle_crash),
         when(!is_down, Tool::Pause, if now.is_paused { "Resume" } else { "Pause" }, interventions::toggle_freeze),
         match is_isolated {
             true => when(frame.nodes.len() > 1, Tool::Isolate, "Reconnect", |run_state, node| {

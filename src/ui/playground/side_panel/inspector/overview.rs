@@ -92,7 +92,7 @@ fn node_row(run_state: RunState, shown: FrameSnapshot, node: NodeId) -> impl Int
             None => format!("{}, holds {held}", frame.role_label),
         }
     };
-    let action = move || if is_down.get() { "Restart" } else { "Crash" };
+    let action = move || shown.read().node(node).map_or("Crash", |frame| frame.power_label());
     let is_allowed = move || run_state.allows(if is_down.get() { Tool::Restart } else { Tool::Crash });
     view! {
         <li>

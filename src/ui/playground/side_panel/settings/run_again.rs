@@ -38,8 +38,7 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
         Ok(runs) => {
             let is_at_merge = run_state.frame.with_untracked(|it| it.has_counter && it.mechanisms.merge.is_some());
             for (run_state, (session, reference, missing)) in runs {
-                left_out
-                    .extend((missing > 0).then(|| format!("{missing} of the deliveries and drops of held messages")));
+                left_out.extend((missing > 0).then(|| format!("{missing} of the actions on held messages and timers")));
                 run_state.replace_run(session, reference);
             }
             // Another conflict rule merges at another instant.
@@ -56,7 +55,7 @@ pub(crate) async fn run_again(run_state: RunState, prepared: Rerun, changed: &[S
 }
 
 /// Replays a run with changed settings and seeks to the previous playback time. Returns the new session, its
-/// scenario, and how many held messages that the user had handled don't exist in it.
+/// scenario, and how many messages and timers that the user had handled don't exist in it.
 async fn execute_rerun(prepared: Rerun) -> Result<(Session, ScenarioRef, usize), String> {
     let (mut session, missing) =
         replay(&prepared.scenario, prepared.record).await.map_err(|error| error.to_string())?;
