@@ -83,10 +83,10 @@ test("a typed value is proposed to five acceptors, and a prepare can be duplicat
   await page.keyboard.press("Enter");
   await expect(page.locator("#node-n6")).toHaveAccessibleName(/Proposer 1/i);
   await page.locator("#node-n6").press("Enter");
-  await page.getByRole("textbox", { name: "Value" }).fill("apple");
+  await page.getByRole("textbox", { name: "Value" }).fill("Z");
   await page.getByRole("menuitem", { name: /^Propose/ }).click();
   await expect(headline(page)).toHaveText("Proposer 1 started ballot 3.");
-  await expect(page.locator(".node-card").filter({ hasText: "Proposer 1" })).toContainText("apple");
+  await expect(page.locator(".node-card").filter({ hasText: "Proposer 1" })).toContainText("Z");
   const waiting = page.getByRole("button", { name: /waiting from n7 to n1/ });
   await waiting.press("Delete");
   await page.getByRole("button", { name: "Duplicate" }).click();

@@ -85,7 +85,7 @@ fn offers(action: StoryAction) -> impl Fn(&Playback) -> bool {
 /// The playback of a rerun, as the page makes it.
 pub(crate) fn replayed(prepared: Rerun) -> Playback {
     let mut replay = Replay::new(&prepared.scenario, prepared.record).expect("it is sound");
-    while !replay.advance_some(u64::MAX).expect("it runs") {}
+    while !replay.advance_changed(u64::MAX).expect("it runs") {}
     let mut session = replay.finish().expect("it runs");
     session.seek(prepared.cursor_time);
     Playback::without_invariants(session, Speed::Requests)

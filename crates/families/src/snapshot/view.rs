@@ -234,8 +234,31 @@ fn table(audit: &Audit, config: &SnapshotConfig) -> Table {
     }
 }
 
-fn narrate(audit: &Audit, config: &SnapshotConfig, is_blank: bool) -> Headline {
+/// The headline until the snapshot is complete.
+fn narrate_progress(audit: &Audit, is_blank: bool) -> Headline {
     let (expected, nodes) = (audit.expected, audit.records.len());
+    let open = audit.channels.iter().filter(|channel| channel.state.is_none()).count();
+    let rule = format!(
+        "The snapshot is complete once a marker has arrived on every channel. There {} to go.",
+        if open == 1 { "is 1".to_owned() } else { format!("are {open}") }
+    );
+    match audit.records.iter().flatten().count() {
+        0 if is_blank => headline(
+            "Draw your own diagram.",
+            "Drag from one line to another to send money. Select a point on a line to start the snapshot there.",
+        ),
+        0 => headline(
+            format!("There is ${expected} in the system."),
+            "Some of it may be in flight, and no node can see all of it at once.",
+        ),
+        count if count == nodes => headline("Every node has recorded its balance.", rule),
+        1 => headline(format!("1 of {nodes} nodes has recorded its balance."), rule),
+        count => headline(format!("{count} of {nodes} nodes have recorded their balances."), rule),
+    }
+}
+
+fn narrate(audit: &Audit, config: &SnapshotConfig, is_blank: bool) -> Headline {
+    let expected = audit.expected;
     if let Some(fault) = audit.fault {
         return violation(
             format!("{fault}."),
@@ -248,26 +271,7 @@ fn narrate(audit: &Audit, config: &SnapshotConfig, is_blank: bool) -> Headline {
             "The snapshot only finishes if a path of channels leads from where it starts to every node.",
         );
     }
-    let Some(total) = audit.total() else {
-        let open = audit.channels.iter().filter(|channel| channel.state.is_none()).count();
-        let rule = format!(
-            "The snapshot is complete once a marker has arrived on every channel. There {} to go.",
-            if open == 1 { "is 1".to_owned() } else { format!("are {open}") }
-        );
-        return match audit.records.iter().flatten().count() {
-            0 if is_blank => headline(
-                "Draw your own diagram.",
-                "Drag from one line to another to send money. Select a point on a line to start the snapshot there.",
-            ),
-            0 => headline(
-                format!("There is ${expected} in the system."),
-                "Some of it may be in flight, and no node can see all of it at once.",
-            ),
-            count if count == nodes => headline("Every node has recorded its balance.", rule),
-            1 => headline(format!("1 of {nodes} nodes has recorded its balance."), rule),
-            count => headline(format!("{count} of {nodes} nodes have recorded their balances."), rule),
-        };
-    };
+    let Some(total) = audit.total() else { return narrate_progress(audit, is_blank) };
     let (missing, twice, balances) = (audit.counted(0), audit.counted(2), audit.in_balances());
     let text = if total == expected {
         format!("The snapshot finds all ${total}.")

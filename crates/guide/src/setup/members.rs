@@ -45,6 +45,13 @@ impl Draft<'_> {
         let (from, to) = (self.scenario.world.nodes, nodes.clamp(1, Scenario::NODES_MAX));
         resize_system(&mut self.scenario.system, from, to);
         self.scenario.world.nodes = to;
+        // A diagram's length is fixed, and must leave time for a message to pass through all the nodes and back.
+        if to > from
+            && self.scenario.system.capabilities().is_drawn()
+            && let Distribution::Constant(delay) = &mut self.scenario.world.network.between_nodes.delay
+        {
+            *delay = (*delay).min(SimDuration::from_millis(self.scenario.until.0 / 1_000 / (2 * u64::from(to))));
+        }
         for (slot, client) in self.scenario.world.clients.iter_mut().enumerate() {
             client.contact = resize_contact(client.contact, slot, from, to);
         }

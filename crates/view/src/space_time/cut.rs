@@ -121,7 +121,7 @@ impl SpaceTime {
         };
         let nodes = (0..cut.len()).map(|slot| NodeId::from_slot(slot).to_string());
         Table {
-            title: "Events that the cut has, and needs as their causes".to_owned(),
+            title: "The cut’s events per node".to_owned(),
             head: [String::new()].into_iter().chain(nodes).collect(),
             rows: vec![row("has", &has), row("needs", &needs)],
             is_centred: true,

@@ -28,6 +28,8 @@ pub enum RoleMark {
     Arbiter,
     Storage,
     Down,
+    /// It starts late, and hasn't run yet.
+    NotStarted,
     Paused,
     Removed,
     /// It has been started, but has never been a member.
@@ -64,6 +66,7 @@ impl RoleMark {
             Self::Arbiter => ("Arbiter", "", "role minor"),
             Self::Storage => ("Storage", "", "role minor"),
             Self::Down => ("Down", "cross", "role fault"),
+            Self::NotStarted => ("Not started", "", "role minor"),
             Self::Paused => ("Paused", "pause", "role minor"),
             Self::Removed => ("Removed", "", "role minor"),
             Self::Spare => ("Not a member", "", "role minor"),
@@ -93,6 +96,7 @@ pub struct RolePill {
 /// What stands above a node. `None` for an ordinary follower or replica.
 fn role_mark(frame: &StageFrame, node: &NodeFrame, has_primary: bool) -> Option<RoleMark> {
     Some(match node.role {
+        DisplayRole::Down if node.awaits_start => RoleMark::NotStarted,
         DisplayRole::Down => RoleMark::Down,
         DisplayRole::StaleLeader if frame.mechanisms.is_fenced(node.id) => RoleMark::Fenced,
         DisplayRole::StaleLeader if !frame.mechanisms.keeps_crown(node.id) => RoleMark::Zombie,

@@ -149,10 +149,13 @@ pub(crate) fn open_with_class(run_state: RunState, class: Option<Class>) {
     run_state.notice.set(Some(notice));
 }
 
-/// Replays a record's commands, at their original times, in another scenario.
+/// Replays a record's commands, at their original times, in another scenario. It skips actions on messages and timers that
+/// don't exist there.
 fn replay_in(scenario: &Scenario, record: RunRecord) -> Result<Session, String> {
     let at = record.at.time;
-    let mut session = Replay::new(scenario, record).and_then(Replay::finish).map_err(|error| error.to_string())?;
+    let mut replay = Replay::new(scenario, record).map_err(|error| error.to_string())?;
+    while !replay.advance_changed(u64::MAX).map_err(|error| error.to_string())? {}
+    let mut session = replay.finish().map_err(|error| error.to_string())?;
     session.seek(at);
     Ok(session)
 }

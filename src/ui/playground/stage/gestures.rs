@@ -92,13 +92,15 @@ pub(crate) struct Gestures {
 }
 
 impl Gestures {
-    /// Creates the stage's idle input state, whose focus is cleared whenever the scenario changes.
+    /// Creates the stage's idle input state, whose focus is cleared if a new scenario may lack its element.
     pub(crate) fn new(run_state: RunState, placing: LayoutState, svg: NodeRef<Svg>) -> Gestures {
         let focus = RwSignal::new(None);
         // What had the focus may not exist in another scenario, which would leave the stage without a tab stop.
         Effect::new(move |_| {
-            run_state.tracked_scenario();
-            focus.set(None);
+            let nodes = run_state.tracked_scenario().map_or(0, |it| it.world.nodes);
+            if !matches!(focus.get_untracked(), Some(Selected::Node(node)) if node.0 <= nodes) {
+                focus.set(None);
+            }
         });
         let gesture = RwSignal::new(Gesture::Idle);
         Effect::new(move |_| run_state.main().is_blade_down.set_value(matches!(*gesture.read(), Gesture::Cutting(_))));

@@ -1,12 +1,61 @@
-//! Captions for the outcome of an election, and for a leader that steps down.
+//! Captions for the start and the outcome of an election, and for a leader that steps down.
 
 use netsplit_session::lesson::Election;
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration};
 
 use super::Rank;
-use super::wording::first_fitting;
+use super::wording::{CaptionWriter, first_fitting};
 use crate::text::describe::{list, round_to_ms};
-use crate::trace::index::{LeadershipRole, QuorumTally, StepDownCause, TraceIndex};
+use crate::trace::index::{LeadershipRole, QuorumTally, StepDownCause, TraceIndex, TracePoint};
+
+impl CaptionWriter<'_> {
+    /// The caption for a node that starts an election or a pre-vote. `is_transfer` says that the leader asked it to.
+    pub(super) fn campaign_caption(
+        &self,
+        node: NodeId,
+        term: u64,
+        (role, is_transfer): (LeadershipRole, bool),
+        when: TracePoint,
+    ) -> (Rank, String) {
+        let before =
+            self.trace_index.leadership_spans().iter().rev().find(|it| it.node == node && it.from.record < when.record);
+        let before =
+            before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
+        let is_fired = self.trace_index.follows_fired_timer(node, when);
+        let why = match is_fired {
+            true => "timed out early",
+            false if self.trace_index.is_primary_backup() => "heard no primary",
+            false => "heard no leader",
+        };
+        let text = match (role, before) {
+            _ if self.trace_index.is_primary_backup() && is_transfer => {
+                format!("{node} asked to be primary in epoch {term}, at the primary's request.")
+            }
+            _ if self.trace_index.is_primary_backup() => format!("{node} {why} and asked for epoch {term}."),
+            _ if self.trace_index.election() == Election::Promises => {
+                format!("{node} {why} and asked for promises in ballot {term}.")
+            }
+            _ if self.trace_index.election() == Election::LatestHistory => {
+                format!("{node} began to look for a leader.")
+            }
+            _ if is_transfer => format!("{node} started an election in term {term}, as the leader asked."),
+            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asked again whether it would win term {term}."),
+            (LeadershipRole::PreCandidate, None) => {
+                format!("{node} {why} and asked whether it would win a vote.")
+            }
+            (_, Some((LeadershipRole::Candidate, old))) => {
+                format!("{node} did not win term {old} and tried again in term {term}.")
+            }
+            (_, Some((LeadershipRole::PreCandidate, _))) => {
+                format!("{node} would win, so it started an election in term {term}.")
+            }
+            (_, Some((LeadershipRole::Leader, _)) | None) => {
+                format!("{node} {why} and started an election in term {term}.")
+            }
+        };
+        (if is_transfer || is_fired { Rank::Minor } else { Rank::Routine }, text)
+    }
+}
 
 /// The caption for an election win. `voters` is the number of voting members, and `rival` a node that still believes it
 /// leads, with its term.

@@ -12,7 +12,7 @@ use super::replicas::describe_write;
 use super::{Caption, CaptionSubject, Rank, WORDS_MAX};
 use crate::text::describe::{Names, admin_rejection_reason, capitalize, describe_past_command, describe_refusal, list};
 use crate::trace::index::{
-    KeyEvent, KeyEventKind, LeadershipRole, LogLoss, OperationSpan, OutageKind, QuorumTally, TraceIndex, TracePoint,
+    KeyEvent, KeyEventKind, LogLoss, OperationSpan, OutageKind, QuorumTally, TraceIndex, TracePoint,
 };
 use crate::trace::sides::Side;
 
@@ -71,7 +71,7 @@ impl CaptionWriter<'_> {
             // The candidacy that immediately follows has its own caption.
             KeyEventKind::ElectionTimeout { .. } => None,
             KeyEventKind::Campaigns { node, term, role, is_transfer } => {
-                self.campaign_caption(*node, *term, (*role, *is_transfer), when)
+                Some(self.campaign_caption(*node, *term, (*role, *is_transfer), when))
             }
             KeyEventKind::Elected { node, term, votes, voters, rival } => {
                 Some(if self.trace_index.is_primary_backup() {
@@ -288,52 +288,6 @@ impl CaptionWriter<'_> {
             format!("{size} nodes were cut off: {size} of {of} isn't a majority."),
         ];
         Some(first_fitting(&forms))
-    }
-
-    /// The caption for a node that starts an election or a pre-vote. `is_transfer` says that the leader asked it to.
-    fn campaign_caption(
-        &self,
-        node: NodeId,
-        term: u64,
-        (role, is_transfer): (LeadershipRole, bool),
-        when: TracePoint,
-    ) -> RankedText {
-        let before =
-            self.trace_index.leadership_spans().iter().rev().find(|it| it.node == node && it.from.record < when.record);
-        let before =
-            before.filter(|role_span| role_span.until == Some(when)).map(|role_span| (role_span.role, role_span.term));
-        let why = match self.trace_index.follows_fired_timer(node, when) {
-            true => "timed out early",
-            false if self.trace_index.is_primary_backup() => "heard no primary",
-            false => "heard no leader",
-        };
-        let text = match (role, before) {
-            _ if self.trace_index.is_primary_backup() && is_transfer => {
-                format!("{node} asked to be primary in epoch {term}, at the primary's request.")
-            }
-            _ if self.trace_index.is_primary_backup() => format!("{node} {why} and asked for epoch {term}."),
-            _ if self.trace_index.election() == Election::Promises => {
-                format!("{node} {why} and asked for promises in ballot {term}.")
-            }
-            _ if self.trace_index.election() == Election::LatestHistory => {
-                format!("{node} began to look for a leader.")
-            }
-            _ if is_transfer => format!("{node} started an election in term {term}, as the leader asked."),
-            (LeadershipRole::PreCandidate, Some(_)) => format!("{node} asked again whether it would win term {term}."),
-            (LeadershipRole::PreCandidate, None) => {
-                format!("{node} {why} and asked whether it would win a vote.")
-            }
-            (_, Some((LeadershipRole::Candidate, old))) => {
-                format!("{node} did not win term {old} and tried again in term {term}.")
-            }
-            (_, Some((LeadershipRole::PreCandidate, _))) => {
-                format!("{node} would win, so it started an election in term {term}.")
-            }
-            (_, Some((LeadershipRole::Leader, _)) | None) => {
-                format!("{node} {why} and started an election in term {term}.")
-            }
-        };
-        Some((if is_transfer { Rank::Minor } else { Rank::Routine }, text))
     }
 
     /// The caption for a flapping link that goes up or down.

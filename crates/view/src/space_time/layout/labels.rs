@@ -121,6 +121,10 @@ impl<'a> Labels<'a> {
             (false, true) => (12.0, "tiny"),
         };
         let (width, height) = (self.width(label, size, is_strong) + 4.0, size + 1.0);
+        // A text that reaches across the next line would seem to belong to that line.
+        if it.is_upright && width > 1.5 * it.spacing() && diagram.lines.len() > 4 && diagram.selected != Some(index) {
+            return None;
+        }
         let margin = match (diagram.selected == Some(index), it.is_compact) {
             (true, false) => 17.0,
             (true, true) => 6.0,

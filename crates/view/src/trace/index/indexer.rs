@@ -179,12 +179,7 @@ impl Indexer {
             Kind::Dropped { why, .. } => self.on_dropped(cause, why, when, tables),
             Kind::Held { .. } => self.on_queued(cause, when, tables),
             Kind::Delivered { .. } => self.on_delivered(cause, when, tables),
-            Kind::TimerFired { node, timer } => {
-                self.current_input = CurrentInput { is_timer: true, ..CurrentInput::default() };
-                if (decoder.is_election_timer)(timer) {
-                    tables.push_event(when, KeyEventKind::ElectionTimeout { node });
-                }
-            }
+            Kind::TimerFired { node, timer } => self.on_timer(node, (decoder.is_election_timer)(timer), when, tables),
             Kind::Persisting { node, token } => self.on_persist_started(node, token, when),
             Kind::Persisted { node, token } => self.on_persisted(node, token, when, tables),
             Kind::Note { node, note } => {
@@ -230,6 +225,13 @@ impl Indexer {
                 tables.push_event(when, KeyEventKind::Lock(LockEvent::ExpiredAtClient { client }))
             }
             Kind::Halted(halt) => tables.push_event(when, KeyEventKind::Halted(halt)),
+        }
+    }
+
+    fn on_timer(&mut self, node: NodeId, is_election_timer: bool, when: TracePoint, tables: &mut Tables) {
+        self.current_input = CurrentInput { is_timer: true, ..CurrentInput::default() };
+        if is_election_timer {
+            tables.push_event(when, KeyEventKind::ElectionTimeout { node });
         }
     }
 
