@@ -73,7 +73,9 @@ impl BadPattern {
             Self::CyclicCo => {
                 "These operations are causes of each other: each has seen, or follows in its session, the next."
             }
-            Self::WriteCoInitRead => "It returned the initial value, though the write below comes causally before it.",
+            Self::WriteCoInitRead => {
+                "It returned the initial value, though a write of its key comes causally before it."
+            }
             Self::WriteCoRead => {
                 "It returned a write that another had replaced, and the other comes causally before it."
             }
@@ -81,7 +83,7 @@ impl BadPattern {
                 "What these reads saw orders the writes in a cycle: each was replaced by the next, and no last writer can win."
             }
             Self::WriteHbInitRead => {
-                "It returned the initial value, though earlier reads of its session show that the write below had come before."
+                "It returned the initial value, though earlier reads of its session show that a write of its key had come before."
             }
             Self::CyclicHb => {
                 "No single order of these writes explains what this session read, one read after another."
@@ -130,6 +132,14 @@ pub fn causality(observed: &Observed, level: CausalLevel, setup: &Setup) -> Caus
         (false, false) => None,
     };
     Causality { broken: None, undecided }
+}
+
+/// A shortest chain of operations from `cause` to `effect`, in which each has seen the one before it or follows it in its
+/// session. `None` if there is none, or if the history has no causal order.
+#[must_use]
+pub fn causal_chain(observed: &Observed, setup: &Setup, cause: usize, effect: usize) -> Option<Vec<usize>> {
+    let mut steps = setup.budget;
+    CausalOrder::new(observed, setup, &mut steps).ok()?.chain(cause, effect)
 }
 
 impl Causality {

@@ -37,7 +37,7 @@ words! {
         /// Lamport, 1986.
         Safe = "safe", "A read that overlaps no write returns the last one.";
         /// Lamport, 1986.
-        Regular = "regular", "A read returns the last write that had ended, or one that overlaps it.";
+        Regular = "regular", "A read returns a value that hadn\u{2019}t been overwritten when it began.";
         /// Bouajjani et al., 2017: CC.
         Causal = "causal", "No client sees an effect without its cause.";
         /// Bouajjani et al., 2017: CCv.

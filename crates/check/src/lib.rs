@@ -29,7 +29,7 @@ mod staleness;
 mod verdict;
 mod violation;
 
-pub use causal::{BadPattern, CausalLevel, Causality, causality};
+pub use causal::{BadPattern, CausalLevel, Causality, causal_chain, causality};
 pub use causal_reverse::causal_reverse;
 pub use consistency::Consistency;
 pub use convergence::convergence;

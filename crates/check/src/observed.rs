@@ -230,6 +230,21 @@ impl Observed {
         self.events.iter().enumerate().map(|(event, &op)| (op, self.ops[op].invoked != event))
     }
 
+    /// The history of the `chosen` operations alone, without times. They keep their order, and are numbered from 0.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn only(&self, chosen: impl Fn(usize) -> bool) -> Self {
+        let (mut kept, mut places) = (Self::new(), vec![0; self.ops.len()]);
+        for (at, is_end) in self.events().filter(|(at, _)| chosen(*at)) {
+            let op = &self.ops[at];
+            match &op.end {
+                Some((_, end)) if is_end => kept.complete(places[at], end.clone()),
+                _ => places[at] = kept.invoke(op.session, op.key.clone(), op.ask.clone()),
+            }
+        }
+        kept
+    }
+
     /// The history after its first `events` events: operations that end later are pending.
     #[must_use]
     pub fn prefix(&self, events: usize) -> Self {

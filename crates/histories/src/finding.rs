@@ -5,14 +5,16 @@ mod order;
 mod possible;
 mod proof;
 mod surroundings;
+mod weaker;
 mod words;
 
 use netsplit_check::{Consistency, Undecided, Verdict, Violation};
 use serde::{Deserialize, Serialize};
 
 pub use self::order::Order;
+use self::weaker::Argument;
+use self::words::Cast;
 pub use self::words::capitalise;
-use self::words::{Cast, count_word};
 use crate::verdict_sentences::PhraseKind;
 use crate::witness::{self, SHORT, Witness};
 use crate::{Checked, CheckedModel, Remark};
@@ -144,7 +146,7 @@ pub(crate) fn describe(checked: &Checked, witness: Option<&Witness>) -> Finding 
             let short = witness.filter(|it| it.size() <= SHORT);
             short.and_then(|it| proof::explain(&cast, it)).unwrap_or_else(|| surroundings::without_proof(&cast, wrong))
         }
-        Verdict::Violated(violation) => named_by_checker(&cast, violation),
+        Verdict::Violated(violation) => violated(&cast, violation),
     };
     Finding { notes: checked.notes.clone(), ..finding }
 }
@@ -213,16 +215,34 @@ fn rule(model: CheckedModel) -> String {
     }
 }
 
-/// A violation of another model than linearizability, with the operations that its checker names.
-fn named_by_checker(cast: &Cast, violation: &Violation) -> Finding {
+/// A violation of another model than linearizability.
+fn violated(cast: &Cast, violation: &Violation) -> Finding {
+    let Checked { model, result, .. } = cast.checked;
+    let phrase = result.violation_text.map_or_else(|| model.verdict_text(PhraseKind::Violated), str::to_owned);
+    let Argument { summary, heading, ops, steps, closing, labels, wrong } =
+        weaker::argument(cast, violation).unwrap_or_else(|| named_by_checker(cast, violation));
+    let mut shown = Vec::from_iter(ops.into_iter().map(|op| cast.bar(op)));
+    shown.sort_unstable();
+    shown.dedup();
+    Finding {
+        heading,
+        steps,
+        closing,
+        shown,
+        labels,
+        wrong: Some(cast.bar(wrong)),
+        ..Finding::new(Standing::Violated, format!("{}.", capitalise(&phrase)), summary.unwrap_or_else(|| rule(*model)))
+    }
+}
+
+/// The operations that a model's checker names, which need not prove the violation by themselves.
+fn named_by_checker(cast: &Cast, violation: &Violation) -> Argument {
     let Checked { model, result, history, .. } = cast.checked;
     let ops = history.observed.ops();
     let mut named: Vec<usize> =
         violation.against.iter().copied().take(SHOWN_MAX - 1).chain([violation.operation]).collect();
     named.sort_unstable();
     named.dedup();
-    let step = |op: &usize| Step { text: cast.fact(*op), lines: cast.lines(*op), mark: Mark::On(cast.bar(*op)) };
-    let phrase = result.violation_text.map_or_else(|| model.verdict_text(PhraseKind::Violated), str::to_owned);
     // The checker of sequential consistency names one operation, which means nothing without the others.
     let is_alone = *model == CheckedModel::Consistency(Consistency::Sequential);
     let shown = match () {
@@ -230,15 +250,17 @@ fn named_by_checker(cast: &Cast, violation: &Violation) -> Finding {
         () if is_alone => surroundings::neighbours(cast, violation.operation),
         () => named.clone(),
     };
-    Finding {
+    let closing = result.pattern.map_or_else(|| words::why_violated(*model), |pattern| pattern.meaning());
+    Argument {
+        summary: None,
         heading: match named.len() {
             1 => "The operation that doesn\u{2019}t fit".to_owned(),
-            count => format!("{} operations show it", capitalise(&count_word(count))),
+            _ => "The operations involved".to_owned(),
         },
-        steps: named.iter().map(step).collect(),
-        closing: result.pattern.map_or_else(|| words::why_violated(*model), |pattern| pattern.meaning()).to_owned(),
-        shown: shown.into_iter().map(|op| cast.bar(op)).collect(),
-        wrong: Some(cast.bar(violation.operation)),
-        ..Finding::new(Standing::Violated, format!("{}.", capitalise(&phrase)), rule(*model))
+        ops: shown,
+        steps: named.iter().map(|op| weaker::plain_step(cast, *op)).collect(),
+        closing: closing.to_owned(),
+        labels: Vec::new(),
+        wrong: violation.operation,
     }
 }

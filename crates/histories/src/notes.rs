@@ -48,8 +48,8 @@ pub(super) fn notes(
         notes.extend(remedies::suggest_remedy(model, file, violation, setup));
     } else if model == CheckedModel::Consistency(Consistency::MonotonicReads) && !file.observed.ops().is_empty() {
         notes.push(
-            "it sees a session return to a value that it had left when no write is left to explain that; a step back to \
-             a value that the session had not read before is seen by monotonic-writes and linearizable"
+            "this check finds a session that goes back to the initial value, or to a value that it has already read; \
+             monotonic-writes and linearizable find other steps back"
                 .into(),
         );
     }

@@ -36,9 +36,9 @@ pub(super) fn suggest_remedy(
         Verdict::Undecided(Undecided::Budget(_)) => Some(violation.clone()),
         Verdict::Satisfied(_) | Verdict::Undecided(_) => None,
     };
-    suggest_unknown_outcome(file, violation, setup, |observed| again(observed, setup))
-        .map(Remark::from)
-        .or_else(|| suggest_initial_values(&file.observed, violation, setup, |setup| again(&file.observed, setup)))
+    suggest_unknown_outcome(file, violation, setup, |observed| again(observed, setup)).map(Remark::from).or_else(|| {
+        suggest_initial_values(model, &file.observed, violation, setup, |setup| again(&file.observed, setup))
+    })
 }
 
 /// Checks a modified history or setup, with a reduced budget.
@@ -158,6 +158,7 @@ fn may_explain(ask: &OpRequest, op: &ObservedOp) -> bool {
 /// Suggests `--init` or `--data` options for reads of values that no operation wrote, starting at the violation
 /// `first`. `again` rechecks the history with a modified setup.
 fn suggest_initial_values(
+    model: CheckedModel,
     observed: &Observed,
     first: &Violation,
     setup: &Setup,
@@ -169,7 +170,7 @@ fn suggest_initial_values(
     let mut violation = Some(first.clone());
     while let Some(wrong) = violation.clone().filter(|_| found.len() < TRIES_MAX) {
         let op = &observed.ops()[wrong.operation];
-        let Some((said, start)) = find_unwritten_value(observed, op, &now) else { break };
+        let Some((said, start)) = find_unwritten_value(model, observed, op, &now) else { break };
         let mut next = now.clone();
         match &op.key {
             Some(key) => drop(next.data.insert(key.clone(), start.clone())),
@@ -211,8 +212,17 @@ fn suggest_initial_values(
 
 /// If an operation observed something that was never written, returns a description and the initial value that would
 /// explain it.
-fn find_unwritten_value(observed: &Observed, op: &ObservedOp, setup: &Setup) -> Option<(String, Datum)> {
-    let others: Vec<&ObservedOp> = ops_invoked_before(observed, op).map(|(_, other)| other).collect();
+fn find_unwritten_value(
+    model: CheckedModel,
+    observed: &Observed,
+    op: &ObservedOp,
+    setup: &Setup,
+) -> Option<(String, Datum)> {
+    let others: Vec<&ObservedOp> = if model.needs_real_time() {
+        ops_invoked_before(observed, op).map(|(_, other)| other).collect()
+    } else {
+        observed.ops().iter().filter(|other| other.key == op.key).collect()
+    };
     let start = op.key.as_ref().and_then(|key| setup.data.get(key)).or(setup.initial.as_ref());
     match (&op.ask, op.response()?) {
         (OpRequest::Read, OpResponse::Value(Datum::List(members)))

@@ -1,12 +1,12 @@
 //! The sentences and marks that explain a verdict, and whether the history bears them out.
 
-use netsplit_check::{Verdict, linearizable};
+use netsplit_check::{Setup, Verdict, linearizable};
 use netsplit_histories::finding::{Finding, Mark, Standing};
 use netsplit_histories::timeline::{Action, Outcome, Timeline};
-use netsplit_histories::write_exercise;
+use netsplit_histories::{CheckedModel, write_exercise};
 
 use crate::generated::{DataType, Dice};
-use crate::{STALE_READ, check};
+use crate::{STALE_READ, check, study};
 
 #[test]
 fn a_stale_read_is_told_in_three_steps() {
@@ -146,4 +146,63 @@ fn a_value_that_the_strip_rules_out_cannot_be_read() {
         }
     }
     assert!(tried > 100, "{tried}");
+}
+
+fn explained(text: &str, model: &str) -> (Vec<String>, Finding) {
+    let (study, model) = (study(text), CheckedModel::named(model).expect("it is a model"));
+    let checked = study.check(model, &[], Setup::BUDGET).expect("it can be checked");
+    let finding = checked.finding();
+    assert_marks_hold(&checked.timeline(), &finding, text);
+    (finding.steps.iter().map(|step| step.text.clone()).collect(), finding)
+}
+
+#[test]
+fn a_missed_cause_is_shown_with_its_chain() {
+    let history =
+        "x = 0\ny = 0\nAlice: W(x)1 @1-2\nBob: R(x)1 @3-4 R(y)0 @5-6 W(y)1 @7-8\nCarol: R(y)1 @9-10 R(x)0 @11-12";
+    let (steps, finding) = explained(history, "causal");
+    let chain = [
+        "Alice wrote 1 (key x).",
+        "Bob read 1 (key x).",
+        "Bob wrote 1 (key y).",
+        "Carol read 1 (key y).",
+        "Carol read 0 (key x).",
+    ];
+    assert_eq!(steps, chain);
+    assert_eq!(finding.steps.iter().filter(|step| matches!(step.mark, Mark::SeenBy(..))).count(), 2);
+
+    let (steps, finding) = explained("Alice: W(x)1 W(x)3 W(x)2\nBob: R(x)2 R(x)1", "causal");
+    assert_eq!(steps, ["Alice wrote 1.", "Alice wrote 3.", "Alice wrote 2.", "Bob read 2.", "Bob read 1."]);
+    assert!(finding.summary.starts_with("Alice\u{2019}s write of 3 causally precedes"), "{}", finding.summary);
+}
+
+#[test]
+fn readers_who_disagree_are_shown_without_the_other_operations() {
+    let history = "Alice: W(x)1 W(y)5\nBob: W(x)2 R(y)5\nCarol: R(x)2 R(x)1\nDave: R(x)1 R(y)5 R(x)2";
+    let (steps, finding) = explained(history, "sequential");
+    assert_eq!(finding.heading, "Six operations prove it");
+    assert_eq!(
+        finding.summary,
+        "Carol read 2 and then read 1, but Dave read 1 and then read 2. No single order allows both."
+    );
+    assert!(steps.iter().all(|step| step.contains("key x")), "{steps:?}");
+}
+
+#[test]
+fn without_real_time_a_write_that_is_drawn_later_is_not_called_missing() {
+    let (_, finding) = explained("x = 0\ny = 0\nAlice: W(x)1\nBob: R(x)1 W(y)1\nCarol: R(y)1 R(x)0", "sequential");
+    assert_eq!((finding.standing, finding.notes), (Standing::Violated, Vec::new()));
+}
+
+#[test]
+fn a_lost_write_is_shown_with_the_read_that_lacks_it() {
+    let events = |process: u8, f: &str, asked: &str, got: &str| {
+        [("invoke", asked), ("ok", got)]
+            .map(|(kind, value)| format!("{{:process {process}, :type :{kind}, :f :{f}, :value {value}}}\n"))
+            .concat()
+    };
+    let adds = ["1", "2", "3"].map(|element| events(0, "add", element, element)).concat();
+    let (steps, finding) = explained(&(adds + &events(1, "read", "nil", "#{1}")), "acknowledged-writes");
+    assert_eq!(steps, ["Client 0 added 2.", "Client 1 read a set without 2."]);
+    assert!(finding.closing.ends_with("One more write was lost too."), "{}", finding.closing);
 }

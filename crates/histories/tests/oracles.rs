@@ -56,10 +56,18 @@ fn the_failing_logs_of_porcupine_and_knossos_have_short_witnesses() {
 
 #[test]
 #[ignore = "needs NETSPLIT_ORACLES"]
-fn the_failing_registers_of_stateright_have_short_witnesses() {
-    let lines =
-        fs::read_to_string(oracle("stateright-generated/register_lin_sc.dev.jsonl")).expect("the file is there");
-    let cases = lines.lines().map(|line| serde_json::from_str::<serde_json::Value>(line).expect("it is JSON"));
+fn the_failing_registers_of_test_suites_have_short_witnesses() {
+    let files = [
+        "stateright-generated/register_lin_sc.dev.jsonl",
+        "stateright/inline_vectors.dev.jsonl",
+        "porcupine/inline_vectors.dev.jsonl",
+    ]
+    .map(|file| fs::read_to_string(oracle(file)).expect("the file is there"));
+    let cases = files
+        .iter()
+        .flat_map(|file| file.lines())
+        .map(|line| serde_json::from_str::<serde_json::Value>(line).expect("it is JSON"))
+        .filter(|case| case["model"] == "register");
     let size = |case: serde_json::Value| {
         let options = Options {
             initial: Some(case["init"].to_string()),

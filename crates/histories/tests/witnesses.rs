@@ -1,25 +1,12 @@
 //! A witness is a proof: none is found in a valid history, and a second search confirms those that are found.
 
-use netsplit_check::{Observed, OpRequest, Verdict, linearizable};
+use netsplit_check::{OpRequest, Verdict, linearizable};
 use netsplit_histories::witness::{self, SHORT};
 
 use crate::generated::{DataType, Dice};
 use crate::naive::has_no_order;
 
 const SELECTIONS_PER_HISTORY: usize = 25;
-
-/// The history without the operations that weren't chosen, as an ordinary shrinker would make it.
-fn only(observed: &Observed, chosen: &[usize]) -> Observed {
-    let (mut kept, mut places) = (Observed::new(), vec![0; observed.ops().len()]);
-    for (at, is_end) in observed.events().filter(|(at, _)| chosen.contains(at)) {
-        let op = &observed.ops()[at];
-        match &op.end {
-            Some((_, end)) if is_end => kept.complete(places[at], end.clone()),
-            _ => places[at] = kept.invoke(op.session, op.key.clone(), op.ask.clone()),
-        }
-    }
-    kept
-}
 
 fn assert_no_false_proofs(selections_per_type: usize) {
     for data_type in DataType::ALL {
@@ -42,7 +29,7 @@ fn assert_no_false_proofs(selections_per_type: usize) {
                     !witness::proves(&observed, &setup, &core, aspect, is_from_start),
                     "{data_type:?}, seed {seed}: {core:?}"
                 );
-                fooled += usize::from(linearizable(&only(&observed, &core), &setup).is_violated());
+                fooled += usize::from(linearizable(&observed.only(|at| core.contains(&at)), &setup).is_violated());
                 selections += 1;
             }
             if selections >= selections_per_type {

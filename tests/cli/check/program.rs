@@ -185,7 +185,7 @@ fn weaker_consistency_models_can_be_selected() {
     let own = file("weak-own.jsonl", &own.iter().map(String::as_str).collect::<Vec<_>>());
     let (code, out) = ask(&own, "causal", &[]);
     assert!(code == Some(1) && out.contains("  WriteCOInitRead\n"), "{out}");
-    assert!(out.contains("It returned the initial value, though the write below"), "{out}");
+    assert!(out.contains("It returned the initial value, though a write of its key"), "{out}");
     let twice =
         [&lines[..], &[at(11, event(1, "invoke", "read", "null")), at(12, event(1, "ok", "read", "1"))]].concat();
     let twice = file("weak-twice.jsonl", &twice.iter().map(String::as_str).collect::<Vec<_>>());

@@ -1,6 +1,6 @@
 //! The causal order of a history: the transitive closure of session order and the reads-from relation.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::BadPattern;
@@ -113,6 +113,28 @@ impl CausalOrder {
         }
         order.compute_closure(steps)?;
         Ok(order)
+    }
+
+    /// The operations on a shortest path from the operation `cause` to the operation `effect`.
+    pub(super) fn chain(&self, cause: usize, effect: usize) -> Option<Vec<usize>> {
+        let end = self.nodes.iter().position(|node| node.op == effect)?;
+        let mut successors: Vec<Option<usize>> = vec![None; self.nodes.len()];
+        let mut waiting = VecDeque::from([end]);
+        while let Some(at) = waiting.pop_front() {
+            if self.nodes[at].op == cause {
+                let path = std::iter::successors(Some(at), |at| successors[*at]);
+                let mut ops: Vec<usize> = path.map(|at| self.nodes[at].op).collect();
+                ops.dedup();
+                return Some(ops);
+            }
+            for &earlier in &self.predecessors[at] {
+                if successors[earlier].is_none() {
+                    successors[earlier] = Some(at);
+                    waiting.push_back(earlier);
+                }
+            }
+        }
+        None
     }
 
     /// Adds the vertices of the history's operation number `at`: a read, a write or both. Records a write in `writers`.

@@ -190,7 +190,7 @@ pub(super) const fn why_violated(model: CheckedModel) -> &'static str {
             "The client\u{2019}s own write was acknowledged before it began to read, and the value that it got is older."
         }
         Consistency::MonotonicReads => {
-            "The client returned to a value that it had left behind, although nobody wrote it again."
+            "The client went back to the initial value or to one that it had read earlier, although nobody wrote it again."
         }
         Consistency::MonotonicWrites => {
             "The reader saw a later write of some client, and then the value from before an earlier write of that client."
