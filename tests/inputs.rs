@@ -24,6 +24,9 @@ const EXCUSED: &[(&str, &str, &str)] = &[
     ("*", "claim", "a claim judges the run"),
     ("*", "client.name", "it is only shown"),
     ("*", "diagram.draw.name", "it is only shown"),
+    ("*", "diagram.name_event", "it is only shown"),
+    ("*", "diagram.cut_line", "a cut is judged, and changes no event"),
+    ("*", "diagram.remove_cut", "a cut is judged, and changes no event"),
     ("backup", "system.backup.terminology", "it chooses the page's words"),
 ];
 

@@ -119,7 +119,8 @@ fn every_command_of_a_scenario_is_a_move_or_is_named_as_not_tried() {
             "cut" | "cut_many" | "heal" | "heal_many" => "single cut links",
             "flap" => "flapping links",
             "set_link" | "move" | "hold" | "hold_all" | "release" | "release_all" | "deliver" | "deliver_all"
-            | "drop" => "delayed, reordered, duplicated or dropped messages",
+            | "drop" | "duplicate" => "delayed, reordered, duplicated or dropped messages",
+            "fire_timer" => "timers that fire early",
             "set_service" => "slow nodes",
             "set_sync" | "lying_disk" | "honest_disk" | "wipe" => "slow, lying or lost disks",
             "drift" | "step_wall" | "suspend" => "other clock faults",

@@ -85,6 +85,7 @@ fn left_out(scenario: &Scenario, kinds: &[MoveKind], beat: SimDuration) -> Strin
         either(MoveKind::Pause, "slow nodes", "slow or paused nodes"),
         "slow, lying or lost disks, or partial writes",
         either(MoveKind::Clock, "other clock faults, such as fast clocks", "clock faults"),
+        "timers that fire early",
         "membership changes or leadership transfers",
         clients,
     ];

@@ -119,7 +119,11 @@ pub(super) fn headline(world: &World<Paxos>) -> Headline {
         Some((node, Happening::GotPromise(from, ballot))) => (
             format!("{} got {from}’s promise for ballot {ballot}.", name_of(world, *node)),
             match proposer_at(world, *node).filter(|it| (it.ballot, &it.phase) == (*ballot, &Phase::Preparing)) {
-                Some(it) => format!("It has {}, and needs {}.", it.promises.len(), world.protocol().promises_needed()),
+                Some(it) => format!(
+                    "It needs {} different acceptors, and has {}.",
+                    world.protocol().promises_needed(),
+                    it.promises.len()
+                ),
                 None => "It is no longer collecting promises for that ballot, so nothing changes.".to_owned(),
             },
         ),

@@ -9,7 +9,7 @@ use netsplit_view::space_time::{
     Arrow, Band, Bank, Event, EventId, Fate, Form, History, Line, Sample, Selection, Shading, SpaceTime, Step, Sum,
     Table, Tone, Tools,
 };
-use netsplit_view::text::describe::{Describe, Names};
+use netsplit_view::text::describe::{Describe, Names, list};
 use netsplit_view::text::headline::Headline;
 
 use super::audit::{Audit, Channel};
@@ -265,9 +265,13 @@ fn narrate(audit: &Audit, config: &SnapshotConfig, is_blank: bool) -> Headline {
             "The algorithm assumes that this never happens, so the snapshot may be wrong or never finish.",
         );
     }
-    if let Some(node) = audit.unreachable.iter().next() {
+    if !audit.unreachable.is_empty() {
+        let unreachable = match audit.unreachable.len() {
+            1..=3 => list(audit.unreachable.iter()),
+            count => format!("{count} of the nodes"),
+        };
         return violation(
-            format!("No marker can reach {node}."),
+            format!("No marker can reach {unreachable}."),
             "The snapshot only finishes if a path of channels leads from where it starts to every node.",
         );
     }

@@ -13,6 +13,7 @@ use super::node::{State, Zab};
 const PHASES: [&str; 4] = ["Election", "Discovery", "Synchronization", "Broadcast"];
 const LEGEND: &str = "Each box is a transaction: a value above its zxid, which is epoch:counter. \
                       It is dashed until the node knows that it is committed.";
+const HIGHEST_ID: &str = "highest id: see All settings";
 const WAITING: &str = "waiting";
 
 pub(super) fn phase_board(world: &World<Zab>, seen_by: SeenBy) -> PhaseBoard {
@@ -20,6 +21,9 @@ pub(super) fn phase_board(world: &World<Zab>, seen_by: SeenBy) -> PhaseBoard {
     let furthest = seen().filter_map(|(_, slot)| slot.process()).max_by_key(|node| node.committed);
     let members = seen().filter(|(id, _)| world.initial_members().contains(*id));
     let rows = members.map(|(id, slot)| slot.process().map_or_else(|| row_of_disk(id, slot, furthest), row_of_process));
+    // Without the remark, an election that this node wins would contradict the rule that the highest id wins.
+    let favourite = world.protocol().highest_id.filter(|id| usize::from(*id) < world.nodes().count());
+    let rows = rows.map(|row| PhaseRow { remark: (favourite == Some(row.node.0)).then_some(HIGHEST_ID), ..row });
     PhaseBoard { phases: &PHASES, rows: rows.collect(), legend: LEGEND }
 }
 
@@ -46,7 +50,15 @@ fn row_of_process(node: &Zab) -> PhaseRow {
         entries.splice(at..at, adoption.truncated.iter().map(|it| entry(it, EntryState::Truncated)));
         entries.drain(..entries.len().saturating_sub(VISIBLE_ENTRIES));
     }
-    PhaseRow { node: node.id, progress, summary, epoch: node.current_epoch.into(), entries }
+    PhaseRow {
+        node: node.id,
+        progress,
+        summary,
+        epoch: node.current_epoch.into(),
+        awaits_start: false,
+        remark: None,
+        entries,
+    }
 }
 
 /// A node that is down knows nothing, so its disk is judged by the node that has committed the most.
@@ -56,7 +68,15 @@ fn row_of_disk(node: NodeId, slot: &NodeSlot<Zab>, furthest: Option<&Zab>) -> Ph
         furthest.is_some_and(|it| index <= it.committed && it.history.zxid_at(index) == disk.history.zxid_at(index))
     };
     let entries = entries(&disk.history, is_committed);
-    PhaseRow { node, progress: Vec::new(), summary: String::new(), epoch: disk.current_epoch.into(), entries }
+    PhaseRow {
+        node,
+        progress: Vec::new(),
+        summary: String::new(),
+        epoch: disk.current_epoch.into(),
+        awaits_start: slot.incarnation() == 0,
+        remark: None,
+        entries,
+    }
 }
 
 /// As in ZooKeeper, a follower's discovery ends with its ACKEPOCH, and its synchronization with UPTODATE.

@@ -29,7 +29,7 @@ pub(super) fn add_keys(choice: &mut KeyChoice<'_, '_, '_, Action>) {
 }
 
 const FIRE_TIMER: TableDef<Extra> = TableDef {
-    name: "fire_timer",
+    name: "fired timer",
     heading: "`fire_timer`",
     doc: "A timer that expires early.",
     form: |form| {

@@ -24,6 +24,7 @@ fn good_files() -> Vec<PathBuf> {
                 "locks-in-full.toml",
                 "crowd-in-full.toml",
                 "holding-in-full.toml",
+                "by-hand-in-full.toml",
             ]
             .map(|name| root.join("crates/format/tests/scenarios").join(name)),
         )
@@ -76,7 +77,8 @@ fn every_key_is_used() {
     expected(&serde_json::from_str(&format::schema()).expect("the schema is JSON"), &mut known);
     // Roles that no system of this version has: a claim that names one is refused, which a fixture shows.
     // Only a registered family has measures or a diagram, so `netsplit-families` tests those.
-    let not_yet = "replica measure diagram draw send amount arrives broadcast snapshot arrive lose message move_event remove_event";
+    let not_yet = "replica measure diagram draw send amount arrives broadcast snapshot arrive lose message move_event \
+                   remove_event name_event set_amount cut_line remove_cut";
     let not_yet: BTreeSet<String> = not_yet.split(' ').map(str::to_owned).collect();
     let unused: Vec<&String> = known.difference(&used).filter(|key| !not_yet.contains(*key)).collect();
     assert!(unused.is_empty(), "no good file uses {unused:?}");

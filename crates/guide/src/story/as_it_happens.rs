@@ -8,7 +8,7 @@ use super::narration::Audience;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 
 pub(super) const YOU_ARE_THE_NETWORK: &str =
-    "You are the network. Click a message to deliver it, or hold it to drop or duplicate it.";
+    "You are the network. Pick a message to deliver, or hold it to drop or duplicate it.";
 
 /// The narration, if this is such a run and no author's story is being told. `news` is what has just happened.
 pub(super) fn narrate(

@@ -28,6 +28,10 @@ pub struct PhaseRow {
     /// The most telling of those, for a board without room for all.
     pub summary: String,
     pub epoch: u64,
+    /// Whether it starts late, and hasn't run yet.
+    pub awaits_start: bool,
+    /// What sets it apart from the others. It stands in place of an empty history.
+    pub remark: Option<&'static str>,
     /// The end of its history, oldest first.
     pub entries: Vec<HistoryEntry>,
 }

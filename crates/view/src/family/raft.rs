@@ -61,8 +61,13 @@ impl FamilyView for Raft {
     }
 
     fn replication(config: &RaftConfig) -> Replication {
-        let drops_matching_entries = config.options().has_bug(Bug::TruncateOnEveryAppend);
-        Replication { needs_majority: true, infers_entries: true, drops_matching_entries, ..Replication::default() }
+        Replication {
+            needs_majority: true,
+            infers_entries: true,
+            drops_matching_entries: config.options().has_bug(Bug::TruncateOnEveryAppend),
+            applies_unchecked_entries: config.options().has_bug(Bug::CommitUncheckedEntries),
+            ..Replication::default()
+        }
     }
 
     fn wait(wait: WaitId) -> Option<WaitFor> {

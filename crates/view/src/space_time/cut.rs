@@ -121,9 +121,9 @@ impl SpaceTime {
         };
         let nodes = (0..cut.len()).map(|slot| NodeId::from_slot(slot).to_string());
         Table {
-            title: "The cut’s events per node".to_owned(),
+            title: "Events per node".to_owned(),
             head: [String::new()].into_iter().chain(nodes).collect(),
-            rows: vec![row("has", &has), row("needs", &needs)],
+            rows: vec![row("inside", &has), row("needed", &needs)],
             is_centred: true,
         }
     }

@@ -203,7 +203,7 @@ impl Painter<'_> {
                 let class = if event.tone == Tone::Plain || !look.is_empty() { class } else { "strong on-ink" };
                 self.shapes.extend(event.name.map(|name| text(class, centre.moved(0.0, -0.5), &name.to_string())));
             }
-            Form::Handle => self.shapes.push(shapes::rounded(format!("event grip {tone}{look}"), rect, 4.0)),
+            Form::Handle => self.shapes.push(shapes::rounded(format!("event {tone}{look}"), rect, 4.0)),
             Form::Chip(label) => {
                 self.shapes.extend(chip(rect, &format!("{tone}{look}"), label, self.geometry.is_compact))
             }

@@ -22,6 +22,8 @@ pub struct Replication {
     pub infers_entries: bool,
     /// Whether a deliberate bug lets a follower drop entries that its leader has too.
     pub drops_matching_entries: bool,
+    /// Whether a deliberate bug lets a follower apply entries that its leader then replaces.
+    pub applies_unchecked_entries: bool,
     /// Whether a key can only be set once, so that a compare-and-set is a proposal.
     pub is_write_once: bool,
     /// The sizes of its quorums, if each request gathers its own.

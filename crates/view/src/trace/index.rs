@@ -77,6 +77,7 @@ pub struct TraceIndex {
     is_primary_backup: bool,
     election: Election,
     drops_matching_entries: bool,
+    applies_unchecked_entries: bool,
     /// Whether it keeps neither checkpoints nor what is only drawn.
     is_for_report: bool,
     tables: Tables,
@@ -129,6 +130,7 @@ impl TraceIndex {
         let trace = world.trace();
         (self.is_primary_backup, self.election) = (decoder.replication.is_primary_backup, decoder.replication.election);
         self.drops_matching_entries = decoder.replication.drops_matching_entries;
+        self.applies_unchecked_entries = decoder.replication.applies_unchecked_entries;
         let mut reported_events = 0;
         while let Some(record) = trace.read_next(&mut self.position.cursor) {
             let indexer = self.position.indexer.get_or_insert_with(|| Indexer::new(world, decoder, &mut self.tables));
@@ -209,6 +211,11 @@ impl TraceIndex {
     /// Whether a deliberate bug lets a follower drop entries that its leader has too.
     pub(crate) fn drops_matching_entries(&self) -> bool {
         self.drops_matching_entries
+    }
+
+    /// Whether a deliberate bug lets a follower apply entries that its leader then replaces.
+    pub(crate) fn applies_unchecked_entries(&self) -> bool {
+        self.applies_unchecked_entries
     }
 
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.

@@ -64,21 +64,23 @@ fn node_row(row: &PhaseRow, phases: &[&'static str]) -> AnyView {
     };
     let current = row.progress.len().checked_sub(1).map(|at| phases[at]);
     let steps: Vec<String> = phases.iter().zip(&row.progress).map(|(name, it)| format!("{name}: {it}")).collect();
+    let absence = if row.awaits_start { "Not started" } else { "Down" };
+    let remark = row.remark.filter(|_| row.entries.is_empty()).map(|text| view! { <small>{text}</small> });
     let track = match current {
         Some(_) => {
             let cells = (0..phases.len()).map(cell).collect_view();
             view! { <div class="phase-track" role="img" aria-label=steps.join(". ")>{cells}</div> }.into_any()
         }
-        None => view! { <div class="phase-track">"Down"</div> }.into_any(),
+        None => view! { <div class="phase-track">{absence}</div> }.into_any(),
     };
     view! {
         <div class="phase-row" class:is-down=current.is_none() role="group" aria-label=row.node.to_string()>
             <b>{row.node.to_string()}</b>
             {track}
-            <span class="phase-name">{current.unwrap_or("Down")}</span>
+            <span class="phase-name">{current.unwrap_or(absence)}</span>
             <span class="phase-summary">{row.summary.clone()}</span>
             <span class="phase-epoch"><span>"current "</span>{format!("epoch {}", row.epoch)}</span>
-            <div class="transactions">{row.entries.iter().map(entry_view).collect_view()}</div>
+            <div class="transactions">{row.entries.iter().map(entry_view).collect_view()}{remark}</div>
         </div>
     }
     .into_any()

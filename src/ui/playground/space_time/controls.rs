@@ -98,7 +98,7 @@ fn bank_controls(run_state: RunState, bank: Memo<Option<Bank>>) -> impl IntoView
             <tbody>{move || nodes().map(row).collect_view()}</tbody>
         </table>
         <div class="setup-row">
-            <p class="detail">"Select a transfer to type its amount."</p>
+            <p class="detail">"To change an amount, select the dot where it is sent."</p>
             <button type="button" class="go quiet" on:click=another>"New snapshot"</button>
         </div>
     }

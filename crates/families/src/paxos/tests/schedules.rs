@@ -215,7 +215,7 @@ fn the_stage_tells_a_late_promise_from_none_and_names_a_broken_promise() {
     };
     let cards = |network: &Network| format!("{:?}", cards::diagram(network.world(), true).cards);
     network.propose(1, "X").prepare(1, "A");
-    assert_eq!(told(&network), "Proposer 1 got n1’s promise for ballot 1. It has 1, and needs 2.");
+    assert_eq!(told(&network), "Proposer 1 got n1’s promise for ballot 1. It needs 2 different acceptors, and has 1.");
     assert!(cards(network.prepare(1, "B")).contains("no reply"));
     assert!(!cards(network.prepare(1, "C")).contains("no reply") && cards(&network).contains("replied late"));
     assert!(told(&network).ends_with("so nothing changes."));

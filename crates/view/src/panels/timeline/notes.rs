@@ -95,7 +95,7 @@ fn fault_notes(input: &TimelineInput<'_>, periods: &[ConnectivityPeriod]) -> Vec
     let is_partition =
         |time: SimTime| periods.iter().enumerate().any(|(at, it)| it.from == time && (at > 0 || it.is_partitioned()));
     let mut add = |note: (SimTime, String)| {
-        if !notes.iter().rev().take(2).any(|(time, _)| *time == note.0) {
+        if !notes.contains(&note) && !notes.iter().rev().take(2).any(|(time, _)| *time == note.0) {
             notes.push(note);
         }
     };

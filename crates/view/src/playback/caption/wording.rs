@@ -419,7 +419,8 @@ impl CaptionWriter<'_> {
             Election::Appointment => format!("{node} dropped {what} that it didn’t know to be committed."),
             Election::Votes | Election::Promises => format!("{node} replaced {what} with the {leader}'s."),
         };
-        (Rank::Quorum, if was_acknowledged { did } else { format!("{did} Nothing acknowledged was dropped.") })
+        let is_harmless = !was_acknowledged && !self.trace_index.applies_unchecked_entries();
+        (Rank::Quorum, if is_harmless { format!("{did} Nothing acknowledged was dropped.") } else { did })
     }
 
     fn is_read(&self, op: OpId) -> bool {
