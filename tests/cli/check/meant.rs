@@ -159,6 +159,6 @@ fn the_monotonic_reads_verdict_states_its_limits() {
     ]
     .concat();
     let (code, out) = run_check("back.jsonl", &back, &["--model", "monotonic-reads"]);
-    assert!(code == Some(0) && out.contains("is seen by monotonic-writes"), "{out}");
+    assert!(code == Some(0) && out.contains("monotonic-writes and linearizable find other steps back"), "{out}");
     assert_eq!(run_check("back.jsonl", &back, &["--model", "monotonic-writes"]).0, Some(1));
 }

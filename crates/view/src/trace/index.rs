@@ -56,7 +56,7 @@ use netsplit_sim::protocol::Protocol;
 use netsplit_sim::sim::{ManualHistory, Site, TraceCursor, World};
 
 use crate::trace::checkpoints::thin_out;
-use crate::trace::decoder::Decoder;
+use crate::trace::decoder::{Decoder, Replication};
 use crate::trace::fact::ValueChange;
 use crate::trace::sides::{Side, sides};
 use indexer::Indexer;
@@ -74,10 +74,7 @@ const CHECKPOINT_BYTES_PER_KEY: u64 = 8_192;
 /// Lookup tables built from the trace of one run: its messages, client operations, leaders, faults and key events.
 #[derive(Clone, Debug, Default)]
 pub struct TraceIndex {
-    is_primary_backup: bool,
-    election: Election,
-    drops_matching_entries: bool,
-    applies_unchecked_entries: bool,
+    replication: Replication,
     /// Whether it keeps neither checkpoints nor what is only drawn.
     is_for_report: bool,
     tables: Tables,
@@ -128,9 +125,7 @@ impl TraceIndex {
     /// checkpoint, or, in an index for a report, discards detail instead.
     pub(crate) fn index_new_records<P: Protocol>(&mut self, world: &World<P>, decoder: &Decoder<P>) {
         let trace = world.trace();
-        (self.is_primary_backup, self.election) = (decoder.replication.is_primary_backup, decoder.replication.election);
-        self.drops_matching_entries = decoder.replication.drops_matching_entries;
-        self.applies_unchecked_entries = decoder.replication.applies_unchecked_entries;
+        self.replication = decoder.replication;
         let mut reported_events = 0;
         while let Some(record) = trace.read_next(&mut self.position.cursor) {
             let indexer = self.position.indexer.get_or_insert_with(|| Indexer::new(world, decoder, &mut self.tables));
@@ -200,27 +195,22 @@ impl TraceIndex {
     /// The protocol's word for a leader's period in office: "term", "ballot" or "epoch".
     #[must_use]
     pub fn term_name(&self) -> &'static str {
-        if self.is_primary_backup { "epoch" } else { self.election.term_name() }
+        if self.is_primary_backup() { "epoch" } else { self.election().term_name() }
     }
 
     #[must_use]
     pub fn election(&self) -> Election {
-        self.election
+        self.replication.election
     }
 
-    /// Whether a deliberate bug lets a follower drop entries that its leader has too.
-    pub(crate) fn drops_matching_entries(&self) -> bool {
-        self.drops_matching_entries
-    }
-
-    /// Whether a deliberate bug lets a follower apply entries that its leader then replaces.
-    pub(crate) fn applies_unchecked_entries(&self) -> bool {
-        self.applies_unchecked_entries
+    /// How the protocol replicates, including its deliberate bugs.
+    pub(crate) fn replication(&self) -> Replication {
+        self.replication
     }
 
     /// Whether the nodes are a primary and its backups, with epochs in place of terms.
     pub(crate) fn is_primary_backup(&self) -> bool {
-        self.is_primary_backup
+        self.replication.is_primary_backup
     }
 
     /// The number of records read so far.

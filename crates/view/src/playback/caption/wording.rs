@@ -408,7 +408,7 @@ impl CaptionWriter<'_> {
             return (Rank::LostWrite, first_fitting(&forms));
         }
         let what = crate::text::describe::count(loss.entries.len() as u64, "entry", "entries");
-        if self.trace_index.drops_matching_entries() {
+        if self.trace_index.replication().drops_matching_entries {
             return (Rank::Quorum, format!("{node} deleted {what} from its log."));
         }
         let was_acknowledged = loss.entries.iter().any(|lost| lost.was_acknowledged);
@@ -419,7 +419,7 @@ impl CaptionWriter<'_> {
             Election::Appointment => format!("{node} dropped {what} that it didn’t know to be committed."),
             Election::Votes | Election::Promises => format!("{node} replaced {what} with the {leader}'s."),
         };
-        let is_harmless = !was_acknowledged && !self.trace_index.applies_unchecked_entries();
+        let is_harmless = !was_acknowledged && !self.trace_index.replication().applies_unchecked_entries;
         (Rank::Quorum, if is_harmless { format!("{did} Nothing acknowledged was dropped.") } else { did })
     }
 
