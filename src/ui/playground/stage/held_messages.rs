@@ -181,7 +181,7 @@ impl Picker {
                     class=move || format!("label {}{}", label.read().as_ref().map_or("", |it| it.messages[0].hue.class()), if is_cued() { " cue" } else { "" })
                     aria-label=of_label(accessible_name)
                     aria-expanded=move || (is_picked.get() || !is_single()).then(|| is_picked.get().to_string())
-                    title=move || is_single().then_some("Click to deliver. To drop or duplicate it, hold it or press Delete.")
+                    title=move || is_single().then_some("Click to deliver. For other actions, hold it or press Delete.")
                     disabled=move || !run_state.allows(Tool::Messages)
                     on:click=move |_| self.click(record)
                     on:contextmenu=open_menu
