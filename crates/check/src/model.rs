@@ -181,7 +181,7 @@ fn apply_add(state: &Datum, amount: i128) -> Option<Datum> {
 fn set_of(value: &Datum) -> Datum {
     match value {
         Datum::Nil => Datum::list([]),
-        Datum::List(list) => {
+        Datum::List(list) if !list.is_sorted_by(|one, next| one < next) => {
             let mut members = list.to_vec();
             netsplit_sim::base::sort(&mut members);
             members.dedup();
@@ -199,7 +199,8 @@ fn has_duplicates(value: &Datum) -> bool {
 /// The set `state` with `member` added; `None` if the state isn't a set.
 fn apply_include(state: &Datum, member: &Datum) -> Option<Datum> {
     let Datum::List(list) = set_of(state) else { return None };
-    Some(set_of(&Datum::list(list.iter().chain([member]).cloned())))
+    let Err(at) = list.binary_search(member) else { return Some(Datum::List(list)) };
+    Some(Datum::list(list[..at].iter().chain([member]).chain(&list[at..]).cloned()))
 }
 
 /// The set `state` with `member` removed; `None` if the state isn't a set.

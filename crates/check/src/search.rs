@@ -10,6 +10,7 @@
 mod links;
 mod memo;
 mod problem;
+mod sets;
 mod states;
 
 use links::DancingLinks;
@@ -297,7 +298,7 @@ impl Search {
         // Never overwrite an optional operation at once: an order without that operation does the same.
         let was_optional = self.trail.last().filter(|(at, _)| *at as usize >= self.problem.mandatory);
         let overwritten = was_optional.map(|&(at, _)| self.op(at).object);
-        for lane in 0..self.lanes {
+        'lanes: for lane in 0..self.lanes {
             let bound = self.bound(lane);
             let mut next = self.calls.first(lane);
             while let Some(at) = next.filter(|&at| self.op(at).call < bound) {
@@ -305,11 +306,18 @@ impl Search {
                 let op = self.op(at);
                 let is_futile = op.is_blind && overwritten == Some(op.object);
                 let waits = op.after.is_some_and(|earlier| !self.is_done(earlier));
-                if op.is_read_only || is_futile || waits {
+                let is_due = self.problem.is_addition_due(at, |read| self.is_done(read));
+                if op.is_read_only || is_futile || waits || is_due == Some(false) {
                     continue;
                 }
                 let (object, is_optional) = (op.object, op.returned == NEVER);
                 let changed = self.step(at).filter(|&state| !is_optional || state != self.state[object]);
+                if let (Some(state), Some(true)) = (changed, is_due) {
+                    // Nothing is lost by doing it now, so it is the only choice.
+                    self.choices.truncate(first);
+                    self.choices.push((at, state));
+                    break 'lanes;
+                }
                 self.choices.extend(changed.map(|state| (at, state)));
             }
         }

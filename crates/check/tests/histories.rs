@@ -173,6 +173,10 @@ pub(crate) fn next_state(model: Model, state: &Datum, ask: &OpRequest, answer: O
             Datum::Int(number) => Some(Datum::Int(number + amount)),
             _ => None,
         },
+        (OpRequest::Include(element), _) => {
+            let Datum::List(list) = state else { return None };
+            Some(Datum::list(list.iter().chain([element]).cloned().collect::<BTreeSet<_>>()))
+        }
         _ => Some(state.clone()),
     }
 }

@@ -107,6 +107,20 @@ fn members_of_a_set_have_no_order() {
 }
 
 #[test]
+fn many_unknown_additions_to_a_set_take_few_steps() {
+    let check = |reads: &[&str]| {
+        let additions = (1..=60).flat_map(|it| [format!("{it} inc s {it}"), format!("{it} info")]);
+        let reads = reads.iter().flat_map(|read| ["0 r s".to_owned(), format!("0 ok {read}")]);
+        let events: Vec<String> = additions.chain(reads).collect();
+        let observed = parse_history(&events.iter().map(String::as_str).collect::<Vec<_>>());
+        linearizable(&observed, &Setup { budget: 5_000, ..setup(Model::Set, "nil") })
+    };
+    let even: String = (1..=30).map(|it| (2 * it).to_string()).collect::<Vec<_>>().join(",");
+    assert!(check(&["40,60", &even]).is_satisfied());
+    assert_eq!(check(&["40,59", &even]).violation().map(|violation| violation.operation), Some(61));
+}
+
+#[test]
 fn keys_are_checked_separately_and_the_first_violation_is_reported() {
     let events = ["0 w x 1", "0 ok", "0 w y 1", "0 ok", "1 r y", "2 r x", "2 ok nil", "1 ok nil"];
     let observed = parse_history(&events);

@@ -200,7 +200,7 @@ fn truncating_or_stretching_preserves_linearizability() {
 
 /// Turns a register history into a set history: writes add an element, and the bits of a read's value select the
 /// elements that it returns.
-fn including(observed: &Observed, member: impl Fn(i64) -> Datum) -> Observed {
+pub(crate) fn including(observed: &Observed, member: impl Fn(i64) -> Datum) -> Observed {
     let mut other = Observed::new();
     for (op, is_end) in observed.events() {
         let seen = &observed.ops()[op];

@@ -9,6 +9,7 @@ use netsplit_check::{
 use proptest::prelude::*;
 
 use crate::histories::{next_state, real_time_order, registers, replay, session_order, setup};
+use crate::metamorphic::including;
 
 /// Whether some order of the completed operations, plus any subset of the incomplete ones, explains the history.
 fn has_valid_order(observed: &Observed, setup: &Setup, is_first: &dyn Fn(usize, usize) -> bool) -> bool {
@@ -115,6 +116,13 @@ proptest! {
     fn linearizability_of_appends_is_what_the_naive_checker_says(observed in registers(7, 1)) {
         let (observed, setup) = (appending(&observed), setup(Model::Append, ""));
         assert_agrees_with_brute_force(linearizable(&observed, &setup), &observed, &setup, &real_time_order(&observed))?;
+    }
+
+    #[test]
+    fn orders_of_grow_only_sets_are_what_the_naive_checker_says(observed in registers(7, 2)) {
+        let (observed, setup) = (including(&observed, Datum::from), setup(Model::Set, ","));
+        assert_agrees_with_brute_force(linearizable(&observed, &setup), &observed, &setup, &real_time_order(&observed))?;
+        assert_agrees_with_brute_force(sequential_by_search(&observed, &setup), &observed, &setup, &session_order(&observed))?;
     }
 
     #[test]

@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use super::sets::{GrowOnlySet, OptionalAddition};
 use super::states::{ComparedValues, StateTable};
 use crate::model::{ModelOp, is_prefix};
 use crate::observed::{Datum, OpRequest};
@@ -76,6 +77,10 @@ pub(super) struct Problem {
     pub(super) grows: Vec<bool>,
     /// For each object, whether it has operations that the lookahead does not support.
     is_opaque: Vec<bool>,
+    /// For each object, its reads if it is a grow-only set.
+    sets: Vec<Option<GrowOnlySet>>,
+    /// For each optional operation, what it adds to a grow-only set.
+    additions: Vec<Option<OptionalAddition>>,
 }
 
 impl Problem {
@@ -91,10 +96,18 @@ impl Problem {
         });
         let ops: Vec<PreparedOp> = sorted.iter().map(|op| prepare_op(op, &mut states)).collect();
         let mandatory = ops.iter().filter(|op| op.returned != NEVER).count();
-        let mut problem = Self { ops, mandatory, sources: Vec::new(), states, grows, is_opaque };
+        let sets = GrowOnlySet::find_all(&sorted, &task.initial);
+        let additions = sorted[mandatory..].iter().map(|op| sets[op.object].as_ref()?.optional_addition(op)).collect();
+        let mut problem = Self { ops, mandatory, sources: Vec::new(), states, grows, is_opaque, sets, additions };
         problem.chain_equal_ops();
         problem.find_sources(&sorted);
         problem
+    }
+
+    /// If operation `at` is an optional addition to a grow-only set, whether this is its moment.
+    pub(super) fn is_addition_due(&self, at: u32, is_done: impl Fn(u32) -> bool) -> Option<bool> {
+        let addition = self.additions[(at as usize).checked_sub(self.mandatory)?].as_ref()?;
+        Some(self.sets[self.ops[at as usize].object].as_ref()?.is_due(addition, is_done))
     }
 
     /// Breaks symmetry: equal operations with an unknown outcome must be used in invocation order, since the earlier
