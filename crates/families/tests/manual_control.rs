@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use netsplit_guide::setup::{Change, prepare_change};
+use netsplit_guide::setup::{Change, Protocol, prepare_change};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{ScenarioRef, Session, SessionError, link};
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
@@ -135,6 +135,20 @@ fn a_late_node_is_silent_until_the_user_starts_it() {
     playback.seek(SimTime::from_secs(6));
     assert_eq!((has_spoken(&playback), with_role(playback.session(), Role::Leader)), (true, NodeId(2)));
     assert_link_replays(playback.session());
+}
+
+#[test]
+fn the_playgrounds_zab_servers_elect_the_third_when_they_start_in_turn() {
+    let mut session = run_to(&scenario("cluster.nodes = 5\nsystem.raft = {}"), 0);
+    let late_starts = (2..=5).map(|node| Change::StartLate(NodeId(node)));
+    for change in [Change::Protocol(Protocol::Registered("zab"))].into_iter().chain(late_starts) {
+        session = run_to(&prepare_change(&session, &change, &[]).expect("it can run").scenario, 0);
+    }
+    for node in 2..=5 {
+        session.apply(Command::Restart(NodeId(node))).expect("it is down");
+        session.advance(SimTime::from_secs(2 * u64::from(node)));
+    }
+    assert_eq!(with_role(&session, Role::Leader), NodeId(3));
 }
 
 /// Adds late starts, fired timers and duplicates to the first part of a random run.

@@ -113,6 +113,7 @@ impl FamilyNode for Zab {
         ("truncs", "Zab: how often a follower, or a given one, was sent TRUNC."),
         ("snaps", "Zab: how often a follower, or a given one, was sent SNAP."),
     ];
+    const FIRST_LEADER_SETTING: Option<&'static str> = Some("highest_id");
 
     type Monitor = Monitor;
 

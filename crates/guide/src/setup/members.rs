@@ -9,7 +9,7 @@ use netsplit_view::layout::nearest_node_index;
 
 use super::Draft;
 use super::systems::resize_system;
-use crate::settings::{clear_regions, place_in_regions, spans_the_globe};
+use crate::settings::{SettingField, clear_regions, place_in_regions, spans_the_globe};
 
 /// The names for new clients. Their number limits how many clients a user can add.
 pub(super) const CLIENT_NAMES: [&str; 6] = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank"];
@@ -67,8 +67,21 @@ impl Draft<'_> {
     /// Keeps a node down from the beginning. Whatever has started it so far is dropped, so that it waits for the user.
     pub(super) fn start_late(&mut self, node: NodeId) {
         self.edit_commands(&mut |_, command| *command != Command::Restart(node));
+        if self.scenario.late_nodes().is_empty() {
+            self.stop_favouring_first_node();
+        }
         if !self.scenario.late_nodes().contains(node) {
             self.scenario.extras.push((SimTime::ZERO, Extra::StartLate(node)));
+        }
+    }
+
+    /// Clears the setting that makes n1 the first leader. Someone who starts nodes in turn wants to see whom the protocol's own
+    /// rule elects.
+    fn stop_favouring_first_node(&mut self) {
+        let key = self.scenario.system.family().and_then(|family| family.first_leader_setting);
+        let field = SettingField::all(&self.scenario.system).find(|field| Some(field.key()) == key);
+        if let Some(field) = field.filter(|field| field.get(&self.scenario) == "1") {
+            field.set(&mut self.scenario, "").expect("the setting is optional");
         }
     }
 

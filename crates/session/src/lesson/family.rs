@@ -36,6 +36,9 @@ pub trait FamilyNode: Protocol<Config: Configures> {
     /// Whether a key can only be set once, by a compare-and-set that expects no value. The page calls that proposing.
     const IS_WRITE_ONCE: bool = false;
 
+    /// The key of a setting with which [`Self::playground_config`] makes n1 the first leader, against the protocol's own rule.
+    const FIRST_LEADER_SETTING: Option<&'static str> = None;
+
     /// Describes it if it is a store whose leader replicates a log. The playground can then replay any run on it, and the search
     /// for failures follows its writes.
     fn replicated_log(_: &Self::Config) -> Option<ReplicatedLog> {
@@ -92,6 +95,8 @@ pub struct Family {
     pub(crate) is_write_once: bool,
     /// Whether its runs are space-time diagrams.
     pub is_drawn: bool,
+    /// See [`FamilyNode::FIRST_LEADER_SETTING`].
+    pub first_leader_setting: Option<&'static str>,
     pub(super) replicated_log: fn(&FamilyConfig) -> Option<ReplicatedLog>,
     pub(super) contact_nodes: fn(&FamilyConfig, NodeSet) -> NodeSet,
     playground_config: fn(&str) -> FamilyConfig,
@@ -137,6 +142,7 @@ impl Family {
             questions: P::QUESTIONS,
             is_write_once: P::IS_WRITE_ONCE,
             is_drawn: P::IS_DRAWN,
+            first_leader_setting: P::FIRST_LEADER_SETTING,
             replicated_log: |config| P::replicated_log(&config.typed()),
             contact_nodes: |config, members| P::contact_nodes(&config.typed(), members),
             playground_config: |name| FamilyConfig::new(name, &P::playground_config()),
