@@ -7,8 +7,8 @@ use netsplit_view::stage::StageFrame;
 use super::narration::Audience;
 use super::panel::{StoryAction, StoryChoice, StoryPanel};
 
-pub(super) const YOU_ARE_THE_NETWORK: &str =
-    "You are the network. Pick a message to deliver, or hold it to drop or duplicate it.";
+/// How the line that explains held messages begins.
+pub(super) const YOU_ARE_THE_NETWORK: &str = "You are the network. Pick a message to deliver, or hold it to drop";
 
 /// The narration, if this is such a run and no author's story is being told. `news` is what has just happened.
 pub(super) fn narrate(
@@ -49,7 +49,8 @@ pub(super) fn narrate(
         panel.detail.clear();
     } else if waiting > 0 && !panel.shows_violation && (panel.detail.is_empty() || matches!(audience, Audience::Driver))
     {
-        YOU_ARE_THE_NETWORK.clone_into(&mut panel.detail);
+        let may_duplicate = cluster.held_messages().iter().any(|message| message.may_duplicate);
+        panel.detail = format!("{YOU_ARE_THE_NETWORK} {}it.", if may_duplicate { "or duplicate " } else { "" });
     }
     if panel.detail.is_empty() {
         let is_said = panel.headline == state;

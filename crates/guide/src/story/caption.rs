@@ -18,7 +18,7 @@ impl StoryPanel {
     pub fn as_caption(playback: &Playback, frame: &StageFrame) -> Self {
         if as_it_happens::narrate(playback, frame, Audience::Learner, Self::default).is_some() {
             let mut panel = Self::at_cursor(playback, frame, Audience::Learner);
-            if panel.detail == as_it_happens::YOU_ARE_THE_NETWORK {
+            if panel.detail.starts_with(as_it_happens::YOU_ARE_THE_NETWORK) {
                 panel.detail.clear();
             }
             return panel;
