@@ -1,5 +1,5 @@
 // Paxos and the diagrams, chosen in the playground's protocol menu.
-import { details, open } from "./desk.mjs";
+import { at, details, open } from "./desk.mjs";
 import { expect, test } from "./page.mjs";
 import { rareUnless } from "./tags.mjs";
 
@@ -98,8 +98,8 @@ test("a node starts late, and a follower's timer is fired, from their menus", as
     await page.locator(node).press("Enter");
     await page.getByRole("menuitem", { name, exact: true }).click();
   };
-  await open(page);
-  await page.getByRole("button", { name: "Pause", exact: true }).click();
+  // At a fixed moment, because the leader's next message turns n5 back into a follower.
+  await at(page, "home", 1.5);
   await choose("#node-n5", "Start late");
   await expect(page.locator("#node-n5")).toHaveAccessibleName(/not started/);
   await choose("#node-n5", "Start");
