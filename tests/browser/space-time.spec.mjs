@@ -81,7 +81,7 @@ test("on a phone, time runs downwards and two taps send money", { tag: "@rare" }
 
 test("an exercise is drawn on empty lines, with names and a cut, and its link opens the same", async ({ page }) => {
   await page.goto("./?scenario=causality");
-  await page.getByRole("button", { name: "Start over" }).click();
+  await page.getByRole("button", { name: "New diagram" }).click();
   await expect(headline(page)).toHaveText("Draw your own diagram.");
   await expect(sheet(page).locator(".event")).toHaveCount(0);
   await page.getByRole("button", { name: "More nodes" }).click();
@@ -107,7 +107,7 @@ test("an exercise is drawn on empty lines, with names and a cut, and its link op
 
 test("a snapshot takes the user's balances, channels and amounts", { tag: "@rare" }, async ({ page }) => {
   await page.goto("./?scenario=snapshot");
-  await page.getByRole("button", { name: "Start over" }).click();
+  await page.getByRole("button", { name: "New diagram" }).click();
   await expect(headline(page)).toHaveText("Draw your own diagram.");
   await page.getByRole("textbox", { name: "Opening balance of n1" }).fill("7");
   await page.getByRole("checkbox", { name: "Channel from n1 to n3" }).check();

@@ -191,14 +191,20 @@ fn satisfied(checked: &Checked, order: Option<&[usize]>) -> Finding {
 }
 
 fn undecided(checked: &Checked, why: Undecided) -> Finding {
-    let headline = format!("{}.", capitalise(&checked.model.verdict_text(PhraseKind::Undecided)));
+    let headline = match why {
+        // Another model's verdict may settle the question, so this doesn't say that nobody can tell.
+        Undecided::NoTimes => "This check needs times.".to_owned(),
+        _ => format!("{}.", capitalise(&checked.model.verdict_text(PhraseKind::Undecided))),
+    };
     let reason = format!("{}.", capitalise(&crate::report::undecided_reason(&checked.history, &checked.result, why)));
     let (standing, summary) = match why {
         Undecided::Budget(_) => (Standing::OutOfSteps, reason),
-        Undecided::NoTimes => (
+        Undecided::NoTimes if checked.model == CheckedModel::Consistency(Consistency::Linearizable) => (
             Standing::NeedsTimes,
-            "This check depends on when each operation happened, so each one needs a start and an end.".to_owned(),
+            "Give each operation a start and an end. No times can help if the history isn\u{2019}t sequentially consistent."
+                .to_owned(),
         ),
+        Undecided::NoTimes => (Standing::NeedsTimes, "Give each operation a start and an end.".to_owned()),
         _ => (Standing::Undecided, reason),
     };
     Finding {

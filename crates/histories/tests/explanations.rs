@@ -189,6 +189,13 @@ fn readers_who_disagree_are_shown_without_the_other_operations() {
 }
 
 #[test]
+fn a_read_is_blamed_when_two_clients_miss_each_others_writes() {
+    let (steps, finding) = explained("x = 0\ny = 0\nAnn: W(x)1 R(y)0\nBen: W(y)2 R(x)0", "sequential");
+    let blamed = finding.steps.iter().position(|step| Some(&step.mark) == finding.wrong.map(Mark::On).as_ref());
+    assert!(steps[blamed.expect("it is one of the steps")].contains("read 0"), "{steps:?}");
+}
+
+#[test]
 fn without_real_time_a_write_that_is_drawn_later_is_not_called_missing() {
     let (_, finding) = explained("x = 0\ny = 0\nAlice: W(x)1\nBob: R(x)1 W(y)1\nCarol: R(y)1 R(x)0", "sequential");
     assert_eq!((finding.standing, finding.notes), (Standing::Violated, Vec::new()));

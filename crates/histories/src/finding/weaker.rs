@@ -67,8 +67,9 @@ fn missed_cause(cast: &Cast, violation: &Violation) -> Option<Argument> {
             _ => step,
         }
     };
+    let of_key = cast.key(read).map_or(String::new(), |key| format!(" of {key}"));
     let summary = Some(capitalise(&format!(
-        "{} causally precedes {}, which still returned an older value.",
+        "{} causally precedes {}{of_key}, which still returned an older value.",
         cast.noun(missed),
         cast.noun(read)
     )));
@@ -104,7 +105,9 @@ fn no_total_order(cast: &Cast, violation: &Violation) -> Option<Argument> {
             ops.retain(|at| *at != left_out);
         }
     }
-    let wrong = if ops.contains(&violation.operation) { violation.operation } else { *ops.last()? };
+    // The search may have got stuck at a write, but only a read can return something wrong.
+    let kept_reads = || ops.iter().copied().filter(|at| all[*at].ask == OpRequest::Read);
+    let wrong = kept_reads().find(|at| *at == violation.operation).or_else(|| kept_reads().next_back())?;
     // A client's operations are told together, since only their order counts.
     netsplit_sim::base::sort_by_key(&mut ops, |at| (all[*at].session, *at));
     let steps = ops.iter().map(|op| plain_step(cast, *op)).collect();

@@ -121,9 +121,9 @@ impl SpaceTime {
         };
         let nodes = (0..cut.len()).map(|slot| NodeId::from_slot(slot).to_string());
         Table {
-            title: "Events per node".to_owned(),
+            title: "Events before the cut".to_owned(),
             head: [String::new()].into_iter().chain(nodes).collect(),
-            rows: vec![row("inside", &has), row("needed", &needs)],
+            rows: vec![row("as drawn", &has), row("with causes", &needs)],
             is_centred: true,
         }
     }

@@ -23,11 +23,12 @@ pub(super) fn head_buttons() -> AnyView {
     let another = Memo::new(move |_| with_editor(run_state, &*current(run_state)?, |editor| editor.another_snapshot()));
     let take_another = move |_| another.get_untracked().into_iter().for_each(|edit| apply(run_state, edit));
     let start_over = move |_| start_over(run_state);
+    let label = move || if is_own(run_state) { "New diagram" } else { "Start over" };
     let is_snapshot = Memo::new(move |_| another.read().is_some() && !is_own(run_state));
     view! {
         // The headline leaves room for only one of them. In a lesson, Undo takes back the edits of a snapshot.
         <Show when=move || can_edit(run_state) && !is_snapshot.get()>
-            <button type="button" class="go quiet" on:click=start_over>"Start over"</button>
+            <button type="button" class="go quiet" on:click=start_over>{label}</button>
         </Show>
         <Show when=move || can_edit(run_state) && is_snapshot.get()>
             <button type="button" class="go quiet" on:click=take_another>"New snapshot"</button>
