@@ -107,3 +107,11 @@ test("a node starts late, and a follower's timer is fired, from their menus", as
   await choose("#node-n5", "Fire election timer");
   await expect(page.locator("#node-n5")).toHaveAccessibleName(/candidate|pre-vote|leader/);
 });
+
+test("at 0 s, the inspector starts a node late", { tag: "@rare" }, async ({ page }) => {
+  await at(page, "home", 0);
+  await page.locator("#node-n5").click();
+  const faults = page.getByRole("group", { name: "Faults of n5" });
+  await faults.getByRole("button", { name: "Start late" }).click();
+  await expect(page.locator("#node-n5")).toHaveAccessibleName(/not started/);
+});

@@ -4,6 +4,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use leptos::prelude::*;
+use netsplit_guide::setup::Change;
 use netsplit_session::lesson::hands::manual_value;
 use netsplit_sim::base::{ClientId, Endpoint, NodeId};
 use netsplit_sim::protocol::{Key, Operation, Update, Value};
@@ -13,6 +14,7 @@ use netsplit_view::stage::client_cards::{WriteKind, form_key, last_proposal};
 use netsplit_view::stage::{ClientFrame, Conflict, network_edits};
 
 use super::run_state::{MapMove, RunState, Selected};
+use super::side_panel::setup;
 
 /// Cuts a link. One that is cut, one-way or flapping is healed instead.
 pub(crate) fn toggle_link(run_state: RunState, from: Endpoint, to: Endpoint) {
@@ -46,6 +48,18 @@ pub(crate) fn toggle_crash(run_state: RunState, node: NodeId) {
 pub(crate) fn toggle_freeze(run_state: RunState, node: NodeId) {
     let is_paused = run_state.frame.read_untracked().node(node).is_some_and(|frame| frame.is_paused);
     run_state.apply(&if is_paused { Command::Resume(node) } else { Command::Pause(node) });
+}
+
+/// Whether *Start late* applies to a node. One that was added during the run has started late anyway. Tracked.
+pub(crate) fn can_start_late(run_state: RunState, node: NodeId) -> bool {
+    run_state.frame.read().node(node).is_some_and(|frame| !frame.awaits_start)
+        && run_state.scenario().is_some_and(|scenario| node.0 <= scenario.world.nodes)
+        && run_state.guided.allowed_tools.read().is_none()
+}
+
+/// Replays the run with a node down from the beginning.
+pub(crate) fn start_late(run_state: RunState, node: NodeId) {
+    setup::change_setup(run_state, Change::StartLate(node));
 }
 
 /// How long the stage shows what a move on the map has changed, unless the user intervenes again first.

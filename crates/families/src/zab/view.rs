@@ -26,7 +26,7 @@ fn traced(index: Index, transaction: &Transaction) -> TracedEntry {
 
 impl FamilyView for Zab {
     const TIMERS: &'static [(TimerId, &'static str)] = &[
-        (TICK_TIMER, "tick timer"),
+        (TICK_TIMER, "ping or retry timer"),
         (FINALIZE_TIMER, "timer for a better vote"),
         (SILENCE_TIMER, "timeout"),
         (READ_ONLY_TIMER, "read-only timer"),

@@ -157,9 +157,8 @@ fn node_entries(run_state: RunState, gestures: Gestures, node: NodeId, typed: St
         faults.push(command_entry(run_state, label, slow_command(node, !is_slow)));
     }
     faults.push(command_entry(run_state, "Wipe disk", Command::Wipe(node)));
-    // A node that was added during the run has started late anyway.
-    if !now.awaits_start && run_state.scenario().is_some_and(|it| node.0 <= it.world.nodes) {
-        faults.push(entry("Start late", move || setup::change_setup(run_state, Change::StartLate(node))));
+    if untrack(|| interventions::can_start_late(run_state, node)) {
+        faults.push(entry("Start late", move || interventions::start_late(run_state, node)));
     }
     let if_up = |entries: Vec<MenuEntry>| if is_down { Vec::new() } else { entries };
     vec![

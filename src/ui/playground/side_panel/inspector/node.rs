@@ -2,7 +2,7 @@
 
 use leptos::prelude::*;
 use netsplit_session::lesson::Tool;
-use netsplit_sim::base::NodeId;
+use netsplit_sim::base::{NodeId, SimTime};
 use netsplit_sim::protocol::AdminCommand;
 use netsplit_sim::sim::Command;
 use netsplit_view::facts::DisplayRole;
@@ -15,7 +15,7 @@ use crate::ui::playground::run_state::{RunState, use_run_state};
 /// A button's label and action; `None` while it doesn't apply to the node, or a lesson doesn't allow it.
 type NodeAction = Option<(&'static str, fn(RunState, NodeId))>;
 
-/// The table of logs, in protocols that have them, and the buttons that crash, pause, isolate and remove `node`.
+/// The table of logs, in protocols that have them, and the buttons for the faults of `node`.
 #[component]
 pub(super) fn NodeSummary(node: NodeId) -> impl IntoView {
     let run_state = use_run_state();
@@ -49,9 +49,15 @@ fn actions(run_state: RunState, node: NodeId) -> [NodeAction; 4] {
         (applies && run_state.allows(tool)).then_some((label, act))
     };
     let crash_tool = if is_down { Tool::Restart } else { Tool::Crash };
+    // A node that is crashed or paused at 0 s has already sent its first messages, which is rarely what the user means.
+    let is_at_start = run_state.with_playback(|it| it.session().now().time == SimTime::ZERO) == Some(true);
     [
         when(true, crash_tool, now.power_label(), interventions::toggle_crash),
-        when(!is_down, Tool::Pause, if now.is_paused { "Resume" } else { "Pause" }, interventions::toggle_freeze),
+        if is_at_start && !now.is_paused && interventions::can_start_late(run_state, node) {
+            Some(("Start late", interventions::start_late))
+        } else {
+            when(!is_down, Tool::Pause, if now.is_paused { "Resume" } else { "Pause" }, interventions::toggle_freeze)
+        },
         match is_isolated {
             true => when(frame.nodes.len() > 1, Tool::Isolate, "Reconnect", |run_state, node| {
                 interventions::reconnect(run_state, node.into());
