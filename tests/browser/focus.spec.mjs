@@ -26,6 +26,9 @@ function focusNext(pressed) {
   return next && nameOf(next);
 }
 
+/** These buttons open another page, where the focus starts afresh. */
+const LEAVING = ["What does it cost?"];
+
 const ADDRESSES = ["", "?scenario=paxos", "?lesson=the-cut", "?challenge=redis"];
 const options = sweep(ADDRESSES, []);
 
@@ -35,7 +38,7 @@ for (const address of ADDRESSES) {
     await open(page, address);
     const pressed = [];
     while (pressed.length < 30) {
-      const name = await page.evaluate(focusNext, pressed);
+      const name = await page.evaluate(focusNext, [...pressed, ...LEAVING]);
       if (!name) break;
       pressed.push(name);
       await page.keyboard.press("Enter");
