@@ -6,7 +6,7 @@ use netsplit_protocols::raft::node::{Raft, RaftNote};
 use netsplit_session::session::Session;
 use netsplit_sim::base::{NodeId, OpId, SimDuration};
 use netsplit_sim::protocol::{Element, Role, Value};
-use netsplit_sim::sim::{Command, Kind, NodeStatus, Outcome, TraceCursor};
+use netsplit_sim::sim::{Action, Command, Extra, Kind, NodeStatus, Outcome, TraceCursor};
 
 use super::narration::{has_rule, is_calm};
 use super::page::{Checks, Page, Verdict};
@@ -96,7 +96,7 @@ fn deposing_term(session: &Session, leader: NodeId) -> Option<u64> {
     })
 }
 
-/// A partition has only healed if there was one before the visitor's last command, other than a request.
+/// A partition has only healed if there was one before the visitor's last command, other than a request or a fired timer.
 pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> Verdict {
     if !format!("{} {}", page.told.headline, page.told.detail).contains("partition has healed") {
         return Ok(());
@@ -105,7 +105,9 @@ pub(super) fn check_partition_existed(page: &Page<'_>, checks: &mut Checks) -> V
     let applied = &page.playback.session().active_branch().commands()[..before.applied()];
     let heal = applied
         .iter()
-        .rposition(|(_, it)| !matches!(it.command(), Some(Command::Invoke { .. })))
+        .rposition(|(_, it)| {
+            !matches!(it, Action::Command(Command::Invoke { .. }) | Action::Extra(Extra::FireTimer { .. }))
+        })
         .expect("something has healed");
     before.seek_moment(applied[heal].0);
     while before.applied() < heal && before.step() {}
