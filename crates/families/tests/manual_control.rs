@@ -6,9 +6,9 @@ use netsplit_guide::setup::{Change, Protocol, prepare_change};
 use netsplit_session::lesson::{Scenario, System};
 use netsplit_session::session::{ScenarioRef, Session, SessionError, link};
 use netsplit_sim::base::{NodeId, NodeSet, SimDuration, SimTime};
-use netsplit_sim::protocol::{AdminCommand, Role, TimerKind};
+use netsplit_sim::protocol::{Role, TimerKind};
 use netsplit_sim::sim::{ActionError, Command, Extra, HeldMessage, Kind, LinkSpec};
-use netsplit_swarm::{FailureKind, FaultClass, draw_for, try_scenario};
+use netsplit_swarm::{FaultClass, draw_for, try_scenario};
 use netsplit_view::facts::SeenBy;
 use netsplit_view::playback::Playback;
 use netsplit_view::playback::caption::latest_at;
@@ -187,12 +187,7 @@ fn assert_safe(seeds: Range<u32>) {
         for seed in seeds.clone() {
             let mut scenario = draw_for(&system, FaultClass::Safe, seed);
             add_manual_actions(&mut scenario);
-            let mut found = try_scenario(&scenario).failures;
-            // The swarm turns a node off for good once it has seen its removal commit, which may not happen in the changed run.
-            let removes = |it: &Command| matches!(it, Command::Order { order: AdminCommand::RemoveServer(_), .. });
-            if scenario.world.schedule.iter().any(|(_, command)| removes(command)) {
-                found.retain(|it| !matches!(it.kind, FailureKind::FinalData | FailureKind::NoProgress));
-            }
+            let found = try_scenario(&scenario).failures;
             failures.extend(found.first().map(|it| format!("{}, seed {seed}: {it:?}", system.name())));
         }
     }

@@ -147,6 +147,16 @@ fn draw_with_bug(bug: Bug, class: FaultClass, seed: u32) -> Scenario {
     draw_for(&system, class, seed)
 }
 
+/// In this seed, the leader commits a write and its own removal, and is shut down before its followers learn of either.
+/// The next leader has no no-op and gets no write, so no running node ever applies them.
+#[test]
+fn a_write_that_is_committed_but_not_applied_is_not_lost() {
+    let (class, seed) = (FaultClass::Wipe, 91_014_822);
+    let trial = run_seed(class, seed, Breaks::NONE);
+    assert_eq!(trial.failures, []);
+    assert_eq!((trial.coverage.leaders_removed, trial.coverage.histories_explained), (1, 0));
+}
+
 #[test]
 fn the_safety_bugs_are_detected() {
     for bug in Bug::ALL.into_iter().filter(|bug| !bug.only_affects_liveness()) {

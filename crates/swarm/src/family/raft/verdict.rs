@@ -2,12 +2,12 @@
 //! assumption which the scenario breaks are skipped.
 
 use netsplit_check::History;
-use netsplit_protocols::raft::node::{Raft, RaftConfig, ReadPath};
+use netsplit_protocols::raft::node::{Raft, RaftConfig, RaftNote, ReadPath};
 use netsplit_session::lesson::Scenario;
 use netsplit_session::session::RunReport;
 use netsplit_sim::base::{NodeId, NodeSet};
 use netsplit_sim::protocol::Key;
-use netsplit_sim::sim::{Command, NodeStatus};
+use netsplit_sim::sim::{Command, Kind, NodeStatus};
 
 use super::coverage::Coverage;
 use super::{convergence, recovery_time};
@@ -166,12 +166,28 @@ fn check_history(
         HistoryVerdict::Violated { at, what } => return Some(Failure { kind: FailureKind::History, at, what }),
         // Without enough recovery time, the leader that has the acknowledged writes may still be down.
         HistoryVerdict::WrongFinalData if !has_time_to_recover(scenario, recovery_time(raft)) => {}
+        HistoryVerdict::WrongFinalData if has_unapplied_commits(report) => {}
         HistoryVerdict::WrongFinalData => {
             let what = "no order of what was acknowledged explains what the cluster holds in the end".to_owned();
             return Some(Failure { kind: FailureKind::FinalData, at: report.end.time, what });
         }
     }
     None
+}
+
+/// Whether the last committed entry is in a running node's log, but no such node has applied it. A leader can commit an
+/// entry and be shut down before it tells anyone. Its successor learns of that only by committing an entry of its own
+/// term, which without a no-op takes another write.
+fn has_unapplied_commits(report: &RunReport) -> bool {
+    let world = report.cluster.downcast::<Raft>().expect("a swarm of Raft runs Raft");
+    let commits = world.trace().iter().filter_map(|record| match &record.kind {
+        Kind::Note { note: RaftNote::Committed { index }, .. } => Some(*index),
+        _ => None,
+    });
+    let processes = || world.nodes().filter_map(|(_, slot)| slot.process());
+    commits.max().is_some_and(|last| {
+        processes().any(|raft| raft.log().last_index() >= last) && processes().all(|raft| raft.applied_index() < last)
+    })
 }
 
 /// Whether the clients' history must be linearizable: no local reads at followers, no retries after an unknown outcome without a
