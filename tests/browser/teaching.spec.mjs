@@ -120,8 +120,8 @@ test("the teacher's window steers the wall, which asks first and tells when it i
   await expect(wall.locator(".meant")).toContainText("two entries behind", { timeout: 60_000 });
   await expect(page.locator("#step-line")).toHaveText("step 5 of 12");
   await page.getByRole("button", { name: /^Step 2,/ }).click();
-  await expect(wall.locator("#step-title")).toHaveText("Committed");
-  await expect(page.frameLocator("iframe >> nth=0").locator("#step-title")).toHaveText("Committed");
+  await expect(wall.locator("#step-title")).toHaveText("Waiting for a quorum");
+  await expect(page.frameLocator("iframe >> nth=0").locator("#step-title")).toHaveText("Waiting for a quorum");
   await wall.close();
   await expect(page.locator("#open-wall")).toBeVisible();
   expect(await page.evaluate(() => localStorage.getItem("netsplit.v1.lessons"))).toBeNull();
@@ -145,7 +145,7 @@ async function homework(page, name, help) {
   await page.locator(".question .answer").last().click();
   await page.locator(".question .answer").first().click();
   await next(page).click();
-  await expect(page.locator("#step-title")).toHaveText("Four are enough");
+  await expect(page.locator("#step-title")).toHaveText("Writing without n5");
   await page.reload();
   await page.locator("#hand-in").click();
   await expect(page.getByRole("dialog")).toContainText(`${help === "#skip-goal" ? 3 : 2} tasks aren't done yet.`);
