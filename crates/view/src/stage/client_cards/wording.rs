@@ -84,6 +84,13 @@ fn returned(update: &Update, values: &[Value], show: ShowValue) -> Option<String
     }
 }
 
+/// Like [`returned`], for a label on the timeline. Siblings that don't fit are counted, because cutting them short could
+/// hide one.
+fn returned_on_timeline(update: &Update, values: &[Value]) -> Option<String> {
+    let found = returned(update, values, shortened)?;
+    if update.is_read() && values.len() > 1 && found.ends_with('…') { summary(values) } else { Some(found) }
+}
+
 /// Why a request didn't succeed, in a word or two. `None` if it did.
 fn failure(update: &Update, outcome: &Outcome, is_interrupted: bool) -> Option<String> {
     Some(match (outcome, update) {
@@ -188,7 +195,7 @@ pub(crate) fn chip_words(op_span: &OperationSpan, status: ResponseStatus, is_on_
     }
     let values = if let Outcome::Ok { values, .. } = outcome { values.as_slice() } else { &[] };
     let has_latency = is_on_map && status != ResponseStatus::Lost;
-    let words = match returned(update, values, shortened) {
+    let words = match returned_on_timeline(update, values) {
         Some(found) if status == ResponseStatus::Stale => format!("read {found} stale"),
         Some(found) if update.is_read() => format!("read {found}"),
         Some(token) => format!("got {token}"),
@@ -252,6 +259,13 @@ mod tests {
         assert_eq!(both(Update::Add(-2)), ["subtract 2", "subtract 2 from cart"]);
         assert_eq!(both(Update::Include(Element::Text("lamp".into()))), ["add lamp", "add lamp to cart"]);
         assert_eq!(both(Update::Write(Value::Text("é".repeat(30).into())))[0], format!("write {}…", "é".repeat(24)));
+    }
+
+    #[test]
+    fn the_timeline_counts_siblings_that_it_cannot_quote() {
+        let found = |texts: [&str; 2]| returned_on_timeline(&Update::Read, &texts.map(|it| Value::Text(it.into())));
+        assert_eq!(found(["cup", "pen"]).as_deref(), Some("cup and pen"));
+        assert_eq!(found(["a cup of tea", "a book and a pen"]).as_deref(), Some("2 siblings"));
     }
 
     #[test]
