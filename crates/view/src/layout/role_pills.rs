@@ -85,7 +85,7 @@ impl Layout {
     }
 }
 
-/// How far a pill reaches into its own disc. A tiny disc needs all its room for its value.
+/// How far a pill reaches into its own disc. A small disc needs all its room for a value on two lines.
 fn rim_depth(place: &NodeLayout) -> f32 {
-    (place.radius - 7.0).clamp(0.0, 4.0)
+    (place.radius - 11.0).clamp(0.0, 4.0)
 }
