@@ -29,7 +29,7 @@ pub(crate) struct PresentRun(pub(crate) Callback<()>);
 #[derive(Clone, Copy)]
 pub(crate) struct ResetRun(pub(crate) &'static str, pub(crate) Callback<()>);
 
-/// The header. On a phone the sections are behind a button that is named after the current one.
+/// The header. In a narrow window the sections are behind a button that is named after the current one.
 #[component]
 pub(crate) fn Header() -> impl IntoView {
     let (share_run, here) = (use_context::<ShareRun>(), Query::read().section());
