@@ -126,7 +126,7 @@ export async function doStep(page, step, goal, look) {
 
 /** What the style sheets highlight for each kind of entry in a step's `shown_by`. */
 const HIGHLIGHTED = {
-  marks: ".marked, .line-spotlight, .space-time .selection",
+  marks: ".marked, .line-spotlight, .space-time .selection, .load-mark",
   timeline: ".playback .cable, .load-timeline",
   board: ".board, .apps",
   picture: ".space-time .drawn .card, .figures, .load-stage",
@@ -134,11 +134,24 @@ const HIGHLIGHTED = {
   readings: ".asked-for",
 };
 
+/** Whether any of the elements is drawn. Playwright takes a horizontal link for hidden, because its box has no height. */
+function isAnyDrawn(elements) {
+  return elements.some((element) => {
+    const { width, height } = element.getBoundingClientRect();
+    const hasSize = element.matches(".link") ? width + height > 0 : width * height > 0;
+    return hasSize && element.checkVisibility({ visibilityProperty: true });
+  });
+}
+
 /** Checks that the page has what a finished step says shows its result. The prover can't see the page. */
 export async function expectEvidence(page, step) {
   const kinds = (await page.locator("section.lesson").first().getAttribute("data-shows")) ?? "";
-  for (const kind of new Set(kinds.split(" ").filter(Boolean))) {
-    await expect.soft(page.locator(HIGHLIGHTED[kind]).filter({ visible: true }), `${step.id}: ${kind}`).not.toHaveCount(0);
+  // Under load, a phone has room for the stage or the timeline, and turns to the timeline only if the step names it first.
+  const showsOne = page.viewportSize().width < 768 && (await page.locator(".load-stage").count()) > 0;
+  const isInSight = (kind, at) => kind !== "" && !(showsOne && kind === "timeline" && at > 0);
+  for (const kind of new Set(kinds.split(" ").filter(isInSight))) {
+    const isShown = () => page.locator(HIGHLIGHTED[kind]).evaluateAll(isAnyDrawn);
+    await expect.configure({ soft: true }).poll(isShown, `${step.id}: ${kind}`).toBe(true);
   }
 }
 
