@@ -13,8 +13,14 @@ pub(crate) const PAGE: [&str; 3] = ["--no-default-features", "--features", "ui"]
 /// A cargo command in the checkout.
 pub(crate) fn cargo<'a>(words: impl IntoIterator<Item = &'a str>) -> Command {
     let mut command = Command::new("cargo");
-    command.args(words).current_dir(paths::root());
+    as_outside_ci(&mut command).args(words).current_dir(paths::root());
     command
+}
+
+/// Makes a command that runs Cargo compile the same everywhere. If `CI` is set, Cargo turns incremental compilation off,
+/// whatever the profile says, and the test page would no longer be the one that its budget was measured on.
+pub(crate) fn as_outside_ci(command: &mut Command) -> &mut Command {
+    command.env_remove("CI")
 }
 
 /// Runs a cargo command whose output goes to the terminal.

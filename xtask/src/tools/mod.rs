@@ -118,7 +118,7 @@ impl Toolbox {
     /// A command that finds these tools first.
     pub(crate) fn command(&self, program: &str) -> Command {
         let mut command = Command::new(program);
-        command.env("PATH", self.path()).current_dir(crate::paths::root());
+        crate::cargo::as_outside_ci(&mut command).env("PATH", self.path()).current_dir(crate::paths::root());
         command
     }
 
